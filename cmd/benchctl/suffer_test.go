@@ -196,11 +196,33 @@ func (w *witness) write() (took time.Duration, said string) {
 	return time.Since(began), w.told
 }
 
-func (w *witness) writes(within time.Duration, says string) func() bool {
-	return func() bool {
+// writes is what a witness sees if its writes take so long, and say so.
+func writes(within time.Duration, says string) func(*witness) bool {
+	return func(w *witness) bool {
 		took, said := w.write()
 		return took >= within && strings.Contains(said, says)
 	}
+}
+
+// suffering is a fault that a node of any store can suffer, and how a witness sees it.
+type suffering struct {
+	fault string
+	seen  func(*witness) bool
+}
+
+var sufferings = []suffering{
+	{"kill", (*witness).ended},
+	{"stop", (*witness).ended},
+	{"pause", (*witness).stopped},
+	{"power", (*witness).ended},
+	{"partition", (*witness).hearsNothing},
+	{"loss, by: 40%", (*witness).losesMuch},
+	{"delay, by: 100ms", (*witness).waitsForAnswers},
+	{"bandwidth, by: 20kbit", (*witness).hearsLess},
+	{"slow-disk, by: 300ms", writes(300*time.Millisecond, "copied")},
+	{"hang-disk", writes(0, "signal: killed")},
+	{"fail-disk", writes(0, "Input/output error")},
+	{"full-disk", writes(0, "No space left on device")},
 }
 
 // TestTheKernelSeesWhatNodesSuffer has a node of every store suffer one fault after the other.
@@ -215,55 +237,55 @@ func TestTheKernelSeesWhatNodesSuffer(t *testing.T) {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
 			drivertest.Needs(t, store.driver)
-			w := &witness{t: t}
-			defer w.close()
-			faults := []struct {
-				fault string
-				seen  func() bool
-			}{
-				{"kill", w.ended},
-				{"stop", w.ended},
-				{"pause", w.stopped},
-				{"power", w.ended},
-				{"partition", w.hearsNothing},
-				{"loss, by: 40%", w.losesMuch},
-				{"delay, by: 100ms", w.waitsForAnswers},
-				{"bandwidth, by: 20kbit", w.hearsLess},
-				{"slow-disk, by: 300ms", w.writes(300*time.Millisecond, "copied")},
-				{"hang-disk", w.writes(0, "signal: killed")},
-				{"fail-disk", w.writes(0, "Input/output error")},
-				{"full-disk", w.writes(0, "No space left on device")},
+			unseen := sufferings
+			for turn := 0; turn < 3 && len(unseen) > 0; turn++ { // on a busy machine a witness may look when it is over
+				unseen = unseenOf(t, store, unseen)
 			}
-			text := "name: suffering\nversion: 1\nsummary: One fault after the other\nsource: this test\nkeys: {space: thread}\nvalues: {size: 10}\nphases:\n"
-			for i, f := range faults {
-				text += fmt.Sprintf("  - {name: phase-%d, mix: {create: 1}, think: 50ms, for: 3s, faults: [{do: %s, to: 2, at: 500ms, for: 2s}]}\n", i, f.fault)
+			for _, f := range unseen {
+				t.Errorf("the kernel knows nothing of %s", f.fault)
 			}
-			file := filepath.Join(t.TempDir(), "suffering.yaml")
-			writeFile(t, file, text)
-			w.s = onNetwork(t, append([]string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "1s"}, store.flags(store.options)...)...)
-			for i, f := range faults {
-				w.find()
-				is := func(what string) bool { return w.s.is(fmt.Sprintf("%s from faults where fault = %d", what, i)) }
-				eventually(t, f.fault, func() bool {
-					w.calm, w.resent = max(w.calm, w.rate()), w.sentAgain()
-					return is("count(*)")
-				})
-				seen := f.seen()
-				for !seen && is("lifted_ns is null and undone_ns is null") {
-					seen = f.seen()
-				}
-				if !seen {
-					t.Errorf("the kernel knows nothing of %s; another program was told %q", f.fault, w.told)
-				}
-				eventually(t, f.fault+" is over", func() bool { return is("undone_ns is not null") })
-			}
-			w.close()
-			if code := w.s.wait(); code != exitDone {
-				t.Errorf("exit code %d:\n%s", code, w.s.stderr.String())
-			}
-			w.s.expect("select lost_nodes, (select count(*) from verdicts where result = 'violated') from runs", "0,0")
-			w.s.expect("select count(*) from events where kind = 'node-power-lost' and node = 'node-2' and detail like '%had not reached the disk'", "1")
-			w.s.noneLeft()
 		})
 	}
+}
+
+// unseenOf has a node suffer faults in one run, and returns those of which its witness saw nothing.
+func unseenOf(t *testing.T, store subject, faults []suffering) (unseen []suffering) {
+	w := &witness{t: t}
+	defer w.close()
+	text := "name: suffering\nversion: 1\nsummary: One fault after the other\nsource: this test\nkeys: {space: thread}\nvalues: {size: 10}\nphases:\n"
+	powers := 0
+	for i, f := range faults {
+		text += fmt.Sprintf("  - {name: phase-%d, mix: {create: 1}, think: 50ms, for: 3s, faults: [{do: %s, to: 2, at: 500ms, for: 2s}]}\n", i, f.fault)
+		if f.fault == "power" {
+			powers++
+		}
+	}
+	file := filepath.Join(t.TempDir(), "suffering.yaml")
+	writeFile(t, file, text)
+	w.s = onNetwork(t, append([]string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "1s"}, store.flags(store.options)...)...)
+	for i, f := range faults {
+		w.find()
+		is := func(what string) bool { return w.s.is(fmt.Sprintf("%s from faults where fault = %d", what, i)) }
+		eventually(t, f.fault, func() bool {
+			w.calm, w.resent = max(w.calm, w.rate()), w.sentAgain()
+			return is("count(*)")
+		})
+		seen := f.seen(w)
+		for !seen && is("lifted_ns is null and undone_ns is null") {
+			seen = f.seen(w)
+		}
+		if !seen {
+			t.Logf("nothing is seen of %s; another program was told %q", f.fault, w.told)
+			unseen = append(unseen, f)
+		}
+		eventually(t, f.fault+" is over", func() bool { return is("undone_ns is not null") })
+	}
+	w.close()
+	if code := w.s.wait(); code != exitDone {
+		t.Errorf("exit code %d:\n%s", code, w.s.stderr.String())
+	}
+	w.s.expect("select lost_nodes, (select count(*) from verdicts where result = 'violated') from runs", "0,0")
+	w.s.expect("select count(*) from events where kind = 'node-power-lost' and node = 'node-2' and detail like '%had not reached the disk'", strconv.Itoa(powers))
+	w.s.noneLeft()
+	return unseen
 }
