@@ -46,9 +46,9 @@ test-hosts:
 	BENCHCTL_TEST_HOSTS=1 go test -v -parallel 4 -timeout 10m -run ManyHosts ./cmd/benchctl
 
 # Tests beside a Kubernetes cluster that is made for them, as root: .ci/kubernetes says what
-# it needs.
+# it needs. One package after the other, as a test drains a node.
 test-pods:
-	.ci/kubernetes go test -timeout 10m -run Pod ./core/host/kube ./cmd/benchctl
+	.ci/kubernetes go test -v -p 1 -timeout 10m -run Pod ./core/host/kube ./cmd/benchctl
 
 # The same tests, ROUNDS times on a machine that is kept busy, or only those of
 # PACKAGES, all with the race detector: what fails once in a while fails here.

@@ -142,8 +142,18 @@ func (a *app) agent(system, machine string) (*host.Program, error) {
 	return &host.Program{Name: name, Path: path}, nil
 }
 
-// checkHosts reaches the machines that nodes of runs are to live on.
+// checkHosts reaches the machines that the load and the nodes of runs are to be on.
 func (e *execution) checkHosts(ctx context.Context, runs []experiment.Run) error {
+	generators := 0
+	for _, name := range e.plan.Hosts {
+		h, _ := parseHosts(name) // a name that is none is refused below
+		generators += max(h.pods, 1)
+	}
+	for _, run := range runs {
+		if err := run.CheckGenerators(generators); err != nil {
+			return &usageError{err}
+		}
+	}
 	if slices.ContainsFunc(runs, experiment.Run.Networked) {
 		if err := e.checkNetwork(ctx); err != nil {
 			return err

@@ -34,7 +34,11 @@ func TestNodesAndLoadOnANetwork(t *testing.T) {
 		"select group_concat(substr(detail, instr(detail, 'on ')), '; ' order by node) from events where kind = 'node-started'": "on network-1 (10.0.0.1); on network-2 (10.0.0.2); on network-3 (10.0.0.3)",
 		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds":                                                     "4,1",
 		// No write is sooner at another node and back than the distance lets it.
-		"select count(*) > 0, min(latency_ns) >= 10000000 from samples where op = 'set' and status = 'ok'": "1,1",
+		"select count(*) > 0, min(latency_ns) >= 10000000 from samples where op = 'set' and status = 'ok'":    "1,1",
+		"select count(*), min(value) >= 10000000 from hosts, json_each(round_trips_ns) where threads is null": "6,1",
+		// Each value has left the load generator, and come to a majority.
+		"select sum(sent_bytes) > (select sum(ops) * 100 from summaries where op = 'set') from node_seconds where node = 'client'":      "1",
+		"select sum(received_bytes) > (select sum(ops) * 200 from summaries where op = 'set') from node_seconds where node <> 'client'": "1",
 	} {
 		s.expect(query, want)
 	}

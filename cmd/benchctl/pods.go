@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"syscall"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -53,12 +52,9 @@ const reachWithin = 5 * time.Second
 // pods of a cluster reach its pods. Nobody listens at the port, and that is an answer too.
 func reachable(ctx context.Context, pod host.Host) error {
 	about := pod.About()
-	dialer := net.Dialer{Timeout: reachWithin}
-	conn, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(about.Address, "1"))
-	if err == nil {
-		return conn.Close()
-	}
-	if errors.Is(err, syscall.ECONNREFUSED) || ctx.Err() != nil {
+	asking, cancel := context.WithTimeout(ctx, reachWithin)
+	defer cancel()
+	if _, err := host.This.RoundTrip(asking, net.JoinHostPort(about.Address, "1")); err == nil || ctx.Err() != nil {
 		return ctx.Err()
 	}
 	return fmt.Errorf("benchctl does not reach the pod %s at %s: run it where pods are reached, in a pod or on a machine of the cluster", about.Name, about.Address)

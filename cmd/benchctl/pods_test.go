@@ -4,21 +4,27 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
 )
 
+// agentImage is the one that the cluster of .ci/kubernetes has.
+const agentImage = "benchctl-agent:test"
+
 // inPods runs benchctl with a node in each of some pods, in the cluster of .ci/kubernetes.
-func inPods(t *testing.T, pods, duration string) *started {
+func inPods(t *testing.T, pods, duration string, more ...string) *started {
 	t.Helper()
 	cluster := os.Getenv("BENCHCTL_TEST_CLUSTER")
 	if cluster == "" {
 		t.Skip("it needs a cluster: make test-pods")
 	}
 	t.Setenv("KUBECONFIG", filepath.Join(cluster, "admin.conf"))
-	return start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "etcd", "--nodes", pods, "--threads", "2", "--warmup", "100ms", "--duration", duration,
-		"--node-hosts", "kube:"+pods, "--kube-context", "admin", "--kube-image", "benchctl-agent:test")
+	return start(t, filepath.Join(t.TempDir(), "a.db"), append([]string{
+		"run", creating(t), "--store", "etcd", "--nodes", pods, "--threads", "2", "--duration", duration,
+		"--node-hosts", "kube:" + pods, "--kube-context", "admin", "--kube-image", agentImage,
+	}, more...)...)
 }
 
 // podsLeft waits until nothing of benchctl is in the cluster.
@@ -36,20 +42,22 @@ func podsLeft(t *testing.T) {
 	}
 }
 
-func TestNodesInPods(t *testing.T) {
-	s := inPods(t, "3", "2500ms")
+func TestNodesAndLoadInPods(t *testing.T) {
+	s := inPods(t, "3", "2500ms", "--hosts", "kube:2")
 	if code := s.wait(); code != exitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	for query, want := range map[string]string{
 		"select state, setup ->> '$.node_hosts[0]', guarantees like '%nodes on pods of Kubernetes: %' from runs":     "complete,kube:3,1",
 		"select count(*), count(distinct detail) from events where kind = 'node-started' and detail like '%10.11.%'": "3,3",
-		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds where node <> 'client'":                   "3,1",
+		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds":                                          "5,1",
+		"select group_concat(host, ' ' order by process) from hosts":                                                 "kube:2/1 kube:2/2 kube:3/1 kube:3/2 kube:3/3",
+		"select count(*), min(value) > 0 from hosts, json_each(round_trips_ns)":                                      "12,1",
+		"select count(distinct thread), (select min(result) || max(result) from verdicts) from samples":              "2,heldheld",
 	} {
-		if got := s.ask(query); got != want {
-			t.Errorf("%s:\n%s, want %s", query, got, want)
-		}
+		s.expect(query, want)
 	}
+	s.expectSums()
 	s.verify()
 	s.noneLeft()
 	podsLeft(t)
@@ -71,4 +79,26 @@ func TestNoPodsAreLeftOfARunThatIsEnded(t *testing.T) {
 		s.noneLeft()
 		podsLeft(t)
 	}
+}
+
+// TestPodsOnANodeThatIsDrained loses one of two load generators, which are on a node each.
+func TestPodsOnANodeThatIsDrained(t *testing.T) {
+	s := inPods(t, "3", "60s", "--hosts", "kube:2")
+	s.measuring()
+	kubectl := func(args ...string) {
+		if out, err := exec.Command("kubectl", args...).CombinedOutput(); err != nil {
+			t.Errorf("%v: %s", err, out)
+		}
+	}
+	defer kubectl("uncordon", "node2")
+	kubectl("drain", "node2", "--delete-emptydir-data", "--force")
+	if code := s.wait(); code != exitPlugin || !strings.Contains(s.stderr.String(), "cannot be reached any more") {
+		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
+	}
+	t.Logf("kept are %s operations of a run that says %s", s.ask("select count(*) from samples"), s.ask("select error from runs"))
+	s.expect("select state, (select count(*) > 0 from samples) from runs", "failed,1")
+	s.expectSums()
+	s.verify()
+	s.noneLeft()
+	podsLeft(t)
 }

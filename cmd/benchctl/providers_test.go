@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/host/kube"
 	"github.com/benchctl/benchctl/core/host/ssh"
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
 	"github.com/benchctl/benchctl/core/host/virtual"
@@ -35,7 +36,8 @@ type way struct {
 }
 
 // BenchmarkProviders prints what docs/hosts.md says of each way to a load generator, and of
-// one against two. Each iteration measures all of them once, in turn and back.
+// one against two. Each iteration measures all of them once, in turn and back. Pods are among
+// them beside the cluster of .ci/kubernetes.
 func BenchmarkProviders(b *testing.B) {
 	bin, err := built()
 	if err != nil {
@@ -54,6 +56,15 @@ func BenchmarkProviders(b *testing.B) {
 	}
 	defer links.Close()
 	ways := []*way{{name: "this machine", on: host.This}, {name: "one that ssh reaches", on: reached}, {name: "a host of a network", on: links.Hosts()[0]}}
+	if cluster := os.Getenv("BENCHCTL_TEST_CLUSTER"); cluster != "" {
+		b.Setenv("KUBECONFIG", filepath.Join(cluster, "admin.conf"))
+		pods, err := kube.Start(b.Context(), kube.Options{Image: agentImage}, 1)
+		if err != nil {
+			b.Fatal(err)
+		}
+		defer pods[0].Close()
+		ways = append(ways, &way{name: "a pod", on: pods[0]})
+	}
 
 	endpoint, definition := etcdForPeers(b), onSharedKeys(b, "{name: put, mix: {put: 1}, for: $duration}")
 	const threads = 32
@@ -116,7 +127,7 @@ func (w *way) measure(b *testing.B, bin string) {
 	w.launched = append(w.launched, time.Since(began).Seconds())
 	s := &late{reads: 3 * time.Second}
 	err = p.Run(b.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: 5 * time.Second}, Threads: 1, KeyPrefix: "/t", SpillDir: b.TempDir(), StartTimeout: 30 * time.Second, Verify: load.VerifyNone,
+		Setup: driver.Setup{Nodes: 1, Timeout: 5 * time.Second}, Threads: 1, KeyPrefix: "/t", StartTimeout: 30 * time.Second, Verify: load.VerifyNone,
 		Load: &load.Load{
 			Name: "reads", Version: 1,
 			Keys:   load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 1000},
@@ -146,7 +157,11 @@ func carries(b *testing.B, on host.Host) float64 {
 		b.Fatal(err)
 	}
 	defer os.RemoveAll(dir)
-	listener, err := net.Listen("unix", filepath.Join(dir, "s"))
+	network, address := "unix", filepath.Join(dir, "s")
+	if on.About().Made != "" { // a pod has other files, and reaches this machine there
+		network, address = "tcp", "10.10.0.1:0"
+	}
+	listener, err := net.Listen(network, address)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -161,7 +176,7 @@ func carries(b *testing.B, on host.Host) float64 {
 			_, err = conn.Write(piece)
 		}
 	}()
-	conn, err := on.Dial(b.Context(), "unix", listener.Addr().String())
+	conn, err := on.Dial(b.Context(), network, listener.Addr().String())
 	if err != nil {
 		b.Fatal(err)
 	}

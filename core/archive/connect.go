@@ -104,17 +104,19 @@ var since = []struct {
 		outage_ns, thread_outage_ns, outage_before_ns, first_ack_ns, recovered_ns, rate_before, lost_ops, failed, unknown, reads, sessions_lost, sessions_expired,
 		p99_before_ns, p99_during_ns, p99_after_ns, watches_missed, watches_late, watch_delay_ns, watch_delay_before_ns)`}},
 	{9, map[string][]string{"runs": {"null as generators"}}, []string{
-		"create temp table hosts (run_id, process, host, first_thread, threads, environment)",
+		"create temp table hosts (run_id, process, host, first_thread, threads, environment, round_trips_ns)",
 		"create temp table clocks (run_id, process, at_ns, least_ns, most_ns, round_trip_ns)",
 	}},
 	{10, map[string][]string{
-		"phases": {"null as hosts"},
-		"faults": {"null as lifted_ns", "null as watches_missed", "null as watches_late", "null as watch_delay_ns", "null as watch_delay_before_ns"},
+		"phases":       {"null as hosts"},
+		"hosts":        {"null as round_trips_ns"},
+		"node_seconds": {"null as sent_bytes", "null as received_bytes"},
+		"faults":       {"null as lifted_ns", "null as watches_missed", "null as watches_late", "null as watch_delay_ns", "null as watch_delay_before_ns"},
 	}, nil},
 }
 
 // born is the schema that made a table to which a later one added columns.
-var born = map[string]int64{"faults": 8}
+var born = map[string]int64{"faults": 8, "hosts": 9}
 
 // uidOf is the uid that migration 4 gives a row that has none: so who refers to the
 // row is right before and after.

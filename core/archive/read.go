@@ -279,6 +279,8 @@ var processTable = table[record.Process]{"node_seconds", []column[record.Process
 	{"sum(read_bytes)", func(p *record.Process) any { return &p.ReadBytes }},
 	{"sum(written_bytes)", func(p *record.Process) any { return &p.WrittenBytes }},
 	{"sum(handed_bytes)", func(p *record.Process) any { return &p.HandedBytes }},
+	{"sum(sent_bytes)", func(p *record.Process) any { return &p.SentBytes }},
+	{"sum(received_bytes)", func(p *record.Process) any { return &p.ReceivedBytes }},
 }}
 
 // Events returns what happened during a run, in the order of time.

@@ -25,6 +25,8 @@ var keyColumns = map[string]string{
 		else coalesce(r.guarantees ->> '$.durability', 'not-known') end`,
 	"held-by":    "coalesce(r.guarantees ->> '$.held_by', iif(r.guarantees ->> '$.durability' is null, 'not-known', 'majority'))",
 	"node-hosts": "(select group_concat(value, ',') from json_each(r.setup, '$.node_hosts'))",
+	"hosts":      "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
+	"endpoints":  "(select group_concat(value, ',' order by value) from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external')",
 	"distance":   "r.setup ->> '$.distance'",
 	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
 	"plugin":     "substr(r.plugin_sha256, 1, 12)",

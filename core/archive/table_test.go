@@ -40,6 +40,9 @@ func fillIn(t *testing.T, v reflect.Value, n *int64) {
 		case *[]byte:
 			*at = []byte{byte(*n)}
 			continue
+		case *map[string]time.Duration:
+			*at = map[string]time.Duration{"n": time.Duration(*n)}
+			continue
 		case *map[string]record.Surroundings:
 			*at = map[string]record.Surroundings{"n": {ForeignCPUSeconds: float64(*n), Pressure: 1}}
 			continue

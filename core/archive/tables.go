@@ -189,6 +189,8 @@ var nodeSecondTable = table[record.NodeSecond]{"node_seconds", []column[record.N
 	{"read_bytes", func(s *record.NodeSecond) any { return &s.ReadBytes }},
 	{"written_bytes", func(s *record.NodeSecond) any { return &s.WrittenBytes }},
 	{"handed_bytes", func(s *record.NodeSecond) any { return &s.HandedBytes }},
+	{"sent_bytes", func(s *record.NodeSecond) any { return &s.SentBytes }},
+	{"received_bytes", func(s *record.NodeSecond) any { return &s.ReceivedBytes }},
 }}
 
 var failureTable = table[record.Failure]{"failures", []column[record.Failure]{
@@ -253,6 +255,7 @@ var hostTable = table[record.Host]{"hosts", []column[record.Host]{
 		return within[record.Threads, int]{&h.Threads, func(t *record.Threads) *int { return &t.Count }}
 	}},
 	{"environment", func(h *record.Host) any { return encodedIn(&h.Environment, record.Environment{}) }},
+	{"round_trips_ns", func(h *record.Host) any { return encodedIf[map[string]time.Duration]{&h.RoundTrips} }},
 }}
 
 var clockTable = table[record.Clock]{"clocks", []column[record.Clock]{

@@ -86,7 +86,7 @@ func besides(sides []*Side, keys, asked []string) []string {
 			switch {
 			case slices.Equal(a, b), key.Role == selection.Single, slices.Contains(keys, name), slices.Contains(asked, name):
 				continue
-			case stores && (name == "store" || name == "plugin" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
+			case stores && (name == "store" || name == "plugin" || name == "endpoints" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
 				continue // each store has its own, or lacks it
 			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && slices.Contains(slices.Concat(a, b), ""):
 				continue // so has each workload

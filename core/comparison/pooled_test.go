@@ -27,6 +27,8 @@ func TestUnlikeRunsAreRowsOfTheirOwn(t *testing.T) {
 		"an option":           {func(r *made) { r.Options = map[string]string{"sync": "no"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, sync no"}},
 		"durability":          {func(r *made) { r.Durability = "memory" }, []string{"etcd, 1 node, 10 threads, durability fsync", "etcd, 1 node, 10 threads, durability memory"}},
 		"what reads promise":  {func(r *made) { r.Promised = "sequential" }, []string{"etcd, 1 node, 10 threads, promised linearizable", "etcd, 1 node, 10 threads, promised sequential"}},
+		"the load's host":     {func(r *made) { r.Hosts = []string{"ssh:far"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, hosts ssh:far"}},
+		"another cluster":     {func(r *made) { r.Endpoints = []string{"b:1", "a:1"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, endpoints a:1,b:1"}},
 		"an external store":   {func(r *made) { r.Folder = "" }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, filesystem ext4"}},
 	}
 	for name, c := range cases {

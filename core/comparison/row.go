@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -72,6 +73,13 @@ func (r *Run) Value(key string) string {
 		return string(r.Setup.Reads)
 	case selection.NodeHosts:
 		return strings.Join(r.Setup.NodeHosts, ",")
+	case "hosts":
+		return strings.Join(r.Setup.Hosts, ",")
+	case "endpoints":
+		if !r.Setup.External {
+			return ""
+		}
+		return strings.Join(slices.Sorted(slices.Values(r.Setup.Endpoints)), ",")
 	case selection.Distance:
 		return r.Setup.Distance
 	case "promised":

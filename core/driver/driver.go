@@ -152,6 +152,8 @@ type Setup struct {
 	// NodeHosts names the machines that the nodes live on, in turn, where that is not the
 	// plugin's own.
 	NodeHosts []string `json:"node_hosts,omitempty"`
+	// Hosts names the machines that the load comes from, where that is not benchctl's alone.
+	Hosts []string `json:"hosts,omitempty"`
 	// Distance is how long it takes from node to node and back, such as 2ms, beside what the
 	// network takes by itself; empty: nothing was asked for.
 	Distance string `json:"distance,omitempty"`

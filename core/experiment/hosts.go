@@ -38,8 +38,14 @@ func (t Terms) checkDivided(r Run) error {
 	if why := r.load.Undivided(); why != "" {
 		return fault.Errorf(ErrHosts, "workload %s: %s: name one host, this machine", r.Workload, why)
 	}
-	if r.Threads < len(t.Hosts) {
-		return fault.Errorf(ErrHosts, "%s cannot be divided among %d load generators: use more threads, or fewer hosts", count(r.Threads, "thread"), len(t.Hosts))
+	return r.CheckGenerators(len(t.Hosts))
+}
+
+// CheckGenerators refuses a run that has no thread for some of so many load generators. They
+// may be more than the plan has names of hosts: pods have one together.
+func (r Run) CheckGenerators(n int) error {
+	if r.Threads < n {
+		return fault.Errorf(ErrHosts, "%s cannot be divided among %d load generators: use more threads, or fewer hosts", count(r.Threads, "thread"), n)
 	}
 	return nil
 }
@@ -152,61 +158,20 @@ func (r *running) execute(ctx context.Context, request protocol.RunRequest, into
 	return l.Run(ctx, request, into)
 }
 
-// archiveHosts archives where the load generators and the nodes of a run are, if not all
-// is as usual.
-func (r *running) archiveHosts(ctx context.Context, p prepared) error {
-	if !r.execution.plan.led() {
-		return nil
+// loadNotes says which machines the load comes from, unless it is this one alone.
+func (e *execution) loadNotes(ctx context.Context, d *deployment) ([]string, error) {
+	if e.plan.distant() == "" {
+		return nil, nil
 	}
-	d := r.deployment
-	for i, part := range protocol.Divide(r.run.Threads, len(d.generators)) {
-		g := d.generators[i]
-		environment, err := r.execution.environmentOf(ctx, g.host, g.on)
+	machines := machineNotes{}
+	for _, g := range d.generators {
+		environment, err := e.environmentOf(ctx, g.host, g.on)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		err = r.writer.Host(record.Host{
-			Process: record.ClientName(i), Host: g.host, Environment: environment,
-			Threads: &record.Threads{First: part.First, Count: part.Threads},
-		})
-		if err != nil {
-			return err
-		}
+		machines.add(g.on.About(), environment)
 	}
-	if d.cluster == nil {
-		return nil
-	}
-	for i, node := range d.cluster.Running() {
-		name, on := Local, host.This
-		if hosts := p.site.hosts; len(hosts) > 0 { // which nodes are dealt to in turn
-			name, on = p.site.names[i%len(hosts)], hosts[i%len(hosts)]
-		}
-		environment, err := r.execution.environmentOf(ctx, name, on)
-		if err != nil {
-			return err
-		}
-		if err := r.writer.Host(record.Host{Process: node, Host: name, Environment: environment}); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// environmentOf returns the machine that a host is. It is looked at once.
-func (e *execution) environmentOf(ctx context.Context, name string, on host.Host) (record.Environment, error) {
-	if name == Local {
-		return e.environment, nil
-	}
-	known, ok := e.machines[name]
-	if !ok {
-		machine, err := on.Machine(ctx, "")
-		if err != nil {
-			return known, err
-		}
-		known = machine.Environment
-		e.machines[name] = known
-	}
-	return known, nil
+	return machines.of("load from"), nil
 }
 
 // away returns how many processors the load generators that are on other hosts may use.

@@ -78,6 +78,11 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if len(run.Env) > 0 {
 		p.guarantees.Notes = append(p.guarantees.Notes, "added to the environment of plugin and servers: "+format.Pairs(run.Env))
 	}
+	from, err := e.loadNotes(ctx, d)
+	if err != nil {
+		return p, &runFault{err}
+	}
+	p.guarantees.Notes = append(p.guarantees.Notes, from...)
 	if !p.deployed() {
 		return p, nil
 	}

@@ -221,6 +221,10 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 	if err != nil {
 		return driver.Setup{}, &Refused{err.Error()}
 	}
+	var hosts []string
+	if p.distant() != "" {
+		hosts = p.Hosts
+	}
 	return driver.Setup{
 		Nodes:     run.Nodes,
 		Reads:     run.Reads,
@@ -229,6 +233,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		Endpoints: run.Endpoints,
 		External:  len(run.Endpoints) > 0,
 		NodeHosts: run.NodeHosts,
+		Hosts:     hosts,
 		Distance:  run.Distance,
 		Timeout:   p.Timeout,
 	}, nil

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"sync"
 	"time"
@@ -201,7 +200,6 @@ func (r *running) request(p prepared) protocol.RunRequest {
 		Threads:      r.run.Threads,
 		Seed:         r.run.Seed,
 		KeyPrefix:    r.keys,
-		SpillDir:     os.TempDir(),
 		StartTimeout: startTimeout,
 		Verify:       cmp.Or(r.execution.plan.Verify, load.VerifyReadBack),
 	}

@@ -47,7 +47,7 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 	s.truly = true
 	s.dir = e.plan.DataDir // if it is not said, each host knows its own
 	var filesystems []string
-	machines := map[string][]string{} // where hosts are, by what they are
+	machines := machineNotes{}
 	for i, on := range s.hosts {
 		m, err := on.Machine(ctx, s.dir)
 		if err != nil {
@@ -58,18 +58,35 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 		if !slices.Contains(filesystems, m.Filesystem) {
 			filesystems = append(filesystems, m.Filesystem)
 		}
-		what, about := format.Machine(m.CPU, m.Cores, m.MemoryBytes), on.About()
-		if where := cmp.Or(about.Made, about.Name+" at "+about.Address); !slices.Contains(machines[what], where) {
-			machines[what] = append(machines[what], where)
-		}
+		about := on.About()
+		machines.add(about, m.Environment)
 		s.warnOfMemory(cmp.Or(about.Made, about.Name), m.Filesystem)
 	}
-	for _, what := range slices.Sorted(maps.Keys(machines)) {
-		s.notes = append(s.notes, fmt.Sprintf("nodes on %s: %s", strings.Join(machines[what], ", "), what))
-	}
+	s.notes = machines.of("nodes on")
 	s.environment.Filesystem = strings.Join(filesystems, ", ")
 	s.environment.ID, err = e.executor.Archive.Environment(ctx, s.environment)
 	return s, err
+}
+
+// machineNotes has where hosts are, by what they are.
+type machineNotes map[string][]string
+
+func (m machineNotes) add(about host.About, e record.Environment) {
+	what, where := format.Machine(e.CPU, e.Cores, e.MemoryBytes), cmp.Or(about.Made, about.Name+" at "+about.Address)
+	if about.Name == "" {
+		where = "this machine"
+	}
+	if !slices.Contains(m[what], where) {
+		m[what] = append(m[what], where)
+	}
+}
+
+// of returns a note for each kind of machine, which begins with what is there.
+func (m machineNotes) of(there string) (notes []string) {
+	for _, what := range slices.Sorted(maps.Keys(m)) {
+		notes = append(notes, fmt.Sprintf("%s %s: %s", there, strings.Join(m[what], ", "), what))
+	}
+	return notes
 }
 
 // DataHere is the folder of this machine in which nodes keep their data; where all have

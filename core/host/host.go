@@ -32,6 +32,9 @@ type Host interface {
 	Processes
 	// Dial connects to a socket as a program on the host does: tcp, or unix with a path.
 	Dial(ctx context.Context, network, address string) (net.Conn, error)
+	// RoundTrip returns how long the host waits for an answer from a TCP port, at the least.
+	// That nobody listens there is an answer too.
+	RoundTrip(ctx context.Context, address string) (time.Duration, error)
 	// Close ends all that was started and removes all that was made. It may be called twice.
 	Close() error
 }
@@ -132,6 +135,9 @@ type Process interface {
 type Usage struct {
 	Processes map[int]machine.Usage
 	Groups    map[string]machine.Usage
+	// Bytes that the whole host has sent to others and received from them; nil unless it was
+	// made for one node or load generator, whose they are then.
+	SentBytes, ReceivedBytes *int64
 }
 
 // Kill ends processes and all that they have started, and waits until they are gone.
@@ -147,7 +153,6 @@ func Kill(processes ...Process) {
 // Stop asks a process to end, and kills it when it has not after some time.
 func Stop(p Process, within time.Duration) {
 	p.Signal(syscall.SIGTERM)
-	p.Signal(syscall.SIGCONT) // one that is paused could not end
 	p.Signal(syscall.SIGCONT) // one that is paused could not end
 	select {
 	case <-p.Ended():

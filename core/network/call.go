@@ -27,6 +27,7 @@ type request struct {
 	Build   int     `json:",omitempty"` // the number of hosts
 	Change  *change `json:",omitempty"`
 	Traffic bool    `json:",omitempty"`
+	Carried *int    `json:",omitempty"` // the number of a host
 	Dial    *socket `json:",omitempty"`
 	Listen  *socket `json:",omitempty"`
 	Run     *run    `json:",omitempty"`
@@ -43,6 +44,7 @@ type answer struct {
 	Error     string        `json:",omitempty"`
 	Errno     syscall.Errno `json:",omitempty"` // what the kernel said
 	Traffic   []passage     `json:",omitempty"`
+	Carried   Carried       `json:",omitzero"`
 	Processor time.Duration `json:",omitempty"` // time that the hub has used
 	How       string        `json:",omitempty"` // a process has ended
 }

@@ -22,6 +22,16 @@ type Host struct {
 	hub     *hubProcess
 }
 
+// Carried is how many bytes have passed the interface of a host, headers included.
+type Carried struct{ Sent, Received int64 }
+
+// Carried returns what has so far. Unlike Network.Traffic it costs the same however many hosts
+// there are.
+func (h *Host) Carried(ctx context.Context) (Carried, error) {
+	a, err := h.hub.ask(ctx, request{Carried: &h.number})
+	return a.Carried, err
+}
+
 // Dial connects as a program on the host does: over tcp, udp or unix.
 func (h *Host) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	f, err := h.open(ctx, request{Dial: &socket{h.number, network, address}})

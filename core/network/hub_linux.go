@@ -100,6 +100,8 @@ func (h *hub) do(c *conversation, r request) (a answer, opened []*os.File, err e
 		err = h.build(r.Build)
 	case r.Change != nil:
 		err = h.links.change(*r.Change)
+	case r.Carried != nil:
+		a.Carried, err = h.links.carried(*r.Carried)
 	case r.Traffic:
 		a.Traffic, err = h.links.traffic()
 		a.Processor = processorTime()

@@ -206,3 +206,13 @@ func (l *links) traffic() ([]passage, error) {
 	}
 	return all, nil
 }
+
+// carried reads the counters of a host's interface.
+func (l *links) carried(host int) (Carried, error) {
+	own, err := l.hosts[host].interfaces.LinkByName(inner)
+	if err != nil {
+		return Carried{}, err
+	}
+	counted := own.Attrs().Statistics
+	return Carried{Sent: int64(counted.TxBytes), Received: int64(counted.RxBytes)}, nil
+}

@@ -16,6 +16,8 @@ type usage struct {
 	group machine.Usage // of it, that of its control group, which outlives it
 	pid   int
 	at    time.Duration // when it was looked at, from the run's zero
+
+	sent, received *int64 // by its host, which outlives it
 }
 
 // Sample reports every second what the processes of a cluster (nil: none) and
@@ -50,12 +52,13 @@ func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host,
 				before.group = nothing()
 			}
 			if before.pid != n.pid { // it was started in this second
-				before = usage{at: late + n.at.Sub(began), Usage: before.group}
+				before = usage{at: late + n.at.Sub(began), Usage: before.group, sent: before.sent, received: before.received}
 			}
 			report(record.NodeSecond{
 				Node: name, Second: second, Seconds: (now.at - before.at).Seconds(), RSSBytes: now.RSSBytes,
 				CPUSeconds: max(now.CPUSeconds-before.CPUSeconds, 0), ReadBytes: max(now.ReadBytes-before.ReadBytes, 0),
 				WrittenBytes: since(now.WrittenBytes, before.WrittenBytes), HandedBytes: since(now.HandedBytes, before.HandedBytes),
+				SentBytes: since(now.sent, before.sent), ReceivedBytes: since(now.received, before.received),
 			})
 		}
 	}
@@ -121,7 +124,7 @@ func nothing() machine.Usage { return machine.Usage{WrittenBytes: new(int64), Ha
 // usage adds up what the processes of a node have used. lives is false if one of
 // them has ended.
 func (s started) usage(used host.Usage) (u usage, lives bool) {
-	u = usage{Usage: nothing(), group: nothing(), pid: s.pid}
+	u = usage{Usage: nothing(), group: nothing(), pid: s.pid, sent: used.SentBytes, received: used.ReceivedBytes}
 	for _, pid := range s.processes {
 		of, lives := used.Processes[pid]
 		if !lives {

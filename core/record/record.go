@@ -277,9 +277,11 @@ type Host struct {
 	Host        string      `json:"host"`
 	Threads     *Threads    `json:"threads,omitempty"` // nil: it is a node
 	Environment Environment `json:"environment"`
+	// RoundTrips are those to the nodes on other hosts that answered before the load began, by name.
+	RoundTrips map[string]time.Duration `json:"round_trips_ns,omitempty"`
 }
 
-// Threads are those of one of several load generators.
+// Threads are those of a load generator.
 type Threads struct {
 	First int `json:"first"` // number of the first one
 	Count int `json:"count"`
@@ -307,6 +309,9 @@ type NodeSecond struct {
 	ReadBytes    int64   `json:"read_bytes"`
 	WrittenBytes *int64  `json:"written_bytes,omitempty"` // that reached storage; nil where the system does not say it truly
 	HandedBytes  *int64  `json:"handed_bytes,omitempty"`  // that it handed to the system, for files and sockets; nil where it is not known
+	// What passed its link, headers included; nil unless it has a host of a network for itself.
+	SentBytes     *int64 `json:"sent_bytes,omitempty"`
+	ReceivedBytes *int64 `json:"received_bytes,omitempty"`
 }
 
 // Cost is what the processes of all nodes used in the whole seconds of a measured
@@ -322,13 +327,15 @@ type Cost struct {
 
 // Process is what a process used in a whole run: its seconds put together.
 type Process struct {
-	Name         string  `json:"name"`    // of the node, or ClientNode
-	Seconds      float64 `json:"seconds"` // in which it was sampled
-	CPUSeconds   float64 `json:"cpu_seconds"`
-	MaxRSSBytes  int64   `json:"max_rss_bytes"`
-	ReadBytes    int64   `json:"read_bytes"`
-	WrittenBytes *int64  `json:"written_bytes,omitempty"` // as of a NodeSecond
-	HandedBytes  *int64  `json:"handed_bytes,omitempty"`
+	Name          string  `json:"name"`    // of the node, or ClientNode
+	Seconds       float64 `json:"seconds"` // in which it was sampled
+	CPUSeconds    float64 `json:"cpu_seconds"`
+	MaxRSSBytes   int64   `json:"max_rss_bytes"`
+	ReadBytes     int64   `json:"read_bytes"`
+	WrittenBytes  *int64  `json:"written_bytes,omitempty"` // as of a NodeSecond
+	HandedBytes   *int64  `json:"handed_bytes,omitempty"`
+	SentBytes     *int64  `json:"sent_bytes,omitempty"`
+	ReceivedBytes *int64  `json:"received_bytes,omitempty"`
 }
 
 // Event is something that happened during a run.

@@ -153,6 +153,7 @@ func partsOf(r record.Account) []accountPart {
 		{"faults", "Faults", "What was done to the store on purpose, and what it cost.", faults(r)},
 		{"verified", "Verified", "Whether the store did what it acknowledged.", verdicts(r)},
 		{"machine", "The machine meanwhile", "What others did on it while the phases were on.", surroundings(r)},
+		{"hosts", "Hosts", "", hosts(r)},
 		{"processes", "Processes", "", processes(r)},
 		{"events", "Events", "Times count from the moment at which the load began.", events(r)},
 	}, func(p accountPart) bool { return len(p.table.Rows) == 0 })
@@ -194,12 +195,6 @@ func facts(r record.Account) Table {
 	} else {
 		add("nodes, threads", "%s, %d", known(r.Nodes, kindOf(r)), r.Threads)
 	}
-	if generators, nodes := hosts(r); generators != "" {
-		add("load generators", "%s", generators)
-		if nodes != "" {
-			add("hosts of nodes", "%s", nodes)
-		}
-	}
 	if off, trip := clocks(r); off > 0 {
 		add("clocks", "times of the load generators are comparable within %s; a question to one took %s", format.Duration(off), format.Duration(trip))
 	}
@@ -234,34 +229,6 @@ func facts(r record.Account) Table {
 		}
 	}
 	return t
-}
-
-// hosts says on which host each load generator was, with its threads, and each node.
-func hosts(r record.Account) (generators, nodes string) {
-	var loads, others []string
-	for _, h := range r.Hosts {
-		if t := h.Threads; t != nil {
-			loads = append(loads, fmt.Sprintf("%s on %s (threads %d to %d)", h.Process, h.Host, t.First, t.First+t.Count-1))
-		} else {
-			others = append(others, h.Process+" on "+h.Host)
-		}
-	}
-	return strings.Join(loads, ", "), strings.Join(others, ", ")
-}
-
-// clocks returns by how much times of two load generators may be off at most, and how long
-// a question to the furthest took.
-func clocks(r record.Account) (off, trip time.Duration) {
-	most := map[string]time.Duration{}
-	for _, c := range r.Clocks {
-		most[c.Process] = max(most[c.Process], c.Most, -c.Least)
-		trip = max(trip, c.RoundTrip)
-	}
-	all := slices.Sorted(maps.Values(most))
-	for _, of := range all[max(0, len(all)-2):] {
-		off += of
-	}
-	return off, trip
 }
 
 // kindOf is where the figures of a run come from, if not from benchctl.
@@ -391,6 +358,12 @@ func processes(r record.Account) Table {
 			p.Name, format.Duration(time.Duration(p.CPUSeconds * float64(time.Second))), cores(p),
 			format.Size(p.MaxRSSBytes), format.Size(p.ReadBytes), size(p.WrittenBytes), size(p.HandedBytes),
 		})
+	}
+	if slices.ContainsFunc(r.Processes, func(p record.Process) bool { return p.SentBytes != nil }) {
+		t.Columns = append(t.Columns, Column{"sent", true}, Column{"received", true})
+		for i, p := range r.Processes {
+			t.Rows[i] = append(t.Rows[i], size(p.SentBytes), size(p.ReceivedBytes))
+		}
 	}
 	return t
 }

@@ -64,6 +64,8 @@ var Keys = []Key{
 	{"machine", Runs, false, Decides, "the machine: a number, which comparisons explain"},
 	{"filesystem", Runs, false, Decides, "the filesystem that nodes keep their data in"},
 	{"generators", Runs, false, Decides, "load generators that its threads were divided among"},
+	{"hosts", Runs, false, Decides, "the machines that its load came from, such as ssh:load1, where that was not benchctl's alone"},
+	{"endpoints", Runs, false, Decides, "where a store that ran already was reached, in the order of the alphabet"},
 	{Origin, Runs, false, Choice, "where its figures come from: measured, external (another tool) or published"},
 	{"phase", Operations, false, Single, "a phase of the workload"},
 	{"op", Operations, false, Single, "an operation: create, set, get and so on"},

@@ -70,11 +70,11 @@ func TestAWorkloadIsSelectedWithItsVersion(t *testing.T) {
 }
 
 func TestTheKeyThatWasMeant(t *testing.T) {
-	given := []string{"env.RATE", "label.host", "option.sync", "param.rate", "param.sync"}
+	given := []string{"env.RATE", "label.rack", "option.sync", "param.rate", "param.sync"}
 	for key, want := range map[string]string{
 		"rate":  ` (did you mean param.rate?)`,
 		"sync":  ` (did you mean option.sync or param.sync?)`,
-		"hots":  ` (did you mean label.host?)`,
+		"rakc":  ` (did you mean label.rack?)`,
 		"stroe": ` (did you mean store?)`,
 		"größe": ``,
 	} {

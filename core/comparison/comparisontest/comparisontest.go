@@ -39,14 +39,15 @@ type Record struct {
 	Throughput               float64
 	P50, P90, P99, P999, Max time.Duration
 
-	Experiment      int64
-	Repeat          int
-	Cost            record.Cost // of the phase
-	Plugin          string      // SHA-256 of its binary
-	Machine, Folder string      // the processor's name, and the filesystem of the nodes' data; empty: there is none
-	Definition      string      // of the workload
-	Offered         record.Offered
-	Faults          []record.Fault // of the run
+	Experiment       int64
+	Repeat           int
+	Cost             record.Cost // of the phase
+	Plugin           string      // SHA-256 of its binary
+	Machine, Folder  string      // the processor's name, and the filesystem of the nodes' data; empty: there is none
+	Hosts, Endpoints []string    // that the load came from, and of a store that ran already
+	Definition       string      // of the workload
+	Offered          record.Offered
+	Faults           []record.Fault // of the run
 }
 
 // Measured returns what a comparison of records is made of.
@@ -118,7 +119,7 @@ func environment(known map[int64]record.Environment, r Record) int64 {
 
 func run(t testing.TB, r Record) record.Run {
 	t.Helper()
-	setup, err := json.Marshal(driver.Setup{Nodes: r.Nodes, Reads: r.Reads, Options: r.Options})
+	setup, err := json.Marshal(driver.Setup{Nodes: r.Nodes, Reads: r.Reads, Options: r.Options, Hosts: r.Hosts, Endpoints: r.Endpoints, External: len(r.Endpoints) > 0})
 	if err != nil {
 		t.Fatal(err)
 	}

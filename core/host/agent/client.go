@@ -180,6 +180,11 @@ func (r *remote) Dial(ctx context.Context, network, address string) (net.Conn, e
 	return connection{stream}, nil
 }
 
+func (r *remote) RoundTrip(ctx context.Context, address string) (took time.Duration, err error) {
+	err = r.ask(ctx, callRoundTrip, address, &took)
+	return took, err
+}
+
 // PlaceProgram sends the program unless the host has it.
 func (r *remote) PlaceProgram(ctx context.Context, p *host.Program, path string) error {
 	if is := machineOf(p.Path); is != 0 && r.about.Machine != 0 && is != r.about.Machine {

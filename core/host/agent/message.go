@@ -29,6 +29,7 @@ const (
 	callProgram      = "program"
 	callTakePorts    = "take-ports"
 	callReleasePorts = "release-ports"
+	callRoundTrip    = "round-trip"
 	callCheckPorts   = "check-ports"
 	callStart        = "start"
 	callUsage        = "usage"

@@ -83,6 +83,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		callUsage:        asked(func(ctx context.Context, u used) (host.Usage, error) { return s.Usage(ctx, u.Processes, u.Groups) }),
 		callActivity:     asked(s.Activity),
 		callDial:         s.dial,
+		callRoundTrip:    asked(s.RoundTrip),
 		callClose:        told(func(context.Context, struct{}) error { return s.Close() }),
 	}[q.Call]
 	if does == nil {

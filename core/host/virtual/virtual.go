@@ -54,6 +54,17 @@ func (v *virtual) Dial(ctx context.Context, network, address string) (net.Conn, 
 	return v.on.Dial(ctx, network, address)
 }
 
+// Usage has the traffic of the host too.
+func (v *virtual) Usage(ctx context.Context, processes []int, groups []string) (host.Usage, error) {
+	used, err := v.Host.Usage(ctx, processes, groups)
+	if err != nil {
+		return used, err
+	}
+	carried, err := v.on.Carried(ctx)
+	used.SentBytes, used.ReceivedBytes = &carried.Sent, &carried.Received
+	return used, err
+}
+
 func (v *virtual) MakeFolder(ctx context.Context, f host.Folder) (string, error) {
 	return v.here.MakeFolder(ctx, f)
 }

@@ -1,0 +1,126 @@
+package experiment
+
+import (
+	"cmp"
+	"context"
+	"net"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// placed is a load generator or a node, on its host.
+type placed struct {
+	record.Host
+	on host.Host
+}
+
+// archiveHosts archives where the load generators and the nodes of a run are and how far apart,
+// unless the plugin and its nodes are alone on this machine.
+func (r *running) archiveHosts(ctx context.Context, p prepared) (err error) {
+	if !r.execution.plan.led() && len(r.run.NodeHosts) == 0 {
+		return nil
+	}
+	nodes := r.placedNodes(p.site)
+	all := append(r.placedGenerators(), nodes...)
+	measureRoundTrips(ctx, all, nodes)
+	for _, process := range all {
+		if process.Environment, err = r.execution.environmentOf(ctx, process.Host.Host, process.on); err != nil {
+			return err
+		}
+		if err := r.writer.Host(process.Host); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *running) placedGenerators() (all []*placed) {
+	generators := r.deployment.generators
+	if !r.execution.plan.led() {
+		on := r.deployment.pluginHost()
+		generators = []loadGenerator{{host: cmp.Or(on.About().Name, Local), on: on}}
+	}
+	for i, part := range protocol.Divide(r.run.Threads, len(generators)) {
+		threads := &record.Threads{First: part.First, Count: part.Threads}
+		all = append(all, &placed{record.Host{Process: record.ClientName(i), Host: generators[i].host, Threads: threads}, generators[i].on})
+	}
+	return all
+}
+
+func (r *running) placedNodes(at site) (all []*placed) {
+	d := r.deployment
+	if d.cluster == nil {
+		return nil
+	}
+	for i, node := range d.cluster.Running() {
+		name, on := Local, host.This
+		if n := len(at.hosts); n > 0 { // which nodes are dealt to in turn
+			name, on = at.names[i%n], at.hosts[i%n]
+		} else if d.links != nil {
+			on = d.links.Hosts()[i]
+			name = on.About().Name
+		}
+		all = append(all, &placed{record.Host{Process: node, Host: name}, on})
+	}
+	return all
+}
+
+// roundTripsWithin bounds how long a run waits for its round trips: a firewall may be silent.
+const roundTripsWithin = 10 * time.Second
+
+// measureRoundTrips measures those from some processes to the nodes on other hosts. It asks at a
+// port such as nodes have, which is open to the others, and at which it disturbs nobody.
+func measureRoundTrips(ctx context.Context, from, nodes []*placed) {
+	ctx, cancel := context.WithTimeout(ctx, roundTripsWithin)
+	defer cancel()
+	var asking sync.WaitGroup
+	var mu sync.Mutex
+	for _, node := range nodes {
+		ports, err := node.on.TakePorts(ctx, 1)
+		if err != nil {
+			continue // of a host that is lost its nodes tell
+		}
+		defer node.on.ReleasePorts(ports...)
+		address := net.JoinHostPort(node.on.About().Address, strconv.Itoa(ports[0]))
+		for _, process := range from {
+			if process.on == node.on {
+				continue
+			}
+			asking.Go(func() {
+				took, err := process.on.RoundTrip(ctx, address)
+				if err != nil {
+					return
+				}
+				mu.Lock()
+				defer mu.Unlock()
+				if process.RoundTrips == nil {
+					process.RoundTrips = map[string]time.Duration{}
+				}
+				process.RoundTrips[node.Process] = took
+			})
+		}
+	}
+	asking.Wait()
+}
+
+// environmentOf returns the machine that a host is. It is looked at once.
+func (e *execution) environmentOf(ctx context.Context, name string, on host.Host) (record.Environment, error) {
+	if on.About().Here {
+		return e.environment, nil
+	}
+	known, ok := e.machines[name]
+	if !ok {
+		machine, err := on.Machine(ctx, "")
+		if err != nil {
+			return known, err
+		}
+		known = machine.Environment
+		e.machines[name] = known
+	}
+	return known, nil
+}

@@ -1,0 +1,43 @@
+package report
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// hosts says where each load generator and node was, and how far from the nodes on other hosts.
+func hosts(r record.Account) Table {
+	t := Table{Columns: []Column{{"process", false}, {"threads", false}, {"host", false}, {"machine", false}, {"round trip to the nearest node", true}, {"the furthest", true}}}
+	for _, h := range r.Hosts {
+		threads, nearest, furthest := "–", "–", "–"
+		if of := h.Threads; of != nil {
+			threads = fmt.Sprintf("%d to %d", of.First, of.First+of.Count-1)
+		}
+		if trips := slices.Sorted(maps.Values(h.RoundTrips)); len(trips) > 0 {
+			nearest, furthest = format.Duration(trips[0]), format.Duration(trips[len(trips)-1])
+		}
+		e := h.Environment
+		t.Rows = append(t.Rows, []string{h.Process, threads, h.Host, format.Machine(e.CPU, e.Cores, e.MemoryBytes), nearest, furthest})
+	}
+	return t
+}
+
+// clocks returns by how much times of two load generators may be off at most, and how long
+// a question to the furthest took.
+func clocks(r record.Account) (off, trip time.Duration) {
+	most := map[string]time.Duration{}
+	for _, c := range r.Clocks {
+		most[c.Process] = max(most[c.Process], c.Most, -c.Least)
+		trip = max(trip, c.RoundTrip)
+	}
+	all := slices.Sorted(maps.Values(most))
+	for _, of := range all[max(0, len(all)-2):] {
+		off += of
+	}
+	return off, trip
+}
