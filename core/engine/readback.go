@@ -25,11 +25,13 @@ import (
 // Bounds of what is read back after a phase, so that it takes a moment and no
 // more.
 const (
-	readBackKeys   = 1000             // whose values are looked at, at most
-	readBackListed = 200_000          // keys that are counted in one list, at most
-	readBackFor    = 5 * time.Second  // in which they are begun to be looked at; a distant store has fewer
-	readBackWithin = 10 * time.Second // for all of it
-	readBackLate   = 2 * time.Second  // for a read that may be late
+	readBackKeys   = 1000                  // whose values are looked at, at most
+	readBackListed = 200_000               // keys that are counted in one list, at most
+	readBackFor    = 5 * time.Second       // in which they are begun to be looked at; a distant store has fewer
+	readBackAway   = 10 * time.Second      // for sessions that are still looking for a node
+	readBackWithin = 20 * time.Second      // for all of it
+	readBackPause  = 20 * time.Millisecond // before a question is asked again
+	readBackLate   = 2 * time.Second       // for a read that may be late
 	// Keys that all threads remember together, at most: more would make the
 	// threads wait for memory, and only readBackKeys of them are looked at.
 	ledgerRoom      = 8 << 10
@@ -50,7 +52,8 @@ const (
 // sessions than those that wrote them.
 type verifier struct {
 	*engine
-	filled bool // all keys that threads share were created
+	filled    bool      // all keys that threads share were created
+	awayUntil time.Time // sessions may look for a node
 
 	others           []*memory // of the threads of other load generators
 	expiredElsewhere bool      // sessions of theirs
@@ -144,6 +147,7 @@ func (v *verifier) readBack(ctx context.Context) record.Verdict {
 		verdict.Result, verdict.Detail = record.Undecided, keysHaveExpired
 		return verdict
 	}
+	v.awayUntil = time.Now().Add(readBackAway)
 	unsynced := v.sync(ctx)
 	var ledgers []*ledger.Ledger
 	for _, m := range v.memories() {
@@ -277,10 +281,23 @@ func (v *verifier) sync(ctx context.Context) error {
 	var group errgroup.Group
 	for _, w := range v.workers {
 		if s, ok := w.session.(driver.Syncer); ok {
-			group.Go(func() error { return s.Sync(ctx) })
+			group.Go(func() error { return v.answered(ctx, func() error { return s.Sync(ctx) }) })
 		}
 	}
 	return group.Wait()
+}
+
+// answered asks again while no node answers. That all nodes serve after a fault does not
+// mean that each session has found one, and to give up then would let a loss pass.
+func (v *verifier) answered(ctx context.Context, ask func() error) error {
+	for {
+		err := ask()
+		class := driver.Classify(err)
+		if class != driver.Unavailable && class != driver.Timeout || ctx.Err() != nil || time.Now().After(v.awayUntil) {
+			return err
+		}
+		time.Sleep(readBackPause)
+	}
 }
 
 // settled asks again while an answer that is not right may just be late.
@@ -290,7 +307,7 @@ func (v *verifier) settled(ctx context.Context, ask func() finding) finding {
 		return found
 	}
 	for late := time.Now().Add(readBackLate); found.violation != "" && time.Now().Before(late) && ctx.Err() == nil; found = ask() {
-		time.Sleep(readBackLate / 100)
+		time.Sleep(readBackPause)
 	}
 	return found
 }
@@ -298,7 +315,11 @@ func (v *verifier) settled(ctx context.Context, ask func() finding) finding {
 // readKey compares a key's value with what may be there.
 func (v *verifier) readKey(ctx context.Context, session int, key string, e ledger.Expectation) finding {
 	return v.settled(ctx, func() finding {
-		value, err := v.workers[session].session.Get(ctx, []byte(key))
+		var value []byte
+		err := v.answered(ctx, func() (err error) {
+			value, err = v.workers[session].session.Get(ctx, []byte(key))
+			return err
+		})
 		switch {
 		case errors.Is(err, driver.ErrNotFound):
 			if e.Absent {
@@ -372,7 +393,11 @@ func (c *countable) add(t tally) {
 
 func (v *verifier) count(ctx context.Context, session int, c countable) finding {
 	return v.settled(ctx, func() finding {
-		keys, err := v.workers[session].session.List(ctx, []byte(c.folder))
+		var keys []string
+		err := v.answered(ctx, func() (err error) {
+			keys, err = v.workers[session].session.List(ctx, []byte(c.folder))
+			return err
+		})
 		if err != nil {
 			return finding{undecided: fmt.Sprintf("%s could not be listed: %v", c.folder, err)}
 		}
