@@ -4,8 +4,8 @@ package workloads
 import (
 	"embed"
 	"fmt"
+	"io/fs"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/spelling"
@@ -23,17 +23,9 @@ func Schema() []byte { return schema }
 
 // All returns every shipped definition, by name.
 func All() ([]*workload.Definition, error) {
-	entries, err := files.ReadDir(".")
-	if err != nil {
-		return nil, err
-	}
 	var definitions []*workload.Definition
-	for _, entry := range entries {
-		source, err := files.ReadFile(entry.Name())
-		if err != nil {
-			return nil, err
-		}
-		definition, err := workload.Parse(entry.Name(), source)
+	for _, name := range names() {
+		definition, err := parse(name)
 		if err != nil {
 			return nil, err
 		}
@@ -44,23 +36,29 @@ func All() ([]*workload.Definition, error) {
 
 // Find returns the shipped definition with a name, or with name@version.
 func Find(ref string) (*workload.Definition, error) {
-	definitions, err := All()
+	name, _, versioned := strings.Cut(ref, "@")
+	meant := ""
+	if shipped := names(); !slices.Contains(shipped, name) {
+		meant = spelling.Meant(name, shipped)
+	} else if d, err := parse(name); err != nil || !versioned || ref == d.Ref() {
+		return d, err
+	}
+	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
+}
+
+// names are those of the definitions: each is in a file of its name.
+func names() []string {
+	all, _ := fs.Glob(files, "*.yaml") // fails by its pattern only
+	for i, file := range all {
+		all[i] = strings.TrimSuffix(file, ".yaml")
+	}
+	return all
+}
+
+func parse(name string) (*workload.Definition, error) {
+	source, err := files.ReadFile(name + ".yaml")
 	if err != nil {
 		return nil, err
 	}
-	name, version, versioned := strings.Cut(ref, "@")
-	for _, d := range definitions {
-		if d.Name == name && (!versioned || version == strconv.Itoa(d.Version)) {
-			return d, nil
-		}
-	}
-	names := make([]string, len(definitions))
-	for i, d := range definitions {
-		names[i] = d.Name
-	}
-	meant := ""
-	if !slices.Contains(names, name) { // else it is the version
-		meant = spelling.Meant(name, names)
-	}
-	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
+	return workload.Parse(name+".yaml", source)
 }

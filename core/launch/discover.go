@@ -83,9 +83,12 @@ func (s Search) List() []Found {
 		}
 		for _, entry := range entries {
 			name, ok := strings.CutPrefix(entry.Name(), protocol.BinaryPrefix)
+			if !ok || name == "" {
+				continue
+			}
 			path := filepath.Join(folder, entry.Name())
 			info, err := os.Stat(path)
-			if !ok || name == "" || err != nil || !info.Mode().IsRegular() {
+			if err != nil || !info.Mode().IsRegular() {
 				continue
 			}
 			found := Found{Name: name, Path: path, Hidden: seen[name], Plain: info.Mode()&0o111 == 0}
