@@ -29,10 +29,12 @@ demo: build
 # tests wait for stores more than they compute.
 AT_ONCE = 4
 RACING  = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... ./core/node ./core/machine ./core/network ./core/internal/... ./core/experiment ./core/archive ./plugins/...
-HEAVY   = Conformance|Passwords|TLS|Damaged|EveryChangeIs|VerifyFinds|KilledAtAnyMoment|KilledWhile|FullDisk|EverySchema|ArchivesOfOthers|OldArchive|ProcessesWrite|AnUpgrade|Upgrading
-HEAVIES = ./core/archive ./plugins/...
+HEAVY   = Conformance|Passwords|TLS|Damaged|EveryChangeIs|VerifyFinds|KilledAtAnyMoment|KilledWhile|FullDisk|EverySchema|ArchivesOfOthers|OldArchive|ProcessesWrite|AnUpgrade|Upgrading|ATornTail|DamageIsAnError|DeletionsSurvive|TheSameLogGives|SnapshotRoundTrip|BoundedInBytes|PercentilesAreThose|UnpacksToMuch|WhatCannotBeDecided
+HEAVIES = $(sort $(dir $(shell grep -rlE --include='*_test.go' '^func (Test|Fuzz)\w*($(HEAVY))' $(RACING:/...=))))
 OTHERS  = $(filter-out $(shell go list $(RACING)),$(shell go list ./...))
 TEST    = go test -ldflags='-s -w' -p $(AT_ONCE) -parallel 8 -timeout 30m
+# Or each process that a test starts with the race detector waits for a second at its end.
+export GORACE = atexit_sleep_ms=0
 
 test: check
 	go build ./...

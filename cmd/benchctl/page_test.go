@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	_ "embed" // axe-core
-	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -86,7 +85,8 @@ func browser(t *testing.T) context.Context {
 	if err != nil {
 		skipHere(t, "there is no chromium here")
 	}
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.UserDataDir(t.TempDir()), chromedp.WSURLReadTimeout(time.Minute))
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.UserDataDir(t.TempDir()), chromedp.WSURLReadTimeout(time.Minute),
+		chromedp.DisableGPU, chromedp.Flag("disable-smooth-scrolling", true))
 	allocated, stop := chromedp.NewExecAllocator(t.Context(), options...)
 	t.Cleanup(stop)
 	ctx, end := chromedp.NewContext(allocated)
@@ -121,6 +121,20 @@ func scripts(run bool) chromedp.Action[chromedp.Void] {
 		_, err := cdp.Call(ctx, t, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: !run})
 		return err
 	})
+}
+
+// expectAccessible lets axe look at the page. The strokes and glyphs of charts are taken out
+// first: those without a role or a title mean nothing to it, and take most of its time.
+func expectAccessible(ctx context.Context, t *testing.T) {
+	t.Helper()
+	evaluated[bool](ctx, t, `document.querySelectorAll("svg :is(use, path):empty:not([role], [tabindex], [aria-label])").forEach(e => e.remove());`+axe+";true")
+	found := evaluated[[]string](ctx, t, `axe.run(document, {runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"], resultTypes: ["violations"], selectors: false}).then(r => {
+		if (r.passes.length < 20) throw "axe did not look";
+		return r.violations.map(v => [v.id, v.help, v.nodes[0].html.slice(0, 300), v.nodes[0].failureSummary].join(": "))
+	})`)
+	for _, violation := range found {
+		t.Error(violation)
+	}
 }
 
 // TestAxeIsWhatItSaysItIs compares the file with its hash.
@@ -173,22 +187,7 @@ func TestThePageInABrowser(t *testing.T) {
 			if c.name != "desktop" { // what is in charts is the same everywhere, and takes axe most of its time
 				evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
 			}
-			evaluated[bool](ctx, t, axe+";true")
-			var found []struct {
-				ID    string `json:"id"`
-				Help  string `json:"help"`
-				Nodes []struct {
-					HTML    string `json:"html"`
-					Summary string `json:"failureSummary"`
-				} `json:"nodes"`
-			}
-			text := evaluated[string](ctx, t, `axe.run(document, {runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]}).then(r => { if (r.passes.length < 20) throw "axe did not look"; return JSON.stringify(r.violations) })`)
-			if err := json.Unmarshal([]byte(text), &found); err != nil {
-				t.Fatal(err)
-			}
-			for _, v := range found {
-				t.Errorf("%s: %s, at %d places, first %.300s\n%s", v.ID, v.Help, len(v.Nodes), v.Nodes[0].HTML, v.Nodes[0].Summary)
-			}
+			expectAccessible(ctx, t)
 			if least := evaluated[float64](ctx, t, leastContrast); least < 4.5 {
 				t.Errorf("a text has a contrast of %.2f", least)
 			}

@@ -76,11 +76,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 			if title := evaluated[string](ctx, t, `document.title`); !strings.Contains(title, "a.db") {
 				t.Errorf("the title is %q", title)
 			}
-			evaluated[bool](ctx, t, axe+";true")
-			if found := evaluated[[]string](ctx, t, `axe.run(document, {runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]})
-				.then(r => r.violations.map(v => v.id + ": " + v.help + ": " + v.nodes[0].html.slice(0, 300)))`); len(found) > 0 {
-				t.Errorf("axe finds\n%s", strings.Join(found, "\n"))
-			}
+			expectAccessible(ctx, t)
 		})
 	}
 	t.Run("a selection", func(t *testing.T) {

@@ -255,7 +255,7 @@ func unseenOf(t *testing.T, store subject, faults []suffering) (unseen []sufferi
 	text := "name: suffering\nversion: 1\nsummary: One fault after the other\nsource: this test\nkeys: {space: thread}\nvalues: {size: 10}\nphases:\n"
 	powers := 0
 	for i, f := range faults {
-		text += fmt.Sprintf("  - {name: phase-%d, mix: {create: 1}, think: 50ms, for: 3s, faults: [{do: %s, to: 2, at: 500ms, for: 2s}]}\n", i, f.fault)
+		text += fmt.Sprintf("  - {name: phase-%d, mix: {create: 1, set: 4}, think: 50ms, for: 3s, faults: [{do: %s, to: 2, at: 500ms, for: 2s}]}\n", i, f.fault)
 		if f.fault == "power" {
 			powers++
 		}
@@ -267,11 +267,13 @@ func unseenOf(t *testing.T, store subject, faults []suffering) (unseen []sufferi
 		w.find()
 		is := func(what string) bool { return w.s.is(fmt.Sprintf("%s from faults where fault = %d", what, i)) }
 		eventually(t, f.fault, func() bool {
-			w.calm, w.resent = max(w.calm, w.rate()), w.sentAgain()
+			w.calm = max(w.calm, w.rate())
 			return is("count(*)")
 		})
+		w.resent = w.sentAgain()
 		seen := f.seen(w)
 		for !seen && is("lifted_ns is null and undone_ns is null") {
+			time.Sleep(50 * time.Millisecond)
 			seen = f.seen(w)
 		}
 		if !seen {

@@ -4,12 +4,14 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -39,8 +41,31 @@ func atLength[T any](short, long T) T {
 // open opens a new archive that the test closes.
 func open(t testing.TB) *Archive {
 	t.Helper()
-	return openAt(t, filepath.Join(t.TempDir(), "test.db"))
+	path := filepath.Join(t.TempDir(), "test.db")
+	content, err := migrated()
+	if err := errors.Join(err, os.WriteFile(path, content, 0o644)); err != nil {
+		t.Fatal(err)
+	}
+	return openAt(t, path)
 }
+
+// migrated is the file of an archive without runs. To make one takes longer than most tests.
+var migrated = sync.OnceValues(func() ([]byte, error) {
+	dir, err := os.MkdirTemp("", "archive-*")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	path := filepath.Join(dir, "empty.db")
+	a, err := Open(context.Background(), path)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.Close(); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(path)
+})
 
 func openAt(t testing.TB, path string) *Archive {
 	t.Helper()
