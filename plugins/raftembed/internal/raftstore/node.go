@@ -49,7 +49,7 @@ type node struct {
 	machine   *machine
 	raft      *raft.Raft
 	logs      *segmentlog.Log
-	transport *raft.NetworkTransport
+	transport *transport
 	role      net.Listener // nil: nobody is told
 	log       hclog.Logger
 	logFile   *os.File
@@ -112,7 +112,7 @@ func (n *node) open() error {
 	if err != nil {
 		return err
 	}
-	n.transport = newTransport(layer, n.log)
+	n.transport = &transport{NetworkTransport: newTransport(layer, n.log)}
 	if n.Role != "" {
 		if n.role, err = net.Listen("tcp", n.Role); err != nil {
 			return err

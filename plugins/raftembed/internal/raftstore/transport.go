@@ -12,6 +12,32 @@ import (
 // peerTimeout is how long another node may take for a message.
 const peerTimeout = 10 * time.Second
 
+// transport handles no heartbeat once it is closed. The library handles them beside its
+// main loop and does not wait for them when it is shut down: one with a new term would
+// write to a closed log, at which the library panics.
+type transport struct {
+	*raft.NetworkTransport
+	handling sync.RWMutex
+}
+
+// SetHeartbeatHandler is called by the library when it starts.
+func (t *transport) SetHeartbeatHandler(handle func(raft.RPC)) {
+	t.NetworkTransport.SetHeartbeatHandler(func(rpc raft.RPC) {
+		t.handling.RLock()
+		defer t.handling.RUnlock()
+		if !t.IsShutdown() {
+			handle(rpc)
+		}
+	})
+}
+
+// Close waits for the heartbeats that are being handled.
+func (t *transport) Close() error {
+	t.handling.Lock()
+	defer t.handling.Unlock()
+	return t.NetworkTransport.Close()
+}
+
 // newTransport speaks with other nodes, in the library's own way.
 func newTransport(layer *streams, log hclog.Logger) *raft.NetworkTransport {
 	return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
