@@ -28,6 +28,7 @@ type watch struct {
 	missed  int // not reported yet
 
 	looking map[string]zk.EventType // the paths of the look under way
+	prolong func() error            // the first look, by the time of one operation; nil after it
 
 	mu    sync.Mutex
 	dirty map[string]zk.EventType // paths whose watch has fired
@@ -78,11 +79,19 @@ func (w *watch) end() {
 }
 
 // first makes the directory if it is missing, as what is not there cannot be
-// watched for children, and looks at all that is below.
+// watched for children, and looks at all that is below. That takes a request for each
+// key, so each has the time of an operation: else many keys could not be watched.
 func (w *watch) first(ctx context.Context, dir string) error {
 	s := w.session
 	if err := s.begin(ctx); err != nil {
 		return err
+	}
+	w.prolong = func() error {
+		if s.guard.End() != nil {
+			return zk.ErrConnectionClosed // by the guard
+		}
+		s.guard.Begin(ctx)
+		return nil
 	}
 	err := s.sync(dir)
 	if err == nil {
@@ -91,7 +100,7 @@ func (w *watch) first(ctx context.Context, dir string) error {
 	if err == nil {
 		_, err = w.lookDir(dir)
 	}
-	w.missed = 0
+	w.missed, w.prolong = 0, nil
 	return s.end(err)
 }
 
@@ -278,6 +287,11 @@ func (w *watch) gone(znode string) []driver.WatchEvent {
 func (w *watch) appeared(znode string, first bool) ([]driver.WatchEvent, error) {
 	if path.Base(znode) == dirSign {
 		return nil, nil
+	}
+	if w.prolong != nil {
+		if err := w.prolong(); err != nil {
+			return nil, err
+		}
 	}
 	value, stat, _, err := w.session.zk().GetW(znode)
 	switch {
