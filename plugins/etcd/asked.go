@@ -112,11 +112,11 @@ type metrics struct {
 	written float64 // bytes, likewise
 }
 
-var metric = regexp.MustCompile(`(?m)^etcd_(server_id|server_version|disk_wal_fsync_duration_seconds_count|disk_wal_write_bytes_total)(?:\{\w+="([^"]+)"\})? (\S+)$`)
+var metric = regexp.MustCompile(`^etcd_(server_id|server_version|disk_wal_fsync_duration_seconds_count|disk_wal_write_bytes_total)(?:\{\w+="([^"]+)"\})? (\S+)$`)
 
 func (s *store) metrics(ctx context.Context, endpoint string) (m metrics, err error) {
 	scheme, address, _ := strings.Cut(endpoint, "://")
-	transport := &http.Transport{TLSClientConfig: s.tls, DisableKeepAlives: true} // which goes past proxies
+	transport := &http.Transport{TLSClientConfig: s.tls, DisableKeepAlives: true, DisableCompression: true} // which goes past proxies
 	if strings.HasPrefix(scheme, "unix") {
 		socket := address
 		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
@@ -138,8 +138,10 @@ func (s *store) metrics(ctx context.Context, endpoint string) (m metrics, err er
 		return m, err
 	}
 	found := map[string]string{}
-	for _, match := range metric.FindAllSubmatch(page, -1) {
-		found[string(match[1])] = cmp.Or(string(match[2]), string(match[3]))
+	for line := range strings.SplitSeq(string(page), "\n") { // most of which differ in their first letters
+		if match := metric.FindStringSubmatch(line); match != nil {
+			found[match[1]] = cmp.Or(match[2], match[3])
+		}
 	}
 	m.id = found["server_id"]
 	var errs [3]error
