@@ -80,6 +80,7 @@ func mount(o Options) (*volume, error) {
 	v.server, err = fuse.NewServer(v, o.Folder, &fuse.MountOptions{
 		Name: "benchctl", FsName: "benchctl", DirectMountStrict: true, AllowOther: true, Options: []string{"default_permissions"},
 		MaxWrite: 1 << 20, DisableReadDirPlus: true, DisableXAttrs: true,
+		DisableSplice: true, // the largest reads fit into no pipe, which the library logs each time
 	})
 	if err != nil {
 		return nil, fmt.Errorf("mount: %w", err)
