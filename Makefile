@@ -32,7 +32,7 @@ RACING  = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./co
 HEAVY   = Conformance|Passwords|TLS|Damaged|EveryChangeIs|VerifyFinds|KilledAtAnyMoment|KilledWhile|FullDisk|EverySchema|ArchivesOfOthers|OldArchive|ProcessesWrite|AnUpgrade|Upgrading|ATornTail|DamageIsAnError|DeletionsSurvive|TheSameLogGives|SnapshotRoundTrip|BoundedInBytes|PercentilesAreThose|UnpacksToMuch|WhatCannotBeDecided
 HEAVIES = $(sort $(dir $(shell grep -rlE --include='*_test.go' '^func (Test|Fuzz)\w*($(HEAVY))' $(RACING:/...=))))
 OTHERS  = $(filter-out $(shell go list $(RACING)),$(shell go list ./...))
-TEST    = go test -ldflags='-s -w' -p $(AT_ONCE) -parallel 8 -timeout 30m
+TEST    = go test -ldflags='-s -w' -p $(AT_ONCE) -parallel 6 -timeout 30m
 # Or each process that a test starts with the race detector waits for a second at its end.
 export GORACE = atexit_sleep_ms=0
 

@@ -108,18 +108,24 @@ var zookeeperSubject = subject{
 // store's elections.
 func creating(t *testing.T) string {
 	t.Helper()
+	return creatingUntil(t, "for: $duration", "params: {duration: {default: 1s, help: how long}}")
+}
+
+// creatingUntil is the same with another end of its phase, and the parameters which that takes.
+func creatingUntil(t *testing.T, end, params string) string {
+	t.Helper()
 	load := filepath.Join(t.TempDir(), "load.yaml")
 	err := os.WriteFile(load, []byte(`
 name: load
 version: 1
 summary: Every thread creates keys
 source: this test
-params: {duration: {default: 1s, help: how long}}
+`+params+`
 keys: {space: thread}
 values: {size: 10}
 phases:
-  - {name: warm-up, warmup: true, mix: {create: 1}, for: 100ms}
-  - {name: create, mix: {create: 1}, think: 20ms, for: $duration}
+  - {name: warm-up, warmup: true, mix: {create: 1}, ops: 10}
+  - {name: create, mix: {create: 1}, think: 20ms, `+end+`}
 `), 0o600)
 	if err != nil {
 		t.Fatal(err)
@@ -128,10 +134,10 @@ phases:
 }
 
 // underLoad starts a run on three nodes and waits until it measures.
-func underLoad(t *testing.T, store subject, duration string) *started {
+func underLoad(t *testing.T, store subject, end string) *started {
 	t.Helper()
 	drivertest.Needs(t, store.driver)
-	args := []string{"run", creating(t), "--store", store.name(), "--nodes", "3", "--threads", "3", "--duration", duration, "--timeout", "500ms"}
+	args := []string{"run", creatingUntil(t, end, ""), "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "500ms"}
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), append(args, store.flags(store.options)...)...)
 	s.measuring()
 	return s
@@ -153,7 +159,7 @@ func TestTheLeaderIsKilledMidRun(t *testing.T) {
 	for _, store := range []subject{etcdSubject, zookeeperSubject} {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
-			s := underLoad(t, store, "10s")
+			s := underLoad(t, store, "ops: 400") // which last the longer, the longer an election does
 			leader := 0
 			eventually(t, "a node leads", func() bool {
 				for _, pid := range s.nodes(store) {
@@ -190,7 +196,7 @@ func TestAllNodesAreKilledMidRun(t *testing.T) {
 	for _, store := range []subject{etcdSubject, zookeeperSubject} {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
-			s := underLoad(t, store, "20s")
+			s := underLoad(t, store, "for: 20s")
 			for _, pid := range s.nodes(store) {
 				if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 					t.Error(err)

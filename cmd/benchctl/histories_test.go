@@ -16,6 +16,7 @@ import (
 var raftembedSubject = subject{
 	driver:  raftembed.Driver(),
 	options: map[string]string{"placement": "processes", "heartbeat": "500ms", "election": "500ms"},
+	node:    "benchctl-plugin-raftembed node",
 }
 
 // deposedLeadersAnswer is set for raftembed nodes that are to have the bug of
@@ -47,6 +48,7 @@ phases:
     faults:
       - {do: partition, to: leader, from: nodes, at: 500ms, for: 5s}
       - {do: partition, to: any, at: 7s, for: 1s}
+  - {name: healed, mix: {get: 1, set: 1, read-modify-write: 1}, think: 5ms, ops: 30}
 `
 
 // contend runs it on three nodes of a store and returns the exit code, and what the node has
@@ -97,7 +99,7 @@ func TestHistoriesOfAPartitionThatHeals(t *testing.T) {
 			if !strings.Contains(deposed, c.gaveUp) {
 				t.Errorf("the node that led does not say that it gave up:\n%s", deposed)
 			}
-			s.expect("select result, checked > 50, detail like '%"+c.checked+"%' from verdicts where property = 'linearizable'", "held,1,1")
+			s.expect("select group_concat(distinct result), max(checked) > 50, min(detail like '%"+c.checked+"%') from verdicts where property = 'linearizable'", "held,1,1")
 			s.noneLeft()
 		})
 	}
@@ -111,7 +113,7 @@ func TestADeposedLeaderThatAnswersIsCaught(t *testing.T) {
 	if said := s.stderr.String(); code != exitViolated || !violated.MatchString(said) {
 		t.Errorf("exit code %d:\n%s", code, said)
 	}
-	s.expect("select state, (select result from verdicts where property = 'linearizable') from runs", "failed,violated")
+	s.expect("select state, (select result from verdicts where property = 'linearizable' order by phase) from runs", "failed,violated")
 	history, err := os.ReadFile(filepath.Join(filepath.Dir(s.archive), "a-run-1-mix-linearizable.txt"))
 	if err != nil || !regexp.MustCompile(`(?m)^\d .* get +/benchctl/1/k/\d+ +\d+:\d+ +ok$`).Match(history) {
 		t.Errorf("%v:\n%s", err, history)

@@ -56,7 +56,7 @@ func TestARunThatLostANodeIsLeftOut(t *testing.T) {
 
 func TestANodeThatHangsIsLost(t *testing.T) {
 	t.Parallel()
-	s := underLoad(t, etcdSubject, "3s")
+	s := underLoad(t, etcdSubject, "for: 3s")
 	if err := syscall.Kill(s.pidOf(etcdSubject.node), syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}

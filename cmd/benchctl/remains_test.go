@@ -126,6 +126,9 @@ func (s *started) suffering() {
 			s.t.Logf("%s\n%s", s.ask("select fault, action, injected_ns, undone_ns from faults"), s.stderr.String())
 		}
 	}()
+	// If root looked before benchctl has the archive open, SQLite would make files beside it
+	// that are root's for a moment.
+	eventually(s.t, "nodes run", func() bool { return len(s.nodes(raftembedSubject)) > 0 })
 	eventually(s.t, "nodes suffer", func() bool {
 		return s.is("count(*) = 3 and sum(undone_ns is null) = 2 and sum(action = 'kill' and undone_ns is not null) = 1 from faults")
 	})

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -150,7 +151,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		if text := evaluated[string](ctx, t, said); text != "No run is under way." {
 			t.Errorf("the page says %q", text)
 		}
-		s := start(t, file, "run", "latency-at-rate", "--store", "etcd", "--nodes", "1", "--threads", "2", "--param", "rate=200", "--warmup", "100ms", "--duration", "6s")
+		s := start(t, file, "run", "latency-at-rate", "--store", "etcd", "--nodes", "1", "--threads", "2", "--param", "rate=200", "--warmup", "100ms", "--duration", "4m30s")
 		eventually(t, "lines, a heat map and a table", func() bool {
 			return evaluated[bool](ctx, t, `document.querySelectorAll("#live canvas").length >= 4 && document.querySelectorAll("#live tbody tr").length > 2`)
 		})
@@ -159,10 +160,10 @@ func TestTheArchiveInABrowser(t *testing.T) {
 			t.Errorf("the page says %q", text)
 		}
 		eventually(t, "how long the phase still takes", func() bool {
-			return evaluated[bool](ctx, t, `/^Phase \S+ has lasted .* of 6 s: .* left/.test(document.querySelector(".ends").innerText.trim())`)
+			return evaluated[bool](ctx, t, `/^Phase \S+ has lasted .* of 4m30s: .* left/.test(document.querySelector(".ends").innerText.trim())`)
 		})
-		if s.wait() != 0 {
-			t.Fatal(s.stderr.String())
+		if err := s.cmd.Process.Signal(os.Interrupt); err != nil || s.wait() != exitInterrupted {
+			t.Fatal(err, s.stderr.String())
 		}
 		eventually(t, "the end", func() bool { return evaluated[string](ctx, t, said) == "No run is under way." })
 	})

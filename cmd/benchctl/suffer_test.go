@@ -253,6 +253,7 @@ func unseenOf(t *testing.T, store subject, faults []suffering) (unseen []sufferi
 	w := &witness{t: t}
 	defer w.close()
 	text := "name: suffering\nversion: 1\nsummary: One fault after the other\nsource: this test\nkeys: {space: thread}\nvalues: {size: 10}\nphases:\n"
+	text += "  - {name: warm-up, warmup: true, mix: {create: 1, set: 4}, ops: 20}\n" // a JVM's first answers take seconds
 	powers := 0
 	for i, f := range faults {
 		text += fmt.Sprintf("  - {name: phase-%d, mix: {create: 1, set: 4}, think: 50ms, for: 3s, faults: [{do: %s, to: 2, at: 500ms, for: 2s}]}\n", i, f.fault)

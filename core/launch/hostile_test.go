@@ -36,10 +36,17 @@ func listenMutely() {
 
 func TestAPluginThatIsReachedAndSaysNothing(t *testing.T) {
 	t.Parallel()
-	p, err := launch.Launch(t.Context(), "mute", binary(t, protocol.BinaryPrefix+"mute"), launch.Options{StartTimeout: time.Second})
-	if err == nil {
-		defer p.Close()
-		_, err = p.Describe(t.Context())
+	describe := func(patience time.Duration) error {
+		p, err := launch.Launch(t.Context(), "mute", binary(t, protocol.BinaryPrefix+"mute"), launch.Options{StartTimeout: patience})
+		if err == nil {
+			defer p.Close()
+			_, err = p.Describe(t.Context())
+		}
+		return err
+	}
+	err := describe(time.Second)
+	if strings.Contains(fmt.Sprint(err), "too busy to start it") { // it was not reached
+		err = describe(20 * time.Second)
 	}
 	want := "plugin mute did not speak when it was asked to describe itself, though its process lives: connection error: "
 	if !errors.Is(err, client.ErrPlugin) || !strings.HasPrefix(err.Error(), want) {
