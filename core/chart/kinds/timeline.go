@@ -60,6 +60,17 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		failed = chart.Curves{}
 		f.Notes = []string{"no operation failed"}
 	}
+	var hidden time.Duration // the greatest latency of a moment without a p99, as those of an outage are
+	p99 := t.load(func(p *comparison.Tally, seconds float64) float64 {
+		value := percentile(99)(p, seconds)
+		if math.IsNaN(value) && p.Latency.N() > 0 {
+			hidden = max(hidden, time.Duration(p.Latency.Most()))
+		}
+		return value
+	})
+	if hidden > 0 {
+		f.Notes = append(f.Notes, "no p99 is drawn of fewer than 100 operations; the slowest of those took "+format.Duration(hidden))
+	}
 	perSecond := func(of func(measured.NodeSecond) float64) chart.Curves {
 		return t.used(func(n measured.NodeSecond) float64 { return of(n) / n.Seconds })
 	}
@@ -67,7 +78,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	events, happened, more := t.events()
 	for _, p := range []chart.Panel{
 		{YLabel: "successful ops/s", Marks: []chart.Mark{throughput}},
-		{YLabel: "latency, p50 and p99", Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p50, t.load(percentile(99))}},
+		{YLabel: "latency, p50 and p99", Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p50, p99}},
 		{YLabel: "failed ops/s", Marks: []chart.Mark{failed}},
 		{YLabel: "processors in use", Marks: []chart.Mark{perSecond(func(n measured.NodeSecond) float64 { return n.CPUSeconds })}},
 		{YLabel: "memory, MiB", Marks: []chart.Mark{t.used(func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })}},
