@@ -115,7 +115,7 @@ func tooClose(runs []experiment.Run) (phases []string) {
 func apart(p load.Phase) bool {
 	var moments []time.Duration
 	for _, f := range p.Faults {
-		if f.Every > 0 && f.Every < recovery.After {
+		if f.Every > 0 && f.Every <= recovery.After {
 			return false
 		}
 		moments = append(moments, max(f.At, f.Every))
@@ -128,7 +128,7 @@ func apart(p load.Phase) bool {
 	}
 	slices.Sort(moments)
 	for i := range moments[1:] {
-		if moments[i+1]-moments[i] < recovery.After {
+		if moments[i+1]-moments[i] <= recovery.After { // the outage takes some time too
 			return false
 		}
 	}

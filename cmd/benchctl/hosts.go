@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"runtime"
 	"slices"
@@ -47,6 +48,7 @@ type removedDocument struct {
 func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error {
 	removed := []removedDocument{}
 	t := report.Table{Columns: []report.Column{{Name: "host"}, {Name: "removed"}, {Name: "size", Right: true}}}
+	var targets []ssh.Target
 	for _, name := range names {
 		h, err := parseHosts(name)
 		if err != nil {
@@ -58,23 +60,29 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 		if h.network {
 			return usagef("nothing stays of a network: name machines that ssh reaches")
 		}
-		programs, err := ssh.Clean(ctx, h.ssh)
-		if err != nil {
-			return err
+		targets = append(targets, h.ssh)
+	}
+	var failed error // one that cannot be reached keeps no other from being cleaned and listed
+	for i, name := range names {
+		programs, err := ssh.Clean(ctx, targets[i])
+		if failed = errors.Join(failed, err); err != nil && ctx.Err() != nil {
+			break
 		}
 		for _, p := range programs {
 			removed = append(removed, removedDocument{name, p.Name, p.Bytes})
 			t.Rows = append(t.Rows, []string{name, p.Name, format.Size(p.Bytes)})
 		}
 	}
-	if asJSON {
-		return report.WriteJSON(a.json, removed)
-	}
-	if len(t.Rows) == 0 {
+	switch {
+	case len(removed) == 0 && failed != nil:
+		return failed
+	case asJSON:
+		return errors.Join(failed, report.WriteJSON(a.json, removed))
+	case len(removed) == 0:
 		fmt.Fprintln(a.stderr, "there was nothing to remove")
 		return nil
 	}
-	return t.Write(a.stdout)
+	return errors.Join(failed, t.Write(a.stdout))
 }
 
 // hosts are what the name of some stands for: one machine that ssh reaches, pods, or hosts of
@@ -90,6 +98,9 @@ func parseHosts(name string) (h hosts, err error) {
 	kind, of, _ := strings.Cut(name, ":")
 	switch kind {
 	case "ssh":
+		if strings.HasPrefix(of, "//") { // ssh's own form of a destination
+			of = name
+		}
 		if h.ssh, err = ssh.Parse(of); err != nil {
 			return h, &usageError{err}
 		}

@@ -149,7 +149,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.IntSliceVar(&f.threads, "threads", defaults.Threads, "`NUMBER`s of threads")
 	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local}, "`HOST`s that the load comes from, a load generator on each that runs some of the threads; local is this machine")
 	flags.StringArrayVar(&f.params, "param", nil, "a parameter of the workload, `k=v1,v2,…` to sweep it; may be repeated")
-	flags.StringArrayVar(&f.faults, "fault", nil, "what nodes are to suffer in each measured phase, `ACTION:WHOM@MOMENT`, such as kill:leader@5s, or pause:any@5s+2s for one that lasts; may be repeated")
+	flags.StringArrayVar(&f.faults, "fault", nil, "what nodes are to suffer in each measured phase, `ACTION:WHOM@MOMENT`, such as kill:leader@5s, pause:any@5s+2s for one that lasts, or delay=50ms:any@5s+2s for one with an amount; may be repeated")
 	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "how often each combination is run, `N`; an interval needs 6")
 	flags.StringVar(&f.untilDecided, "until-decided", "", "run repeats until each two stores or setups are shown to differ, or to be equal within `MARGIN`, such as 5%; --repeat is the most of them")
 	flags.Uint64Var(&f.seed, "seed", 0, "`N` for the order of runs and the operations (default: the workload's)")

@@ -271,7 +271,7 @@ func notBack(l *Workload) []string {
 		text string
 	}{
 		{func(f Fault) int { return f.Silent }, "no write was acknowledged any more %s of %s%s, before the phase's end or the next fault: that outage counts as longer than any other"},
-		{func(f Fault) int { return f.NotBack - f.Silent }, "the rate was not back %s of %s%s, before the phase's end or the next fault: let three seconds at least go before a fault, and more follow"},
+		{func(f Fault) int { return f.NotBack - f.Silent }, "the rate was not back %s of %s%s, before the phase's end or the next fault: give the phase a longer duration"},
 	} {
 		var worst Fault
 		var name, several string

@@ -184,7 +184,7 @@ func parseFault(word string) (faultDefinition, error) {
 	}
 	parts := faultPattern.FindStringSubmatch(word)
 	if parts == nil {
-		return faultDefinition{}, errors.New("a fault is written as kill:leader@5s, or as pause:any@5s+2s if it lasts")
+		return faultDefinition{}, errors.New("a fault is written as kill:leader@5s, as pause:any@5s+2s if it lasts, and as delay=50ms:any@5s+2s with an amount")
 	}
 	fault := faultDefinition{fields: fields{"do": {text: parts[1], given: true}}}
 	// Until a phase says how long it lasts, its times are only known to be there.

@@ -55,9 +55,9 @@ func TestFaultsInWordsThatAreNone(t *testing.T) {
 	d := parsed(t, valid)
 	for text, want := range map[string]string{
 		"":                        `"" names no fault: give one such as kill:leader@5s, or none`,
-		"kill":                    "a fault is written as kill:leader@5s, or as pause:any@5s+2s if it lasts",
+		"kill":                    "a fault is written as kill:leader@5s, as pause:any@5s+2s if it lasts, and as delay=50ms:any@5s+2s with an amount",
 		"kill:leader@soon":        `"soon" is no duration such as 500ms, 10s or 2m, and no share of the phase such as 25%`,
-		"kill:leader@1s+":         "a fault is written as kill:leader@5s, or as pause:any@5s+2s if it lasts",
+		"kill:leader@1s+":         "a fault is written as kill:leader@5s, as pause:any@5s+2s if it lasts, and as delay=50ms:any@5s+2s with an amount",
 		"kill:leader@1s+101%":     `"101%" is no duration such as 500ms, 10s or 2m, and no share of the phase such as 25%`,
 		"slow-disk:any@1s+1s":     "slow-disk needs by, how much longer it takes, such as 50ms",
 		"slow-disk=x:any@1s+1s":   `"x" is no amount above 0 such as 50ms, 5% or 10Mbit`,
