@@ -2,6 +2,7 @@ package kube_test
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"os"
 	"os/exec"
@@ -41,7 +42,7 @@ func namespace(t testing.TB) string {
 	if os.Getenv("BENCHCTL_TEST_CLUSTER") == "" {
 		t.Skip("it needs a cluster: make test-pods")
 	}
-	name := strings.ToLower(t.Name())
+	name := strings.ToLower(t.Name() + "-" + rand.Text()[:6]) // a cluster may see a test many times
 	admin(t, "", "create", "namespace", name)
 	admin(t, documented(t, "apiVersion: rbac"), "create", "--namespace", name, "-f", "-")
 	admin(t, "", "create", "rolebinding", "benchctl", "--namespace", name, "--role=benchctl", "--user=user")

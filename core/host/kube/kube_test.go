@@ -102,6 +102,24 @@ func TestPodsOfAControllerThatIsKilled(t *testing.T) {
 	empty(t, ns)
 }
 
+// refusal returns why a pod does not start, with PATIENCE for how long it was waited for.
+// That is doubled while a slow cluster has not come to say anything.
+func refusal(t *testing.T, o kube.Options) string {
+	t.Helper()
+	for ; ; o.Patience *= 2 {
+		_, err := kube.Start(t.Context(), o, 1)
+		if err == nil || strings.Contains(err.Error(), "\n") {
+			t.Fatalf("not one sentence: %v", err)
+		}
+		said := err.Error()
+		t.Log(said)
+		silent := strings.HasSuffix(said, "the cluster does not say why") || strings.HasSuffix(said, "it has not been started")
+		if !silent || o.Patience == 0 || o.Patience > time.Minute {
+			return strings.Replace(said, "within "+o.Patience.String(), "within PATIENCE", 1)
+		}
+	}
+}
+
 // What keeps pods from being hosts is one sentence, and nothing is left of the try.
 func TestPodsThatDoNotStart(t *testing.T) {
 	t.Parallel()
@@ -122,8 +140,8 @@ func TestPodsThatDoNotStart(t *testing.T) {
 		"rights":    {kube.Options{Namespace: "default", Image: image}, []string{`User "user" cannot create resource "jobs"`, "the rights that docs/hosts.md lists"}},
 		"image":     {kube.Options{Image: "127.0.0.1:1/agent:test"}, []string{" does not start: ", "127.0.0.1:1/agent:test"}},
 		"no agent":  {kube.Options{Image: "pause:test"}, []string{" does not start: ", "benchctl-agent"}},
-		"no node":   {kube.Options{Image: image, Patch: nowhere, Patience: 3 * time.Second}, []string{" does not start within 3s: no node takes it: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector"}},
-		"docs":      {kube.Options{Image: image, Patch: patch("docs.yaml", documented(t, "spec:\n  template:")), Patience: 3 * time.Second}, []string{" does not start within 3s: no node takes it: "}},
+		"no node":   {kube.Options{Image: image, Patch: nowhere, Patience: 3 * time.Second}, []string{" does not start within PATIENCE: no node takes it: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector"}},
+		"docs":      {kube.Options{Image: image, Patch: patch("docs.yaml", documented(t, "spec:\n  template:")), Patience: 3 * time.Second}, []string{" does not start within PATIENCE: no node takes it: "}},
 		"no patch":  {kube.Options{Image: image, Patch: "nowhere.yaml"}, []string{"nowhere.yaml: no such file"}},
 		"unknown":   {kube.Options{Image: image, Patch: patch("unknown.yaml", "spec: {template: {spec: {nodeSelektor: {disk: fast}}}}")}, []string{`unknown field "spec.template.spec.nodeSelektor"`}},
 		"bad patch": {kube.Options{Image: image, Patch: patch("bad.yaml", "spec: [")}, []string{"patch the Job by ", "bad.yaml: kubectl says: "}},
@@ -133,14 +151,10 @@ func TestPodsThatDoNotStart(t *testing.T) {
 			if c.Namespace == "" {
 				c.Namespace = ns
 			}
-			_, err := kube.Start(t.Context(), c.Options, 1)
-			if err == nil || strings.Contains(err.Error(), "\n") {
-				t.Fatalf("not one sentence: %v", err)
-			}
-			t.Log(err)
+			said := refusal(t, c.Options)
 			for _, want := range c.want {
-				if !strings.Contains(err.Error(), want) {
-					t.Errorf("%v\nwant %s", err, want)
+				if !strings.Contains(said, want) {
+					t.Errorf("%s\nwant %s", said, want)
 				}
 			}
 		})
@@ -160,8 +174,21 @@ func TestPodsBeyondAQuota(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t)
 	admin(t, "", "create", "quota", "few", "--namespace", ns, "--hard=pods=0")
-	_, err := kube.Start(t.Context(), kube.Options{Namespace: ns, Image: image, Patience: 5 * time.Second}, 1)
-	if err == nil || !strings.Contains(err.Error(), "has not got its 1 pods within 5s: ") || !strings.Contains(err.Error(), "exceeded quota") {
+	said := refusal(t, kube.Options{Namespace: ns, Image: image, Patience: 5 * time.Second})
+	if !strings.Contains(said, "has not got its 1 pods within PATIENCE: ") || !strings.Contains(said, "exceeded quota") {
+		t.Error(said)
+	}
+	empty(t, ns)
+}
+
+func TestPodsOfWhichTheClusterSaysNothing(t *testing.T) {
+	t.Parallel()
+	ns, patch := namespace(t), filepath.Join(t.TempDir(), "none.yaml")
+	if err := os.WriteFile(patch, []byte("spec: {parallelism: 0}"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, err := kube.Start(t.Context(), kube.Options{Namespace: ns, Image: image, Patch: patch, Patience: time.Second}, 1)
+	if err == nil || !strings.HasSuffix(err.Error(), " within 1s: the cluster does not say why") {
 		t.Error(err)
 	}
 	empty(t, ns)

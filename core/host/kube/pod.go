@@ -163,9 +163,10 @@ func (j *job) watch(ctx context.Context, changed func(*pod) (done bool, err erro
 
 // complaint is what the cluster says about the Job itself, such as a quota that is used up.
 func (j *job) complaint(ctx context.Context) string {
-	said, err := j.run(ctx, nil, "get", "events", "--field-selector", "involvedObject.name="+j.name, "-o", "jsonpath={.items[-1:].message}")
+	said, err := j.run(ctx, nil, "get", "events", "--field-selector", "involvedObject.name="+j.name+",reason!=SuccessfulCreate", "-o", `jsonpath={range .items[*]}{"\n"}{.message}{end}`)
 	if err != nil {
 		return err.Error()
 	}
-	return cmp.Or(strings.TrimSpace(string(said)), "the cluster does not say why")
+	lines := strings.Split(strings.TrimSpace(string(said)), "\n")
+	return cmp.Or(lines[len(lines)-1], "the cluster does not say why")
 }
