@@ -7,7 +7,7 @@ GOLANGCI_LINT    = github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.
 TOOLS = $(CURDIR)/.tools
 DEMO  = demo
 
-.PHONY: build demo test test-hosts test-pods stress endure check bench verdicts generate clean
+.PHONY: build demo test test-hosts test-pods stress stress-hosts stress-pods endure check bench verdicts generate clean
 
 # benchctl and all plugins, into bin/.
 build:
@@ -52,16 +52,24 @@ test-hosts:
 test-pods:
 	.ci/kubernetes go test -v -p 1 -timeout 10m -run Pod ./core/host/kube ./cmd/benchctl
 
-# The same tests, ROUNDS times on a machine that is kept busy, or only those of
+# All those tests, ROUNDS times on a machine that is kept busy, or only those of
 # PACKAGES, all with the race detector: what fails once in a while fails here.
 ROUNDS   = 10
 PACKAGES =
 stress:
 ifeq ($(PACKAGES),)
 	exec .ci/stress $(ROUNDS) $(AT_ONCE) '' '' "$(OTHERS)" -race '-test.skip=$(HEAVY)' "$(RACING)" '' '-test.run=$(HEAVY)' "$(HEAVIES)"
+	$(MAKE) stress-hosts
+	$(MAKE) stress-pods
 else
 	exec .ci/stress $(ROUNDS) $(AT_ONCE) -race '' "$(PACKAGES)"
 endif
+
+stress-hosts:
+	BENCHCTL_TEST_HOSTS=1 exec .ci/stress $(ROUNDS) 1 '' -test.run=ManyHosts ./cmd/benchctl
+
+stress-pods:
+	exec .ci/kubernetes .ci/stress $(ROUNDS) 1 '' -test.run=Pod './core/host/kube ./cmd/benchctl'
 
 # The long forms of tests that have short ones in `test`: archives whose processes are
 # killed at many moments, that others lock for long, that many use at once, and that are
