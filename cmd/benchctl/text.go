@@ -89,6 +89,7 @@ func (o *output) escaped(b []byte) []byte {
 		b, o.pending = append(o.pending, b...), nil
 	}
 	var text bytes.Buffer
+	text.Grow(len(b))
 	for len(b) > 0 {
 		r, size := utf8.DecodeRune(b)
 		switch {

@@ -82,9 +82,12 @@ func besides(sides []*Side, keys, asked []string) []string {
 		var of []string
 		for _, name := range selection.KeysOf(pair) {
 			key, _ := selection.Lookup(name)
+			if key.Role == selection.Single || slices.Contains(keys, name) || slices.Contains(asked, name) {
+				continue
+			}
 			a, b := selection.ValuesOf(sides[0].runs, name), selection.ValuesOf(other.runs, name)
 			switch {
-			case slices.Equal(a, b), key.Role == selection.Single, slices.Contains(keys, name), slices.Contains(asked, name):
+			case slices.Equal(a, b):
 				continue
 			case stores && (name == "store" || name == "plugin" || name == "endpoints" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
 				continue // each store has its own, or lacks it

@@ -220,7 +220,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		load, counted := m.loadOf(rows[i], reasons)
 		load.LeftOut, load.Warnings = left, append(load.Warnings, left...)
-		load.RunWarnings = runWarnings(load.Runs)
+		load.RunWarnings = runWarnings(load.Runs, load)
 		intervals = intervals.and(counted)
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true
@@ -234,7 +234,7 @@ func Of(m Measured) (*Comparison, error) {
 		c.Absent = nil // Nothing says it of all
 		shown = runs   // why there is nothing to compare
 	}
-	c.Setups, c.Machines, c.RunWarnings = setups(shown), machineNotes(shown, m.Environments), slices.Concat(m.Damaged, runWarnings(shown))
+	c.Setups, c.Machines, c.RunWarnings = setups(shown), machineNotes(shown, m.Environments), slices.Concat(m.Damaged, runWarnings(shown, c.Workloads...))
 	if len(c.Workloads) == 1 {
 		c.Guarantees, c.Verified = c.Workloads[0].Guarantees, c.Workloads[0].Verified
 	} else {

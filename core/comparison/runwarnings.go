@@ -17,11 +17,11 @@ const kindsShown = 12
 // runWarnings says what runs themselves warn of. Warnings that differ only in their
 // numbers and in what they are of are one: the worst of them, with the rows that have
 // one, and in how many runs.
-func runWarnings(runs []*Run) []string {
+func runWarnings(runs []*Run, of ...*Workload) []string {
 	var kinds []*alike
 	known := map[string]*alike{}
 	for _, load := range selection.GroupBy(runs, workloadHash) {
-		keys := selection.Series(load.Rows)
+		keys := seriesKeys(load.Rows, of)
 		for _, run := range load.Rows {
 			for _, w := range run.Warnings {
 				phase, text, named := run.warned(w)
@@ -43,6 +43,17 @@ func runWarnings(runs []*Run) []string {
 		warnings = append(warnings[:kindsShown], fmt.Sprintf("and %s of single runs: `benchctl runs` counts them, `benchctl show RUN` prints them", format.Count(more, "other warning")))
 	}
 	return warnings
+}
+
+// seriesKeys tell the series among runs apart. To find them takes a look at every key of
+// every run, so a workload of just these runs is asked first.
+func seriesKeys(runs []*Run, known []*Workload) []string {
+	for _, l := range known {
+		if l.united == "" && slices.Equal(l.Runs, runs) {
+			return l.Keys
+		}
+	}
+	return selection.Series(runs)
 }
 
 // alike are warnings that say the same of other rows, or more of it.

@@ -11,6 +11,9 @@ import (
 // to show itself: controls, and those that turn or hide the text around them.
 // Line ends and tabs do not count.
 func Steers(r rune) bool {
+	if ' ' <= r && r <= '~' { // nearly all that is printed
+		return false
+	}
 	switch r {
 	case '\n', '\t':
 		return false
