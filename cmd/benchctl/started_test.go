@@ -103,7 +103,12 @@ func (s *started) begin() {
 	if err := s.cmd.Start(); err != nil {
 		s.t.Fatal(err)
 	}
-	s.t.Cleanup(func() { _ = s.cmd.Process.Kill() })
+	s.t.Cleanup(func() {
+		_ = s.cmd.Process.Kill()
+		if s.t.Failed() && s.cmd.ProcessState == nil { // what the test has waited for in vain, it may explain
+			s.t.Logf("benchctl ended with %d, and said:\n%s", s.waitWithin(time.Minute), &s.stderr)
+		}
+	})
 }
 
 // wait returns the exit code.

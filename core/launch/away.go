@@ -1,6 +1,7 @@
 package launch
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -18,10 +19,13 @@ type away struct {
 	host.Process // nil until it is started
 	host         host.Host
 	folder       string // of its own there, for its socket
+	program      string // in that folder
 }
 
-// newAway makes the folder, where the path of its socket is not too long.
-func newAway(ctx context.Context, on host.Host) (*away, error) {
+// newAway makes the folder, where the path of its socket is not too long, and sends the
+// host the bytes that were hashed, unless it has them. That takes as long as the link needs,
+// and nothing of the time that a plugin has to start.
+func newAway(ctx context.Context, on host.Host, runs *binary) (*away, error) {
 	folder, err := on.MakeFolder(ctx, host.Folder{Name: "plugin"})
 	if err == nil && len(filepath.Join(folder, socketName)) > longestSocket {
 		if err = on.RemoveFolder(ctx, folder); err == nil {
@@ -31,17 +35,18 @@ func newAway(ctx context.Context, on host.Host) (*away, error) {
 	if err != nil {
 		return nil, client.Failf(err, "make a folder for the plugin's socket: %v", err)
 	}
-	return &away{host: on, folder: folder}, nil
+	a := &away{host: on, folder: folder, program: filepath.Join(folder, filepath.Base(runs.path))}
+	if err := on.PlaceProgram(ctx, &host.Program{Name: runs.path, Path: runs.held()}, a.program); err != nil {
+		a.leave()
+		return nil, cmp.Or(ctx.Err(), client.Failf(err, "plugin %s cannot be started: %v", runs.path, err))
+	}
+	return a, nil
 }
 
-// start sends the host the bytes that were hashed, unless it has them, and runs them.
+// start runs the program.
 func (a *away) start(ctx context.Context, p *process) error {
-	path := filepath.Join(a.folder, filepath.Base(p.binary.path))
-	if err := a.host.PlaceProgram(ctx, &host.Program{Name: p.binary.path, Path: p.binary.held()}, path); err != nil {
-		return err
-	}
 	read, write := io.Pipe()
-	started, err := a.host.Start(ctx, host.Command{Args: []string{path}, Env: p.cmd.Env, Dir: a.folder, Stdout: write, Stderr: p.cmd.Stderr})
+	started, err := a.host.Start(ctx, host.Command{Args: []string{a.program}, Env: p.cmd.Env, Dir: a.folder, Stdout: write, Stderr: p.cmd.Stderr})
 	if err != nil {
 		return err
 	}

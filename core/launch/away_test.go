@@ -74,3 +74,19 @@ func TestAPluginOnAnotherHost(t *testing.T) {
 	}
 	eventually(t, "it has ended", func() bool { return gone(lost.PID()) })
 }
+
+// distant is a host to which a program is on its way for longer than any deadline.
+type distant struct{ host.Host }
+
+func (d distant) PlaceProgram(ctx context.Context, p *host.Program, path string) error {
+	if _, hurried := ctx.Deadline(); hurried {
+		return context.DeadlineExceeded
+	}
+	return d.Host.PlaceProgram(ctx, p, path)
+}
+
+func TestSendingAPluginIsNoPartOfItsStart(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	h, _ := other(t)
+	launched(t, "scripted", launch.Options{Host: distant{h}})
+}

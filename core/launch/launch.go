@@ -109,7 +109,7 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 	}
 	var on *away
 	if options.Host != nil {
-		if on, err = newAway(ctx, options.Host); err != nil {
+		if on, err = newAway(ctx, options.Host, runs); err != nil {
 			runs.close()
 			return nil, errors.Join(err, socket.remove())
 		}
