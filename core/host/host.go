@@ -59,6 +59,11 @@ type Machine struct {
 // ErrLost is the kind of error of a host that cannot be reached any more.
 var ErrLost = errors.New("host lost")
 
+// Lost asks a host, and waits until it answers or is known to be lost.
+func Lost(ctx context.Context, h Host) bool {
+	return errors.Is(h.CheckPorts(ctx), ErrLost) // of no port, so only the answer counts
+}
+
 // Files are folders, files and programs on a host.
 type Files interface {
 	// MakeFolder makes a folder, whose path it returns.

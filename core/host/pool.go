@@ -25,8 +25,7 @@ func (p *Pool) Hosts(ctx context.Context, names []string) ([]Host, error) {
 	defer p.mu.Unlock()
 	var hosts []Host
 	for _, name := range names {
-		lost := func(h Host) bool { return errors.Is(h.CheckPorts(ctx), ErrLost) } // of no port: whether it answers
-		if slices.ContainsFunc(p.reached[name], lost) {
+		if slices.ContainsFunc(p.reached[name], func(h Host) bool { return Lost(ctx, h) }) {
 			_ = closeAll(p.reached[name]) // that nothing is left of those that answer
 			delete(p.reached, name)
 		}

@@ -7,8 +7,10 @@ import (
 	"net"
 	"os"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/host"
@@ -19,6 +21,19 @@ import (
 // other returns a host that an agent serves, and how its connection is cut.
 func other(t *testing.T) (h host.Host, cut func()) {
 	t.Helper()
+	return otherWith(t, func() string { return "" })
+}
+
+// explained is a connection that can say why it has ended.
+type explained struct {
+	net.Conn
+	reason func() string
+}
+
+func (e explained) Reason() string { return e.reason() }
+
+func otherWith(t *testing.T, reason func() string) (h host.Host, cut func()) {
+	t.Helper()
 	near, far := net.Pipe()
 	programs, ended := t.TempDir(), make(chan struct{})
 	go func() {
@@ -27,7 +42,7 @@ func other(t *testing.T) (h host.Host, cut func()) {
 			t.Error(err)
 		}
 	}()
-	h, err := agent.Connect(t.Context(), "n1", near)
+	h, err := agent.Connect(t.Context(), "n1", explained{near, reason})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,6 +88,25 @@ func TestAPluginOnAnotherHost(t *testing.T) {
 		t.Errorf("after its host was lost: %v", err)
 	}
 	eventually(t, "it has ended", func() bool { return gone(lost.PID()) })
+}
+
+func TestAPluginIsNotSaidToLiveOnAHostThatIsLost(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	launch.AwaitCrashes(t, time.Millisecond)
+	var asked atomic.Int32
+	h, cut := otherWith(t, func() string {
+		asked.Add(1)
+		time.Sleep(200 * time.Millisecond) // as a busy cluster does
+		return "the pod was deleted"
+	})
+	p := launched(t, "scripted", launch.Options{Host: h})
+	s := &sink{chunk: func() error { cut(); return nil }}
+	if err := p.Run(t.Context(), request(t, "", endless), s); err == nil || !strings.Contains(err.Error(), "cannot be reached any more: the pod was deleted") {
+		t.Error(err)
+	}
+	if err := p.Close(); err != nil || asked.Load() != 1 {
+		t.Errorf("the reason was asked for %d times, %v", asked.Load(), err)
+	}
 }
 
 // distant is a host to which a program is on its way for longer than any deadline.

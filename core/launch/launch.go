@@ -36,8 +36,10 @@ const (
 	startTimeout = 15 * time.Second
 	closeTimeout = 5 * time.Second
 	endTimeout   = 2 * time.Second // for a plugin without an engine to see that it is no longer needed
-	crashTimeout = 5 * time.Second // between a broken connection and the end of its process
 )
+
+// crashTimeout is between a broken connection and the end of its process.
+var crashTimeout = 5 * time.Second
 
 // Options is how a plugin is launched.
 type Options struct {
@@ -355,6 +357,10 @@ func (p *Plugin) end(fault string) {
 // it lives. It waits a moment, as a broken connection is often seen first.
 func (p *Plugin) crashed(when string) error {
 	ended := p.awaitEnd(crashTimeout)
+	// That nothing was heard of its end says little, unless its host still answers.
+	if on := p.process.away; ended == nil && on != nil && host.Lost(context.Background(), on.host) {
+		ended = p.awaitEnd(closeTimeout)
+	}
 	if ended == nil {
 		return nil
 	}

@@ -22,7 +22,7 @@ import (
 type remote struct {
 	about   about
 	session *yamux.Session
-	stream  io.ReadWriteCloser
+	reason  func() string // why the stream has ended, if that is known
 	closing sync.Once
 	closed  error
 }
@@ -34,7 +34,10 @@ func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.
 	if err != nil {
 		return nil, err
 	}
-	r := &remote{session: session, stream: stream}
+	r := &remote{session: session, reason: func() string { return "" }}
+	if s, ok := stream.(interface{ Reason() string }); ok {
+		r.reason = sync.OnceValue(s.Reason) // it can take seconds, and every call fails with it
+	}
 	r.about.Name = name
 	err = r.ask(ctx, callAbout, struct{}{}, &r.about)
 	r.about.Name = name
@@ -59,14 +62,6 @@ func (r *remote) failed(ctx context.Context, err error) error {
 		return fmt.Errorf("host %s: %w", r.about.Name, err)
 	}
 	return &lost{r.about.Name, r.reason()}
-}
-
-// reason says why the stream has ended, if that is known.
-func (r *remote) reason() string {
-	if s, ok := r.stream.(interface{ Reason() string }); ok {
-		return s.Reason()
-	}
-	return ""
 }
 
 type lost struct{ name, reason string }
