@@ -91,6 +91,11 @@ func (o *output) escaped(b []byte) []byte {
 	var text bytes.Buffer
 	text.Grow(len(b))
 	for len(b) > 0 {
+		if n := format.Printable(b); n > 0 {
+			text.Write(b[:n])
+			b = b[n:]
+			continue
+		}
 		r, size := utf8.DecodeRune(b)
 		switch {
 		case r == utf8.RuneError && size == 1 && !utf8.FullRune(b):

@@ -13,6 +13,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -207,7 +208,7 @@ func Of(m Measured) (*Comparison, error) {
 	}
 	c := &Comparison{Selected: len(runs), LeftOut: m.leftOut(runs)}
 	c.From, c.Until = span(runs)
-	reasons := reasonsOf(m.Failures)
+	loads, counted := m.loadsOf(rows)
 	var intervals repeats
 	var compared []*Run
 	for i, g := range workloads {
@@ -218,10 +219,9 @@ func Of(m Measured) (*Comparison, error) {
 			}
 			continue
 		}
-		load, counted := m.loadOf(rows[i], reasons)
+		load := loads[i]
 		load.LeftOut, load.Warnings = left, append(load.Warnings, left...)
-		load.RunWarnings = runWarnings(load.Runs, load)
-		intervals = intervals.and(counted)
+		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true
 		}
@@ -284,6 +284,19 @@ func (c *Comparison) lacks(workload string, left []string) {
 	}
 }
 
+// loadsOf computes the workloads that have rows, all at once: they share no run.
+func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
+	loads, counted, failures := make([]*Workload, len(rows)), make([]repeats, len(rows)), reasonsOf(m.Failures)
+	var computing sync.WaitGroup
+	for i := range rows {
+		if len(rows[i]) > 0 {
+			computing.Go(func() { loads[i], counted[i] = m.loadOf(rows[i], failures) })
+		}
+	}
+	computing.Wait()
+	return loads, counted
+}
+
 // loadOf computes what the rows of one workload come to.
 func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	runs := runsOf(rows)
@@ -330,6 +343,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	l.Interval, l.FewRepeats = counted.name(), counted.warnings()
 	l.Mixture = apartInTime(l)
 	l.Warnings = slices.Concat(l.FewRepeats, notFound(l), notBack(l), failed(l, failures), unequal(runs, len(l.Series)), unequalWays(runs), l.Mixture, drift(l), brief(l))
+	l.RunWarnings = runWarnings(runs, l)
 	return l, counted
 }
 

@@ -7,6 +7,17 @@ import (
 	"unicode/utf8"
 )
 
+// Printable returns with how many bytes of printable ASCII a text begins. Each takes one
+// column of a terminal, and steers nothing.
+func Printable[T string | []byte](text T) int {
+	for i := range len(text) {
+		if text[i] < ' ' || text[i] > '~' {
+			return i
+		}
+	}
+	return len(text)
+}
+
 // Steers reports whether a character does something to what shows it other than
 // to show itself: controls, and those that turn or hide the text around them.
 // Line ends and tabs do not count.

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/text"
+
+	"github.com/benchctl/benchctl/core/format"
 )
 
 // Table is rows of text under named columns.
@@ -46,12 +48,12 @@ func (t Table) widths(before []int) []int {
 	widths := make([]int, len(t.Columns))
 	copy(widths, before)
 	for i, c := range t.Columns {
-		widths[i] = max(widths[i], min(text.StringWidthWithoutEscSequences(c.Name), widest))
+		widths[i] = max(widths[i], min(widthOf(c.Name), widest))
 	}
 	for _, row := range t.Rows {
 		for i, cell := range row {
 			for line := range strings.SplitSeq(plainCell(cell), "\n") {
-				widths[i] = max(widths[i], min(text.StringWidthWithoutEscSequences(line), widest))
+				widths[i] = max(widths[i], min(widthOf(line), widest))
 			}
 		}
 	}
@@ -75,27 +77,23 @@ func (t Table) writeNames(out *bufio.Writer, widths []int) {
 
 // writeRow prints the cells of a row, in as many lines as the longest has.
 func (t Table) writeRow(out *bufio.Writer, row []string, widths []int) {
-	cells, lines := make([][]string, len(row)), 1
+	left := make([]string, len(row)) // of each cell
 	for i, cell := range row {
-		cells[i] = strings.Split(plainCell(cell), "\n")
-		lines = max(lines, len(cells[i]))
+		left[i] = plainCell(cell)
 	}
-	for n := range lines {
+	for more := true; more; {
+		more = false
 		spaces := 0 // before the next text, so that none are at the end of a line
-		for i, cell := range cells {
-			line := ""
-			if n < len(cell) {
-				line = cell[n]
-			}
-			rest := max(0, widths[i]-text.StringWidthWithoutEscSequences(line))
+		for i, cell := range left {
+			line, below, cut := strings.Cut(cell, "\n")
+			left[i], more = below, more || cut
+			rest := max(0, widths[i]-widthOf(line))
 			if t.Columns[i].Right {
 				spaces, rest = spaces+rest, 0
 			}
 			written := strings.TrimRight(line, " ")
 			if written != "" {
-				for range spaces {
-					out.WriteString(" ")
-				}
+				out.WriteString(strings.Repeat(" ", spaces))
 				out.WriteString(written)
 				spaces = 0
 			}
@@ -105,9 +103,17 @@ func (t Table) writeRow(out *bufio.Writer, row []string, widths []int) {
 	}
 }
 
+// widthOf is how many columns of a terminal a line takes.
+func widthOf(line string) int {
+	if format.Printable(line) == len(line) {
+		return len(line)
+	}
+	return text.StringWidthWithoutEscSequences(line)
+}
+
 // plainCell is a cell whose width can be told.
 func plainCell(cell string) string {
-	if !strings.ContainsAny(cell, "\t\r") {
+	if format.Printable(cell) == len(cell) {
 		return cell
 	}
 	return strings.ReplaceAll(strings.ReplaceAll(cell, "\t", "    "), "\r\n", "\n")
