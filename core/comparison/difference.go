@@ -192,8 +192,11 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 		keys = append(keys, "op")
 	}
 	groups := selection.GroupBy(rows, keys...)
-	places := selection.GroupBy(rows, d.Keys...)
-	for _, place := range places {
+	firsts := make([]sided, len(groups)) // they have all places, and are few
+	for i, g := range groups {
+		firsts[i] = g.Rows[0]
+	}
+	for _, place := range selection.GroupBy(firsts, d.Keys...) {
 		for _, part := range parts {
 			of := append(slices.Clone(place.Values), part.Phase)
 			if !m.phase {

@@ -100,11 +100,13 @@ func (m Metric) repeats(rows []*Row, block func(*Run) int) (values []stats.Value
 	seen := map[measured]bool{}
 	all := true
 	for _, r := range rows {
-		of := measured{r.Run, r.Phase}
-		if m.phase && seen[of] {
-			continue
+		if m.phase {
+			of := measured{r.Run, r.Phase}
+			if seen[of] {
+				continue
+			}
+			seen[of] = true
 		}
-		seen[of] = true
 		value, is := m.of(r)
 		if all, some = all && is, some || is; is {
 			values = append(values, stats.Value{Block: block(r.Run), Value: value})

@@ -20,17 +20,21 @@ const kindsShown = 12
 func runWarnings(runs []*Run, of ...*Workload) []string {
 	var kinds []*alike
 	known := map[string]*alike{}
+	read := map[string]warning{} // many runs are warned of in the same words
 	for _, load := range selection.GroupBy(runs, workloadHash) {
 		keys := seriesKeys(load.Rows, of)
 		for _, run := range load.Rows {
 			for _, w := range run.Warnings {
 				phase, text, named := run.warned(w)
-				kind := quantities.ReplaceAllString(text, "0")
+				if _, is := read[text]; !is {
+					read[text] = warning{text, quantities.ReplaceAllString(text, "0"), sizes(text)}
+				}
+				kind := read[text].kind
 				if known[kind] == nil {
 					known[kind] = &alike{runs: map[*Run]bool{}}
 					kinds = append(kinds, known[kind])
 				}
-				known[kind].add(run, phase+run.name(keys), text, named)
+				known[kind].add(run, phase+run.name(keys), read[text], named)
 			}
 		}
 	}
@@ -56,26 +60,31 @@ func seriesKeys(runs []*Run, known []*Workload) []string {
 	return selection.Series(runs)
 }
 
+// warning is what is said of a run, taken apart.
+type warning struct {
+	text string
+	kind string    // the text without its numbers
+	how  []float64 // those numbers
+}
+
 // alike are warnings that say the same of other rows, or more of it.
 type alike struct {
-	worst  string
-	how    []float64 // its numbers
-	differ bool      // in their numbers
-	named  bool      // they say what they are of
-	places []string  // the worst first
+	worst  warning
+	differ bool     // in their numbers
+	named  bool     // they say what they are of
+	places []string // the worst first
 	runs   map[*Run]bool
 }
 
 // add adds a warning. What it names first says how bad it is.
-func (k *alike) add(run *Run, place, text string, named bool) {
-	how := sizes(text)
-	worse := len(k.runs) == 0 || slices.Compare(how, k.how) > 0
-	k.differ = k.differ || len(k.runs) > 0 && text != k.worst
+func (k *alike) add(run *Run, place string, w warning, named bool) {
+	worse := len(k.runs) == 0 || slices.Compare(w.how, k.worst.how) > 0
+	k.differ = k.differ || len(k.runs) > 0 && w.text != k.worst.text
 	k.named, k.runs[run] = k.named || named, true
 	at := slices.Index(k.places, place)
 	switch {
 	case worse:
-		k.worst, k.how = text, how
+		k.worst = w
 		if at >= 0 {
 			k.places = slices.Delete(k.places, at, at+1)
 		}
@@ -91,13 +100,13 @@ func (k *alike) say(all int) string {
 	n, of := len(k.runs), fmt.Sprintf("in %s of %s", format.Integer(len(k.runs)), format.Count(all, "run"))
 	switch {
 	case k.differ:
-		return fmt.Sprintf("%s: %s (the worst, %s)", k.places[0], k.worst, of)
+		return fmt.Sprintf("%s: %s (the worst, %s)", k.places[0], k.worst.text, of)
 	case n == all && !k.named:
-		return k.worst
+		return k.worst.text
 	case n == 1:
-		return few(k.places, "; ") + ": " + k.worst
+		return few(k.places, "; ") + ": " + k.worst.text
 	}
-	return fmt.Sprintf("%s: %s (%s)", few(k.places, "; "), k.worst, of)
+	return fmt.Sprintf("%s: %s (%s)", few(k.places, "; "), k.worst.text, of)
 }
 
 // quantities are numbers with their unit.
