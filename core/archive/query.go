@@ -29,6 +29,13 @@ func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, 
 		return nil, queryFault("there are several queries, and only one can be answered: ask them one after the other")
 	}
 	rows, err := a.reader.QueryContext(ctx, byChunk(query), args...)
+	// SQLite has no error code for an ambiguous name.
+	if err != nil && strings.EqualFold(err.Error(), "ambiguous column name: "+fsyncColumn) {
+		var columns tableColumns
+		if columns, err = readColumns(ctx, a.reader); err == nil {
+			rows, err = a.reader.QueryContext(ctx, qualifyFsync(query, columns), args...)
+		}
+	}
 	if err != nil {
 		return nil, explainQuery(a.path, err)
 	}

@@ -366,6 +366,7 @@ func (a *Archive) Account(ctx context.Context, id int64) (record.Account, error)
 	if err != nil {
 		return account, err
 	}
+	environment.RunFsync = new(account.Fsync)
 	account.Environment = &environment
 	phases, err := a.Phases(ctx, id)
 	if err != nil {

@@ -150,6 +150,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 		e.ID, e.UID, e.CreatedAt, e.Plan = 99, "u", time.UnixMilli(1).UTC(), json.RawMessage("[]")
 	})
 	kept(t, environmentTable, "order by id", func(e *record.Environment) {
+		e.RunFsync = nil // archived with the run
 		if !full(e.ID) {
 			e.ID = 99
 		}

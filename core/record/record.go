@@ -40,6 +40,9 @@ type Environment struct {
 	// What the group of processes that benchctl belongs to may use; 0: no limit.
 	CPULimit         float64 `json:"cpu_limit,omitempty"` // cores
 	MemoryLimitBytes int64   `json:"memory_limit_bytes,omitempty"`
+	// RunFsync repeats Run.Fsync in the environment of an Account, where scripts written for
+	// the first release read it. It is nil everywhere else, and is not archived.
+	RunFsync *time.Duration `json:"fsync_ns,omitempty"`
 }
 
 // Known reports whether anything is known of the machine, as it is of every one that

@@ -1,0 +1,110 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// A schema that adds a column makes its name ambiguous in joins with a table that already
+// had such a column. No table definition avoids that, so SQL that was written for the older
+// schema has the table's name put in front of the column.
+
+// tableColumns holds the column names of tables and views, all in lower case.
+type tableColumns map[string][]string
+
+// readColumns returns the columns of every table and view.
+func readColumns(ctx context.Context, from queryer) (tableColumns, error) {
+	tables, err := readTexts(ctx, from, "select lower(name) from main.sqlite_schema where type in ('table', 'view')")
+	columns := tableColumns{}
+	for _, table := range tables {
+		columns.read(ctx, from, table)
+	}
+	return columns, err
+}
+
+// read adds one table or view. A view that SQLite cannot compile, such as one that calls
+// another program's functions, is skipped.
+func (c tableColumns) read(ctx context.Context, from queryer, table string) {
+	if names, err := readTexts(ctx, from, "select lower(name) from pragma_table_info(?)", table); err == nil {
+		c[strings.ToLower(table)] = names
+	}
+}
+
+func readTexts(ctx context.Context, from queryer, query string, args ...any) ([]string, error) {
+	rows, err := from.QueryContext(ctx, query, args...)
+	if err != nil {
+		return nil, err
+	}
+	return collect(rows, func(text *string) error { return readRow(rows, text) })
+}
+
+// fsyncColumn was in environments alone until schema 5 added it to runs.
+const fsyncColumn = "fsync_ns"
+
+// qualifyFsync rewrites a query that was written when only environments had fsync_ns.
+func qualifyFsync(query string, now tableColumns) string {
+	before := maps.Clone(now)
+	before["runs"] = slices.DeleteFunc(slices.Clone(now["runs"]), func(name string) bool { return name == fsyncColumn })
+	return qualify(query, before, now)
+}
+
+// qualify names the table of each column that was unambiguous before and is ambiguous now.
+// Result columns keep their headings.
+func qualify(statement string, before, now tableColumns) string {
+	tokens := tokenize(statement)
+	references, results := scanSelects(tokens)
+	prefixes, suffixes := make([]string, len(tokens)), make([]string, len(tokens))
+	for _, r := range references {
+		if owner, ambiguous := r.scope.owner(tokens[r.token].name, before, now); ambiguous {
+			prefixes[r.token] = owner.alias + "."
+		}
+	}
+	for _, r := range results {
+		switch {
+		case cmp.Or(prefixes[r.first:r.last+1]...) == "":
+		case r.first == r.last: // so that the order by of a union still finds it
+			suffixes[r.last] = " as " + quoteName(tokens[r.last].name)
+		case r.unnamedExpression(tokens):
+			suffixes[r.last] = " as " + quoteName(statement[tokens[r.first].begin:tokens[r.last].end()])
+		}
+	}
+	var out strings.Builder
+	done := 0
+	for i, t := range tokens {
+		out.WriteString(statement[done:t.begin] + prefixes[i] + t.text + suffixes[i])
+		done = t.end()
+	}
+	return out.String() + statement[done:]
+}
+
+// owner returns the source that a column name referred to before, if the name is ambiguous
+// now. Like SQLite, it looks in the innermost select that has such a column.
+func (s *scope) owner(column string, before, now tableColumns) (source, bool) {
+	for ; s != nil; s = s.outer {
+		have := s.filter(func(table string) bool { return slices.Contains(now[table], column) })
+		unknown := s.filter(func(table string) bool { return now[table] == nil })
+		if len(have)+len(unknown) == 0 {
+			continue
+		}
+		had := s.filter(func(table string) bool { return slices.Contains(before[table], column) })
+		if len(have) < 2 || len(had) != 1 {
+			break
+		}
+		// Both tables have the same value for old runs, and only runs has one for new runs.
+		runs := s.filter(func(table string) bool { return table == "runs" })
+		if column == fsyncColumn && had[0].table == "environments" && len(runs) == 1 {
+			return runs[0], true
+		}
+		return had[0], true
+	}
+	return source{}, false
+}
+
+func (s *scope) filter(keep func(table string) bool) []source {
+	return slices.DeleteFunc(slices.Clone(s.sources), func(from source) bool { return !keep(from.table) })
+}
+
+func quoteName(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

@@ -1,0 +1,156 @@
+package archive
+
+import (
+	"slices"
+	"strings"
+)
+
+// token is a word, a quoted name, a literal or a punctuation mark of an SQL statement.
+type token struct {
+	begin int
+	text  string
+	name  string // of a word or quoted name: in lower case, without quotes
+}
+
+func (t token) end() int { return t.begin + len(t.text) }
+
+// is reports whether the token is one of the given keywords or punctuation marks.
+func (t token) is(words ...string) bool { return slices.Contains(words, strings.ToLower(t.text)) }
+
+func (t token) isOperator() bool {
+	return len(t.text) == 1 && strings.Contains("+-*/%<>=|&~", t.text)
+}
+
+func isWordByte(b byte) bool {
+	return b == '_' || b == '$' || b >= 0x80 || '0' <= b && b <= '9' || 'a' <= b|0x20 && b|0x20 <= 'z'
+}
+
+// tokenize splits a statement into tokens, and omits spaces and comments.
+func tokenize(statement string) []token {
+	var tokens []token
+	for i := 0; i < len(statement); {
+		first, end, name := statement[i], i+1+quoted(statement[i:]), ""
+		switch {
+		case isWordByte(first):
+			for end < len(statement) && isWordByte(statement[end]) {
+				end++
+			}
+			if first < '0' || first > '9' {
+				name = statement[i:end]
+			}
+		case strings.IndexByte("\"`[", first) >= 0:
+			name = strings.Trim(statement[i:end], "\"`[]")
+		}
+		if text := statement[i:end]; text == ";" || !blank(text) {
+			tokens = append(tokens, token{i, text, strings.ToLower(name)})
+		}
+		i = end
+	}
+	return tokens
+}
+
+// scope is one select.
+type scope struct {
+	outer   *scope
+	sources []source
+	aliases []string // of its result columns
+}
+
+// source is an entry of a from clause.
+type source struct {
+	table string // empty for a subquery
+	alias string // as written, or else the table's name
+}
+
+// reference is a name in an expression that has no table in front of it.
+type reference struct {
+	token int
+	scope *scope
+}
+
+// resultColumn is the range of tokens of one entry of a select list.
+type resultColumn struct{ first, last int }
+
+// unnamedExpression reports whether SQLite certainly uses the column's text as its heading.
+func (r resultColumn) unnamedExpression(tokens []token) bool {
+	return r.last > r.first && (tokens[r.last].is(")") || tokens[r.last-1].isOperator())
+}
+
+var (
+	beforeExpression = strings.Fields("( , select distinct all where by on having and or not case when then else is between like glob")
+	afterFrom        = strings.Fields("where group having window order limit")
+	afterSelect      = strings.Fields("union intersect except conflict returning ;")
+	afterSource      = slices.Concat(afterFrom, afterSelect, strings.Fields("on using join natural left right full inner cross indexed not"))
+)
+
+// nesting is the state of scanSelects within one pair of parentheses.
+type nesting struct {
+	scope  *scope
+	clause string // the keyword that began it; empty within an expression
+	first  int    // token of the result column that is being read
+}
+
+// scanSelects finds the unqualified names and the result columns of every select in a
+// statement. It does not validate the statement.
+func scanSelects(tokens []token) (references []reference, results []resultColumn) {
+	at := func(i int) token {
+		if i < 0 || i >= len(tokens) {
+			return token{text: ";"}
+		}
+		return tokens[i]
+	}
+	stack := []nesting{{}}
+	for i := 0; i <= len(tokens); i++ {
+		t, previous, here := at(i), at(i-1), &stack[len(stack)-1]
+		beginsFrom := t.is("from") && !previous.is("distinct") // not "is distinct from"
+		if here.clause == "select" && (beginsFrom || t.is(",", ")") || t.is(afterFrom...) || t.is(afterSelect...)) {
+			column := resultColumn{here.first, i - 1}
+			if column.last > column.first && !column.unnamedExpression(tokens) && !at(i-2).is(".") {
+				here.scope.aliases = append(here.scope.aliases, previous.name)
+			}
+			results, here.first = append(results, column), i+1
+		}
+		isSource := here.clause == "from" && previous.is("from", "join", ",", "(") && !at(i-2).is("distinct")
+		switch {
+		case t.is("("):
+			inner := nesting{scope: here.scope}
+			if isSource && at(i+1).is("select", "with", "values") {
+				here.scope.sources = append(here.scope.sources, source{})
+			} else if isSource {
+				inner.clause = "from"
+			}
+			stack = append(stack, inner)
+		case t.is(")") && len(stack) > 1:
+			stack = stack[:len(stack)-1]
+		case t.is("select"):
+			*here = nesting{scope: &scope{}, clause: "select", first: i + 1}
+			if len(stack) > 1 {
+				here.scope.outer = stack[len(stack)-2].scope
+			}
+		case t.is("distinct", "all") && previous.is("select"):
+			here.first = i + 1
+		case t.is(afterSelect...):
+			*here = nesting{}
+		case here.scope == nil:
+		case here.clause != "" && (beginsFrom || t.is(afterFrom...)):
+			here.clause = strings.ToLower(t.text)
+		case isSource:
+			if at(i + 1).is(".") { // a schema's name
+				i += 2
+			}
+			from, alias := source{at(i).name, at(i).text}, at(i+1)
+			if alias.is("as") {
+				alias = at(i + 2)
+			}
+			if alias.name != "" && !alias.is(afterSource...) {
+				from.alias = alias.text
+			}
+			here.scope.sources = append(here.scope.sources, from)
+		case here.clause == "order" && previous.is("by", ",") && !at(i+1).isOperator() && slices.Contains(here.scope.aliases, t.name):
+			// In order by, the alias of a result column takes precedence.
+		case t.name != "" && !at(i+1).is(".", "(") && (previous.isOperator() || previous.is(beforeExpression...) || previous.is("from")):
+			references = append(references, reference{i, here.scope})
+		}
+	}
+	return references, results
+}
