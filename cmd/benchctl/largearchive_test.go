@@ -68,7 +68,7 @@ func programs(b *testing.B) (bin, dir string) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	execute(b, "go", "build", "-o", bin, "github.com/benchctl/benchctl/core/archive/internal/manyruns")
+	execute(b, "go", "build", "-o", filepath.Join(bin, "manyruns"), "../../core/archive/internal/manyruns/main.go")
 	return bin, b.TempDir()
 }
 

@@ -1,4 +1,4 @@
-package main
+package manyruns
 
 import (
 	"context"
