@@ -2,20 +2,15 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"runtime"
-	"runtime/debug"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/workloads"
@@ -233,36 +228,4 @@ func (a *app) showWorkload(ref string, asJSON bool) error {
 	}
 	fmt.Fprintf(a.stdout, "\n%s", d.Text())
 	return nil
-}
-
-func (a *app) versionCommand() *cobra.Command {
-	var asJSON bool
-	cmd := &cobra.Command{
-		Use:   "version",
-		Short: "Print the versions of benchctl and its formats",
-		RunE: func(*cobra.Command, []string) error {
-			v := struct {
-				Version  string `json:"version"`
-				Protocol int    `json:"protocol"`
-				Schema   int64  `json:"schema"`
-				Go       string `json:"go"`
-			}{buildVersion(), protocol.Version, archive.Schema, runtime.Version()}
-			if asJSON {
-				return json.NewEncoder(a.json).Encode(v)
-			}
-			fmt.Fprintf(a.stdout, "benchctl %s, plugin protocol %d, archive schema %d, %s\n", v.Version, v.Protocol, v.Schema, v.Go)
-			return nil
-		},
-	}
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	return cmd
-}
-
-// buildVersion is the module's version where it was installed from one, and
-// the SDK's for a build from the source tree.
-func buildVersion() string {
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
-		return info.Main.Version
-	}
-	return driver.SDKVersion + "-dev"
 }
