@@ -48,7 +48,6 @@ var hints = []struct {
 	{kinds.ErrOver, "over ", "--over "},
 	{kinds.ErrHistory, "over ", "--over "},
 	{kinds.ErrOneNumber, "of nodes, or make them with several", "of nodes, or make them with `benchctl run --nodes 1,3,5`"},
-	{kinds.ErrOneNumber, "of threads, or make them with several", "of threads, or make them with `benchctl run --threads 1,10`"},
 	{kinds.ErrOneThread, "make them with several", "make them with `benchctl run --threads 1,10`"},
 	{kinds.ErrNoFaults, "or make some", "or make some with `benchctl run --fault kill:leader@10s`"},
 	{kinds.ErrBy, "by \"", "--by \""},

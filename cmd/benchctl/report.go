@@ -89,20 +89,23 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if err != nil {
 		return err
 	}
+	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Say: hinted}
 	page, err := review.Page(ctx, from, c, differences,
 		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, c.Selection)},
-		&review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Say: hinted})
+		drawing)
+	if err != nil {
+		return err
+	}
+	charts, err := drawing.Files(c, page)
 	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("make the report's folder: %w", err)
 	}
-	for _, section := range page.Sections {
-		if figure := section.Figure; figure != nil {
-			if err := create(filepath.Join(dir, figure.File), figure.Write); err != nil {
-				return err
-			}
+	for _, figure := range charts {
+		if err := create(filepath.Join(dir, figure.File), figure.Write); err != nil {
+			return err
 		}
 	}
 	if err := create(filepath.Join(dir, "report.md"), page.WriteMarkdown); err != nil {

@@ -211,7 +211,8 @@ func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string)
 	return nil
 }
 
-// parseOptions reads store.key=value,value,… by store and key.
+// parseOptions reads store.key=value,value,… by store and key. If an option is
+// repeated, the last occurrence counts.
 func parseOptions(given []string) (map[string]map[string][]string, error) {
 	options := map[string]map[string][]string{}
 	for _, o := range given {
@@ -222,9 +223,6 @@ func parseOptions(given []string) (map[string]map[string][]string, error) {
 		}
 		if options[store] == nil {
 			options[store] = map[string][]string{}
-		}
-		if _, twice := options[store][name]; twice {
-			return nil, usagef("option %s is given twice: list its values with commas", key)
 		}
 		options[store][name] = swept(values)
 	}

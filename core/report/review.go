@@ -67,19 +67,24 @@ func (r Review) lead() string {
 	return fmt.Sprintf("%s of %s, %s, from %s%s.", format.Count(r.Compared, "complete run"), r.Refs(), days(r.Comparison), filepath.Base(r.Archive), chosen)
 }
 
+// FileSuffix tells the chart files of a workload from those of the other workloads in
+// a comparison. It is empty if there is only one workload.
+func FileSuffix(c *comparison.Comparison, l *comparison.Workload) string {
+	if len(c.Workloads) == 1 {
+		return ""
+	}
+	return "-" + l.FileName()
+}
+
 // results adds what a workload came to: figures, verdicts, charts, latency, cost.
 func (r Review) results(page *Page, l *comparison.Workload) error {
-	suffix := ""
-	if len(r.Workloads) > 1 {
-		suffix = "-" + l.FileName()
-	}
 	for i, t := range tablesOf(l) {
 		if i == 0 && len(r.Workloads) > 1 {
 			t.title = l.Ref()
 		}
 		page.add(Section{Title: t.title, Under: i > 0, Text: []string{sentence(t.lead) + ": the median of the runs with its " + l.Interval + "."}, Tables: []Named{{Table: t.table(l)}}})
 	}
-	figures, err := r.Draw(l, suffix)
+	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
 	if err != nil {
 		return err
 	}

@@ -84,14 +84,19 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 	return figures, nil
 }
 
-// Draw draws a figure of a workload, with its values.
-func (d *Drawing) Draw(figure chart.Figure, l *comparison.Workload) (report.Figure, error) {
+// stamp completes the provenance of a figure, from which it can be drawn again.
+func (d *Drawing) stamp(figure *chart.Figure) {
 	p := &figure.Provenance
 	p.Program, p.Selection = d.Program, d.Selection
 	if p.Options == nil {
 		p.Options = map[string]string{}
 	}
 	p.Options["theme"] = "page"
+}
+
+// Draw draws a figure of a workload, with its values.
+func (d *Drawing) Draw(figure chart.Figure, l *comparison.Workload) (report.Figure, error) {
+	d.stamp(&figure)
 	shown := report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
 	theme := chart.Page
 	if !d.Inline {

@@ -239,9 +239,6 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 // threads shows how throughput goes with the number of threads: for each
 // operation per thread above and in total below.
 func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	if err := severalOf("thread", l, func(r *comparison.Run) int { return r.Threads }); err != nil {
-		return chart.Figure{}, err
-	}
 	f := figure("Throughput over threads", "per thread above, all threads together below", l)
 	over := along(l, "threads")
 	axis := axisOf(over.values, "")

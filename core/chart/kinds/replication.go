@@ -16,19 +16,11 @@ import (
 // drawn over.
 var ErrOneNumber = errors.New("one number")
 
-// severalOf refuses runs that all have one number of nodes or threads.
-func severalOf(noun string, l *comparison.Workload, of func(*comparison.Run) int) error {
-	if selection.Differs(l.Runs, noun+"s") {
-		return nil
-	}
-	return fault.Errorf(ErrOneNumber, "all selected runs have %s: select runs of several numbers of %ss, or make them with several", format.Count(of(l.Runs[0]), noun), noun)
-}
-
 // replication shows how throughput and latency go with the number of nodes: a column
 // for each operation, a line for each setup but for its nodes.
 func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	if err := severalOf("node", l, func(r *comparison.Run) int { return r.Nodes }); err != nil {
-		return chart.Figure{}, err
+	if !selection.Differs(l.Runs, "nodes") {
+		return chart.Figure{}, fault.Errorf(ErrOneNumber, "all selected runs have %s: select runs of several numbers of nodes, or make them with several", format.Count(l.Runs[0].Nodes, "node"))
 	}
 	f := figure("Throughput and latency over nodes", "throughput of all threads together, and latency "+measuredFrom(l, l.Executed()), l)
 	over := along(l, "nodes")
