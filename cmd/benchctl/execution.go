@@ -208,6 +208,9 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 		if err := run.CheckGuarantees(description, of.guarantees); err != nil {
 			return err
 		}
+		if err := e.plan.CheckFeatures(ctx, run, description, plugin.Nodes, setup, of.ports); err != nil {
+			return err
+		}
 		if err := run.CheckFaults(ctx, description, plugin.Nodes, setup, of.ports); err != nil {
 			return err
 		}

@@ -111,7 +111,7 @@ func (f *setupFlags) ask(ctx context.Context, plugins plugins, store string) (d 
 		d.Impossible = err.Error()
 		return d, nil
 	}
-	d.Guarantees = &guarantees
+	d.Guarantees, d.WatchCoalesces = &guarantees, guarantees.WatchCoalesces
 	return d, err
 }
 

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
@@ -29,6 +30,8 @@ type Client struct {
 	rpc   driverpb.DriverClient
 	ended func(when string) error
 	grace time.Duration
+
+	described atomic.Pointer[protocol.Description] // nil before Describe
 }
 
 // New returns a client of the plugin of a store. ended says why the plugin's
@@ -69,7 +72,8 @@ func ask[Request, Reply any](ctx context.Context, c *Client, what string, call f
 	return reply, c.problem(what, err)
 }
 
-// Describe asks the plugin what it is and can do.
+// Describe asks the plugin what it is and can do. Call it first: the other methods
+// adapt to a plugin of an earlier release by its description.
 func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 	var description protocol.Description
 	reply, err := ask(ctx, c, "describe itself", c.rpc.Describe, &driverpb.DescribeRequest{})
@@ -82,6 +86,8 @@ func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 	if description.Name != c.store {
 		return description, Failf(nil, "plugin %s says that it serves the store %.40q: its binary has to be called %s%.40s", c.store, description.Name, protocol.BinaryPrefix, description.Name)
 	}
+	description.Unsupported = c.unsupported(ctx)
+	c.described.Store(&description)
 	return description, nil
 }
 
@@ -103,6 +109,7 @@ func (c *Client) Prepare(ctx context.Context, setup driver.Setup) (driver.Guaran
 	if err := c.read("guarantees", reply.GuaranteesJson, &guarantees); err != nil {
 		return guarantees, 0, err
 	}
+	guarantees.WatchCoalesces = guarantees.WatchCoalesces || c.description().WatchCoalesces
 	return guarantees.Of(setup), int(reply.PortsPerNode), nil
 }
 

@@ -39,6 +39,7 @@ type inspector struct {
 	opening time.Duration        // that is planned for it
 	now     func() time.Duration // the latest time that the run can have come to
 	stopped func() bool          // the run is being ended before its time
+	legacy  bool                 // see protocol.Description.Legacy
 
 	started, finished bool
 	next              int   // the phase that comes next, or is on
@@ -53,14 +54,15 @@ type inspector struct {
 
 // inspected is what has come of the phase that is on, or was last.
 type inspected struct {
-	began    int64
-	threads  []track
-	verdicts int
-	samples  int64
-	last     int64 // end of the threads' latest operation
-	failed   map[failureKind]int64
-	named    map[failureKind]int64 // of which a Failure has come
-	ops      [256]bool             // that a thread may execute
+	began       int64
+	threads     []track
+	verdicts    int
+	samples     int64
+	last        int64 // end of the threads' latest operation
+	failed      map[failureKind]int64
+	firstFailed map[failureKind]int64 // when the first such operation ended
+	named       map[failureKind]int64 // of which a Failure has come
+	ops         [256]bool             // that a thread may execute
 
 	waited time.Duration // for events, since it began or an operation ended
 	told   int64         // operations that Progress has counted
@@ -92,13 +94,18 @@ func (c *Client) newInspector(r protocol.RunRequest, sink protocol.Sink, stopped
 	watcher, watchers := r.Watchers()
 	return &inspector{
 		client: c, sink: sink, stages: r.Load.Stages(), threads: r.Threads, own: r.Own(), watcher: watcher, timeout: r.Setup.Timeout, opening: r.StartTimeout,
-		now: func() time.Duration { return time.Since(asked) + tolerance }, stopped: stopped,
+		now: func() time.Duration { return time.Since(asked) + tolerance }, stopped: stopped, legacy: c.description().Legacy(),
 		phase: inspected{threads: make([]track, r.Own().Threads+watchers), decoder: sample.NewDecoder()},
 	}
 }
 
 // take hands an event on, or says what is wrong with it.
 func (i *inspector) take(event *driverpb.RunEvent) error {
+	if i.legacy && i.on && event.GetPhaseEnded() != nil {
+		if err := i.deriveFailures(); err != nil {
+			return err
+		}
+	}
 	if err := i.inspect(event); err != nil {
 		return err
 	}
@@ -209,7 +216,7 @@ func (i *inspector) begin(e *driverpb.PhaseStarted) error {
 	p := &i.phase
 	*p = inspected{
 		began: e.AtNs, last: e.AtNs, threads: p.threads, decoder: p.decoder, decoded: p.decoded,
-		ops: executed(stage), failed: map[failureKind]int64{}, named: map[failureKind]int64{},
+		ops: executed(stage), failed: map[failureKind]int64{}, firstFailed: map[failureKind]int64{}, named: map[failureKind]int64{},
 	}
 	for thread := range p.threads {
 		p.threads[thread] = track{end: e.AtNs - skew}

@@ -90,7 +90,10 @@ func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bo
 			return at, "ended as " + s.Status.String() + ", which does not exist"
 		}
 		if s.Status != sample.OK {
-			p.failed[failureKind{s.Op, s.Status}]++
+			kind := failureKind{s.Op, s.Status}
+			if p.failed[kind]++; p.failed[kind] == 1 || s.End() < p.firstFailed[kind] {
+				p.firstFailed[kind] = s.End()
+			}
 		}
 		end = s.End()
 	}

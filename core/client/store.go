@@ -23,6 +23,7 @@ const openWithin = 30 * time.Second
 // optional operation; what the plugin lacks fails.
 type Store struct {
 	grace  time.Duration
+	legacy bool // see protocol.Description.Legacy
 	stream driverpb.Driver_ConverseClient
 	hangUp context.CancelFunc
 	ids    atomic.Int64
@@ -48,7 +49,10 @@ func (c *Client) Open(ctx context.Context, setup driver.Setup) (*Store, error) {
 		hangUp()
 		return nil, err
 	}
-	s := &Store{grace: c.grace, stream: stream, hangUp: hangUp, waiting: map[int64]chan *driverpb.Outcome{}, ended: make(chan struct{})}
+	s := &Store{
+		grace: c.grace, legacy: c.description().Legacy(), stream: stream, hangUp: hangUp,
+		waiting: map[int64]chan *driverpb.Outcome{}, ended: make(chan struct{}),
+	}
 	go s.listen()
 	ctx, cancel := context.WithTimeout(ctx, openWithin+c.grace)
 	defer cancel()
@@ -189,6 +193,9 @@ func (s *Store) Session(ctx context.Context) (*Session, error) {
 // Clean removes every key that begins with a prefix, which ends in a slash.
 func (s *Store) Clean(ctx context.Context, prefix string) error {
 	_, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_CLEAN, Key: []byte(prefix)})
+	if err != nil && s.legacy {
+		return errNoClean
+	}
 	return err
 }
 

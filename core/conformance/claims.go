@@ -95,6 +95,9 @@ func has(capability driver.Capability) func(claims) bool {
 	return func(c claims) bool { return c.has(capability) }
 }
 
+// knowsClean reports whether the plugin knows the verb CLEAN.
+func knowsClean(c claims) bool { return !c.description.Legacy() }
+
 // abandons: what becomes of an abandoned session shows only in its ephemeral
 // keys.
 func abandons(c claims) bool {

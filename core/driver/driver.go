@@ -180,6 +180,9 @@ type Info struct {
 	// Session is a nil pointer of the type of the driver's sessions: its
 	// optional interfaces are the capabilities that are told to benchctl.
 	Session Session
+	// WatchCoalesces declares Guarantees.WatchCoalesces for every setup. It is part
+	// of the plugin's description, which is available without a setup.
+	WatchCoalesces bool
 }
 
 // A Versioner is a store that knows what its servers run.

@@ -146,6 +146,7 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		e.close(store)
 		return nil, err
 	}
+	e.guarantees.WatchCoalesces = e.guarantees.WatchCoalesces || e.Driver.Info().WatchCoalesces
 	if v, ok := store.(driver.Versioner); ok {
 		if e.version, err = v.Version(ctx); err != nil {
 			e.close(store)

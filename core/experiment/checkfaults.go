@@ -124,7 +124,7 @@ func LackingFaults(l *load.Load, plugin protocol.Description) (lacks []string) {
 			if ways[f.Do].operator {
 				needs = driver.Capability(f.Do)
 			}
-			if !plugin.Has(needs) && !slices.Contains(lacks, string(f.Do)) {
+			if able := plugin.Has(needs) && plugin.Supports(protocol.FeatureFaults); !able && !slices.Contains(lacks, string(f.Do)) {
 				lacks = append(lacks, string(f.Do))
 			}
 		}

@@ -71,6 +71,9 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 		return p, err
 	}
 	if d.cluster == nil { // else the plugin has its nodes, and must not be asked for others
+		if err := e.plan.CheckFeatures(ctx, run, p.description, plugin.Nodes, p.setup, p.ports); err != nil {
+			return p, err
+		}
 		if err := run.CheckFaults(ctx, p.description, plugin.Nodes, p.setup, p.ports); err != nil {
 			return p, err
 		}

@@ -22,6 +22,11 @@ type Description struct {
 	// Engine is false if benchctl executes the loads, in a process beside the plugin;
 	// nil: the plugin does.
 	Engine *bool `json:"engine,omitempty"`
+	// WatchCoalesces is Guarantees.WatchCoalesces for every setup.
+	WatchCoalesces bool `json:"watch_coalesces,omitempty"`
+	// Unsupported lists the features that the plugin does not implement. A plugin
+	// does not send it: client.Describe finds them.
+	Unsupported []Feature `json:"unsupported,omitempty"`
 }
 
 // engineless is a driver whose plugin executes no loads.
@@ -54,6 +59,7 @@ func Describe(d driver.Driver) Description {
 		Ops:             []sample.Op{},
 		Capabilities:    []driver.Capability{},
 		Options:         append([]driver.Option{}, info.Options...),
+		WatchCoalesces:  info.WatchCoalesces,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

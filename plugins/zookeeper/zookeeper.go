@@ -40,7 +40,8 @@ func (zookeeper) Info() driver.Info {
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "the unit of the servers' timeouts (tickTime)"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "10s", Help: "silence of a client after which its session and ephemeral keys vanish"},
 		}, driver.ExternalOptions(name)...),
-		Session: (*session)(nil),
+		Session:        (*session)(nil),
+		WatchCoalesces: true, // see Guarantees
 	}
 }
 

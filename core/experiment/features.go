@@ -1,0 +1,52 @@
+package experiment
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+)
+
+// CheckFeatures refuses a run that needs a part of the protocol that its plugin does
+// not implement. It starts nothing. Each node of the setup needs the given number of ports.
+func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+	refuse := func(feature string) error {
+		return &Refused{fmt.Sprintf("plugin %s does not support %s: rebuild it with the current SDK", r.Store, feature)}
+	}
+	hasFaults := slices.ContainsFunc(r.load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
+	switch {
+	case hasFaults && !plugin.Supports(protocol.FeatureFaults):
+		return refuse("fault injection")
+	case p.led() && !plugin.Supports(protocol.FeatureHosts):
+		return refuse("several or remote load generators")
+	case len(r.NodeHosts) == 0 || !plugin.Legacy() || setup.External || !plugin.Has(driver.CapabilityProvision):
+		return nil
+	}
+	ignores, err := ignoresHosts(ctx, nodes, setup, ports)
+	if ignores {
+		return refuse("nodes on other hosts or on an emulated network")
+	}
+	return err
+}
+
+// ignoresHosts reports whether a plugin puts its nodes on 127.0.0.1 even when their
+// places have another address.
+func ignoresHosts(ctx context.Context, nodes Provisioner, setup driver.Setup, ports int) (bool, error) {
+	elsewhere := func(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+		places = slices.Clone(places)
+		for i := range places {
+			places[i].Host = "127.0.0.2" // never connected to
+		}
+		return nodes.Provision(ctx, setup, places)
+	}
+	described, err := node.Describe(ctx, node.Deployment{
+		Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: elsewhere, Inside: nodes,
+	})
+	return slices.ContainsFunc(described, func(n driver.Node) bool { return !strings.Contains(n.Endpoint, "127.0.0.2") }), err
+}
