@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/pressly/goose/v3"
+	"github.com/pressly/goose/v3/database"
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/migrations"
@@ -83,7 +84,7 @@ func identify(ctx context.Context, path string, db *sql.DB) (int64, error) {
 }
 
 // appliedSchema returns the number of the last migration, 0 for none.
-func appliedSchema(ctx context.Context, db *sql.DB) (int64, error) {
+func appliedSchema(ctx context.Context, db database.DBTxConn) (int64, error) {
 	var version sql.NullInt64
 	err := db.QueryRowContext(ctx, "select max(version_id) from goose_db_version where is_applied").Scan(&version)
 	return version.Int64, err
@@ -136,8 +137,8 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	return rows.Err()
 }
 
-// migrate applies the migrations under a lock, for goose decides what to apply
-// before it begins a transaction. Two processes may get here at once.
+// migrate upgrades an archive, or sets up an empty file. Two processes may get here at
+// once, and SQLite does not wait for the other one when the journal mode changes.
 func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	unlock, err := lockFolder(ctx, filepath.Dir(path))
 	if err != nil {
@@ -155,14 +156,64 @@ func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	if mode != "wal" {
 		return faultf(ErrReadOnly, "archive %s is on a filesystem that cannot share memory (journal mode %s); name one on a local disk", path, mode)
 	}
-	provider, err := goose.NewProvider(goose.DialectSQLite3, db, migrations.FS, goose.WithDisableGlobalRegistry(true))
+	tx, err := db.BeginTx(ctx, nil)
 	if err != nil {
 		return err
 	}
-	if _, err := provider.Up(ctx); err != nil {
-		return fmt.Errorf("upgrade the schema to %d: %w", Schema, err)
+	if err = applyMigrations(ctx, tx); err == nil {
+		err = tx.Commit()
 	}
-	return nil
+	if err == nil {
+		return nil
+	}
+	err = errors.Join(err, undo(tx))
+	if broken := (*userObjectError)(nil); errors.As(err, &broken) {
+		return faultf(ErrArchive, "archive %s was not upgraded: %v; change or drop it, then try again", path, broken)
+	}
+	return fmt.Errorf("upgrade the schema to %d: %w", Schema, err)
+}
+
+// applyMigrations applies the missing migrations and restores the user's objects. goose
+// would commit after each migration, and an interrupted upgrade would lose those objects.
+func applyMigrations(ctx context.Context, tx *sql.Tx) error {
+	versions, err := database.NewStore(database.DialectSQLite3, goose.DefaultTablename)
+	if err != nil {
+		return err
+	}
+	var versioned bool
+	if err := tx.QueryRowContext(ctx, "select exists (select 1 from sqlite_schema where name = 'goose_db_version')").Scan(&versioned); err != nil {
+		return err
+	}
+	if !versioned {
+		if err := errors.Join(versions.CreateVersionTable(ctx, tx), versions.Insert(ctx, tx, database.InsertRequest{})); err != nil {
+			return err
+		}
+	}
+	from, err := appliedSchema(ctx, tx)
+	if err != nil || from >= Schema { // another process was first
+		return err
+	}
+	saved, err := saveUserObjects(ctx, tx, from)
+	if err != nil {
+		return err
+	}
+	names, err := fs.Glob(migrations.FS, "*.sql") // sorted, and numbered from 1 without gaps
+	if err != nil {
+		return err
+	}
+	for version := from + 1; version <= Schema; version++ {
+		script, err := migrations.FS.ReadFile(names[version-1])
+		if err != nil {
+			return err
+		}
+		if _, err := tx.ExecContext(ctx, string(script)); err != nil {
+			return fmt.Errorf("migration %s: %w", names[version-1], err)
+		}
+		if err := versions.Insert(ctx, tx, database.InsertRequest{Version: version}); err != nil {
+			return err
+		}
+	}
+	return saved.restore(ctx, tx)
 }
 
 // lockFolder waits until no other process holds the lock of the folder. It

@@ -1,0 +1,175 @@
+package archive
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/mattn/go-sqlite3"
+)
+
+// userObjects are the indexes, views and triggers that a user has added to an archive,
+// as they were before an upgrade.
+type userObjects struct {
+	objects []userObject // in the order in which they were created
+	columns tableColumns
+}
+
+type userObject struct {
+	definition
+	table  string
+	probes []string // statements that use the object and that SQLite could compile
+}
+
+// saveUserObjects notes the user's objects in an archive of the given schema. It drops the
+// triggers, which must not fire for rows that a migration rewrites.
+func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userObjects, err error) {
+	if schema == 0 {
+		return saved, nil
+	}
+	own, err := definitions(ctx, schema)
+	if err != nil {
+		return saved, err
+	}
+	if saved.columns, err = readColumns(ctx, tx); err != nil {
+		return saved, err
+	}
+	rows, err := tx.QueryContext(ctx, "select type, name, tbl_name, sql from sqlite_schema where type in ('index', 'view', 'trigger') and sql is not null order by rowid")
+	if err != nil {
+		return saved, err
+	}
+	all, err := collect(rows, func(o *userObject) error { return readRow(rows, &o.kind, &o.name, &o.table, &o.statement) })
+	if err != nil {
+		return saved, err
+	}
+	for _, o := range all {
+		if !slices.ContainsFunc(own, func(d definition) bool { return d.kind == o.kind && d.name == o.name }) {
+			o.probes = slices.DeleteFunc(o.uses(saved.columns), func(probe string) bool { return compile(ctx, tx, probe) != nil })
+			saved.objects = append(saved.objects, o)
+		}
+	}
+	for _, o := range saved.ofKind("trigger") {
+		if err := o.drop(ctx, tx); err != nil {
+			return saved, err
+		}
+	}
+	return saved, nil
+}
+
+// restore recreates the objects after the migrations. It fails if one that worked before no
+// longer does.
+func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
+	if len(u.objects) == 0 {
+		return nil
+	}
+	upgraded, err := readColumns(ctx, tx)
+	if err != nil {
+		return err
+	}
+	now := maps.Clone(u.columns) // for views that cannot be compiled until they are restored
+	maps.Copy(now, upgraded)
+	// Views come before triggers, as dropping a view drops its triggers.
+	for _, o := range slices.Concat(u.ofKind("index"), u.ofKind("view"), u.ofKind("trigger")) {
+		if err := o.create(ctx, tx, qualify(o.statement, u.columns, now)); err != nil {
+			return o.broken(err)
+		}
+		if o.kind == "view" {
+			now.read(ctx, tx, o.name)
+		} else if err := o.check(ctx, tx); err != nil { // before a later trigger can be the cause
+			return err
+		}
+	}
+	for _, o := range u.ofKind("view") { // last, as a view may use one that was created later
+		if err := o.check(ctx, tx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (u userObjects) ofKind(kind string) []userObject {
+	return slices.DeleteFunc(slices.Clone(u.objects), func(o userObject) bool { return o.kind != kind })
+}
+
+// uses returns statements that make SQLite resolve the names in a view or trigger, which it
+// does not do when the object is created.
+func (o userObject) uses(columns tableColumns) []string {
+	table := quoteName(o.table)
+	switch o.kind {
+	case "view":
+		return []string{"select * from " + table}
+	case "trigger":
+		var set []string
+		for _, column := range columns[strings.ToLower(o.table)] {
+			set = append(set, quoteName(column)+" = null")
+		}
+		return []string{"insert into " + table + " default values", "update " + table + " set " + strings.Join(set, ", "), "delete from " + table}
+	}
+	return nil
+}
+
+func (o userObject) check(ctx context.Context, tx *sql.Tx) error {
+	for _, probe := range o.probes {
+		if err := compile(ctx, tx, probe); err != nil {
+			return o.broken(err)
+		}
+	}
+	return nil
+}
+
+// create defines the object by a statement, unless it has that definition already.
+func (o userObject) create(ctx context.Context, tx *sql.Tx, statement string) error {
+	current, err := readTexts(ctx, tx, "select sql from sqlite_schema where type = ? and name = ?", o.kind, o.name)
+	if err != nil || slices.Contains(current, statement) {
+		return err
+	}
+	if o.kind == "view" {
+		if err := o.drop(ctx, tx); err != nil {
+			return err
+		}
+	}
+	// The text comes from the file. Unlike Exec, Prepare ignores any further statements in it.
+	prepared, err := tx.PrepareContext(ctx, statement)
+	if err != nil {
+		return err
+	}
+	defer prepared.Close()
+	_, err = prepared.ExecContext(ctx)
+	return err
+}
+
+func (o userObject) drop(ctx context.Context, tx *sql.Tx) error {
+	_, err := tx.ExecContext(ctx, "drop "+o.kind+" "+quoteName(o.name))
+	return err
+}
+
+func (o userObject) broken(cause error) error {
+	if !isStatementError(cause) {
+		return cause
+	}
+	return &userObjectError{fmt.Sprintf("your %s %q would not work with schema %d (%v)", o.kind, o.name, Schema, cause)}
+}
+
+// userObjectError is the reason for which an upgrade was rolled back.
+type userObjectError struct{ text string }
+
+func (e *userObjectError) Error() string { return e.text }
+
+// compile returns why SQLite rejects a statement, without executing it.
+func compile(ctx context.Context, tx *sql.Tx, statement string) error {
+	prepared, err := tx.PrepareContext(ctx, statement)
+	if err != nil {
+		return err
+	}
+	return prepared.Close()
+}
+
+// isStatementError tells a fault of the SQL text from one of the file or the disk.
+func isStatementError(err error) bool {
+	var lite sqlite3.Error
+	return errors.As(err, &lite) && lite.Code == sqlite3.ErrError
+}

@@ -1,0 +1,130 @@
+package archive
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// withUserObjects returns an old archive in which a user has executed statements.
+func withUserObjects(t *testing.T, version int64, statements string) string {
+	t.Helper()
+	path := ofSchema(t, version)
+	db := plainly(t, path)
+	defer db.Close()
+	if _, err := db.Exec(statements); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// plainResult returns the result of a query as another SQLite client sees it.
+func plainResult(t *testing.T, path, query string) []string {
+	t.Helper()
+	db := plainly(t, path)
+	defer db.Close()
+	rows, err := db.Query(query)
+	return resultOf(t, rows, err)
+}
+
+func TestUpgradeKeepsIndexesAndTriggers(t *testing.T) {
+	for _, version := range []int64{1, 3, 4, 9} {
+		t.Run(fmt.Sprint(version), func(t *testing.T) {
+			path := withUserObjects(t, version, `
+				create table my_log (what);
+				create index "my ""runs""" on runs (store, threads) where state = 'complete';
+				create index my_environments on environments (cpu);
+				create index my_experiments on experiments (seed);
+				create index my_workloads on workloads (version);
+				create index my_node_seconds on node_seconds (node);
+				create index my_events on events (kind);
+				create trigger my_insert after insert on runs begin insert into my_log values (new.id); end;
+				create trigger my_update after update on summaries begin insert into my_log values ('update'); end;
+				create view my_view as select id, median(threads) from runs;
+				create view my_broken as select * from gone`)
+			const objects = "select type, name, tbl_name, sql from sqlite_schema where name like 'my%' order by name"
+			before := plainResult(t, path, objects)
+			if _, err := prepare(t.Context(), path); err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(before, plainResult(t, path, objects)); diff != "" {
+				t.Error(diff)
+			}
+			a := openAt(t, path)
+			if n := one[int64](t, a, "select count(*) from my_log"); n != 0 {
+				t.Errorf("the upgrade fired triggers %d times", n)
+			}
+			if version == 3 { // later fixtures have another workload under the name that finished uses
+				run, _ := finished(t, a, 1, 1, 10)
+				if logged := one[int64](t, a, "select what from my_log"); logged != run {
+					t.Errorf("the trigger logged run %d, want %d", logged, run)
+				}
+			}
+		})
+	}
+}
+
+func TestUpgradeKeepsViewsAndTriggersWorking(t *testing.T) {
+	views := map[string]string{
+		"seconds":    "select seconds from summaries join node_seconds using (run_id)",
+		"own column": "select origin from notes join runs on runs.id = run",
+		"nested":     "select fsync_ns from all_runs join environments e on e.id = environment",
+	}
+	for name, query := range schema3Queries {
+		views[name] = query
+	}
+	statements := `
+		create table notes (run, origin);
+		insert into notes values (1, 'mine');
+		create view all_runs as select * from runs;
+		create table fsyncs (ns);
+		create trigger log_fsync after insert on notes begin
+			insert into fsyncs select fsync_ns` + runsAndEnvironments + ` where runs.id = new.run;
+		end;`
+	for name, query := range views {
+		statements += "create view " + quoteName(name) + " as " + query + ";"
+	}
+	statements += "create trigger through_view instead of insert on documented begin insert into notes values (new.id, null); end"
+	old, upgraded := withUserObjects(t, 3, statements), withUserObjects(t, 3, statements)
+	if _, err := prepare(t.Context(), upgraded); err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range []string{old, upgraded} {
+		db := plainly(t, path)
+		if _, err := db.Exec("insert into documented (id) values (2)"); err != nil {
+			t.Error(err)
+		}
+		db.Close()
+	}
+	views["fsyncs"] = "" // which the triggers have filled
+	for name := range views {
+		query := "select * from " + quoteName(name)
+		if diff := cmp.Diff(plainResult(t, old, query), plainResult(t, upgraded, query)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}
+
+func TestUpgradeThatWouldBreakAUserObjectIsRolledBack(t *testing.T) {
+	for want, statements := range map[string]string{
+		`view "both"`: "create table copy as select * from runs; create view both as select * from runs union select * from copy",
+		`trigger "backup"`: `create table copy as select * from runs;
+			create trigger backup after insert on runs begin insert into copy select * from runs where id = new.id; end`,
+		`index "runs_uid"`: "create index runs_uid on runs (store)",
+	} {
+		t.Run(want, func(t *testing.T) {
+			path := withUserObjects(t, 3, statements)
+			before := files(t, path)
+			_, err := Open(t.Context(), path)
+			if !errors.Is(err, ErrArchive) || !strings.Contains(err.Error(), "was not upgraded: your "+want) {
+				t.Error(err)
+			}
+			if diff := cmp.Diff(before, files(t, path)); diff != "" {
+				t.Error("the archive changed:", diff)
+			}
+		})
+	}
+}
