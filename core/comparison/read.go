@@ -312,6 +312,9 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 		if m.Offered, err = from.Offered(ctx, ids...); err != nil {
 			return err
 		}
+		if err := m.deriveOffered(ctx, from); err != nil {
+			return err
+		}
 	}
 	if m.Faults, err = from.Faults(ctx, ids...); err != nil {
 		return err
