@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -45,7 +46,9 @@ What the archive has already is not brought in again.`,
 			if err != nil {
 				return err
 			}
-			into, err := a.writeArchive(cmd.Context())
+			into, err := a.writeArchive(cmd.Context(), func(old *archive.Archive) error {
+				return old.CheckWorkloads(cmd.Context(), workloadsOf(runs)...)
+			})
 			if err != nil {
 				return err
 			}
@@ -66,6 +69,17 @@ What the archive has already is not brought in again.`,
 	cmd.Flags().StringVar(&source, "published", "", "where the figures were published, or the `NAME` of some that benchctl carries")
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+// workloadsOf returns the distinct workloads of imported runs.
+func workloadsOf(runs []archive.External) []record.Workload {
+	var loads []record.Workload
+	for _, r := range runs {
+		if !slices.ContainsFunc(loads, func(w record.Workload) bool { return w.SHA256 == r.Load.SHA256 }) {
+			loads = append(loads, r.Load)
+		}
+	}
+	return loads
 }
 
 // imported is what an import has changed.

@@ -109,7 +109,10 @@ func (a *app) lacking(ctx context.Context, others []*archive.Archive) ([]archive
 }
 
 func (a *app) merge(ctx context.Context, others []*archive.Archive) ([]archive.Merged, error) {
-	into, err := a.writeArchive(ctx)
+	into, err := a.writeArchive(ctx, func(old *archive.Archive) error {
+		_, err := archive.Lacking(ctx, old, others...)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

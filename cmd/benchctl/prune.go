@@ -96,7 +96,7 @@ func (a *app) prunable(ctx context.Context, from *archive.Archive, words []strin
 }
 
 func (a *app) prune(ctx context.Context, what archive.Pruned) (archive.Pruned, error) {
-	into, err := a.writeArchive(ctx)
+	into, err := a.writeArchive(ctx, nil)
 	if err != nil {
 		return what, err
 	}

@@ -48,14 +48,8 @@ func (e *execution) checkPlaces(ctx context.Context, runs []experiment.Run) erro
 	if err := archive.CheckWritable(ctx, e.archivePath); err != nil {
 		return err
 	}
-	folder := e.plan.DataHere()
-	if _, err := machine.Read(ctx, folder); err != nil {
+	if err := e.checkDataFolder(ctx); err != nil {
 		return err
-	}
-	if e.deploys {
-		if _, err := host.Fsync(folder); err != nil {
-			return err
-		}
 	}
 	asked := map[string]bool{}
 	for _, run := range runs {
@@ -67,6 +61,34 @@ func (e *execution) checkPlaces(ctx context.Context, runs []experiment.Run) erro
 		}
 	}
 	return nil
+}
+
+// checkDataFolder fails if nodes cannot keep their data in the plan's directory.
+func (e *execution) checkDataFolder(ctx context.Context) error {
+	folder := e.plan.DataHere()
+	if _, err := machine.Read(ctx, folder); err != nil || !e.deploys {
+		return err
+	}
+	_, err := host.Fsync(folder)
+	return err
+}
+
+// checkStart returns the errors that end an experiment between opening the archive and the
+// first run. serve is the address of the web UI, or empty.
+func (e *execution) checkStart(ctx context.Context, from *archive.Archive, serve string) error {
+	if serve != "" {
+		listener, err := listenAt(ctx, serve)
+		if err != nil {
+			return err
+		}
+		if err := listener.Close(); err != nil {
+			return err
+		}
+	}
+	if _, err := newDecider(e.plan, from, e.console); err != nil {
+		return err
+	}
+	return e.checkDataFolder(ctx)
 }
 
 // checkEndpoints asks each endpoint of a store for a connection. A store may do

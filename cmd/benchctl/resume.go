@@ -58,7 +58,7 @@ func (a *app) resume(ctx context.Context, f *runFlags) error {
 		return err
 	}
 	if !f.dryRun {
-		return a.resumePlan(ctx, plan, f)
+		return a.resumePlan(ctx, from, plan, f)
 	}
 	earlier, err := earlierRuns(ctx, from, f)
 	if err != nil {
@@ -112,26 +112,23 @@ func (a *app) sayComplete(plan *experiment.Plan, earlier experiment.Earlier) {
 	fmt.Fprintf(a.stderr, "experiment %d is complete: none of its %s is missing\n", earlier.Experiment, format.Count(len(plan.Runs), "run"))
 }
 
-func (a *app) resumePlan(ctx context.Context, plan *experiment.Plan, f *runFlags) error {
-	into, err := a.writeArchive(ctx)
+// resumePlan checks the experiment in the read-only archive, and only then opens the archive
+// for writing and runs what is missing.
+func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *experiment.Plan, f *runFlags) error {
+	if err := from.CheckResumable(ctx, f.resume); err != nil {
+		return err
+	}
+	earlier, err := earlierRuns(ctx, from, f)
 	if err != nil {
 		return err
 	}
-	defer into.Close()
-	if err := into.ResumeExperiment(ctx, f.resume); err != nil {
-		return err
-	}
-	earlier, err := earlierRuns(ctx, into, f) // nobody else adds any from here on
-	if err != nil {
-		return err
-	}
-	missing, err := missingOf(ctx, plan, earlier, into)
+	missing, err := missingOf(ctx, plan, earlier, from)
 	if err != nil {
 		return err
 	}
 	if len(missing) == 0 {
 		a.sayComplete(plan, earlier)
-		return a.printExperiment(ctx, into, plan, f.resume, f.asJSON)
+		return a.printExperiment(ctx, from, plan, f.resume, f.asJSON)
 	}
 	if _, err := os.Stat(plan.DataHere()); err != nil {
 		return fmt.Errorf("the folder in which experiment %d keeps the nodes' data cannot be used (%w): make it again", f.resume, err)
@@ -142,6 +139,18 @@ func (a *app) resumePlan(ctx context.Context, plan *experiment.Plan, f *runFlags
 	}
 	defer e.leaveHosts()
 	if err := e.checkRuns(ctx, missing, earlier); err != nil {
+		return err
+	}
+	into, err := a.writeArchive(ctx, func(old *archive.Archive) error { return e.checkStart(ctx, old, f.serve) })
+	if err != nil {
+		return err
+	}
+	defer into.Close()
+	if err := into.ResumeExperiment(ctx, f.resume); err != nil {
+		return err
+	}
+	// Another process may have completed runs since the checks. None can from here on.
+	if earlier, err = earlierRuns(ctx, into, f); err != nil {
 		return err
 	}
 	done, err := a.showMeanwhile(ctx, f.serve)

@@ -9,9 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/launch"
+	"github.com/benchctl/benchctl/core/record"
 )
 
 // runFlags are the flags of run as they were given.
@@ -203,7 +206,16 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec) error 
 		}
 		return a.printPlan(ctx, plan, plan.Runs, decisions, 0, f.asJSON)
 	}
-	into, err := a.writeArchive(ctx)
+	into, err := a.writeArchive(ctx, func(old *archive.Archive) error {
+		if err := e.checkStart(ctx, old, f.serve); err != nil {
+			return err
+		}
+		var loads []record.Workload
+		for _, d := range plan.Definitions() {
+			loads = append(loads, exchange.LoadOf(d))
+		}
+		return old.CheckWorkloads(ctx, loads...)
+	})
 	if err != nil {
 		return err
 	}

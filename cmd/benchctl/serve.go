@@ -74,19 +74,28 @@ func (s showing) page(name string) string {
 // wait returns when the server has ended, which it does with its context.
 func (s showing) wait() error { return <-s.ended }
 
+// listenAt opens the port of the web UI.
+func listenAt(ctx context.Context, address string) (net.Listener, error) {
+	if _, _, err := net.SplitHostPort(address); err != nil {
+		return nil, usagef("%q is no address to listen at: write HOST:PORT, such as %s", address, nearby)
+	}
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
+	if errors.Is(err, syscall.EADDRINUSE) {
+		return nil, usagef("%s is taken, perhaps by another `benchctl serve`: name another port, or port 0 for any that is free", address)
+	}
+	if err != nil {
+		return nil, usagef("nothing can listen at %s: %v", address, err)
+	}
+	return listener, nil
+}
+
 // show serves the pages of an archive until the context ends.
 func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (showing, error) {
-	host, _, err := net.SplitHostPort(listen)
+	listener, err := listenAt(ctx, listen)
 	if err != nil {
-		return showing{}, usagef("%q is no address to listen at: write HOST:PORT, such as %s", listen, nearby)
+		return showing{}, err
 	}
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", listen)
-	if errors.Is(err, syscall.EADDRINUSE) {
-		return showing{}, usagef("%s is taken, perhaps by another `benchctl serve`: name another port, or port 0 for any that is free", listen)
-	}
-	if err != nil {
-		return showing{}, usagef("nothing can listen at %s: %v", listen, err)
-	}
+	host, _, _ := net.SplitHostPort(listen) // listenAt has checked it
 	s := &pages.Server{Archive: from, Program: program(), Commands: commands{a}, Names: namesOf(host)}
 	if cache, err := os.UserCacheDir(); err == nil {
 		s.Cache = filepath.Join(cache, "benchctl")

@@ -13,7 +13,16 @@ import (
 
 // writeArchive opens the archive for writing, makes it where there is none, and
 // says what that has changed for others.
-func (a *app) writeArchive(ctx context.Context) (*archive.Archive, error) {
+//
+// An upgrade locks older releases out, so a command that is rejected must not cause one. If
+// the archive needs an upgrade, preflight first gets it read-only and returns the error that
+// the command would meet later. It is nil if the caller has checked everything already.
+func (a *app) writeArchive(ctx context.Context, preflight func(old *archive.Archive) error) (*archive.Archive, error) {
+	if preflight != nil {
+		if err := a.beforeUpgrade(ctx, preflight); err != nil {
+			return nil, err
+		}
+	}
 	into, err := archive.Open(ctx, a.archivePath)
 	if err != nil {
 		return nil, err
@@ -21,6 +30,18 @@ func (a *app) writeArchive(ctx context.Context) (*archive.Archive, error) {
 	a.sayUpgraded(into.Changes().From)
 	a.sayLost(into)
 	return into, nil
+}
+
+func (a *app) beforeUpgrade(ctx context.Context, preflight func(old *archive.Archive) error) error {
+	old, err := a.quietly(ctx)
+	if err != nil {
+		return nil // there is no archive yet, or opening it for writing reports the problem
+	}
+	defer old.Close()
+	if !old.NeedsUpgrade() {
+		return nil
+	}
+	return preflight(old)
 }
 
 func (a *app) sayUpgraded(from int64) {
@@ -46,7 +67,7 @@ as it is. No older benchctl can open the archive afterwards.`,
 			if err := from.Close(); err != nil {
 				return err
 			}
-			into, err := a.writeArchive(cmd.Context())
+			into, err := a.writeArchive(cmd.Context(), nil)
 			if err != nil {
 				return err
 			}

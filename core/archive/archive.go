@@ -37,6 +37,7 @@ type Archive struct {
 	writer  *sql.DB // one connection; nil if opened read-only
 	reader  *sql.DB
 	changes Changes
+	old     bool // opened read-only with an older schema
 	tidy    bool // readers may have made files beside the archive
 	tell    func(locked bool)
 	alive   io.Closer // the lock by which other containers know that this process lives
@@ -167,8 +168,13 @@ func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 	if err != nil {
 		return nil, errors.Join(unopened(path, err), a.Close())
 	}
+	a.old = version < Schema
 	return a, nil
 }
+
+// NeedsUpgrade reports whether the archive had an older schema when it was opened read-only,
+// so that Open would upgrade it.
+func (a *Archive) NeedsUpgrade() bool { return a.old }
 
 func missing(path, but string) error {
 	return faultf(ErrMissing, "no archive at %s%s; run `benchctl run` first or name one", path, but)

@@ -4,9 +4,9 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -40,22 +40,39 @@ func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int
 func (a *Archive) Workload(ctx context.Context, w record.Workload) error {
 	doing := fmt.Sprintf("archive workload %s@%d", w.Name, w.Version)
 	return a.commit(ctx, doing, func(tx *sql.Tx) error {
-		var archived, same int
-		err := tx.QueryRowContext(ctx, "select count(*), coalesce(sum(sha256 = ?), 0) from workloads where name = ? and version = ?",
-			w.SHA256, w.Name, w.Version).Scan(&archived, &same)
-		switch {
-		case err != nil || same > 0:
+		present, err := a.hasWorkload(ctx, tx, w)
+		if err != nil || present {
 			return err
-		case archived > 0:
-			return &fault{
-				text: fmt.Sprintf("workload %s@%d is not the one that archive %s has under that name and version; raise its version to %d, or name another archive",
-					w.Name, w.Version, a.path, w.Version+1),
-				kinds: []error{ErrWorkloadChanged},
-			}
 		}
 		_, err = workloadTable.insert(ctx, tx, w)
 		return err
 	})
+}
+
+// CheckWorkloads returns the error with which Workload would reject one of the workloads.
+// It changes nothing.
+func (a *Archive) CheckWorkloads(ctx context.Context, workloads ...record.Workload) error {
+	for _, w := range workloads {
+		if _, err := a.hasWorkload(ctx, a.reader, w); err != nil {
+			return explain(a.path, "read workloads", err)
+		}
+	}
+	return nil
+}
+
+// hasWorkload reports whether a workload is archived. It fails if only different workloads
+// are archived under its name and version.
+func (a *Archive) hasWorkload(ctx context.Context, from queryer, w record.Workload) (bool, error) {
+	archived, err := readTexts(ctx, from, "select sha256 from workloads where name = ? and version = ?", w.Name, w.Version)
+	present := slices.Contains(archived, w.SHA256)
+	if err != nil || present || len(archived) == 0 {
+		return present, err
+	}
+	return false, &fault{
+		text: fmt.Sprintf("workload %s@%d is not the one that archive %s has under that name and version; raise its version to %d, or name another archive",
+			w.Name, w.Version, a.path, w.Version+1),
+		kinds: []error{ErrWorkloadChanged},
+	}
 }
 
 // BeginExperiment archives that an experiment starts now, and returns its id.
@@ -91,32 +108,47 @@ func (a *Archive) ResumeExperiment(ctx context.Context, id int64) error {
 		return fmt.Errorf("%s: %w", doing, err)
 	}
 	return a.commitDurably(ctx, doing, func(tx *sql.Tx) error {
-		var document sql.NullString // null: of a benchctl that did not archive it
-		err := tx.QueryRowContext(ctx, "select owner from experiments where id = ?", id).Scan(&document)
-		switch {
-		case errors.Is(err, sql.ErrNoRows):
-			return a.noExperiment(id)
-		case err != nil:
+		if err := a.checkOwner(ctx, tx, id, me); err != nil {
 			return err
-		case document.Valid:
-			var before owner
-			if err := json.Unmarshal([]byte(document.String), &before); err != nil {
-				return unreadablef("read the owner: %w", err)
-			}
-			dead, err := before.gone(ctx, filepath.Dir(a.path))
-			if err != nil {
-				return err
-			}
-			if !dead && before != me {
-				return &fault{
-					text:  fmt.Sprintf("experiment %d is being run by process %d: wait for its end or interrupt it, then resume what is missing", id, before.PID),
-					kinds: []error{ErrUnderWay},
-				}
-			}
 		}
-		_, err = tx.ExecContext(ctx, "update experiments set owner = ? where id = ?", identity, id)
+		_, err := tx.ExecContext(ctx, "update experiments set owner = ? where id = ?", identity, id)
 		return err
 	})
+}
+
+// CheckResumable returns the error with which ResumeExperiment would fail now. It changes nothing.
+func (a *Archive) CheckResumable(ctx context.Context, id int64) error {
+	doing := fmt.Sprintf("resume experiment %d", id)
+	me, _, err := self(ctx)
+	if err != nil {
+		return fmt.Errorf("%s: %w", doing, err)
+	}
+	return explain(a.path, doing, a.checkOwner(ctx, a.reader, id, me))
+}
+
+// checkOwner fails if another process is still executing an experiment.
+func (a *Archive) checkOwner(ctx context.Context, from queryer, id int64, me owner) error {
+	documents, err := readTexts(ctx, from, "select coalesce(owner, '') from experiments where id = ?", id)
+	switch {
+	case err != nil:
+		return err
+	case len(documents) == 0:
+		return a.noExperiment(id)
+	case documents[0] == "": // schema 1 did not archive it
+		return nil
+	}
+	var before owner
+	if err := json.Unmarshal([]byte(documents[0]), &before); err != nil {
+		return unreadablef("read the owner: %w", err)
+	}
+	dead, err := before.gone(ctx, filepath.Dir(a.path))
+	if err != nil || dead || before == me {
+		return err
+	}
+	return &fault{
+		text:  fmt.Sprintf("experiment %d is being run by process %d: wait for its end or interrupt it, then resume what is missing", id, before.PID),
+		kinds: []error{ErrUnderWay},
+	}
 }
 
 // BeginRun archives that a run of the given phases starts now. The experiment,
