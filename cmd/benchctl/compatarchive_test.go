@@ -1,0 +1,208 @@
+package main
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"unicode/utf16"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+)
+
+// releaseReadings is expected.json: the data that a release read from its own archive.
+type releaseReadings struct {
+	Tables map[string]struct {
+		SQL    string
+		Count  int
+		SHA256 string
+	}
+	Queries []struct {
+		SQL  string
+		Rows [][]any
+	}
+	Runs []map[string]any
+}
+
+func TestCompatArchives(t *testing.T) {
+	t.Parallel()
+	for _, release := range []string{"9202f77", "2ea75c2"} {
+		var want releaseReadings
+		decodeExact(t, releaseFile(t, release, "expected.json"), &want)
+		if len(want.Tables) == 0 || len(want.Queries) == 0 || len(want.Runs) == 0 {
+			t.Fatalf("expected.json of %s lacks tables, queries or runs", release)
+		}
+		t.Run(release+"/original", func(t *testing.T) {
+			t.Parallel()
+			file := releaseArchive(t, release)
+			want.check(t, file)
+			if after, err := os.ReadFile(file); err != nil || !bytes.Equal(after, releaseFile(t, release, "archive.db")) {
+				t.Errorf("reading changed the archive (error: %v)", err)
+			}
+		})
+		t.Run(release+"/upgraded", func(t *testing.T) {
+			t.Parallel()
+			file := releaseArchive(t, release)
+			archiveOutput(t, file, "archive", "upgrade")
+			want.check(t, file)
+		})
+	}
+}
+
+// check reads an archive with today's commands and compares the results with the release's.
+func (want releaseReadings) check(t *testing.T, file string) {
+	t.Run("verify", func(t *testing.T) { archiveOutput(t, file, "archive", "verify") })
+	for name, table := range want.Tables {
+		t.Run("table "+name, func(t *testing.T) {
+			var lines []string
+			for _, row := range queryRows(t, file, table.SQL) {
+				lines = append(lines, canonicalRow(t, row))
+			}
+			slices.Sort(lines)
+			sum := fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(lines, "\n"))))
+			if len(lines) != table.Count || sum != table.SHA256 {
+				t.Errorf("%s\ngot  %d rows with SHA-256 %s\nwant %d rows with SHA-256 %s", table.SQL, len(lines), sum, table.Count, table.SHA256)
+			}
+		})
+	}
+	for i, query := range want.Queries {
+		t.Run(fmt.Sprint("query ", i), func(t *testing.T) {
+			if diff := cmp.Diff(query.Rows, queryRows(t, file, query.SQL), cmpopts.EquateEmpty(), cmp.Comparer(sameNumber)); diff != "" {
+				t.Errorf("%s\n(-release +now):\n%s", query.SQL, diff)
+			}
+		})
+	}
+	for _, wantRun := range want.Runs {
+		id := fmt.Sprint(wantRun["id"])
+		t.Run("run "+id, func(t *testing.T) {
+			var got struct{ Runs []any }
+			decodeExact(t, archiveOutput(t, file, "show", id, "--json"), &got)
+			if len(got.Runs) != 1 {
+				t.Fatalf("show printed %d runs, want 1", len(got.Runs))
+			}
+			expectSuperset(t, "", got.Runs[0], wantRun)
+		})
+	}
+}
+
+// archiveOutput runs a command on an archive in this process and returns its standard output.
+func archiveOutput(t *testing.T, file string, args ...string) []byte {
+	t.Helper()
+	var stdout, stderr bytes.Buffer
+	env := environment{args: append(args, "--archive", file), stdout: &stdout, stderr: &stderr, getenv: func(string) string { return "" }}
+	if code := run(t.Context(), env); code != exitDone {
+		t.Fatalf("benchctl %q: exit code %d\n%s%s", args, code, &stdout, &stderr)
+	}
+	return stdout.Bytes()
+}
+
+// queryRows returns the rows of `sql --json`, with the values in column order.
+func queryRows(t *testing.T, file, query string) [][]any {
+	t.Helper()
+	var objects []json.RawMessage
+	decodeExact(t, archiveOutput(t, file, "sql", query, "--json"), &objects)
+	rows := make([][]any, len(objects))
+	for i, object := range objects {
+		decoder := json.NewDecoder(bytes.NewReader(object))
+		decoder.UseNumber()
+		// The tokens are a brace, then names and scalar values in turn.
+		for n := 0; decoder.More(); n++ {
+			token, err := decoder.Token()
+			if err != nil {
+				t.Fatal(err)
+			}
+			if n > 0 && n%2 == 0 {
+				rows[i] = append(rows[i], token)
+			}
+		}
+	}
+	return rows
+}
+
+// canonicalRow formats a row as Python's json.dumps does, which is the form that the
+// checksums in expected.json cover.
+func canonicalRow(t *testing.T, row []any) string {
+	t.Helper()
+	values := make([]string, len(row))
+	for i, value := range row {
+		if number, ok := value.(json.Number); ok {
+			values[i] = canonicalNumber(number)
+			continue
+		}
+		var encoded, ascii strings.Builder
+		encoder := json.NewEncoder(&encoded)
+		encoder.SetEscapeHTML(false)
+		if err := encoder.Encode(value); err != nil {
+			t.Fatal(err)
+		}
+		for _, unit := range utf16.Encode([]rune(strings.TrimSpace(encoded.String()))) {
+			if unit <= '~' {
+				ascii.WriteByte(byte(unit))
+			} else {
+				fmt.Fprintf(&ascii, `\u%04x`, unit)
+			}
+		}
+		values[i] = ascii.String()
+	}
+	return "[" + strings.Join(values, ", ") + "]"
+}
+
+// canonicalNumber leaves integers exact and formats other numbers as Python does.
+func canonicalNumber(number json.Number) string {
+	value, err := number.Float64()
+	if err != nil || !strings.ContainsAny(number.String(), ".eE") {
+		return number.String()
+	}
+	if size := math.Abs(value); size != 0 && (size < 1e-4 || size >= 1e16) {
+		return strconv.FormatFloat(value, 'e', -1, 64)
+	}
+	return strconv.FormatFloat(value, 'f', -1, 64)
+}
+
+// sameNumber compares integers exactly. Other numbers may differ by rounding, since a
+// floating-point sum depends on the order of its terms.
+func sameNumber(a, b json.Number) bool {
+	if !strings.ContainsAny(a.String()+b.String(), ".eE") {
+		return a == b
+	}
+	x, errA := a.Float64()
+	y, errB := b.Float64()
+	return errA == nil && errB == nil && math.Abs(x-y) <= 1e-14*max(math.Abs(x), math.Abs(y))
+}
+
+// expectSuperset requires got to equal want, except that objects may have more members.
+func expectSuperset(t *testing.T, path string, got, want any) {
+	t.Helper()
+	switch want := want.(type) {
+	case map[string]any:
+		object, _ := got.(map[string]any)
+		for _, name := range slices.Sorted(maps.Keys(want)) {
+			if member, ok := object[name]; ok {
+				expectSuperset(t, path+"."+name, member, want[name])
+			} else {
+				t.Errorf("%s.%s is missing", path, name)
+			}
+		}
+	case []any:
+		array, ok := got.([]any)
+		if !ok || len(array) != len(want) {
+			t.Errorf("%s = %v, want %v", path, got, want)
+			return
+		}
+		for i := range want {
+			expectSuperset(t, fmt.Sprintf("%s[%d]", path, i), array[i], want[i])
+		}
+	default:
+		if !cmp.Equal(got, want, cmp.Comparer(sameNumber)) {
+			t.Errorf("%s = %#v, want %#v", path, got, want)
+		}
+	}
+}

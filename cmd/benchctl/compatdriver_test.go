@@ -1,0 +1,61 @@
+package main
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestCompatDriverSource(t *testing.T) {
+	t.Parallel()
+	expectWorkingPlugin(t, string(releaseFile(t, "2ea75c2", "driver/main.go")))
+}
+
+// TestCompatDriverUpgradeSteps applies the diffs in docs/upgrading.md to a driver that was
+// written for the SDK of 9202f77.
+func TestCompatDriverUpgradeSteps(t *testing.T) {
+	t.Parallel()
+	source := string(releaseFile(t, "9202f77", "driver/main.go"))
+	for _, diff := range regexp.MustCompile("(?s)```diff\n(.*?)```").FindAllStringSubmatch(page(t, "upgrading.md"), -1) {
+		var before, after string
+		for line := range strings.Lines(diff[1]) {
+			if line[0] != '+' {
+				before += line[1:]
+			}
+			if line[0] != '-' {
+				after += line[1:]
+			}
+		}
+		if n := strings.Count(source, before); n != 1 {
+			t.Fatalf("this step matches the driver %d times, want once:\n%s", n, diff[1])
+		}
+		source = strings.Replace(source, before, after, 1)
+	}
+	expectWorkingPlugin(t, source)
+}
+
+// expectWorkingPlugin builds the plugin "minimal" from source and completes a verified run with it.
+func expectWorkingPlugin(t *testing.T, source string) {
+	t.Helper()
+	dir := t.TempDir() // outside the module, so internal packages cannot be imported
+	file := filepath.Join(dir, "main.go")
+	if err := os.WriteFile(file, []byte(source), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", filepath.Join(dir, "benchctl-plugin-minimal"), file)
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("go build: %v\n%s", err, out)
+	}
+	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "BENCHCTL_PLUGIN_PATH="+dir, "TMPDIR="+dir)}
+	s.must(t, "benchctl plugin check minimal --case create,set,get,delete,list")
+	s.must(t, "benchctl run create-set-delete --store minimal --nodes 1 --threads 2 --duration 50ms --warmup 20ms")
+	got := s.must(t, `benchctl sql --format csv "select store, state, guarantees ->> 'held_by' as held_by,
+		(select sum(ops) > 0 and sum(errors) = 0 from summaries) as measured,
+		(select group_concat(distinct result) from verdicts) as verdicts from runs"`)
+	if want := "store,state,held_by,measured,verdicts\nminimal,complete,majority,1,held\n"; got != want {
+		t.Errorf("archived run:\n%swant:\n%s", got, want)
+	}
+}

@@ -1,0 +1,224 @@
+package main
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rogpeppe/go-internal/txtar"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/report"
+)
+
+var recordRelease = flag.String("record-release", "", "write the JSON baselines of a new `RELEASE` to "+compatDir)
+
+// TestCompatJSONCommands runs the commands that print JSON. Each must still print the members
+// that it printed in the release, with the same JSON types.
+func TestCompatJSONCommands(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Dir(releaseArchive(t, "2ea75c2"))
+	for name, content := range map[string][]byte{
+		"other.db":        releaseFile(t, "9202f77", "archive.db"),
+		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
+	} {
+		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
+	documents := map[string][]byte{}
+	for _, line := range []string{
+		"version",
+		"runs",
+		"show 7",
+		"report",
+		"compare workload:counted --by threads",
+		"workload list --store memory",
+		"workload show lock@1",
+		"workload check experiment.yaml",
+		"plugin describe memory",
+		"plugin check memory --case create",
+		"plugin install $(command -v benchctl-plugin-memory)",
+		"plugin list",
+		"archive info",
+		"archive verify",
+		"archive upgrade",
+		"archive merge other.db",
+		"archive prune workload:counted",
+		"import --published zookeeper-vs-etcd",
+		"run create-set-delete@1 --store memory --nodes 1 --dry-run",
+		"run create-set-delete@1 --store memory --nodes 1 --threads 1 --duration 20ms --warmup 20ms",
+		"plugin lock memory",
+	} {
+		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
+	}
+	expectReleasedMembers(t, "json-commands.txtar", documents)
+}
+
+// TestCompatJSONTypes covers the optional members that those commands omit. It encodes each
+// document type with every field set.
+func TestCompatJSONTypes(t *testing.T) {
+	t.Parallel()
+	documents := map[string][]byte{}
+	for commands, document := range map[string]any{
+		"run, runs, show":                      new(report.Document),
+		"show, .runs[].setup":                  new(driver.Setup),
+		"run --dry-run":                        new(report.Plan),
+		"compare, and report as its .compared": new(report.Differences),
+		"compare --self":                       new(report.Self),
+		"archive info":                         new(archive.Info),
+		"archive verify":                       new(archive.Verification),
+		"archive verify --repair, .repaired":   new(archive.Repaired),
+		"archive merge":                        new([]archive.Merged),
+		"archive prune":                        new(archive.Pruned),
+		"workload show":                        new(workloadDocument),
+		"plugin list":                          new([]pluginDocument),
+		"plugin describe":                      new(described),
+		"plugin check":                         new([]checked),
+		"hosts clean":                          new([]removedDocument),
+	} {
+		populate(reflect.ValueOf(document).Elem(), nil)
+		encoded, err := json.Marshal(document)
+		if err != nil {
+			t.Fatalf("%s: %v", commands, err)
+		}
+		documents[commands] = encoded
+	}
+	expectReleasedMembers(t, "json-types.txtar", documents)
+}
+
+// populate sets everything that v can reach to a non-zero value, so that omitempty omits
+// nothing. It stops at a type that contains itself; outer lists the enclosing types.
+func populate(v reflect.Value, outer []reflect.Type) {
+	if slices.Contains(outer, v.Type()) {
+		return
+	}
+	outer = append(outer, v.Type())
+	switch kind := v.Kind(); {
+	case v.Type() == reflect.TypeFor[time.Time]() && v.CanSet():
+		v.Set(reflect.ValueOf(time.Unix(1, 0)))
+	case kind == reflect.Struct:
+		for i := range v.NumField() {
+			populate(v.Field(i), outer)
+		}
+	case !v.CanSet():
+	case v.Type() == reflect.TypeFor[json.RawMessage]():
+		v.SetBytes([]byte("null")) // its members are not known from the type
+	case kind == reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		populate(v.Elem(), outer)
+	case kind == reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		populate(v.Index(0), outer)
+	case kind == reflect.Map:
+		key, value := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
+		populate(key, outer)
+		populate(value, outer)
+		v.Set(reflect.MakeMap(v.Type()))
+		v.SetMapIndex(key, value)
+	case kind == reflect.String:
+		v.SetString("KEY")
+	case kind == reflect.Bool:
+		v.SetBool(true)
+	case v.CanInt():
+		v.SetInt(1)
+	case v.CanUint():
+		v.SetUint(1)
+	case v.CanFloat():
+		v.SetFloat(1)
+	}
+}
+
+// jsonMembers lists the members of a document as "path type", such as ".runs[].id number".
+func jsonMembers(t *testing.T, document []byte) []string {
+	t.Helper()
+	var members []string
+	var walk func(path string, value any)
+	walk = func(path string, value any) {
+		switch value := value.(type) {
+		case map[string]any:
+			for name, member := range value {
+				walk(path+"."+name, member)
+			}
+		case []any:
+			members = append(members, path+"[] array")
+			for _, element := range value {
+				walk(path+"[]", element)
+			}
+		case json.Number:
+			members = append(members, path+" number")
+		case string, bool:
+			members = append(members, fmt.Sprintf("%s %T", path, value))
+		}
+	}
+	var root any
+	decodeExact(t, document, &root)
+	walk("", root)
+	slices.Sort(members)
+	return slices.Compact(members)
+}
+
+// expectReleasedMembers compares documents with the baseline file of that name in every release.
+func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
+	t.Helper()
+	if *recordRelease != "" {
+		recordMembers(t, filepath.Join(compatDir, *recordRelease, name), documents)
+	}
+	files, err := filepath.Glob(filepath.Join(compatDir, "*", name))
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no release has %s (error: %v)", name, err)
+	}
+	for _, file := range files {
+		baseline, err := txtar.ParseFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, section := range baseline.Files {
+			document, ok := documents[section.Name]
+			if !ok {
+				t.Errorf("%s: %q is no longer tested", file, section.Name)
+				continue
+			}
+			have := jsonMembers(t, document)
+			for line := range strings.Lines(string(section.Data)) {
+				if member := strings.TrimSpace(line); !slices.Contains(have, member) {
+					t.Errorf("%s: JSON member %q of release %s was removed or changed type", section.Name, member, filepath.Base(filepath.Dir(file)))
+				}
+			}
+		}
+	}
+}
+
+// recordMembers writes a baseline. It never replaces an existing file.
+func recordMembers(t *testing.T, path string, documents map[string][]byte) {
+	t.Helper()
+	var baseline txtar.Archive
+	for _, name := range slices.Sorted(maps.Keys(documents)) {
+		members := jsonMembers(t, documents[name])
+		if strings.HasPrefix(name, "run ") && strings.HasSuffix(path, "json-commands.txtar") {
+			// Whether a new run has these members depends on the machine.
+			members = slices.DeleteFunc(members, func(member string) bool {
+				return strings.Contains(member, ".warnings") || strings.Contains(member, ".fsync_ns")
+			})
+		}
+		baseline.Files = append(baseline.Files, txtar.File{Name: name, Data: []byte(strings.Join(members, "\n"))})
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	if _, err := file.Write(txtar.Format(&baseline)); err != nil {
+		t.Fatal(err)
+	}
+}
