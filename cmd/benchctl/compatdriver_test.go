@@ -50,7 +50,7 @@ func expectWorkingPlugin(t *testing.T, source string) {
 		t.Fatalf("go build: %v\n%s", err, out)
 	}
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "BENCHCTL_PLUGIN_PATH="+dir, "TMPDIR="+dir)}
-	s.must(t, "benchctl plugin check minimal --case create,set,get,delete,list")
+	s.must(t, "benchctl plugin check minimal --case guarantees,create,set,get,delete,list")
 	s.must(t, "benchctl run create-set-delete --store minimal --nodes 1 --threads 2 --duration 50ms --warmup 20ms")
 	got := s.must(t, `benchctl sql --format csv "select store, state, guarantees ->> 'held_by' as held_by,
 		(select sum(ops) > 0 and sum(errors) = 0 from summaries) as measured,
