@@ -7,7 +7,7 @@ GOLANGCI_LINT    = github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.
 TOOLS = $(CURDIR)/.tools
 DEMO  = demo
 
-.PHONY: build demo test test-hosts test-pods stress stress-hosts stress-pods endure check bench verdicts generate clean
+.PHONY: build dist demo test test-all test-rest cover stress endure check bench verdicts generate clean
 
 # benchctl and all plugins, into bin/.
 build:
@@ -24,67 +24,48 @@ demo: build
 	bin/benchctl plot threads --archive $(DEMO)/benchctl.db -o $(DEMO)/threads.svg
 	bin/benchctl plot latency --archive $(DEMO)/benchctl.db -o $(DEMO)/latency.svg
 
-# Everything that CI runs. Each test runs once: where goroutines share memory with the
-# race detector, but for those that load it more than they could tell it. Most
-# tests wait for stores more than they compute.
-AT_ONCE = 4
-RACING  = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... ./core/node ./core/machine ./core/network ./core/internal/... ./core/experiment ./core/archive ./plugins/...
-HEAVY   = Conformance|Passwords|TLS|Damaged|EveryChangeIs|VerifyFinds|KilledAtAnyMoment|KilledWhile|FullDisk|EverySchema|ArchivesOfOthers|OldArchive|ProcessesWrite|AnUpgrade|Upgrading|ATornTail|DamageIsAnError|DeletionsSurvive|TheSameLogGives|SnapshotRoundTrip|BoundedInBytes|PercentilesAreThose|UnpacksToMuch|WhatCannotBeDecided
-HEAVIES = $(sort $(dir $(shell grep -rlE --include='*_test.go' '^func (Test|Fuzz)\w*($(HEAVY))' $(RACING:/...=))))
-OTHERS  = $(filter-out $(shell go list $(RACING)),$(shell go list ./...))
-TEST    = go test -ldflags='-s -w' -p $(AT_ONCE) -parallel 6 -timeout 30m
-# Or each process that a test starts with the race detector waits for a second at its end.
-export GORACE = atexit_sleep_ms=0
+# The tests that need only Go and a C compiler. PACKAGES narrows them, and RACE=1 tests the
+# packages in which goroutines share memory with the race detector.
+PACKAGES = ./... ./.ci/testrun
+RACING   = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... ./core/node ./core/machine ./core/network ./core/internal/... ./core/experiment ./core/archive ./plugins/...
+TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(TESTFLAGS)
 
-test: check
-	go build ./...
-	$(TEST) $(OTHERS)
-	$(TEST) -race -skip '$(HEAVY)' $(RACING)
-	$(TEST) -run '$(HEAVY)' $(HEAVIES)
+test:
+	$(TESTRUN) short $(PACKAGES)
 
-# Runs on five machines with OpenSSH's server, which are made of this one in namespaces, as
-# root. They print how long it takes until nothing is left of those that are harmed.
-test-hosts:
-	BENCHCTL_TEST_HOSTS=1 go test -v -parallel 4 -timeout 10m -run ManyHosts ./cmd/benchctl
+# Also the tests that need root or installed programs, as far as this machine has them.
+test-all: test
+	$(MAKE) test-rest
 
-# Tests beside a Kubernetes cluster that is made for them, as root: .ci/kubernetes says what
-# it needs. One package after the other, as a test drains a node.
-test-pods:
-	.ci/kubernetes go test -v -p 1 -timeout 10m -run Pod ./core/host/kube ./cmd/benchctl
+# Only the tests that the last `make test` skipped.
+test-rest:
+	$(TESTRUN) rest
 
-# All those tests, ROUNDS times on a machine that is kept busy, or only those of
-# PACKAGES, all with the race detector: what fails once in a while fails here.
-ROUNDS   = 10
-PACKAGES =
+# Statement coverage of all tests.
+cover:
+	rm -rf $(TOOLS)/cover && mkdir -p $(TOOLS)/cover
+	$(MAKE) test-all TESTFLAGS='-cover $(TOOLS)/cover'
+	go tool covdata textfmt -i $(TOOLS)/cover -o $(TOOLS)/cover.out
+	go tool cover -func $(TOOLS)/cover.out | tail -n 1
+
+# Repeats the tests on a busy machine, to find those that fail by chance.
+ROUNDS = 10
 stress:
-ifeq ($(PACKAGES),)
-	exec .ci/stress $(ROUNDS) $(AT_ONCE) '' '' "$(OTHERS)" -race '-test.skip=$(HEAVY)' "$(RACING)" '' '-test.run=$(HEAVY)' "$(HEAVIES)"
-	$(MAKE) stress-hosts
-	$(MAKE) stress-pods
-else
-	exec .ci/stress $(ROUNDS) $(AT_ONCE) -race '' "$(PACKAGES)"
-endif
+	exec .ci/stress $(ROUNDS) $(MAKE) test-all RACE=1 PACKAGES='$(PACKAGES)'
 
-stress-hosts:
-	BENCHCTL_TEST_HOSTS=1 exec .ci/stress $(ROUNDS) 1 '' -test.run=ManyHosts ./cmd/benchctl
-
-stress-pods:
-	exec .ci/kubernetes .ci/stress $(ROUNDS) 1 '' -test.run=Pod './core/host/kube ./cmd/benchctl'
-
-# The long forms of tests that have short ones in `test`: archives whose processes are
-# killed at many moments, that others lock for long, that many use at once, and that are
-# damaged anywhere; stores that lose power twenty times; and runs with faults that are
-# killed at twenty moments.
+# The long forms of tests: more kills, corruptions, power losses and simulated trials, and
+# the model of power loss compared with real filesystems.
 endure:
 	ARCHIVE_TEST_LONG=1 go test -v -timeout 30m -run 'Killed|AllAtOnce|LockedArchive|NothingDamaged' ./core/archive
-	POWER_TEST_LONG=1 go test -v -timeout 60m -run 'TestPowerLoss|TestRealFilesystems' ./core/disk ./plugins/...
+	POWER_TEST_LONG=1 go test -v -timeout 60m -tags endure -run 'TestPowerLoss|TestRealFilesystems' ./core/disk ./plugins/...
 	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./cmd/benchctl
+	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
 
 # Format, vet, lint with the import rules, generated code fresh, go.mod tidy.
+SOURCES = .ci cmd core docs internal plugins migrations workloads
 check: $(TOOLS)/tools
-	test -z "$$(gofmt -l cmd core docs plugins migrations workloads)" || { gofmt -d cmd core docs plugins migrations workloads; exit 1; }
-	go vet ./...
-	$(TOOLS)/golangci-lint run ./...
+	test -z "$$(gofmt -l $(SOURCES))" || { gofmt -d $(SOURCES); exit 1; }
+	$(TOOLS)/golangci-lint run ./... ./.ci/testrun
 	go mod tidy -diff
 	$(TOOLS)/buf lint
 	PATH="$(TOOLS):$$PATH" $(TOOLS)/buf generate -o $(TOOLS)/generated
@@ -115,4 +96,4 @@ $(TOOLS)/tools: Makefile
 	touch $@
 
 clean:
-	rm -rf bin $(DEMO) $(TOOLS) stress
+	rm -rf bin $(DEMO) $(TOOLS) dist stress

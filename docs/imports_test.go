@@ -50,7 +50,7 @@ func imports(t *testing.T) map[string][]string {
 		}
 		mine := []string{}
 		for _, path := range p.Imports {
-			if name, ok := strings.CutPrefix(path, module); ok {
+			if name, ok := strings.CutPrefix(path, module); ok && name != "internal/testenv" { // which only test helpers import
 				mine = append(mine, strings.TrimPrefix(name, "core/"))
 			}
 		}

@@ -16,8 +16,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
@@ -201,6 +201,9 @@ func (s shell) change(t *testing.T, statement string) {
 // executed whole how it was tried.
 func TestDocumentedCommandLines(t *testing.T) {
 	t.Parallel()
+	// The lines build on each other, and some need installed programs.
+	drivertest.Needs(t, zookeeper.Driver())
+	testenv.NeedProgram(t, testenv.DuckDB, "duckdb")
 	all := allDocumented(t)
 	if len(all) < 40 {
 		t.Fatalf("only %d command lines were found", len(all))
@@ -227,12 +230,6 @@ var (
 )
 
 func (s shell) try(t *testing.T, line string) {
-	if err := conformance.Missing(t.Context(), zookeeper.Driver()); strings.Contains(line, "--store") && strings.Contains(line, "zookeeper") && err != nil && os.Getenv("CI") == "" {
-		t.Skip(err)
-	}
-	if _, err := exec.LookPath("duckdb"); strings.Contains(line, "duckdb") && err != nil && os.Getenv("CI") == "" {
-		t.Skip(err)
-	}
 	switch {
 	case synopsis.MatchString(line):
 		s.synopsis(t, line)

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,7 +16,7 @@ import (
 func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir, "PATH="+sshtest.Servers(t, 1)[0].Path)}
+	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
 	s.must(t, "benchctl run --store memory --nodes 1 --threads 1,2 --duration 20ms --warmup 20ms")
 	s.must(t, "benchctl workload show lock > /dev/null; cp a.db b.db; cat > w.yaml <<EOF\nname: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\nEOF")
 	lines := map[string]string{ // by command, what its JSON has
@@ -61,10 +62,16 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 			}
 			return
 		}
-		out := s.must(t, "benchctl "+line+" --json")
-		if !json.Valid([]byte(out)) || strings.Contains(out, "null") {
-			t.Errorf("%s:\n%s", line, out)
-		}
+		t.Run(name, func(t *testing.T) {
+			s := s
+			if strings.Contains(line, "ssh:") {
+				s.env = append(slices.Clone(s.env), "PATH="+sshtest.Servers(t, 1)[0].Path)
+			}
+			out := s.must(t, "benchctl "+line+" --json")
+			if !json.Valid([]byte(out)) || strings.Contains(out, "null") {
+				t.Errorf("%s:\n%s", line, out)
+			}
+		})
 		delete(lines, name)
 	}
 	visit(root)

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"database/sql"
 	"errors"
 	"fmt"
@@ -17,12 +16,12 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"golang.org/x/sys/unix"
 
-	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/core/foreign"
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/plugin"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
 	"github.com/benchctl/benchctl/plugins/etcd"
@@ -90,29 +89,47 @@ func TestStories(t *testing.T) {
 				return err
 			}
 			e.Setenv("PLUGINS", plugins)
+			e.Values[testKey{}] = e.T()
 			return os.Mkdir(filepath.Join(e.WorkDir, "tmp"), 0o700)
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits":     exits,
 			"mountfull": mountFull,
+			"needs":     needs,
 			"noneleft":  noneLeft,
 			"readonly":  mountReadOnly,
 			"sqlite":    change,
 		},
-		Condition: func(name string) (bool, error) {
-			switch name {
-			case "root":
-				return os.Geteuid() == 0, nil
-			case "zookeeper": // is installed, as it has to be in CI
-				err := conformance.Missing(context.Background(), zookeeper.Driver())
-				if os.Getenv("CI") == "" {
-					return err == nil, nil
-				}
-				return true, err
-			}
-			return false, fmt.Errorf("unknown condition %s", name)
-		},
 	})
+}
+
+// testKey is the key of a script's test among its values.
+type testKey struct{}
+
+// needs REQUIREMENT, the first command of a script, skips it as testenv.Need does.
+func needs(ts *testscript.TestScript, _ bool, args []string) {
+	t := ts.Value(testKey{}).(testing.TB)
+	switch r := testenv.Requirement(strings.Join(args, " ")); r {
+	case testenv.Root:
+		testenv.NeedRoot(t)
+	case testenv.Namespaces:
+		needNamespaces(t)
+	case testenv.FUSE:
+		testenv.NeedFUSE(t)
+	case testenv.ZooKeeper:
+		drivertest.Needs(t, zookeeper.Driver())
+	case testenv.Python:
+		testenv.NeedProgram(t, r, "python3")
+	case testenv.SSH:
+		testenv.NeedProgram(t, r, "ssh")
+	default:
+		ts.Fatalf("unknown requirement %q", r)
+	}
+}
+
+func needNamespaces(t testing.TB) {
+	t.Helper()
+	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
 }
 
 // exits CODE COMMAND… runs a command and expects its exit code.
@@ -242,15 +259,6 @@ func TestAllNodesKilledMidRun(t *testing.T) {
 	}
 	s.verify()
 	s.noneLeft()
-}
-
-// skipHere skips a test of what this machine does not have. In CI it fails.
-func skipHere(t *testing.T, what string) {
-	t.Helper()
-	if os.Getenv("CI") != "" {
-		t.Fatal(what)
-	}
-	t.Skip(what)
 }
 
 func TestInterruptKeepsWhatWasMeasured(t *testing.T) {

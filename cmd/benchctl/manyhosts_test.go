@@ -22,18 +22,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
 	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // machines makes five that ssh reaches, each with a network address of its own: n1 to n3 are
 // for nodes, n4 and n5 for load. benchctl's ssh is on a sixth. The clock of n5 is ahead.
 func machines(t *testing.T, ahead time.Duration) (*network.Network, []*sshtest.Server) {
 	t.Helper()
-	if os.Getenv("BENCHCTL_TEST_HOSTS") == "" {
-		t.Skip("it takes its time: make test-hosts")
-	}
-	if os.Geteuid() != 0 {
-		skipHere(t, "only root can have sshd and ssh on hosts of a network")
-	}
+	testenv.NeedRoot(t) // to run sshd and ssh in network namespaces
 	links, err := network.Start(t.Context(), network.Options{Hosts: []network.HostOptions{4: {Clock: ahead}, 5: {}}})
 	if err != nil {
 		t.Fatal(err)

@@ -8,17 +8,13 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-
-	"github.com/benchctl/benchctl/core/network"
 )
 
 // onNetwork runs benchctl with nodes that are hosts of a network, or skips the test where
 // there can be none.
 func onNetwork(t *testing.T, args ...string) *started {
 	t.Helper()
-	if err := network.Check(t.Context(), ""); err != nil {
-		skipHere(t, err.Error())
-	}
+	needNamespaces(t)
 	return start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 }
 

@@ -7,7 +7,6 @@ import (
 	_ "embed" // axe-core
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -24,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 //go:embed testdata/axe/axe.min.js
@@ -81,10 +81,7 @@ func reviewed(t *testing.T) string {
 // browser starts Chromium, or skips the test where there is none.
 func browser(t *testing.T) context.Context {
 	t.Helper()
-	program, err := exec.LookPath("chromium")
-	if err != nil {
-		skipHere(t, "there is no chromium here")
-	}
+	program := testenv.NeedProgram(t, testenv.Chromium, "chromium")
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.UserDataDir(t.TempDir()), chromedp.WSURLReadTimeout(time.Minute),
 		chromedp.DisableGPU, chromedp.Flag("disable-smooth-scrolling", true))
 	allocated, stop := chromedp.NewExecAllocator(t.Context(), options...)

@@ -1,13 +1,14 @@
 package main
 
 import (
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // agentImage is the one that the cluster of .ci/kubernetes has.
@@ -16,10 +17,7 @@ const agentImage = "benchctl-agent:test"
 // inPods runs benchctl with a node in each of some pods, in the cluster of .ci/kubernetes.
 func inPods(t *testing.T, pods, duration string, more ...string) *started {
 	t.Helper()
-	cluster := os.Getenv("BENCHCTL_TEST_CLUSTER")
-	if cluster == "" {
-		t.Skip("it needs a cluster: make test-pods")
-	}
+	cluster := testenv.NeedCluster(t)
 	t.Setenv("KUBECONFIG", filepath.Join(cluster, "admin.conf"))
 	return start(t, filepath.Join(t.TempDir(), "a.db"), append([]string{
 		"run", creating(t), "--store", "etcd", "--nodes", pods, "--threads", "2", "--duration", duration,

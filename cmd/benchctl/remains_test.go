@@ -14,8 +14,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/benchctl/benchctl/core/disk"
-	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // somebody is a user who runs benchctl.
@@ -31,7 +30,7 @@ func nobody(t *testing.T) somebody {
 	t.Helper()
 	const id = 65534
 	if err := as(id, exec.Command("unshare", "--user", "true")).Run(); err != nil {
-		skipHere(t, "users may not have namespaces here: "+err.Error())
+		testenv.Skip(t, testenv.Namespaces, "user nobody cannot create a user namespace: "+err.Error())
 	}
 	bin := folderOf(t, id)
 	program, err := os.ReadFile(filepath.Join(installed(t), "benchctl"))
@@ -99,24 +98,8 @@ func (who somebody) suffers(t *testing.T, faults []string, lasts string, duratio
 	return s
 }
 
-// kindsOfFaults returns those that nodes can suffer here, of which each takes something else that
-// could be left.
-func kindsOfFaults(t *testing.T) [][]string {
-	t.Helper()
-	if err := network.Check(t.Context(), ""); err != nil {
-		skipHere(t, err.Error())
-	}
-	kinds := [][]string{{"partition:1@50ms+", "loss=20%:2@50ms+"}}
-	server, err := disk.Start("")
-	if err == nil {
-		err = server.Close()
-	}
-	if err != nil {
-		t.Logf("without faults of disks: %v", err)
-		return kinds
-	}
-	return append(kinds, []string{"hang-disk:1@50ms+", "slow-disk=20ms:2@50ms+"})
-}
+// kindsOfFaults are sets of faults that each use other resources that could be left behind.
+var kindsOfFaults = [][]string{{"partition:1@50ms+", "loss=20%:2@50ms+"}, {"hang-disk:1@50ms+", "slow-disk=20ms:2@50ms+"}}
 
 // suffering waits until one node has been killed and is back, and the others suffer.
 func (s *started) suffering() {
@@ -149,7 +132,8 @@ func (s *started) ends(how string, codes ...int) {
 // end in any way. KILLED_TEST_LONG has benchctl killed at twenty moments instead of three.
 func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 	t.Parallel()
-	kinds := kindsOfFaults(t)
+	needNamespaces(t)
+	testenv.NeedFUSE(t)
 	users := []somebody{{name: "oneself"}}
 	if os.Geteuid() == 0 {
 		users = append(users, nobody(t))
@@ -162,7 +146,7 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 		t.Run(who.name, func(t *testing.T) {
 			t.Parallel()
 			turn := 0
-			next := func() []string { turn++; return kinds[turn%len(kinds)] }
+			next := func() []string { turn++; return kindsOfFaults[turn%len(kindsOfFaults)] }
 
 			s := who.suffers(t, next(), "1s", "4s")
 			s.ends("success", exitDone)

@@ -159,7 +159,7 @@ func outward(t *testing.T) string {
 			return ip.IP.String()
 		}
 	}
-	skipHere(t, "this machine has no address but loopback's")
+	t.Skip("this machine has no address but loopback's")
 	return ""
 }
 

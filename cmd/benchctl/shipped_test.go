@@ -11,14 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/raftembed"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
@@ -30,7 +29,6 @@ import (
 // each: that every fault befalls every store is another test's.
 func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 	t.Parallel()
-	drivertest.Needs(t, zookeeper.Driver())
 	definitions, err := workloads.All()
 	if err != nil {
 		t.Fatal(err)
@@ -42,24 +40,6 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 		{etcd.Driver(), "{etcd.session-timeout: 6s}"},
 		{raftembed.Driver(), "{raftembed.session-timeout: 6s, raftembed.placement: processes}"},
 		{zookeeper.Driver(), "{zookeeper.session-timeout: 6s, zookeeper.tick-time: 500ms, zookeeper.heap: 128m, zookeeper.jvm-flags: '" + forSeconds + "'}"},
-	}
-	if err := network.Check(t.Context(), ""); err != nil {
-		t.Logf("without those whose links fail: %v", err)
-		definitions = slices.DeleteFunc(definitions, func(d *workload.Definition) bool {
-			l, _, err := d.Bind(nil)
-			return err == nil && l.NeedsNetwork()
-		})
-	}
-	server, noDisks := disk.Start("")
-	if noDisks == nil {
-		noDisks = server.Close()
-	}
-	if noDisks != nil {
-		t.Logf("without those whose disks fail: %v", noDisks)
-		definitions = slices.DeleteFunc(definitions, func(d *workload.Definition) bool {
-			l, _, err := d.Bind(nil)
-			return err == nil && slices.ContainsFunc(l.Phases[len(l.Phases)-1].Faults, load.Fault.NeedsDisk)
-		})
 	}
 	turn := 0
 	runs := make([][]*workload.Definition, len(stores))
@@ -81,11 +61,28 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 		}
 	}
 	for i, store := range stores {
-		t.Run(store.Info().Name, func(t *testing.T) {
-			t.Parallel()
-			shippedDefinitionsRun(t, runs[i], store.Info().Name, store.options)
-		})
+		for name, isolated := range map[string]bool{"local": false, "in namespaces": true} {
+			group := slices.DeleteFunc(slices.Clone(runs[i]), func(d *workload.Definition) bool { return needsIsolation(d) != isolated })
+			if len(group) == 0 {
+				continue
+			}
+			t.Run(store.Info().Name+" "+name, func(t *testing.T) {
+				t.Parallel()
+				drivertest.Needs(t, store.Driver)
+				if isolated {
+					needNamespaces(t)
+					testenv.NeedFUSE(t)
+				}
+				shippedDefinitionsRun(t, group, store.Info().Name, store.options)
+			})
+		}
 	}
+}
+
+// needsIsolation reports whether a workload runs its nodes in network namespaces or on FUSE disks.
+func needsIsolation(d *workload.Definition) bool {
+	l, _, err := d.Bind(nil)
+	return err == nil && (l.NeedsNetwork() || slices.ContainsFunc(l.Phases[len(l.Phases)-1].Faults, load.Fault.NeedsDisk))
 }
 
 func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, store, options string) {

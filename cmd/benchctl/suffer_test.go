@@ -18,8 +18,8 @@ import (
 	"github.com/vishvananda/netns"
 	"golang.org/x/sys/unix"
 
-	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/nats"
 	"github.com/benchctl/benchctl/plugins/redis"
@@ -65,7 +65,6 @@ type witness struct {
 	links  *netlink.Handle
 	calm   int    // bytes a second that came before faults, at most
 	told   string // to who wrote to its disk last
-	resent int    // segments that had been sent again by then, of all hosts
 }
 
 // running returns the processes of the node by the folder that they run in: some servers
@@ -180,7 +179,12 @@ func (w *witness) rate() int {
 
 func (w *witness) hearsLess() bool    { return w.rate() < w.calm/2 }
 func (w *witness) hearsNothing() bool { return w.calm > 0 && w.rate() == 0 }
-func (w *witness) losesMuch() bool    { return w.sentAgain() > w.resent+2 }
+
+func (w *witness) losesMuch() bool {
+	before := w.sentAgain()
+	time.Sleep(500 * time.Millisecond)
+	return w.sentAgain() > before+1
+}
 
 // write has another program write a file to the node's disk, and returns how long that took and
 // what it said.
@@ -228,28 +232,18 @@ var sufferings = []suffering{
 // TestTheKernelSeesWhatNodesSuffer has a node of every store suffer one fault after the other.
 func TestTheKernelSeesWhatNodesSuffer(t *testing.T) {
 	t.Parallel()
-	if server, err := disk.Start(""); err != nil {
-		skipHere(t, err.Error())
-	} else if err := server.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testenv.NeedRoot(t) // to enter the namespaces of a node
 	for _, store := range []subject{etcdSubject, zookeeperSubject, raftembedSubject, {driver: nats.Driver()}, {driver: redis.Driver()}, {driver: consul.Driver()}} {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
 			drivertest.Needs(t, store.driver)
-			unseen := sufferings
-			for turn := 0; turn < 3 && len(unseen) > 0; turn++ { // on a busy machine a witness may look when it is over
-				unseen = unseenOf(t, store, unseen)
-			}
-			for _, f := range unseen {
-				t.Errorf("the kernel knows nothing of %s", f.fault)
-			}
+			witnessFaults(t, store, sufferings)
 		})
 	}
 }
 
-// unseenOf has a node suffer faults in one run, and returns those of which its witness saw nothing.
-func unseenOf(t *testing.T, store subject, faults []suffering) (unseen []suffering) {
+// witnessFaults injects the faults in one run, and expects to see the effect of each.
+func witnessFaults(t *testing.T, store subject, faults []suffering) {
 	w := &witness{t: t}
 	defer w.close()
 	text := "name: suffering\nversion: 1\nsummary: One fault after the other\nsource: this test\nkeys: {space: thread}\nvalues: {size: 10}\nphases:\n"
@@ -266,22 +260,28 @@ func unseenOf(t *testing.T, store subject, faults []suffering) (unseen []sufferi
 	w.s = onNetwork(t, append([]string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "1s"}, store.flags(store.options)...)...)
 	for i, f := range faults {
 		w.find()
-		is := func(what string) bool { return w.s.is(fmt.Sprintf("%s from faults where fault = %d", what, i)) }
+		// The witness looks from before the fault on, so it does not depend on how soon the
+		// archive shows the fault. Only a sighting after the archived injection counts.
+		var sighting time.Time
+		is := func(what string) bool {
+			return w.s.is(fmt.Sprintf("%s from faults join runs on runs.id = run_id where fault = %d", what, i))
+		}
 		eventually(t, f.fault, func() bool {
-			w.calm = max(w.calm, w.rate())
-			return is("count(*)")
+			over := is("undone_ns is not null")
+			if i == 0 {
+				w.calm = max(w.calm, w.rate())
+			}
+			if f.seen(w) {
+				sighting = time.Now()
+			}
+			if !sighting.IsZero() && is(fmt.Sprintf("zero_unix_ns + injected_ns < %d", sighting.UnixNano())) {
+				return true
+			}
+			if over {
+				t.Errorf("%s had no visible effect; the last write to the disk returned %q", f.fault, w.told)
+			}
+			return over
 		})
-		w.resent = w.sentAgain()
-		seen := f.seen(w)
-		for !seen && is("lifted_ns is null and undone_ns is null") {
-			time.Sleep(50 * time.Millisecond)
-			seen = f.seen(w)
-		}
-		if !seen {
-			t.Logf("nothing is seen of %s; another program was told %q", f.fault, w.told)
-			unseen = append(unseen, f)
-		}
-		eventually(t, f.fault+" is over", func() bool { return is("undone_ns is not null") })
 	}
 	w.close()
 	if code := w.s.wait(); code != exitDone {
@@ -290,5 +290,4 @@ func unseenOf(t *testing.T, store subject, faults []suffering) (unseen []sufferi
 	w.s.expect("select lost_nodes, (select count(*) from verdicts where result = 'violated') from runs", "0,0")
 	w.s.expect("select count(*) from events where kind = 'node-power-lost' and node = 'node-2' and detail like '%had not reached the disk'", strconv.Itoa(powers))
 	w.s.noneLeft()
-	return unseen
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // pageSize is SQLite's.
@@ -194,6 +195,7 @@ var damages = []struct {
 // as before, or names what is damaged; where a value was changed into another one that may
 // be, Verify does.
 func TestDamagedCopies(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := fewRows(t, 2, testPhases...)
 	whole, err := os.ReadFile(path)
 	if err != nil {
@@ -249,6 +251,7 @@ func TestDamagedCopies(t *testing.T) {
 // other. Whatever reads it says the same as before, or that it is damaged; only
 // what a changed value looks like is left to Verify.
 func TestEveryDamagedPageIsNoticed(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := eventful(t)
 	whole, err := os.ReadFile(path)
 	if err != nil {

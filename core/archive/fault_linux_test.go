@@ -17,6 +17,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // tmpfs mounts a small filesystem and returns its folder.
@@ -34,10 +35,8 @@ func tmpfs(t *testing.T, options string) string {
 
 func mount(t *testing.T, source, target, kind string, flags uintptr, options string) {
 	t.Helper()
+	testenv.NeedRoot(t)
 	err := unix.Mount(source, target, kind, flags, options)
-	if errors.Is(err, unix.EPERM) && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip("mounting a filesystem needs root:", err)
-	}
 	if err != nil {
 		t.Fatalf("mount %s: %v", target, err)
 	}
@@ -150,6 +149,7 @@ func TestOpenRefuses(t *testing.T) {
 }
 
 func TestDamagedPageIsReported(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "x.db")
 	a := openAt(t, path)
 	run, _ := finished(t, a, 2, 20, 1000)
@@ -214,6 +214,7 @@ func TestArchiveOnReadOnlyMediaCanBeRead(t *testing.T) {
 }
 
 func TestAnOldArchiveOnReadOnlyMediaCanBeRead(t *testing.T) {
+	testenv.WithoutRace(t)
 	folder := tmpfs(t, "size=32m")
 	data, err := os.ReadFile(ofSchema(t, 3))
 	if err != nil {
@@ -251,6 +252,7 @@ func fill(t *testing.T, w *RunWriter) error {
 }
 
 func TestFullDisk(t *testing.T) {
+	testenv.WithoutRace(t)
 	for _, c := range []struct {
 		name            string
 		freed, hopeless bool
@@ -317,6 +319,7 @@ func TestFullDisk(t *testing.T) {
 }
 
 func TestFullDiskCanBeRead(t *testing.T) {
+	testenv.WithoutRace(t)
 	folder := tmpfs(t, "size=32m")
 	path := filepath.Join(folder, "x.db")
 	c := startChild(t, "endless", path)
@@ -352,6 +355,7 @@ func TestFullDiskCanBeRead(t *testing.T) {
 
 // TestAnUpgradeThatFails leaves what was there, and is carried on when it can be.
 func TestAnUpgradeThatFails(t *testing.T) {
+	testenv.WithoutRace(t)
 	for _, c := range []struct {
 		name      string
 		kind      error

@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // tampered is a copy of an archive that somebody has changed, with none of the
@@ -47,6 +48,7 @@ func tampered(t *testing.T, whole, change string) string {
 }
 
 func TestArchivesOfOthers(t *testing.T) {
+	testenv.WithoutRace(t)
 	whole := eventful(t)
 	t.Chdir(t.TempDir())
 	cases := []struct {
@@ -166,6 +168,7 @@ func bomb(t *testing.T) []byte {
 }
 
 func TestAChunkThatUnpacksToMuch(t *testing.T) {
+	testenv.WithoutRace(t)
 	chunk := bomb(t)
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)

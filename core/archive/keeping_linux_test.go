@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // fillUp leaves no room on the filesystem of a folder until free is called.
@@ -57,6 +58,7 @@ func external(t *testing.T, path string) []External {
 // TestAFullDiskKeepsNobodyFromArchives fills the disk before a merge, an import, a backup
 // and prune: each says so, does no harm, and does all of it when there is room.
 func TestAFullDiskKeepsNobodyFromArchives(t *testing.T) {
+	testenv.WithoutRace(t)
 	source := filepath.Join(t.TempDir(), "from.db")
 	from := openAt(t, source)
 	for range 4 {

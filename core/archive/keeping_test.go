@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // keepings are what is done with whole archives: to the one at path, from one beside it.
@@ -69,6 +70,7 @@ func init() {
 // TestKilledWhileItKeepsArchives kills a process that merges, one that copies and one that
 // prunes, at random moments: none does harm, and the next goes on.
 func TestKilledWhileItKeepsArchives(t *testing.T) {
+	testenv.WithoutRace(t)
 	const runs = 6
 	t.Setenv("TMPDIR", t.TempDir())
 	source := filepath.Join(t.TempDir(), "source.db")

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // migrateArchive says "ready" and brings an archive up to date.
@@ -40,6 +41,7 @@ func killed(t *testing.T, task, path, says string, after time.Duration) {
 // TestKilledAtAnyMoment kills who records and who migrates: what is left verifies, and is
 // gone on with.
 func TestKilledAtAnyMoment(t *testing.T) {
+	testenv.WithoutRace(t)
 	rng := rand.New(rand.NewPCG(9, 10))
 	t.Run("recording", func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "test.db")

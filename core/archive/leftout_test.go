@@ -5,11 +5,14 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestADamagedRunIsLeftOut: the others are read as if it were not there, by whoever is
 // told of it.
 func TestADamagedRunIsLeftOut(t *testing.T) {
+	testenv.WithoutRace(t)
 	db, path, restore := changing(t, eventful(t))
 	ctx := t.Context()
 	for _, change := range []string{

@@ -17,6 +17,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func silent(int, int) {}
@@ -115,6 +116,7 @@ func toldBy(t *testing.T, a *Archive) map[string]content {
 }
 
 func TestArchivesOfEverySchemaMerge(t *testing.T) {
+	testenv.WithoutRace(t)
 	into := open(t)
 	finished(t, into, 1, 2, 50)
 	wanted := toldBy(t, into)
@@ -257,6 +259,7 @@ func TestWorkloadsOfOneNameMerge(t *testing.T) {
 }
 
 func TestDamagedRunsDoNotCome(t *testing.T) {
+	testenv.WithoutRace(t)
 	whole := eventful(t) // three runs
 	for name, c := range map[string]struct{ change, why string }{
 		"a lost chunk":     {"delete from chunks where run_id = 2 and first > 0", "and the chunks of"},
@@ -281,6 +284,7 @@ func TestDamagedRunsDoNotCome(t *testing.T) {
 // TestNothingDamagedComes merges archives of which bits are flipped, pages lost or the end
 // cut off: samples come as they were, and what does not come is said.
 func TestNothingDamagedComes(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := eventful(t)
 	whole := toldBy(t, openReadOnly(t, path))
 	data, err := os.ReadFile(path)

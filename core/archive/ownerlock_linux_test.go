@@ -1,8 +1,6 @@
 package archive
 
 import (
-	"errors"
-	"os"
 	"path/filepath"
 	"syscall"
 	"testing"
@@ -10,17 +8,17 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestARunInAnotherContainerIsLeftAlone records a run where processes have other numbers,
 // and cannot be seen from here.
 func TestARunInAnotherContainerIsLeftAlone(t *testing.T) {
+	testenv.NeedRoot(t)
 	path := filepath.Join(t.TempDir(), "test.db")
 	c := prepareChild(t, "hold", path)
 	c.SysProcAttr = &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWPID}
-	if err := c.Start(); errors.Is(err, unix.EPERM) && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip("to make a container of processes needs root:", err)
-	} else if err != nil {
+	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}
 	c.says(t, "running")
@@ -41,9 +39,6 @@ func TestTheLockOfAnOwnerEndsWithIt(t *testing.T) {
 	folder := t.TempDir()
 	elsewhere := owner{Boot: "elsewhere", PID: 1, Started: 2}
 	lock := elsewhere.holdLock(folder)
-	if lock == nil && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip("the filesystem has no locks")
-	}
 	if lock == nil {
 		t.Fatal("no lock was taken")
 	}

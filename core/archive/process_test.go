@@ -21,6 +21,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // childTasks are what this binary does when it is started as another process
@@ -184,6 +185,7 @@ func (c *child) wait(t *testing.T) {
 }
 
 func TestSeveralProcessesWriteOneArchive(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "test.db")
 	var children []*child
 	for range 3 { // all of them find no archive

@@ -15,6 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestQuery(t *testing.T) {
@@ -230,6 +231,7 @@ func TestFunctions(t *testing.T) {
 }
 
 func TestPercentilesAreThoseOfThreadSeconds(t *testing.T) {
+	testenv.WithoutRace(t)
 	a := open(t)
 	finished(t, a, 2, 3, 2000)
 	got, err := answer(t, a, `
@@ -320,6 +322,7 @@ func change(t *testing.T, a *Archive, query string) {
 }
 
 func TestVerifyFindsWhatIsWrong(t *testing.T) {
+	testenv.WithoutRace(t)
 	const flip = "update chunks set data = cast(substr(data, 1, length(data) - 1) || x'5a' as blob) where run_id = 1 and phase = 1 and thread = 0 and first = 300"
 	cases := []struct{ name, change, want string }{
 		{"chunk", flip, "run 1: phase create, thread 0, chunk from sample 300: damaged chunk: checksum"},
@@ -379,6 +382,7 @@ func TestVerifyFindsWhatIsWrong(t *testing.T) {
 }
 
 func TestSamplesOfADamagedChunk(t *testing.T) {
+	testenv.WithoutRace(t)
 	a := open(t)
 	run, _ := finished(t, a, 1, 3, 300)
 	change(t, a, "update chunks set data = cast(data || x'00' as blob) where id = 2")
@@ -399,6 +403,7 @@ func TestSamplesOfADamagedChunk(t *testing.T) {
 }
 
 func TestOrphanWithADamagedChunk(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "test.db")
 	c := startChild(t, "hold", path)
 	c.says(t, "running")

@@ -8,9 +8,12 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestRepairSetsDamagedRunsAside(t *testing.T) {
+	testenv.WithoutRace(t)
 	db, path, _ := changing(t, eventful(t))
 	if _, err := db.Exec(unruly + `
 		update chunks set data = x'00' where id = (select min(id) from chunks where run_id = 2);
@@ -49,6 +52,7 @@ func TestRepairSetsDamagedRunsAside(t *testing.T) {
 
 // TestRepairOfDamagedPages: what comes of it verifies, or the archive is as it was.
 func TestRepairOfDamagedPages(t *testing.T) {
+	testenv.WithoutRace(t)
 	whole, err := os.ReadFile(eventful(t))
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestScanHandsEverySampleToOneTaker(t *testing.T) {
@@ -55,6 +56,7 @@ func TestScanHandsEverySampleToOneTaker(t *testing.T) {
 }
 
 func TestScanSaysWhatIsDamaged(t *testing.T) {
+	testenv.WithoutRace(t)
 	none := []func(sample.Header, []sample.Sample){func(sample.Header, []sample.Sample) {}, func(sample.Header, []sample.Sample) {}}
 	for name, c := range map[string]struct{ harm, want string }{
 		"a chunk":           {"update chunks set data = zeroblob(20) where thread = 1", "thread 1, chunk"},

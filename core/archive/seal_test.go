@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // fewRows archives runs that have a row in every table, and few of each.
@@ -97,6 +98,7 @@ func verification(t *testing.T, path string) Verification {
 // TestEveryChangeIsNamed changes a value in each column of each table, and takes a row
 // away from each. Verify says of which run it was, or of which table.
 func TestEveryChangeIsNamed(t *testing.T) {
+	testenv.WithoutRace(t)
 	const ofNoMeaning = "says nothing of a run"
 	silent := map[string]string{
 		"events.id": ofNoMeaning, "chunks.id": ofNoMeaning,

@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/migrations"
 )
 
@@ -167,6 +168,7 @@ func contentsOf(t *testing.T, a *Archive) contents {
 }
 
 func TestAnOldArchiveIsReadAsItIs(t *testing.T) {
+	testenv.WithoutRace(t)
 	for version := int64(1); version < Schema; version++ {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {
 			path := ofSchema(t, version)
@@ -266,6 +268,7 @@ func rowsOf(t *testing.T, path string, only map[string][]string) (rows map[strin
 }
 
 func TestUpgradingLosesNothing(t *testing.T) {
+	testenv.WithoutRace(t)
 	for version := int64(1); version < Schema; version++ {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {
 			path := ofSchema(t, version)
@@ -332,6 +335,7 @@ func TestUIDsOfOldRunsFollowFromTheRuns(t *testing.T) {
 }
 
 func TestAnUpgradedArchiveIsWrittenOn(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := ofSchema(t, 3)
 	db := plainly(t, path) // as somebody else's, which stays
 	if _, err := db.Exec("create view mine as select store, count(*) as n from runs group by store"); err != nil {

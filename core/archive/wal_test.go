@@ -5,11 +5,14 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestWhatADamagedLogLoses changes a byte of the log in which runs wait that were
 // committed. SQLite reads what stands before it, and says nothing.
 func TestWhatADamagedLogLoses(t *testing.T) {
+	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "a.db")
 	a := openAt(t, path)
 	for range 3 {

@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test's own binary serve the disks, and start who does.
@@ -36,9 +38,7 @@ func TestMain(m *testing.M) {
 // begin starts a server, and returns it with a path below which its disks are to be seen.
 func begin(t testing.TB, disks ...Options) (s *Server, inside string) {
 	t.Helper()
-	if os.Geteuid() != 0 && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip("only root sees the mounts of another process")
-	}
+	testenv.NeedRoot(t) // only root sees the mounts of another process
 	s, err := Start("", disks...)
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // nobody is a user without rights.
@@ -23,9 +25,6 @@ const nobody = "65534"
 // asNobody carries a test out again as a user without rights, who may use FUSE.
 func asNobody(t *testing.T) {
 	t.Helper()
-	if os.Geteuid() != 0 && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip("only root can become somebody else")
-	}
 	folder, err := os.MkdirTemp("", "disk")
 	check(t, err, os.Chmod(folder, 0o777))
 	defer os.RemoveAll(folder)
@@ -55,6 +54,7 @@ func self(variable string) *exec.Cmd {
 }
 
 func TestProcessesInside(t *testing.T) {
+	testenv.NeedFUSE(t)
 	folder := t.TempDir()
 	s, err := Start("", Options{Folder: folder})
 	check(t, err)
@@ -83,6 +83,7 @@ func TestProcessesInside(t *testing.T) {
 
 // TestNothingIsLeftOfDisks kills who has started a server, and a process inside as nodes are.
 func TestNothingIsLeftOfDisks(t *testing.T) {
+	testenv.NeedFUSE(t)
 	folder := t.TempDir()
 	owner := self("DISK_TEST_OWNER")
 	owner.Args = append(owner.Args, folder)
@@ -142,6 +143,7 @@ func own(folder string) error {
 }
 
 func TestWhatCannotBeADisk(t *testing.T) {
+	testenv.NeedFUSE(t)
 	for _, folder := range []string{"/nowhere", "/proc"} {
 		s, err := Start("", Options{Folder: folder})
 		if err == nil {

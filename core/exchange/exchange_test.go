@@ -19,6 +19,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/exchange"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // written is what an export of all runs comes to.
@@ -144,23 +145,14 @@ func TestHistogramLogsAreReadBack(t *testing.T) {
 	}
 }
 
-// needed skips a test for want of a program, but in CI, where all are there.
-func needed(t *testing.T, missing error) {
-	t.Helper()
-	if missing != nil && os.Getenv("CI") == "" {
-		t.Skip(missing)
-	}
-	if missing != nil {
-		t.Fatal(missing)
-	}
-}
-
 // An OpenMetrics parser that is not ours takes the export: that of Prometheus' client
 // for Python.
 func TestAnOpenMetricsParserTakesTheExport(t *testing.T) {
 	const packages = "/usr/lib/python3/dist-packages"
-	_, err := os.Stat(filepath.Join(packages, "prometheus_client")) // Debian's python3-prometheus-client
-	needed(t, err)
+	testenv.Need(t, testenv.Python, func() error {
+		_, err := os.Stat(filepath.Join(packages, "prometheus_client"))
+		return err
+	})
 	a := measured(t, 1)
 	const script = `
 import sys
@@ -203,8 +195,7 @@ func duckdb(t *testing.T, queries string) string {
 
 // DuckDB reads a file and a folder of Parquet, and finds in both what the archive has.
 func TestDuckDBReadsTheSame(t *testing.T) {
-	_, err := exec.LookPath("duckdb")
-	needed(t, err)
+	testenv.NeedProgram(t, testenv.DuckDB, "duckdb")
 	a := measured(t, 2)
 	folder := t.TempDir()
 	var queries, wants []string

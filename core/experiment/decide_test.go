@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // fakeDecider decides a pair when it has so many blocks, by the names of its sides.
@@ -293,6 +294,7 @@ func TestPairsOfAPlan(t *testing.T) {
 }
 
 func TestWhatCannotBeDecidedIsRefused(t *testing.T) {
+	testenv.WithoutRace(t)
 	cases := map[string]struct {
 		change func(*Spec)
 		want   string

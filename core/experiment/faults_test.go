@@ -12,7 +12,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
@@ -20,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // suffering is a workload of a phase of ten seconds with some faults, and one of a second
@@ -291,11 +291,7 @@ func TestAFaultIsNoLostNode(t *testing.T) {
 // TestDisksSuffer has every fault of disks, and a node that ends of one.
 func TestDisksSuffer(t *testing.T) {
 	d := suffering(t, "{do: power, to: all, at: 1s, for: 1s}, {do: slow-disk, by: 50ms, to: 1, at: 3s, for: 1s}, {do: full-disk, to: 2, at: 3s, for: 1s}")
-	if s, err := disk.Start(""); err != nil {
-		t.Skip(err) // the run would be refused
-	} else if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testenv.NeedFUSE(t) // the run would be refused
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed

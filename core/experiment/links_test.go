@@ -2,9 +2,7 @@ package experiment
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // wired is a network without agents on its hosts.
@@ -23,10 +22,8 @@ func (w wired) Close() error       { w.Network.Close(); return nil }
 // wire makes the network of some nodes and their load.
 func wire(t *testing.T, nodes int) *links {
 	t.Helper()
+	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
 	n, err := network.Start(t.Context(), network.Options{Hosts: make([]network.HostOptions, nodes+1)})
-	if errors.Is(err, network.ErrImpossible) && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip(err)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,18 +12,17 @@ import (
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // python starts the plugin that is a map in Python, and returns where it listens.
 func python(t *testing.T) string {
 	t.Helper()
-	const system = "/usr/bin/python3" // what PATH has may be a wrapper that takes long to start
-	program := system
-	if _, err := os.Stat(system); err != nil {
-		if program, err = exec.LookPath("python3"); err != nil {
-			drivertest.Lacks(t, "there is no python3: install it")
-		}
+	program := "/usr/bin/python3" // the one on PATH may be a wrapper that is slow to start
+	if _, err := os.Stat(program); err != nil {
+		program = "python3"
 	}
+	program = testenv.NeedProgram(t, testenv.Python, program)
 	dir, err := os.MkdirTemp("", "frames") // a test's own may have too long a path for a socket
 	if err != nil {
 		t.Fatal(err)

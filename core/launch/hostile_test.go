@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // listenMutely says where it can be reached, and then nothing to whoever comes.
@@ -69,12 +70,7 @@ func TestAFloodOfLogsEndsThePlugin(t *testing.T) {
 
 // TestPluginsThatOthersCanChange gives others a right in turn, and takes it away again.
 func TestPluginsThatOthersCanChange(t *testing.T) {
-	if os.Geteuid() != 0 {
-		if os.Getenv("CI") != "" {
-			t.Fatal("only root can give files away")
-		}
-		t.Skip("only root can give files away")
-	}
+	testenv.NeedRoot(t) // to give files to other users
 	above := t.TempDir()
 	folder := filepath.Join(above, "bin")
 	path := filepath.Join(folder, "benchctl-plugin-x")

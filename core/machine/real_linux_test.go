@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain can be another process: one in a place of its own, that says what it
@@ -74,18 +75,7 @@ func readElsewhere(t *testing.T, dir string, attributes *syscall.SysProcAttr, en
 
 func needsRoot(t *testing.T) {
 	t.Helper()
-	if os.Geteuid() != 0 {
-		skipHere(t, "needs root")
-	}
-}
-
-// skipHere skips a test of what this machine does not have. In CI it fails.
-func skipHere(t *testing.T, what string) {
-	t.Helper()
-	if os.Getenv("CI") != "" {
-		t.Fatal(what)
-	}
-	t.Skip(what)
+	testenv.NeedRoot(t)
 }
 
 func TestAFilesystemThatOnlyThisProcessSees(t *testing.T) {
@@ -143,7 +133,7 @@ func TestALimitOfARealGroup(t *testing.T) {
 		groups = try(map[string]string{"cpu.cfs_quota_us": "50000", "memory.limit_in_bytes": "268435456"}, root+"/cpu", root+"/memory")
 	}
 	if groups == nil {
-		skipHere(t, "control groups cannot be made here")
+		testenv.Skip(t, testenv.Root, "cannot create a cgroup")
 	}
 	e := readElsewhere(t, t.TempDir(), nil, "MACHINE_TEST_GROUP="+strings.Join(groups, string(filepath.ListSeparator)))
 	if e.CPULimit != 0.5 || e.MemoryLimitBytes != 256<<20 {
@@ -158,7 +148,7 @@ func TestAnotherProcessIsForeign(t *testing.T) {
 	tells := machine.Watch()
 	time.Sleep(100 * time.Millisecond) // the system counts in ticks of ten milliseconds
 	if tells() == nil {
-		skipHere(t, "this system does not tell")
+		t.Skip("this system does not report it")
 	}
 	const work = "i=0; while [ $i -lt 1500000 ]; do i=$((i+1)); done; "
 	ended := filepath.Join(t.TempDir(), "ended")

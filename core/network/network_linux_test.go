@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // part is the variable that lets the test's own binary be something else than a test.
@@ -45,10 +46,8 @@ func start(t *testing.T, hosts int) *network.Network {
 
 func startWith(t *testing.T, hosts []network.HostOptions) *network.Network {
 	t.Helper()
+	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
 	n, err := network.Start(t.Context(), network.Options{Hosts: hosts})
-	if errors.Is(err, network.ErrImpossible) && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip(err)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

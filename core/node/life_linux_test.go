@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestNodesDieWithTheirController(t *testing.T) {
@@ -83,6 +84,7 @@ func TestANodeOutlivesTheThreadThatStartedIt(t *testing.T) {
 // What a service starts for a node, as one for containers does, is nobody's child
 // here: it is sampled by its control group.
 func TestAControlGroupIsSampled(t *testing.T) {
+	testenv.NeedRoot(t)
 	group := ""
 	for _, root := range []string{"/sys/fs/cgroup/cpuacct", "/sys/fs/cgroup/unified", "/sys/fs/cgroup"} {
 		if _, err := os.Stat(root + "/cgroup.procs"); err == nil {
@@ -91,10 +93,7 @@ func TestAControlGroupIsSampled(t *testing.T) {
 		}
 	}
 	if group == "" {
-		if os.Getenv("CI") != "" {
-			t.Fatal("control groups cannot be made here")
-		}
-		t.Skip("control groups cannot be made here")
+		testenv.Skip(t, testenv.Root, "cannot create a cgroup")
 	}
 	t.Cleanup(func() { eventually(t, "the group can be removed", func() bool { return os.Remove(group) == nil }) })
 	service := fmt.Sprintf("(setsid /bin/sh -c 'echo $$ >%s/cgroup.procs; %s' &); exec sleep 60", group, busy)

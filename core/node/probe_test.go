@@ -118,16 +118,9 @@ func TestProbes(t *testing.T) {
 		{driver.Probe{Address: https, TLS: driver.Files{CA: "nowhere.pem"}}, "nowhere.pem: no such file"},
 		{driver.Probe{}, yes},
 	} {
-		var err error
-		answered := func() bool {
-			err = asker{host.This, dir}.ask(t.Context(), test.probe)
-			return err == nil && test.want == yes || err != nil && test.want != yes && strings.Contains(err.Error(), test.want)
-		}
-		for tries := 1; !answered(); tries++ { // on a busy machine an answer may be late
-			if tries == 10 {
-				t.Errorf("%+v: %v, want %q", test.probe, err, test.want)
-				break
-			}
+		err := asker{host.This, dir}.ask(t.Context(), test.probe)
+		if (err == nil) != (test.want == yes) || err != nil && !strings.Contains(err.Error(), test.want) {
+			t.Errorf("%+v: %v, want %q", test.probe, err, test.want)
 		}
 	}
 }

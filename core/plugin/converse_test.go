@@ -3,13 +3,16 @@ package plugin
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"io"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/google/go-cmp/cmp"
 )
 
 // converse opens a store and a session of a driver.
@@ -80,30 +83,47 @@ func TestInstructionsThatWaitAreCancelled(t *testing.T) {
 	}
 }
 
-// telling is a driver that opens sessions only once it knows whom to tell of them.
-type telling struct{ scripted }
+// telling is a driver that records the order of calls to its store.
+type telling struct {
+	scripted
+	calls chan string
+}
 
 func (d *telling) Open(context.Context, driver.Setup) (driver.Store, error) {
-	return &tellingStore{scripted: &d.scripted}, nil
+	return &tellingStore{&d.scripted, d.calls}, nil
 }
 
 type tellingStore struct {
 	*scripted
-	tell func(driver.Incident)
+	calls chan<- string
 }
 
-func (s *tellingStore) Notify(tell func(driver.Incident)) { s.tell = tell }
+func (s *tellingStore) Notify(tell func(driver.Incident)) {
+	tell(driver.Incident{Kind: driver.SessionLost}) // the callback must be usable
+	s.calls <- "Notify"
+}
 
 func (s *tellingStore) Session(ctx context.Context, number int) (driver.Session, error) {
-	s.tell(driver.Incident{Kind: driver.SessionLost})
+	s.calls <- "Session"
 	return s.scripted.Session(ctx, number)
 }
 
 func TestNotifyIsCalledBeforeASessionIsOpened(t *testing.T) {
-	stream := converse(t.Context(), t, &telling{})
-	err := stream.CloseSend()
-	for err == nil {
-		_, err = stream.Recv()
+	d := &telling{calls: make(chan string, 10)}
+	stream := converse(t.Context(), t, d)
+	if err := stream.CloseSend(); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := stream.Recv(); !errors.Is(err, io.EOF) {
+		t.Fatalf("the stream ended with %v", err)
+	}
+	close(d.calls)
+	var calls []string
+	for call := range d.calls {
+		calls = append(calls, call)
+	}
+	if diff := cmp.Diff([]string{"Notify", "Session"}, calls); diff != "" {
+		t.Error(diff)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test's own binary serve disks that lose power.
@@ -25,12 +26,14 @@ func TestMain(m *testing.M) {
 var soon = map[string]string{driver.OptionSessionTimeout: "4s"}
 
 func TestConformance(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	drivertest.Run(t, Driver(), driver.Setup{Options: soon})
 }
 
 func TestConformanceOfStaleReads(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Reads: driver.Stale, Options: soon}, drivertest.EveryRead...)

@@ -10,25 +10,29 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// needsServer skips a test where there is no doozerd, in CI too: it is the one server
-// that no package has. What can be tried without it is, in message_test.go.
+// needsServer skips a test where there is no doozerd, as in CI: no distribution packages
+// it. message_test.go tests the driver with recorded messages.
 func needsServer(t *testing.T) {
 	t.Helper()
-	if _, err := server(driver.Setup{}); err != nil {
-		t.Skip(err)
-	}
+	testenv.Need(t, testenv.Doozer, func() error {
+		_, err := server(driver.Setup{})
+		return err
+	})
 }
 
 func TestConformance(t *testing.T) {
+	testenv.WithoutRace(t)
 	needsServer(t)
 	drivertest.Run(t, Driver(), driver.Setup{})
 }
 
 func TestConformanceOfThree(t *testing.T) {
+	testenv.WithoutRace(t)
 	needsServer(t)
 	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3}, drivertest.EveryRead...)
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test's own binary be a server, as the plugin's can.
@@ -35,6 +35,7 @@ var (
 )
 
 func TestConformance(t *testing.T) {
+	testenv.WithoutRace(t)
 	for name, setup := range map[string]driver.Setup{
 		"one node":                        {Options: patient},
 		"three nodes, shared connections": {Nodes: 3, Options: map[string]string{"session-timeout": "6s", "connections": "2"}, Reads: driver.Sequential},
@@ -47,11 +48,9 @@ func TestConformance(t *testing.T) {
 }
 
 func TestConformanceOfAnotherVersion(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
-	binary, err := exec.LookPath("etcd")
-	if err != nil {
-		drivertest.Lacks(t, "no etcd is installed: Debian's package is etcd-server")
-	}
+	binary := testenv.NeedProgram(t, testenv.Etcd, "etcd")
 	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Options: map[string]string{"session-timeout": "6s", "binary": binary}})
 }
 

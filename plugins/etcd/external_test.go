@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd/etcdtest"
 )
 
@@ -38,6 +39,7 @@ func promises(t *testing.T, setup driver.Setup, want driver.Durability, note str
 }
 
 func TestTLS(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
 	deployed := drivertest.Deploy(t, etcdtest.TLS(Driver(), files), driver.Setup{})
@@ -64,6 +66,7 @@ func TestTLS(t *testing.T) {
 }
 
 func TestPasswords(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
 	etcdtest.RequirePassword(t, deployed.Endpoints(), nil, "right")
@@ -91,6 +94,7 @@ func TestPasswords(t *testing.T) {
 }
 
 func TestPasswordsInTheEnvironment(t *testing.T) {
+	testenv.WithoutRace(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
 	etcdtest.RequirePassword(t, deployed.Endpoints(), nil, "right")
 	t.Setenv("BENCHCTL_ETCD_CREDENTIALS", "root:right")

@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test's own binary be a server, as the plugin's can.
@@ -21,6 +22,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestConformance(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Run(t, Driver(), driver.Setup{})
 }

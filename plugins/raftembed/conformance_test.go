@@ -5,9 +5,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestConformance(t *testing.T) {
+	testenv.WithoutRace(t)
 	for name, setup := range map[string]driver.Setup{
 		"embedded, one node":                      {},
 		"embedded, three nodes, sequential reads": {Nodes: 3, Reads: driver.Sequential},

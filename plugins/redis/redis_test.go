@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test's own binary serve disks that lose power.
@@ -20,6 +21,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestConformance(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	drivertest.Run(t, Driver(), driver.Setup{})

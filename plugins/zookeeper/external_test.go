@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/zookeeper/zookeepertest"
 )
 
@@ -51,6 +52,7 @@ func promises(t *testing.T, setup driver.Setup, kept driver.Durability, reads dr
 }
 
 func TestTLS(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
@@ -68,6 +70,7 @@ func TestTLS(t *testing.T) {
 }
 
 func TestPasswords(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Options: quick("sync", "false")})
 	zookeepertest.RequirePassword(t, deployed.Endpoints(), nil, "bench", "right")

@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test's own binary serve disks that lose power.
@@ -69,6 +70,7 @@ func (s *store) must(t testing.TB, thread int) *session {
 }
 
 func TestConformance(t *testing.T) {
+	testenv.WithoutRace(t)
 	drivertest.Needs(t, Driver())
 	t.Run("one node", func(t *testing.T) {
 		t.Parallel()

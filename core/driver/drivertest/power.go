@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // SurvivesPowerLoss deploys a store with its data on disks that lose power, all at once and
@@ -98,6 +99,7 @@ func deployOnDisks(t *testing.T, d driver.Driver, setup driver.Setup) powerless 
 	if !called {
 		t.Fatal("disks are served by the test's own binary: call drivertest.Commands(…) first in TestMain")
 	}
+	testenv.NeedFUSE(t)
 	return powerless{deploy(t, d, setup, true), d}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // Run puts a driver through the conformance suite, or those of its cases that are
@@ -24,7 +25,7 @@ func Run(t *testing.T, d driver.Driver, setup driver.Setup, cases ...string) {
 		t.Run(name, func(t *testing.T) {
 			switch result := suite.Try(t.Context(), name); result.Verdict {
 			case conformance.Lacking:
-				t.Skip("the driver does not offer it")
+				testenv.Skip(t, testenv.Capability, "the driver does not offer it")
 			case conformance.Failed:
 				t.Errorf("%s\n%s%s", result.Detail, conformance.Table(result.History), drawn(t, result))
 			default:

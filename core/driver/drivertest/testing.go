@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/plugin"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // Deployment is a store that was deployed for a test, with the methods of its
@@ -127,7 +128,9 @@ func Commands(d driver.Driver) {
 // Needs ends a test, as Lacks does, if something is missing.
 func Needs(t testing.TB, d driver.Driver) {
 	t.Helper()
-	if err := conformance.Missing(t.Context(), d); err != nil {
+	if server, installed := testenv.Server(d.Info().Name); installed {
+		testenv.Need(t, server, func() error { return conformance.Missing(t.Context(), d) })
+	} else if err := conformance.Missing(t.Context(), d); err != nil {
 		Lacks(t, err.Error())
 	}
 }

@@ -20,6 +20,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // working starts a process with a child on a host, in a folder of its own, and returns
@@ -224,12 +225,10 @@ func TestAStreamThatIsCutInTheMiddleOfAFile(t *testing.T) {
 
 // A disk that is full has room for nothing that it is sent, and the error says so.
 func TestAHostWithoutFreeSpace(t *testing.T) {
+	testenv.NeedRoot(t)
 	small := t.TempDir()
 	if err := unix.Mount("tmpfs", small, "tmpfs", 0, "size=64k"); err != nil {
-		if os.Getenv("CI") != "" {
-			t.Fatal(err)
-		}
-		t.Skipf("a small filesystem cannot be mounted: %v", err)
+		t.Fatal(err)
 	}
 	t.Cleanup(func() {
 		if err := unix.Unmount(small, 0); err != nil {

@@ -14,6 +14,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/benchctl/benchctl/core/host/kube"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // image is that of agents in the cluster of .ci/kubernetes.
@@ -39,9 +40,7 @@ func TestMain(m *testing.M) {
 // namespace makes one in which the user has her rights.
 func namespace(t testing.TB) string {
 	t.Helper()
-	if os.Getenv("BENCHCTL_TEST_CLUSTER") == "" {
-		t.Skip("it needs a cluster: make test-pods")
-	}
+	testenv.NeedCluster(t)
 	name := strings.ToLower(t.Name() + "-" + rand.Text()[:6]) // a cluster may see a test many times
 	admin(t, "", "create", "namespace", name)
 	admin(t, documented(t, "apiVersion: rbac"), "create", "--namespace", name, "-f", "-")

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/host/virtual"
 	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test's own binary be a hub, an agent, a server that says from which
@@ -99,10 +100,8 @@ func must(t *testing.T, err error) {
 func hosts(t *testing.T, n int) (*network.Network, []host.Host) {
 	t.Helper()
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
 	links, err := network.Start(t.Context(), network.Options{Hosts: make([]network.HostOptions, n)})
-	if errors.Is(err, network.ErrImpossible) && os.Getenv("CI") == "" { // in CI it fails
-		t.Skip(err)
-	}
 	must(t, err)
 	t.Cleanup(links.Close)
 	var all []host.Host

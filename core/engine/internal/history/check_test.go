@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // recorded has recorders with the operations of a text, one a line, such as
@@ -308,6 +309,7 @@ func TestBadHistories(t *testing.T) {
 }
 
 func TestWhatCannotBeDecided(t *testing.T) {
+	testenv.WithoutRace(t)
 	// Any write may explain a conflict.
 	conflict := "0 1-2 create 0:8 ok\n0 3-4 set 0:9 ok\n0 5-6 compare-and-set 0:8>0:10 conflict\n"
 	// Writes that are all under way at once, of which two were last.

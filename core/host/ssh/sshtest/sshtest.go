@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // Server is a machine, as far as ssh can tell: it has an address and folders of its own.
@@ -87,13 +88,7 @@ func here(args []string, says *os.File) (kill func(), ended <-chan struct{}, err
 // servers starts a server at each place. from is a command that ssh is executed by.
 func servers(t testing.TB, places []place, from string) []*Server {
 	t.Helper()
-	sshd, err := exec.LookPath("/usr/sbin/sshd")
-	if err != nil {
-		if os.Getenv("CI") != "" {
-			t.Fatal(err)
-		}
-		t.Skip("there is no sshd: install Debian's openssh-server")
-	}
+	sshd := testenv.NeedProgram(t, testenv.SSH, "/usr/sbin/sshd")
 	ssh, err := exec.LookPath("ssh")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"github.com/hashicorp/raft"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // script is random log entries, the same for the same seed.
@@ -46,6 +48,7 @@ func snapshotOf(t *testing.T, m *machine) []byte {
 }
 
 func TestTheSameLogGivesTheSameState(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	for seed := range uint64(20) {
 		batched, single := newMachine(), newMachine()
@@ -64,6 +67,7 @@ func TestTheSameLogGivesTheSameState(t *testing.T) {
 }
 
 func TestSnapshotRoundTrip(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	logs := script(3)
 	whole, restored := newMachine(), newMachine()
@@ -137,6 +141,7 @@ func FuzzReadResult(f *testing.F) {
 }
 
 func TestTheHistoryIsBoundedInBytes(t *testing.T) {
+	testenv.WithoutRace(t)
 	t.Parallel()
 	m := newMachine()
 	big := bytes.Repeat([]byte("x"), 1<<20)

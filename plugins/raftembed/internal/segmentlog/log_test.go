@@ -13,6 +13,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 var small = Options{SegmentBytes: 4 << 10}
@@ -148,6 +150,7 @@ func TestSegmentsRollOverAndAreUsedAgain(t *testing.T) {
 }
 
 func TestDeletionsSurviveARestart(t *testing.T) {
+	testenv.WithoutRace(t)
 	tests := map[string]struct {
 		do   func(*testing.T, *Log)
 		want []*raft.Log

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // saved is the content of a folder.
@@ -51,6 +53,7 @@ func (s saved) restore(t testing.TB, name string, content []byte) string {
 }
 
 func TestATornTailIsCut(t *testing.T) {
+	testenv.WithoutRace(t)
 	l := open(t, t.TempDir(), small)
 	store(t, l, entries(1, 5, 1))
 	from := l.end
@@ -108,6 +111,7 @@ func TestAHoleInTheLastWriteIsCut(t *testing.T) {
 }
 
 func TestDamageIsAnError(t *testing.T) {
+	testenv.WithoutRace(t)
 	l := open(t, t.TempDir(), small)
 	for index := uint64(1); index <= 120; index++ {
 		store(t, l, entries(index, index, 1))

@@ -1,0 +1,64 @@
+// Command testrun runs the tests in two tiers, each test once, and summarises what was
+// skipped. The Makefile calls it from the root of the module.
+//
+//	testrun [flags] short [packages]   the tests that need only Go and a C compiler
+//	testrun [flags] rest               the tests that the last short run skipped
+//
+// Tests choose their tier themselves, through internal/testenv.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+)
+
+func main() {
+	r := &runner{dir: filepath.Join(".tools", "test"), out: os.Stdout}
+	race := flag.String("race", "", "`packages` to test with the race detector")
+	strict := flag.Bool("strict", false, "fail if the rest tier skips any test but those that need Doozer's server")
+	flag.StringVar(&r.cover, "cover", "", "write coverage data to this `directory`")
+	flag.IntVar(&r.atOnce, "p", 4, "`number` of packages to test concurrently")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	err := r.tier(ctx, flag.Args(), strings.Fields(*race), *strict)
+	stop()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "testrun:", err)
+		os.Exit(1)
+	}
+}
+
+// tier runs the tier that args name and prints its summary.
+func (r *runner) tier(ctx context.Context, args, race []string, strict bool) error {
+	if len(args) == 0 || args[0] != "short" && args[0] != "rest" {
+		return errors.New("usage: testrun [flags] short [packages] | rest")
+	}
+	began := time.Now()
+	short := args[0] == "short"
+	skipped := filepath.Join(r.dir, "skipped.json")
+	var err error
+	if r.racing, err = list(ctx, race); err != nil {
+		return err
+	}
+	var results []result
+	if short {
+		results, err = r.short(ctx, args[1:])
+		if err == nil {
+			err = save(skipped, results)
+		}
+	} else if results, err = load(skipped); err == nil {
+		results, err = r.rest(ctx, results)
+	}
+	if err != nil {
+		return err
+	}
+	return summarize(r.out, results, time.Since(began), short, strict && !short)
+}

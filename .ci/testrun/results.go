@@ -1,0 +1,144 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/testenv"
+)
+
+// result is the outcome of a test or subtest.
+type result struct {
+	Package pkg
+	Test    string // empty for a failure of the binary outside any test
+	Action  string // pass, fail or skip
+	Needs   testenv.Requirement
+	Seconds float64
+	Output  string
+}
+
+// parse reads the events of test2json. exit is the error that the process ended with.
+func parse(j job, events []byte, exit error) []result {
+	var results []result
+	running := map[string]*result{"": {Package: j.pkg, Action: "fail"}}
+	for line := range bytes.Lines(events) {
+		var e struct {
+			Action, Test, Output, Key, Value string
+			Elapsed                          float64
+		}
+		if json.Unmarshal(line, &e) != nil { // printed by the go command or by .ci/kubernetes
+			e.Action, e.Output = "output", string(line)
+		}
+		if e.Action == "run" {
+			running[e.Test] = &result{Package: j.pkg, Test: e.Test}
+		}
+		res := cmp.Or(running[e.Test], running[""])
+		switch {
+		case e.Action == "output":
+			res.Output += e.Output
+		case e.Action == "attr" && e.Key == testenv.Attr:
+			res.Needs = testenv.Requirement(e.Value)
+		case res.Test != "" && (e.Action == "pass" || e.Action == "fail" || e.Action == "skip"):
+			res.Action, res.Seconds = e.Action, e.Elapsed
+			results = append(results, *res)
+			delete(running, e.Test)
+		}
+	}
+	outside := running[""]
+	delete(running, "")
+	// A panic or a timeout leaves tests without a result.
+	for _, test := range slices.Sorted(maps.Keys(running)) {
+		running[test].Action = "fail"
+		results = append(results, *running[test])
+	}
+	for _, test := range j.tests {
+		if !slices.ContainsFunc(results, func(res result) bool { return res.Test == test }) {
+			results = append(results, result{Package: j.pkg, Test: test, Action: "fail", Output: test + " was selected, but did not run\n"})
+		}
+	}
+	if exit != nil && (len(running) > 0 || !slices.ContainsFunc(results, func(res result) bool { return res.Action == "fail" })) {
+		outside.Output += exit.Error() + "\n"
+		results = append(results, *outside)
+	}
+	return results
+}
+
+// skipped reports whether another machine or tier could have run the test.
+func (r result) skipped() bool { return r.Action == "skip" && r.Needs != testenv.Capability }
+
+// save records the skipped tests for the next tier.
+func save(file string, results []result) error {
+	data, err := json.Marshal(slices.DeleteFunc(slices.Clone(results), func(r result) bool { return !r.skipped() }))
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, data, 0o600)
+}
+
+func load(file string) (skipped []result, err error) {
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return nil, fmt.Errorf("run `make test` first: %w", err)
+	}
+	return skipped, json.Unmarshal(data, &skipped)
+}
+
+// summarize prints the slowest, skipped and failed tests, and returns an error if the
+// tier has failed.
+func summarize(w io.Writer, results []result, took time.Duration, short, strict bool) error {
+	var passed, skips, unexpected int
+	var failed []string
+	byNeed := map[testenv.Requirement]int{}
+	for _, r := range results {
+		switch {
+		case r.Action == "pass":
+			passed++
+		case r.Action == "fail":
+			failed = append(failed, r.Package.ImportPath+" "+r.Test)
+		case r.skipped():
+			skips++
+			byNeed[r.Needs]++
+			if strict && r.Needs != testenv.Doozer {
+				unexpected++
+				fmt.Fprint(w, r.Output)
+			}
+		}
+	}
+	slowest := slices.DeleteFunc(slices.Clone(results), func(r result) bool { return r.Action != "pass" || r.Seconds < 10 })
+	slices.SortFunc(slowest, func(a, b result) int { return cmp.Compare(b.Seconds, a.Seconds) })
+	if len(slowest) > 0 {
+		fmt.Fprintln(w, "\nSlowest tests:")
+	}
+	for _, r := range slowest[:min(len(slowest), 5)] {
+		fmt.Fprintf(w, "%6.0fs  %s\n", r.Seconds, r.Test)
+	}
+	switch {
+	case skips > 0 && short:
+		fmt.Fprintln(w, "\nSkipped tests. `make test-all` runs them if their requirement is met:")
+	case skips > 0:
+		fmt.Fprintln(w, "\nSkipped tests, whose requirement this machine does not meet:")
+	}
+	for _, need := range slices.Sorted(maps.Keys(byNeed)) {
+		fmt.Fprintf(w, "%6d  %-12s %s\n", byNeed[need], cmp.Or(need, "other"), cmp.Or(need.Remedy(), "go test -v prints the reason"))
+	}
+	if len(failed) > 0 {
+		fmt.Fprintf(w, "\nFailed tests:\n  %s\n", strings.Join(failed, "\n  "))
+	}
+	fmt.Fprintf(w, "\nThe tests took %s.\n%d passed, %d failed, %d skipped\n", took.Round(time.Second), passed, len(failed), skips)
+	switch {
+	case len(failed) > 0:
+		return errors.New("tests failed")
+	case unexpected > 0:
+		return fmt.Errorf("%d tests were skipped that must run here", unexpected)
+	}
+	return nil
+}

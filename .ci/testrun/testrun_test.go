@@ -1,0 +1,68 @@
+package main
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
+)
+
+// TestEachTestRunsInOneTier runs both tiers on a package whose tests record that they ran.
+func TestEachTestRunsInOneTier(t *testing.T) {
+	ran := filepath.Join(t.TempDir(), "ran")
+	t.Setenv("TESTRUN_RAN", ran)
+	t.Chdir("../..")
+	dir, err := os.MkdirTemp(".ci/testrun/testdata", "binaries")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer os.RemoveAll(dir)
+	for _, step := range []struct {
+		args            []string
+		ran, prints, is string
+	}{
+		{[]string{"short", "./.ci/testrun/testdata/tiers"}, "TestPlain TestStores/bundled", "2  redis        apt-get install redis-server", ""},
+		{[]string{"rest"}, "TestPlain TestStores/bundled TestStores/installed_(1+1)", "1  redis ", "1 tests were skipped that must run here"},
+	} {
+		var out strings.Builder
+		r := &runner{dir: dir, out: &out, atOnce: 1}
+		var is string
+		if err := r.tier(t.Context(), step.args, nil, true); err != nil {
+			is = err.Error()
+		}
+		got, err := os.ReadFile(ran)
+		if err != nil || strings.TrimSpace(string(got)) != step.ran || is != step.is || !strings.Contains(out.String(), step.prints) {
+			t.Errorf("%s ran %q (%v), want %q; it returned %q, want %q, and printed:\n%s", step.args[0], got, err, step.ran, is, step.is, &out)
+		}
+	}
+}
+
+func TestNoFailureIsLost(t *testing.T) {
+	const run, pass = `{"Action":"run","Test":"TestA"}` + "\n", `{"Action":"pass","Test":"TestA"}` + "\n"
+	exit := errors.New("exit status 2")
+	for name, test := range map[string]struct {
+		job    job
+		events string
+		exit   error
+		fails  bool
+	}{
+		"passes":                 {events: run + pass},
+		"fails":                  {events: run + `{"Action":"fail","Test":"TestA"}`, exit: exit, fails: true},
+		"panics":                 {events: run, exit: exit, fails: true},
+		"fails in TestMain":      {events: run + pass, exit: exit, fails: true},
+		"does not start":         {events: "no such file\n", exit: exit, fails: true},
+		"selected test is gone":  {job: job{tests: []string{"TestB"}}, events: run + pass, fails: true},
+		"case that cannot apply": {events: run + `{"Action":"attr","Test":"TestA","Key":"needs","Value":"` + string(testenv.Capability) + `"}` + "\n" + `{"Action":"skip","Test":"TestA"}`},
+		"skip without a reason":  {events: run + `{"Action":"skip","Test":"TestA"}`, fails: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var out strings.Builder
+			if err := summarize(&out, parse(test.job, []byte(test.events), test.exit), 0, false, true); (err != nil) != test.fails {
+				t.Errorf("got %v:\n%s", err, &out)
+			}
+		})
+	}
+}

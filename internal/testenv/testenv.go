@@ -1,0 +1,152 @@
+// Package testenv lets a test declare what it needs besides Go and a C compiler.
+//
+// A test with a requirement is skipped by go test -short, which is the tier of
+// `make test`, and on a machine that does not meet the requirement. The skip carries
+// a test attribute, from which .ci/testrun learns what to run in the next tier and
+// what to tell the user.
+package testenv
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"testing"
+)
+
+// Attr is the key of the test attribute whose value is the Requirement that a test
+// was skipped for.
+const Attr = "needs"
+
+// Requirement names something that a test needs.
+type Requirement string
+
+// The requirements of tests. Remedy says how to meet each.
+const (
+	Root       Requirement = "root"
+	Namespaces Requirement = "namespaces"
+	FUSE       Requirement = "fuse"
+	ZooKeeper  Requirement = "zookeeper"
+	Redis      Requirement = "redis"
+	Consul     Requirement = "consul"
+	Doozer     Requirement = "doozer"
+	Etcd       Requirement = "etcd-server"
+	SSH        Requirement = "ssh"
+	Chromium   Requirement = "chromium"
+	Python     Requirement = "python"
+	DuckDB     Requirement = "duckdb"
+	Kubernetes Requirement = "kubernetes"
+
+	// NoRace is needed by tests that are too slow under the race detector.
+	NoRace Requirement = "no-race"
+	// Capability is needed by a conformance case for an optional interface. Such a case
+	// does not apply to a driver without the interface, on any machine.
+	Capability Requirement = "capability"
+)
+
+var remedies = map[Requirement]string{
+	Root:       "run as root",
+	Namespaces: "run as root, or allow user namespaces",
+	FUSE:       "run as root, or allow user namespaces and /dev/fuse",
+	ZooKeeper:  "apt-get install default-jre-headless zookeeper",
+	Redis:      "apt-get install redis-server",
+	Consul:     "put consul on PATH, from HashiCorp or conda-forge",
+	Doozer:     "put doozerd on PATH; no distribution packages it",
+	Etcd:       "apt-get install etcd-server",
+	SSH:        "apt-get install openssh-server",
+	Chromium:   "apt-get install chromium",
+	Python:     "apt-get install python3 python3-prometheus-client",
+	DuckDB:     "put duckdb on PATH, from duckdb.org or conda-forge",
+	Kubernetes: "run as root with the programs listed in .ci/kubernetes",
+}
+
+// Remedy says how to meet the requirement.
+func (r Requirement) Remedy() string { return remedies[r] }
+
+// Need skips the test in the short tier, or if check returns why this machine does not
+// meet the requirement.
+func Need(t testing.TB, r Requirement, check func() error) {
+	t.Helper()
+	if testing.Short() {
+		Skip(t, r, "not run with -short")
+	}
+	if err := check(); err != nil {
+		Skip(t, r, err.Error())
+	}
+}
+
+// Skip skips the test for a requirement that is not met.
+func Skip(t testing.TB, r Requirement, why string) {
+	t.Helper()
+	t.Attr(Attr, string(r))
+	t.Skipf("needs %s: %s", r, why)
+}
+
+// NeedRoot is Need for root's privileges.
+func NeedRoot(t testing.TB) {
+	t.Helper()
+	Need(t, Root, func() error {
+		if os.Geteuid() != 0 {
+			return errors.New("the user is not root")
+		}
+		return nil
+	})
+}
+
+// NeedFUSE is Need for mounting a FUSE filesystem in a private mount namespace.
+func NeedFUSE(t testing.TB) {
+	t.Helper()
+	Need(t, FUSE, func() error {
+		device, err := os.OpenFile("/dev/fuse", os.O_RDWR, 0)
+		if err != nil {
+			return err
+		}
+		if err := device.Close(); err != nil || os.Geteuid() == 0 {
+			return err
+		}
+		return exec.Command("unshare", "--user", "--map-root-user", "--mount", "true").Run()
+	})
+}
+
+// NeedProgram is Need for an installed program, whose path it returns.
+func NeedProgram(t testing.TB, r Requirement, name string) (path string) {
+	t.Helper()
+	Need(t, r, func() (err error) {
+		path, err = exec.LookPath(name)
+		return err
+	})
+	return path
+}
+
+// NeedCluster is Need for the Kubernetes cluster of .ci/kubernetes. It returns the
+// directory with the cluster's kubeconfig files.
+func NeedCluster(t testing.TB) string {
+	t.Helper()
+	dir := os.Getenv("BENCHCTL_TEST_CLUSTER")
+	Need(t, Kubernetes, func() error {
+		if dir == "" {
+			return errors.New("the test was not started by .ci/kubernetes")
+		}
+		return nil
+	})
+	return dir
+}
+
+// Server returns the requirement of a store whose server must be installed, and false
+// for a store whose plugin bundles its server.
+func Server(store string) (Requirement, bool) {
+	switch r := Requirement(store); r {
+	case ZooKeeper, Redis, Consul, Doozer:
+		return r, true
+	default:
+		return "", false
+	}
+}
+
+// WithoutRace skips a test under the race detector, which slows computation and bulk
+// I/O tenfold. .ci/testrun then runs the test in a build without the detector.
+func WithoutRace(t testing.TB) {
+	t.Helper()
+	if raceEnabled {
+		Skip(t, NoRace, "too slow under the race detector")
+	}
+}
