@@ -11,9 +11,14 @@ DEMO  = demo
 
 # benchctl and all plugins, into bin/.
 build:
-	go build -o bin/ ./cmd/... ./plugins/...
+	go build -ldflags "$$(.ci/ldflags)" -o bin/ ./cmd/benchctl
+	go build -o bin/ ./cmd/benchctl-engine ./plugins/...
 	CGO_ENABLED=0 go build -ldflags '-s -w' -o bin/ ./cmd/benchctl-agent
 	cp plugins/pymap/benchctl-plugin-pymap bin/
+
+# A tarball and a .deb, into dist/.
+dist:
+	.ci/dist
 
 # The question that the project began with, answered on this machine.
 demo: build
