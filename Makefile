@@ -48,7 +48,7 @@ test-rest:
 
 # Statement coverage of all tests.
 cover:
-	rm -rf $(TOOLS)/cover && mkdir -p $(TOOLS)/cover
+	rm -rf $(TOOLS)/cover && mkdir -p $(TOOLS) && mkdir -m 1777 $(TOOLS)/cover
 	$(MAKE) test-all TESTFLAGS='-cover $(TOOLS)/cover'
 	go tool covdata textfmt -i $(TOOLS)/cover -o $(TOOLS)/cover.out
 	go tool cover -func $(TOOLS)/cover.out | tail -n 1
@@ -66,12 +66,13 @@ endure:
 	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./cmd/benchctl
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
 
-# Format, vet, lint with the import rules, generated code fresh, go.mod tidy.
+# Format, lint with the import rules, go.mod tidy, the Go API compatible, generated code fresh.
 SOURCES = .ci cmd core docs internal plugins migrations workloads
 check: $(TOOLS)/tools
 	test -z "$$(gofmt -l $(SOURCES))" || { gofmt -d $(SOURCES); exit 1; }
 	$(TOOLS)/golangci-lint run ./... ./.ci/testrun
 	go mod tidy -diff
+	.ci/apidiff
 	$(TOOLS)/buf lint
 	PATH="$(TOOLS):$$PATH" $(TOOLS)/buf generate -o $(TOOLS)/generated
 	diff -r -x '*.proto' -x doc.go core/protocol/driverpb $(TOOLS)/generated/core/protocol/driverpb

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/core/plugin"
 	"github.com/benchctl/benchctl/plugins/raftembed"
 	"github.com/benchctl/benchctl/plugins/raftembed/raftembedtest"
 )
@@ -19,14 +20,13 @@ var raftembedSubject = subject{
 	node:    "benchctl-plugin-raftembed node",
 }
 
-// deposedLeadersAnswer is set for raftembed nodes that are to have the bug of
-// raftembedtest.AnswerWhenDeposed.
-const deposedLeadersAnswer = "DEPOSED_LEADERS_ANSWER"
-
-// plantBug does so in this process if it is asked for.
-func plantBug() {
-	if os.Getenv(deposedLeadersAnswer) != "" {
+// serveBuggyRaftembed makes the test's binary, if it was started as raftembed's plugin, one
+// in which a deposed leader still answers reads.
+func serveBuggyRaftembed() {
+	if filepath.Base(os.Args[0]) == "benchctl-plugin-raftembed" {
 		raftembedtest.AnswerWhenDeposed()
+		plugin.Serve(raftembed.Driver())
+		os.Exit(0)
 	}
 }
 
@@ -53,7 +53,7 @@ phases:
 
 // contend runs it on three nodes of a store and returns the exit code, and what the node has
 // logged that led. Operations have a time in which the store can create its first keys.
-func contend(t *testing.T, store subject, timeout string, more ...string) (s *started, code int, deposed string) {
+func contend(t *testing.T, store subject, timeout string, env ...string) (s *started, code int, deposed string) {
 	t.Helper()
 	drivertest.Needs(t, store.driver)
 	dir := t.TempDir()
@@ -62,7 +62,8 @@ func contend(t *testing.T, store subject, timeout string, more ...string) (s *st
 		t.Fatal(err)
 	}
 	args := []string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "6", "--timeout", timeout, "--verify", "linearizable", "--data-dir", dir, "--keep-data"}
-	s = onNetwork(t, append(append(args, store.flags(store.options)...), more...)...)
+	needNamespaces(t)
+	s = startIn(t, "", env, filepath.Join(t.TempDir(), "a.db"), append(args, store.flags(store.options)...)...)
 	code = s.wait()
 	logs, err := filepath.Glob(filepath.Join(dir, "*", s.ask("select nodes ->> 0 from faults where fault = 0"), "node.log"))
 	if err != nil || len(logs) != 1 {
@@ -108,7 +109,11 @@ func TestHistoriesOfAPartitionThatHeals(t *testing.T) {
 // TestADeposedLeaderThatAnswersIsCaught plants the bug that such histories are to find.
 func TestADeposedLeaderThatAnswersIsCaught(t *testing.T) {
 	t.Parallel()
-	s, code, _ := contend(t, raftembedSubject, "1s", "--env", deposedLeadersAnswer+"=1")
+	buggy := t.TempDir()
+	if err := os.Link(filepath.Join(installed(t), "benchctl"), filepath.Join(buggy, "benchctl-plugin-raftembed")); err != nil {
+		t.Fatal(err)
+	}
+	s, code, _ := contend(t, raftembedSubject, "1s", "BENCHCTL_PLUGIN_PATH="+buggy)
 	violated := regexp.MustCompile(`phase mix: linearizable violated: /benchctl/1/k/\d+: no order explains all that was answered by .* s of the run`)
 	if said := s.stderr.String(); code != exitViolated || !violated.MatchString(said) {
 		t.Errorf("exit code %d:\n%s", code, said)

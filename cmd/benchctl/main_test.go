@@ -25,9 +25,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
 	"github.com/benchctl/benchctl/plugins/etcd"
-	"github.com/benchctl/benchctl/plugins/memory"
 	"github.com/benchctl/benchctl/plugins/nats"
-	"github.com/benchctl/benchctl/plugins/raftembed"
 	"github.com/benchctl/benchctl/plugins/redis"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
@@ -36,8 +34,7 @@ func TestMain(m *testing.M) {
 	network.Main()
 	drivertest.Commands(etcd.Driver())
 	drivertest.Commands(nats.Driver())
-	plantBug()
-	drivertest.Commands(raftembed.Driver())
+	serveBuggyRaftembed()
 	testscript.Main(suite{m}, map[string]func(){
 		"benchctl":                  main,
 		"benchctl-agent":            func() { os.Exit(agent.Main(os.Args[1:], os.Stderr)) },
@@ -45,9 +42,7 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-consul":    func() { plugin.Serve(consul.Driver()) },
 		"benchctl-plugin-doozer":    func() { plugin.Serve(doozer.Driver()) },
 		"benchctl-plugin-etcd":      func() { plugin.Serve(noting(onTakenPorts(etcd.Driver()))) },
-		"benchctl-plugin-memory":    func() { plugin.Serve(memory.Driver()) },
 		"benchctl-plugin-nats":      func() { plugin.Serve(nats.Driver()) },
-		"benchctl-plugin-raftembed": func() { plugin.Serve(raftembed.Driver()) },
 		"benchctl-plugin-redis":     func() { plugin.Serve(redis.Driver()) },
 		"benchctl-plugin-zookeeper": func() { plugin.Serve(noting(onTakenPorts(zookeeper.Driver()))) },
 
@@ -83,6 +78,7 @@ func TestStories(t *testing.T) {
 			if err != nil {
 				return err
 			}
+			e.Setenv("COMPAT", filepath.Join(archives, "../../../cmd/benchctl/testdata/compat"))
 			e.Setenv("ARCHIVES", archives) // that older benchctls have written
 			plugins, err := filepath.Abs("../../plugins")
 			if err != nil {

@@ -25,7 +25,7 @@ type somebody struct {
 }
 
 // nobody is a user without rights. He has a copy of the programs, as they are in a folder
-// that he cannot read; its names are links to one file, as there.
+// that he cannot read.
 func nobody(t *testing.T) somebody {
 	t.Helper()
 	const id = 65534
@@ -34,6 +34,7 @@ func nobody(t *testing.T) somebody {
 	}
 	bin := folderOf(t, id)
 	program, err := os.ReadFile(filepath.Join(installed(t), "benchctl"))
+	store, errStore := os.ReadFile(filepath.Join(installed(t), "benchctl-plugin-raftembed"))
 	first := filepath.Join(bin, "benchctl")
 	device := filepath.Join(bin, "fuse")
 	for _, err := range []error{
@@ -41,7 +42,8 @@ func nobody(t *testing.T) somebody {
 		os.WriteFile(first, program, 0o700),
 		os.Chown(first, id, id),
 		os.Link(first, filepath.Join(bin, "benchctl-agent")),
-		os.Link(first, filepath.Join(bin, "benchctl-plugin-raftembed")),
+		errStore,
+		os.WriteFile(filepath.Join(bin, "benchctl-plugin-raftembed"), store, 0o755),
 		unix.Mknod(device, unix.S_IFCHR|0o600, int(unix.Mkdev(10, 229))),
 		os.Chown(device, id, id),
 	} {

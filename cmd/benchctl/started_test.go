@@ -22,8 +22,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// installed is the folder with benchctl and the plugins as TestMain has them: this
-// test's own binary by other names, which costs no build.
+// installed is the directory with benchctl and the plugins. Most are links to the test's
+// own binary, which costs no build.
 func installed(t testing.TB) string {
 	t.Helper()
 	found, err := exec.LookPath("benchctl")
@@ -59,7 +59,25 @@ func (s suite) Run() int {
 			signal.Notify(make(chan os.Signal, 1), s)
 		}
 	}
+	if err := buildCommonPlugins(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
 	return s.M.Run()
+}
+
+// buildCommonPlugins installs the real binaries of the plugins that most tests launch.
+// benchctl hashes a plugin at each launch, and the test's binary is four times as large.
+func buildCommonPlugins() error {
+	self, err := exec.LookPath("benchctl")
+	if err != nil {
+		return err
+	}
+	out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Dir(self)+"/", "../../plugins/memory/cmd/...", "../../plugins/raftembed/cmd/...").CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("build plugins: %w\n%s", err, out)
+	}
+	return nil
 }
 
 // started is a benchctl on its way.

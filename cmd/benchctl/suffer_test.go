@@ -63,6 +63,7 @@ type witness struct {
 	pids   []int    // its processes
 	mounts *os.File // the namespace in which it sees its disk
 	links  *netlink.Handle
+	resent int    // TCP retransmissions of all hosts before the fault
 	calm   int    // bytes a second that came before faults, at most
 	told   string // to who wrote to its disk last
 }
@@ -179,12 +180,7 @@ func (w *witness) rate() int {
 
 func (w *witness) hearsLess() bool    { return w.rate() < w.calm/2 }
 func (w *witness) hearsNothing() bool { return w.calm > 0 && w.rate() == 0 }
-
-func (w *witness) losesMuch() bool {
-	before := w.sentAgain()
-	time.Sleep(500 * time.Millisecond)
-	return w.sentAgain() > before+1
-}
+func (w *witness) losesMuch() bool    { return w.sentAgain() > w.resent+2 }
 
 // write has another program write a file to the node's disk, and returns how long that took and
 // what it said.
@@ -219,8 +215,8 @@ var sufferings = []suffering{
 	{"stop", (*witness).ended},
 	{"pause", (*witness).stopped},
 	{"power", (*witness).ended},
+	{"loss, by: 40%", (*witness).losesMuch}, // before the other faults that cause retransmissions
 	{"partition", (*witness).hearsNothing},
-	{"loss, by: 40%", (*witness).losesMuch},
 	{"delay, by: 100ms", (*witness).waitsForAnswers},
 	{"bandwidth, by: 20kbit", (*witness).hearsLess},
 	{"slow-disk, by: 300ms", writes(300*time.Millisecond, "copied")},
@@ -263,6 +259,7 @@ func witnessFaults(t *testing.T, store subject, faults []suffering) {
 		// The witness looks from before the fault on, so it does not depend on how soon the
 		// archive shows the fault. Only a sighting after the archived injection counts.
 		var sighting time.Time
+		w.resent = w.sentAgain()
 		is := func(what string) bool {
 			return w.s.is(fmt.Sprintf("%s from faults join runs on runs.id = run_id where fault = %d", what, i))
 		}

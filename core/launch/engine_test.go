@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/client"
@@ -25,6 +26,7 @@ func serveEngineless() {
 		_, _ = io.ReadFull(conn, make([]byte, 1))
 		fmt.Fprintln(os.Stderr, "out of luck")
 	}
+	syscall.Exit(0) // without the warning that a binary built for coverage prints at exit
 }
 
 func TestAPluginWithoutAnEngine(t *testing.T) {

@@ -164,7 +164,7 @@ func TestKnownShiftsAreFound(t *testing.T) {
 }
 
 func TestFlatSeriesSeldomChange(t *testing.T) {
-	const trials = 1000
+	trials := trialsOf(1000)
 	for name, change := range map[string]func(*noise){
 		"steady": func(*noise) {}, "outliers": func(n *noise) { n.odd = 0.05 }, "each like the last": func(n *noise) { n.kept = 0.3 },
 	} {
@@ -176,7 +176,7 @@ func TestFlatSeriesSeldomChange(t *testing.T) {
 					changed++
 				}
 			}
-			t.Logf("%s, %d values: %.1f %% have a change", name, length, 100*float64(changed)/trials)
+			t.Logf("%s, %d values: %.1f %% have a change", name, length, 100*float64(changed)/float64(trials))
 			if changed > trials*5/100 {
 				t.Errorf("%s, %d values: %d of %d have a change", name, length, changed, trials)
 			}
@@ -227,7 +227,7 @@ func TestSettle(t *testing.T) {
 }
 
 func TestLevelSeriesSeldomRise(t *testing.T) {
-	const trials = 500
+	trials := trialsOf(500)
 	for _, kept := range []float64{0, 0.25, 0.5} {
 		for _, length := range []int{8, 20, 120} {
 			n, rising := newNoise(55), 0
@@ -237,7 +237,7 @@ func TestLevelSeriesSeldomRise(t *testing.T) {
 					rising++
 				}
 			}
-			t.Logf("%.1f kept, %d values: %.1f %% rise", kept, length, 100*float64(rising)/trials)
+			t.Logf("%.1f kept, %d values: %.1f %% rise", kept, length, 100*float64(rising)/float64(trials))
 			if rising > trials*5/100 {
 				t.Errorf("%.1f kept, %d values: %d of %d rise", kept, length, rising, trials)
 			}

@@ -40,7 +40,8 @@ func until(looks Looks, a, b []Value, margin float64) (Decision, int) {
 }
 
 func TestLooksHoldTheErrorOverAllOfThem(t *testing.T) {
-	const trials, most, margin = 1000, 40, 0.05
+	const most, margin = 40, 0.05
+	trials := trialsOf(1000)
 	looks, err := PlanLooks(most)
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +69,7 @@ func TestLooksHoldTheErrorOverAllOfThem(t *testing.T) {
 				}
 			}
 		}
-		t.Logf("%s: wrong in %.1f %%; a difference with 0.05 at each look in %.1f %%", name, 100*float64(wrong)/trials, 100*float64(naive)/trials)
+		t.Logf("%s: wrong in %.1f %%; a difference with 0.05 at each look in %.1f %%", name, 100*float64(wrong)/float64(trials), 100*float64(naive)/float64(trials))
 		if wrong > trials*5/100 {
 			t.Errorf("%s: wrong in %d of %d", name, wrong, trials)
 		}
@@ -79,7 +80,8 @@ func TestLooksHoldTheErrorOverAllOfThem(t *testing.T) {
 }
 
 func TestLooksDecide(t *testing.T) {
-	const trials, most, margin = 300, 60, 0.05
+	const most, margin = 60, 0.05
+	trials := trialsOf(300)
 	looks, err := PlanLooks(most)
 	if err != nil {
 		t.Fatal(err)
@@ -98,7 +100,7 @@ func TestLooksDecide(t *testing.T) {
 			}
 			blocks += after
 		}
-		t.Logf("%s: decided rightly in %.1f %%, after %.1f blocks", name, 100*float64(right)/trials, float64(blocks)/trials)
+		t.Logf("%s: decided rightly in %.1f %%, after %.1f blocks", name, 100*float64(right)/float64(trials), float64(blocks)/float64(trials))
 		if right < trials*9/10 {
 			t.Errorf("%s: decided rightly in %d of %d", name, right, trials)
 		}

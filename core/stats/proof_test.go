@@ -3,8 +3,18 @@ package stats
 import (
 	"math"
 	"math/rand/v2"
+	"os"
 	"testing"
 )
+
+// trialsOf returns how many trials a seeded simulation has: the number behind
+// docs/statistics.md with STATS_TEST_LONG set, as by `make endure`, and else a quarter.
+func trialsOf(long int) int {
+	if os.Getenv("STATS_TEST_LONG") != "" {
+		return long
+	}
+	return long / 4
+}
 
 // noise makes what repeated runs come to: values about one that are log-normal with
 // some outliers, on a machine that may drift.
