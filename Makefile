@@ -7,7 +7,7 @@ GOLANGCI_LINT    = github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.
 TOOLS = $(CURDIR)/.tools
 DEMO  = demo
 
-.PHONY: build dist demo test test-all test-rest cover stress endure check bench verdicts generate clean
+.PHONY: build dist demo test test-all test-rest test-hosts test-pods cover stress endure check bench verdicts generate clean
 
 # benchctl and all plugins, into bin/.
 build:
@@ -45,6 +45,9 @@ test-all: test
 # Only the tests that the last `make test` skipped.
 test-rest:
 	$(TESTRUN) rest
+
+# Deprecated: test-all includes the tests that these targets ran.
+test-hosts test-pods: test-all
 
 # Statement coverage of all tests.
 cover:

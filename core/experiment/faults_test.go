@@ -399,6 +399,9 @@ func TestFaultsThatCannotBe(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if strings.HasPrefix(c.fault, "{do: slow-disk") {
+				testenv.NeedFUSE(t) // or the lack of FUSE is the reason that is given
+			}
 			w := newWorld(t)
 			w.node = c.node
 			if c.world != nil {
