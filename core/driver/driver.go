@@ -86,7 +86,7 @@ type Driver interface {
 
 // A Store is an open connection to a store, shared by all threads of a run.
 //
-// Optional interfaces: Versioner, Notifier, Cleaner.
+// Optional interfaces: Versioner, Notifier, Cleaner, SpaceReporter.
 type Store interface {
 	// Session opens one more session. The number says which of the run's it is,
 	// from 0: a driver that spreads sessions over nodes takes it modulo their
@@ -149,6 +149,9 @@ type Setup struct {
 	Endpoints []string `json:"endpoints,omitempty"`
 	// External says that the nodes are not ours to start or stop.
 	External bool `json:"external,omitempty"`
+	// KeyPrefix is the directory that the user chose for the keys of all runs, without a
+	// trailing slash. It is empty for the default: call Root instead of reading it.
+	KeyPrefix string `json:"key_prefix,omitempty"`
 	// NodeHosts names the machines that the nodes live on, in turn, where that is not the
 	// plugin's own.
 	NodeHosts []string `json:"node_hosts,omitempty"`

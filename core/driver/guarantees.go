@@ -43,6 +43,11 @@ type Guarantees struct {
 	// that is asked for.
 	LargestTransaction int `json:"largest_transaction,omitempty"`
 
+	// FailureDetection is the setting that decides how soon the nodes replace a silent
+	// leader, such as "election timeout 1s". It is shown next to outages. It is empty
+	// where it is unknown, or where the store has no failover.
+	FailureDetection string `json:"failure_detection,omitempty"`
+
 	// Notes are one-line remarks that belong beside any comparison.
 	Notes []string `json:"notes,omitempty"`
 }

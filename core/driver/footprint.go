@@ -1,0 +1,33 @@
+package driver
+
+import (
+	"cmp"
+	"context"
+)
+
+// DefaultKeyPrefix is the directory of all keys unless the user chooses another.
+const DefaultKeyPrefix = "/benchctl"
+
+// Root returns the directory below which the keys of all runs lie, without a trailing
+// slash. On an external cluster a driver reads and writes only below it, also for probes
+// and for bookkeeping of its own, and needs no permission outside it.
+func (s Setup) Root() string { return cmp.Or(s.KeyPrefix, DefaultKeyPrefix) }
+
+// A SpaceReporter is a store with a storage limit, such as a quota, at which it rejects
+// writes or evicts data. On an external cluster benchctl polls it during a run, and stops
+// the run before the limit is reached.
+type SpaceReporter interface {
+	// Space returns the usage of the node that is closest to its limit. It is called
+	// concurrently with the sessions' operations, and must be cheap.
+	Space(ctx context.Context) (Space, error)
+}
+
+// Space is how much of its storage a store uses.
+type Space struct {
+	Used    int64  // bytes
+	Limit   int64  // bytes; 0 if there is no limit or it is unknown
+	Setting string // the name of the limit, such as "quota-backend-bytes"
+	// Reclaim tells an operator how to free the space that deleting keys does not free.
+	// It is empty if deleting frees it.
+	Reclaim string
+}
