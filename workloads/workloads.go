@@ -1,4 +1,5 @@
-// Package workloads holds the definitions that benchctl ships.
+// Package workloads holds the definitions that benchctl ships. The current version of a
+// workload is in NAME.yaml, and each superseded version in NAME@VERSION.yaml.
 package workloads
 
 import (
@@ -21,7 +22,7 @@ var schema []byte
 // Schema returns the JSON Schema of definitions, for editors.
 func Schema() []byte { return schema }
 
-// All returns every shipped definition, by name.
+// All returns the current version of every shipped workload, by name.
 func All() ([]*workload.Definition, error) {
 	var definitions []*workload.Definition
 	for _, name := range names() {
@@ -34,7 +35,8 @@ func All() ([]*workload.Definition, error) {
 	return definitions, nil
 }
 
-// Find returns the shipped definition with a name, or with name@version.
+// Find returns the current version of a shipped workload by its name, or any version by
+// name@version.
 func Find(ref string) (*workload.Definition, error) {
 	name, _, versioned := strings.Cut(ref, "@")
 	meant := ""
@@ -42,13 +44,16 @@ func Find(ref string) (*workload.Definition, error) {
 		meant = spelling.Meant(name, shipped)
 	} else if d, err := parse(name); err != nil || !versioned || ref == d.Ref() {
 		return d, err
+	} else if _, err := fs.Stat(files, ref+".yaml"); err == nil {
+		return parse(ref)
 	}
 	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
 }
 
-// names are those of the definitions: each is in a file of its name.
+// names returns the names of the shipped workloads.
 func names() []string {
 	all, _ := fs.Glob(files, "*.yaml") // fails by its pattern only
+	all = slices.DeleteFunc(all, func(file string) bool { return strings.Contains(file, "@") })
 	for i, file := range all {
 		all[i] = strings.TrimSuffix(file, ".yaml")
 	}

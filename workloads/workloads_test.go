@@ -1,6 +1,7 @@
 package workloads
 
 import (
+	"io/fs"
 	"strings"
 	"testing"
 
@@ -86,6 +87,18 @@ func TestReleasedDefinitionsStayAsTheyAre(t *testing.T) {
 	definitions, err := All()
 	if err != nil {
 		t.Fatal(err)
+	}
+	superseded, err := fs.Glob(files, "*@*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range superseded {
+		ref := strings.TrimSuffix(file, ".yaml")
+		d, err := Find(ref)
+		if err != nil || d.Ref() != ref {
+			t.Fatalf("Find(%q) did not return that version: %v", ref, err)
+		}
+		definitions = append(definitions, d)
 	}
 	for _, d := range definitions {
 		switch want, got := released[d.Ref()], d.SHA256(); {
