@@ -11,7 +11,7 @@ import (
 
 // lookAgain is how long a wait that has lost its connection pauses between two
 // tries to look.
-const lookAgain = 20 * time.Millisecond
+const lookAgain = driver.ReconnectPause
 
 // AwaitPresent waits until a key is put.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
@@ -56,12 +56,12 @@ func (s *session) await(ctx context.Context, key []byte, present bool, filter cl
 func (s *session) watchOnce(ctx context.Context, key []byte, present bool, filter clientv3.OpOption) (bool, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	responses := s.client.Watch(ctx, string(key), clientv3.WithCreatedNotify(), filter)
-	if err := s.created(ctx, responses); err != nil {
+	responses, err := s.openWatch(ctx, cancel, string(key), filter)
+	if err != nil {
 		return false, err
 	}
 	s.get.Key = key
-	answer, err := s.kv.Range(s.guard.Begin(ctx), &s.get)
+	answer, err := s.kv.Range(s.begin(ctx), &s.get)
 	if err := s.end(err); err != nil {
 		return false, err
 	}

@@ -85,6 +85,9 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		g.Durability, note = asked(ctx, setup)
 	} else {
 		g.Durability, note = started(setup)
+		if setup.Nodes > 1 {
+			g.FailureDetection = "election timeout " + setup.Duration("election").String()
+		}
 	}
 	g.LargestValue = max(1, given(setup, "ETCD_MAX_REQUEST_BYTES", 3<<19)-roomBeside)
 	g.LargestTransaction = given(setup, "ETCD_MAX_TXN_OPS", 128)

@@ -51,7 +51,7 @@ func (l *lease) hold(ctx context.Context) (clientv3.LeaseID, error) {
 	}
 	s := l.session
 	ttl := int64((s.store.setup.Duration(driver.OptionSessionTimeout) + time.Second - 1) / time.Second)
-	granted, err := pb.NewLeaseClient(s.client.ActiveConnection()).LeaseGrant(s.guard.Begin(ctx), &pb.LeaseGrantRequest{TTL: ttl})
+	granted, err := pb.NewLeaseClient(s.client.ActiveConnection()).LeaseGrant(s.begin(ctx), &pb.LeaseGrantRequest{TTL: ttl})
 	if err := s.end(err); err != nil {
 		return 0, err
 	}
@@ -63,14 +63,20 @@ func (l *lease) hold(ctx context.Context) (clientv3.LeaseID, error) {
 		return 0, classify(err)
 	}
 	l.id, l.silence = id, silence
-	l.kept.Go(func() { l.keep(living, alive) })
+	l.kept.Go(func() { l.keep(living, id, alive) })
 	return id, nil
 }
 
-// keep takes the answers to the signs of life, which end when the lease has
-// expired.
-func (l *lease) keep(ctx context.Context, alive <-chan *clientv3.LeaseKeepAliveResponse) {
-	for range alive {
+// keep consumes the keep-alive responses until the lease has expired. clientv3 also gives
+// up when it has had no response for the lease's TTL, although a new leader extends all
+// leases, so only the server's word counts.
+func (l *lease) keep(ctx context.Context, id clientv3.LeaseID, alive <-chan *clientv3.LeaseKeepAliveResponse) {
+	for err := error(nil); err == nil; alive, err = l.session.client.KeepAlive(ctx, id) {
+		for range alive {
+		}
+		if !l.renew(ctx, id) {
+			break
+		}
 	}
 	if ctx.Err() != nil {
 		return
@@ -79,6 +85,27 @@ func (l *lease) keep(ctx context.Context, alive <-chan *clientv3.LeaseKeepAliveR
 	l.id = 0
 	l.mu.Unlock()
 	l.session.store.Tell(driver.SessionExpired, l.session.at.String(), "")
+}
+
+// renew renews the lease once, at whichever endpoint answers. It returns false if the lease
+// has expired or ctx has ended.
+func (l *lease) renew(ctx context.Context, id clientv3.LeaseID) bool {
+	s := l.session
+	for ctx.Err() == nil {
+		moves := s.line.moves.Load()
+		attempt, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
+		_, err := s.client.KeepAliveOnce(attempt, id)
+		cancel()
+		switch {
+		case err == nil, errors.Is(err, rpctypes.ErrLeaseNotFound):
+			return err == nil
+		case errors.Is(err, context.DeadlineExceeded):
+			s.line.move(moves)
+		default:
+			time.Sleep(driver.ReconnectPause)
+		}
+	}
+	return false
 }
 
 // leave ends the signs of life, and returns the lease that they were for, 0 if

@@ -2,7 +2,11 @@ package etcd
 
 import (
 	"context"
+	"net"
+	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
@@ -15,6 +19,10 @@ type line struct {
 	client   *clientv3.Client
 	at       *place
 	sessions int
+
+	store *store
+	first int          // index of the endpoint that gRPC tries first
+	moves atomic.Int64 // how often move has changed the endpoint
 }
 
 // line returns the connection of a session, and its index among them: one of those
@@ -38,7 +46,7 @@ func (l *line) join(ctx context.Context, s *store, index int) error {
 		if err != nil {
 			return plain(err)
 		}
-		l.client, l.at = client, at
+		l.client, l.at, l.store, l.first = client, at, s, index
 	}
 	l.sessions++
 	return nil
@@ -51,4 +59,75 @@ func (l *line) leave() {
 	if l.sessions--; l.sessions == 0 {
 		_ = l.client.Close() // says only that it was closed
 	}
+}
+
+// move switches to the next endpoint after a request has timed out. The caller passes the
+// value of moves from before the request, so that sessions which share the connection and
+// time out together move it only once. Leases and watches resume on the new connection.
+func (l *line) move(moves int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	endpoints := l.store.endpoints
+	if len(endpoints) == 1 || l.sessions == 0 || l.moves.Load() != moves {
+		return
+	}
+	if at := slices.IndexFunc(endpoints, l.at.is); at >= 0 {
+		l.first = at
+	}
+	l.first++
+	abandoned, order := l.at.take(), l.store.from(l.first)
+	// gRPC keeps a connection whose address is anywhere in the list.
+	l.client.SetEndpoints(order[0])
+	l.client.SetEndpoints(order...)
+	// It also waits for the streams of a connection to end, which on a silent node they never do.
+	for _, conn := range abandoned {
+		_ = conn.Close() // gRPC may have closed it already
+	}
+	l.moves.Add(1)
+}
+
+// place dials for gRPC, and remembers the sockets and the last address that it reached.
+type place struct {
+	mu      sync.Mutex
+	address string
+	sockets map[string]net.Conn // the latest for each address
+}
+
+func (p *place) dial(ctx context.Context, address string) (net.Conn, error) {
+	network, to := "tcp", address
+	if socket, ok := strings.CutPrefix(address, "unix:"); ok {
+		network, to = "unix", strings.TrimPrefix(socket, "//")
+	}
+	conn, err := new(net.Dialer).DialContext(ctx, network, to)
+	if err != nil {
+		return nil, err
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.sockets == nil {
+		p.sockets = map[string]net.Conn{}
+	}
+	p.address, p.sockets[address] = address, conn
+	return conn, nil
+}
+
+// take returns the sockets and forgets them.
+func (p *place) take() map[string]net.Conn {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	sockets := p.sockets
+	p.sockets = nil
+	return sockets
+}
+
+// is reports whether the last address is that of an endpoint URL.
+func (p *place) is(endpoint string) bool {
+	_, address, _ := strings.Cut(strings.TrimRight(endpoint, "/"), "://")
+	return address == strings.TrimPrefix(strings.TrimPrefix(p.String(), "unix:"), "//")
+}
+
+func (p *place) String() string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.address
 }

@@ -22,6 +22,7 @@ type session struct {
 	at     *place           // likewise
 	kv     pb.KVClient
 	guard  *driver.Guard
+	moves  int64 // of the line, when the current request began
 
 	get    pb.RangeRequest
 	put    pb.PutRequest
@@ -154,7 +155,7 @@ func (s *session) Set(ctx context.Context, key, value []byte) error {
 
 func (s *session) Put(ctx context.Context, key, value []byte) error {
 	s.put.Key, s.put.Value = key, value
-	_, err := s.kv.Put(s.guard.Begin(ctx), &s.put)
+	_, err := s.kv.Put(s.begin(ctx), &s.put)
 	return s.end(err)
 }
 
@@ -166,7 +167,7 @@ func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 // GetVersion returns the revision of the key's last change as its version.
 func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
 	s.get.Key = key
-	answer, err := s.kv.Range(s.guard.Begin(ctx), &s.get)
+	answer, err := s.kv.Range(s.begin(ctx), &s.get)
 	if err := s.end(err); err != nil {
 		return nil, 0, err
 	}
@@ -210,7 +211,7 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 
 func (s *session) Delete(ctx context.Context, key []byte) error {
 	s.delete.Key = key
-	answer, err := s.kv.DeleteRange(s.guard.Begin(ctx), &s.delete)
+	answer, err := s.kv.DeleteRange(s.begin(ctx), &s.delete)
 	if err := s.end(err); err != nil {
 		return err
 	}
@@ -225,7 +226,7 @@ func (s *session) List(ctx context.Context, prefix []byte) ([]string, error) {
 		Key: prefix, RangeEnd: []byte(clientv3.GetPrefixRangeEnd(string(prefix))),
 		KeysOnly: true, Serializable: s.get.Serializable,
 	}
-	answer, err := s.kv.Range(s.guard.Begin(ctx), request)
+	answer, err := s.kv.Range(s.begin(ctx), request)
 	if err := s.end(err); err != nil {
 		return nil, err
 	}
@@ -239,7 +240,7 @@ func (s *session) List(ctx context.Context, prefix []byte) ([]string, error) {
 // Sync makes a linearizable read of nothing: it returns once the session's
 // node has applied all that was committed before.
 func (s *session) Sync(ctx context.Context) error {
-	_, err := s.kv.Range(s.guard.Begin(ctx), &pb.RangeRequest{Key: []byte{0}, CountOnly: true})
+	_, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: []byte{0}, CountOnly: true})
 	return s.end(err)
 }
 
@@ -268,18 +269,30 @@ func (s *session) disconnect(part func() error) error {
 }
 
 func (s *session) commit(ctx context.Context, request *pb.TxnRequest) (*pb.TxnResponse, error) {
-	answer, err := s.kv.Txn(s.guard.Begin(ctx), request)
+	answer, err := s.kv.Txn(s.begin(ctx), request)
 	return answer, s.end(err)
 }
 
-// end is called after every request with its error, and returns it classed.
+// begin is called before every request, and returns its context.
+func (s *session) begin(ctx context.Context) context.Context {
+	s.moves = s.line.moves.Load()
+	return s.guard.Begin(ctx)
+}
+
+// end is called after every request with its error, and returns it classed. After a
+// timeout the session moves to the next endpoint.
 func (s *session) end(err error) error {
 	over := s.guard.End()
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(over, driver.ErrTimeout):
-		return over
+		err = over
+	default:
+		err = classify(err)
 	}
-	return classify(err)
+	if driver.Classify(err) == driver.Timeout {
+		s.line.move(s.moves)
+	}
+	return err
 }

@@ -5,10 +5,9 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"net"
+	"math"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -23,10 +22,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// connecting is how fast a lost connection is tried again: a server that is
-// started again is there after some hundred milliseconds.
+// connecting replaces gRPC's exponential backoff with the pause that all drivers use.
 var connecting = grpc.ConnectParams{
-	Backoff:           backoff.Config{BaseDelay: 20 * time.Millisecond, Multiplier: 1.6, Jitter: 0.2, MaxDelay: 500 * time.Millisecond},
+	Backoff:           backoff.Config{BaseDelay: driver.ReconnectPause, Multiplier: 1, MaxDelay: driver.ReconnectPause},
 	MinConnectTimeout: 2 * time.Second,
 }
 
@@ -172,26 +170,6 @@ func (s *store) connect(ctx context.Context, index int) (*clientv3.Client, error
 	return s.dial(ctx, index, s.user, s.password)
 }
 
-// place is the address that a connection was last opened to.
-type place struct{ atomic.Value }
-
-func (p *place) dial(ctx context.Context, address string) (net.Conn, error) {
-	network, to := "tcp", address
-	if socket, ok := strings.CutPrefix(address, "unix://"); ok {
-		network, to = "unix", socket
-	}
-	conn, err := new(net.Dialer).DialContext(ctx, network, to)
-	if err == nil {
-		p.Store(address)
-	}
-	return conn, err
-}
-
-func (p *place) String() string {
-	address, _ := p.Load().(string) // "" before the first
-	return address
-}
-
 func (s *store) dial(ctx context.Context, index int, user, password string, more ...grpc.DialOption) (*clientv3.Client, error) {
 	client, err := clientv3.New(clientv3.Config{
 		Endpoints: s.from(index),
@@ -206,6 +184,8 @@ func (s *store) dial(ctx context.Context, index int, user, password string, more
 			grpc.WithConnectParams(connecting),
 			grpc.WithNoProxy(), // the load goes straight to the servers
 			grpc.WithDisableServiceConfig(), grpc.WithDefaultServiceConfig(pickFirst),
+			// clientv3 raises gRPC's limit of 4 MiB only for its own calls.
+			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
 			grpc.WithInitialWindowSize(window), grpc.WithInitialConnWindowSize(window),
 		}, more...),
 	})

@@ -3,6 +3,7 @@ package etcd
 import (
 	"context"
 	"errors"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -19,13 +20,13 @@ const watchBuffer = 1024
 // only what was compacted meanwhile is missed, and counted.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	// The session's node may be behind, so the revision has to be asked for.
-	now, err := s.kv.Range(s.guard.Begin(ctx), &pb.RangeRequest{Key: []byte{0}, CountOnly: true})
+	now, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: []byte{0}, CountOnly: true})
 	if err := s.end(err); err != nil {
 		return nil, err
 	}
 	ctx, cancel := s.whileLiving(ctx)
-	responses := s.client.Watch(ctx, string(prefix), clientv3.WithPrefix(), clientv3.WithRev(now.Header.Revision+1), clientv3.WithCreatedNotify())
-	if err := s.created(ctx, responses); err != nil {
+	responses, err := s.openWatch(ctx, cancel, string(prefix), clientv3.WithPrefix(), clientv3.WithRev(now.Header.Revision+1))
+	if err != nil {
 		cancel()
 		return nil, err
 	}
@@ -45,22 +46,25 @@ func (s *session) whileLiving(ctx context.Context) (context.Context, context.Can
 	return ctx, func() { forget(); cancel() }
 }
 
-// created waits until the server has set the watch up.
-func (s *session) created(ctx context.Context, responses clientv3.WatchChan) error {
-	ctx, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
-	defer cancel()
-	select {
-	case first, ok := <-responses:
-		if !ok {
-			return driver.ErrUnavailable
-		}
-		if err := first.Err(); err != nil {
-			return classify(err)
-		}
-		return nil
-	case <-ctx.Done():
-		return errors.Join(driver.ErrTimeout, ctx.Err())
+// openWatch returns a watch once the server has created it. clientv3 blocks until then, so
+// a timeout has to cancel the watch's context.
+func (s *session) openWatch(ctx context.Context, cancel context.CancelFunc, key string, options ...clientv3.OpOption) (clientv3.WatchChan, error) {
+	moves := s.line.moves.Load()
+	timeout := time.AfterFunc(s.store.setup.Timeout, cancel)
+	responses := s.client.Watch(ctx, key, append(options, clientv3.WithCreatedNotify())...)
+	first, open := <-responses
+	switch {
+	case !timeout.Stop():
+		s.line.move(moves)
+		return nil, driver.ErrTimeout
+	case ctx.Err() != nil:
+		return nil, errors.Join(driver.ErrTimeout, ctx.Err())
+	case !open:
+		return nil, driver.ErrUnavailable
+	case first.Err() != nil:
+		return nil, classify(first.Err())
 	}
+	return responses, nil
 }
 
 // forward hands over events until the watch ends.

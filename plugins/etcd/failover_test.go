@@ -1,0 +1,120 @@
+package etcd
+
+import (
+	"errors"
+	"io"
+	"net"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+)
+
+// blackHole is a TCP proxy that can stop forwarding without closing its connections, as a
+// paused node does.
+type blackHole struct {
+	address string
+	silent  atomic.Bool
+}
+
+func newBlackHole(t *testing.T, to string) *blackHole {
+	t.Helper()
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := &blackHole{address: listener.Addr().String()}
+	var running sync.WaitGroup
+	t.Cleanup(func() {
+		listener.Close()
+		running.Wait()
+	})
+	running.Go(func() {
+		for {
+			client, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			server, err := new(net.Dialer).DialContext(t.Context(), "tcp", to)
+			if err != nil {
+				client.Close()
+				continue
+			}
+			running.Go(func() { b.forward(client, server) })
+			running.Go(func() { b.forward(server, client) })
+		}
+	})
+	return b
+}
+
+func (b *blackHole) forward(to io.WriteCloser, from io.Reader) {
+	defer to.Close()
+	for buffer := make([]byte, 32<<10); ; {
+		n, err := from.Read(buffer)
+		if err == nil && !b.silent.Load() {
+			_, err = to.Write(buffer[:n])
+		}
+		if err != nil {
+			return
+		}
+	}
+}
+
+func TestASessionLeavesASilentNode(t *testing.T) {
+	t.Parallel()
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 2 * time.Second, Options: map[string]string{"sync": "false", "session-timeout": "30s"}})
+	first, second := newBlackHole(t, deployed.Endpoints()[0]), newBlackHole(t, deployed.Endpoints()[0])
+	setup := deployed.Setup
+	setup.Endpoints = []string{first.address, second.address}
+	s := openAll(t, setup, 1)[0]
+	if err := s.CreateEphemeral(t.Context(), []byte("/e"), nil); err != nil {
+		t.Fatal(err)
+	}
+	events, err := s.Watch(t.Context(), []byte("/w/"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	first.silent.Store(true)
+	if err := s.Create(t.Context(), []byte("/w/a"), nil); !errors.Is(err, driver.ErrTimeout) {
+		t.Fatalf("create on the silent node: %v, want a timeout", err)
+	}
+	// This fails with ErrExists if the driver has repeated the first create.
+	if err := s.Create(t.Context(), []byte("/w/a"), nil); err != nil {
+		t.Fatalf("the operation after the timeout: %v", err)
+	}
+	if _, err := s.Get(t.Context(), []byte("/e")); err != nil {
+		t.Errorf("the ephemeral key: %v", err)
+	}
+	select {
+	case e := <-events:
+		if e.Key != "/w/a" || e.Missed != 0 {
+			t.Errorf("event %+v", e)
+		}
+	case <-time.After(time.Minute):
+		t.Fatal("the watch did not resume")
+	}
+
+	// A wait whose watch cannot be opened moves too, here from the last endpoint to the first.
+	first.silent.Store(false)
+	second.silent.Store(true)
+	if err := s.AwaitPresent(t.Context(), []byte("/e")); err != nil || s.at.String() != first.address {
+		t.Errorf("wait: %v, at %s; want success at %s", err, s.at, first.address)
+	}
+}
+
+func TestFailureDetectionIsTheElectionTimeout(t *testing.T) {
+	options, err := driver.FillOptions(name, Driver().Info().Options, map[string]string{"election": "700ms"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for nodes, want := range map[int]string{1: "", 3: "election timeout 700ms"} {
+		g, err := Driver().Guarantees(t.Context(), driver.Setup{Nodes: nodes, Reads: driver.Linearizable, Options: options})
+		if err != nil || g.FailureDetection != want {
+			t.Errorf("%d nodes: %q, %v; want %q", nodes, g.FailureDetection, err, want)
+		}
+	}
+}
