@@ -65,6 +65,14 @@ func (*raftembed) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 	case setup.Duration(driver.OptionSessionTimeout) < time.Second:
 		return g, errors.New("raftembed.session-timeout should be at least 1s")
 	}
+	for _, endpoint := range setup.Endpoints {
+		if strings.Contains(endpoint, "://") {
+			return g, fmt.Errorf("endpoint %s has a scheme: raftembed takes host:port", endpoint)
+		}
+	}
+	if !setup.External && setup.Nodes > 1 {
+		g.FailureDetection = "heartbeat timeout " + setup.Duration("heartbeat").String()
+	}
 	if !setup.Bool("sync") {
 		g.Durability = driver.DurableMemory
 	} else if setup.External {
@@ -153,7 +161,11 @@ func (d *raftembed) Open(ctx context.Context, setup driver.Setup) (driver.Store,
 	if separate(setup) {
 		client.Endpoints = setup.Endpoints
 	}
-	if err := client.Ready(ctx); err != nil {
+	err := client.Ready(ctx)
+	if failed, ok := errors.AsType[*raftstore.Error](err); ok && failed.Class == raftstore.Malformed {
+		return nil, fmt.Errorf("raftembed at %s: %w", strings.Join(setup.Endpoints, ", "), driver.Refused(err))
+	}
+	if err != nil {
 		return nil, fmt.Errorf("no raftembed leader serves at %s: %w: are they running, and enough of them?", strings.Join(setup.Endpoints, ", "), err)
 	}
 	return &store{client}, nil

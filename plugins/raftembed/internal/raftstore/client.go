@@ -16,13 +16,14 @@ type Client struct {
 }
 
 // Ready waits until there is a leader that has finished its barrier. If ctx ends
-// before, it returns the error of the last try.
+// before, it returns the error of the last try. It returns immediately if a server speaks
+// another protocol.
 func (c *Client) Ready(ctx context.Context) error {
 	to := c.requester(0)
 	defer to.close()
 	for {
 		r := to.do(ctx, &command{kind: kindSync})
-		if err := r.failure(); err == nil || ctx.Err() != nil {
+		if err := r.failure(); err == nil || r.class == Malformed || ctx.Err() != nil {
 			return err
 		}
 	}

@@ -9,18 +9,12 @@ import (
 	"time"
 )
 
-// answerGrace is how much longer than the operation's timeout a client waits for
-// the answer that the node makes of the timeout. A node that has asked the leader waits
-// half as long, so that its client still hears of it, and stays.
-const answerGrace = 500 * time.Millisecond
-
 // dialed is a connection to the client port of a node.
 type dialed struct {
 	address string
 	conn    net.Conn
 	r       *bufio.Reader
 	in, out []byte
-	grace   time.Duration   // that a request waits longer than its deadline
 	under   context.Context // whose end interrupts the connection
 	release func() bool
 }
@@ -32,7 +26,7 @@ func dial(ctx context.Context, address string) (*dialed, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &dialed{address: address, conn: conn, r: bufio.NewReaderSize(conn, 16<<10), grace: answerGrace}, nil
+	return &dialed{address: address, conn: conn, r: bufio.NewReaderSize(conn, 16<<10)}, nil
 }
 
 func (d *dialed) close() {
@@ -70,11 +64,7 @@ func (d *dialed) request(ctx context.Context, deadline time.Time, c *command, fl
 
 func (d *dialed) send(ctx context.Context, deadline time.Time, c *command, flags byte) error {
 	d.bind(ctx)
-	last := deadline
-	if !last.IsZero() {
-		last = last.Add(d.grace)
-	}
-	if err := d.conn.SetDeadline(last); err != nil {
+	if err := d.conn.SetDeadline(deadline); err != nil {
 		return err
 	}
 	d.out = appendRequest(d.out, c, flags, time.Until(deadline))

@@ -173,7 +173,6 @@ func TestThePageHasEveryLimit(t *testing.T) {
 		"changes that a node remembers":    historyLength,
 		"bytes of keys and values in them": historyBytes,
 		"pause between two tries":          retryEvery,
-		"waits longer than the timeout":    answerGrace,
 		"two looks for silent sessions":    expiryEvery,
 		"a silent session to be closed":    ownWithin,
 		"for the answer of another node":   peerTimeout,

@@ -73,6 +73,8 @@ func classify(err error) result {
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
 		return result{class: Timeout, detail: "no answer in time"}
+	case errors.Is(err, errFrame):
+		return result{class: Malformed, detail: "the server does not speak raftembed's protocol: " + err.Error()}
 	case errors.Is(err, errNotLeader):
 		return result{class: Unavailable, detail: "there is no leader"}
 	}

@@ -69,7 +69,6 @@ func (c *connection) forward(ctx context.Context, deadline time.Time, command *c
 		if err != nil {
 			return result{}, false
 		}
-		conn.grace = answerGrace / 2
 		c.leader = conn
 	}
 	r, err := c.leader.request(ctx, deadline, command, flagForwarded)

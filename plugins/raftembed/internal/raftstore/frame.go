@@ -3,6 +3,7 @@ package raftstore
 import (
 	"bufio"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -19,6 +20,9 @@ const (
 	flagForwarded = 1 // by a node that takes the receiver for the leader
 )
 
+// errFrame is what a peer causes that speaks another protocol.
+var errFrame = errors.New("invalid frame")
+
 // readFrame reads a frame into b, which grows as needed.
 func readFrame(r *bufio.Reader, b []byte) ([]byte, error) {
 	var head [frameHead]byte
@@ -27,7 +31,7 @@ func readFrame(r *bufio.Reader, b []byte) ([]byte, error) {
 	}
 	size := binary.LittleEndian.Uint32(head[:])
 	if size > maxFrame {
-		return b, fmt.Errorf("frame of %d bytes", size)
+		return b, fmt.Errorf("%w of %d bytes", errFrame, size)
 	}
 	if uint32(cap(b)) < size {
 		b = make([]byte, size)

@@ -39,6 +39,10 @@ func (r *remote) do(ctx context.Context, c *command) result {
 		}
 		return classify(err)
 	}
+	if answer.class == Timeout { // the node may be cut off from the leader
+		r.close()
+		r.index++
+	}
 	return answer
 }
 
@@ -78,10 +82,10 @@ func (r *remote) connect(ctx context.Context, deadline time.Time) error {
 			r.conn = conn
 			return nil
 		}
+		r.index++ // also after a timeout: a partitioned node does not refuse connections
 		if ctx.Err() != nil {
 			return err
 		}
-		r.index++
 		if tries%len(r.endpoints) == 0 {
 			select {
 			case <-ctx.Done():
