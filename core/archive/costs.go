@@ -11,6 +11,20 @@ import (
 // costs returns the faults of a run with what each cost, from the samples that are
 // committed. They are read again for it, as it is known only in the end when faults came.
 func (a *Archive) costs(ctx context.Context, id int64) ([]record.Fault, error) {
+	return a.costsBy(ctx, id, recovery.Of)
+}
+
+// countingIdleTime computes fault impact as earlier releases did, which treated an open
+// loop like a closed one: the wait for the next arrival counted as an outage.
+func countingIdleTime(p record.Phase, faults []record.Fault, events []record.Event, all recovery.Samples) ([]*record.Recovery, error) {
+	p.Offered = nil
+	return recovery.Of(p, faults, events, all)
+}
+
+// impactFunc computes the impact of the faults of a phase.
+type impactFunc func(record.Phase, []record.Fault, []record.Event, recovery.Samples) ([]*record.Recovery, error)
+
+func (a *Archive) costsBy(ctx context.Context, id int64, impact impactFunc) ([]record.Fault, error) {
 	const doing = "tell what faults cost"
 	faults, err := read(ctx, a, doing, faultTable, "where run_id = ? order by fault", []int64{id})
 	if err != nil || len(faults) == 0 {
@@ -32,7 +46,7 @@ func (a *Archive) costs(ctx context.Context, id int64) ([]record.Fault, error) {
 				at, of = append(at, i), append(of, f)
 			}
 		}
-		found, err := recovery.Of(p, of, events, func(take func(int, []sample.Sample)) error { return a.inPhase(ctx, id, p.Index, take) })
+		found, err := impact(p, of, events, func(take func(int, []sample.Sample)) error { return a.inPhase(ctx, id, p.Index, take) })
 		if err != nil {
 			return nil, err
 		}

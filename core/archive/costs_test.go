@@ -97,3 +97,46 @@ func TestAChangedCostIsNoticed(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestOpenLoopOutagesOfEarlierReleasesVerify(t *testing.T) {
+	const idle = 500 * time.Millisecond
+	for name, c := range map[string]struct {
+		update   string
+		problems int
+	}{
+		"this release":       {"update faults set fault = fault", 0},
+		"an earlier release": {"update faults set outage_ns = 5e8, thread_outage_ns = 5e8, outage_before_ns = 5e8", 0},
+		"neither":            {"update faults set thread_outage_ns = 5e8", 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := open(t)
+			w, err := begin(t.Context(), a, 1, testPhases[1:2])
+			if err != nil {
+				t.Fatal(err)
+			}
+			var samples []sample.Sample
+			for at := int64(0); at < 12e9; at += int64(idle) {
+				samples = append(samples, sample.Sample{Intended: at, Start: at, Latency: 1e6, Op: sample.OpSet})
+			}
+			if err := errors.Join(
+				w.Started(time.Now(), ""), w.PhaseStarted(0, 0), w.Offered(0, record.Offered{Rate: 2}),
+				w.Chunk(sample.Header{Count: len(samples)}, sample.NewEncoder().Append(nil, samples)),
+				w.Fault(record.Fault{Phase: testPhases[1].Name, Action: "compact", Injected: 6 * time.Second}),
+				w.PhaseEnded(0, 12*time.Second, int64(len(samples)), 0), w.Finish(t.Context(), record.Complete, ""),
+			); err != nil {
+				t.Fatal(err)
+			}
+			faults, err := a.Faults(t.Context(), w.ID())
+			if err != nil || faults[0].Recovery.ThreadOutage != time.Millisecond {
+				t.Fatalf("%+v, %v", faults, err)
+			}
+			// An earlier release sealed its own values, so the seal is no part of this test.
+			if _, err := a.writer.Exec(c.update + "; update runs set seal = null"); err != nil {
+				t.Fatal(err)
+			}
+			if v, err := a.Verify(t.Context(), nil); err != nil || len(v.Problems) != c.problems {
+				t.Errorf("%+v, %v", v, err)
+			}
+		})
+	}
+}

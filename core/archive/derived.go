@@ -55,6 +55,16 @@ func (v *verifier) faults(ctx context.Context, runID int64) error {
 	if err != nil {
 		return err
 	}
+	if !reflect.DeepEqual(archived, right) {
+		// The run may have been written by an earlier release.
+		earlier, err := v.archive.costsBy(ctx, runID, countingIdleTime)
+		if err != nil {
+			return err
+		}
+		if reflect.DeepEqual(archived, earlier) {
+			right = earlier
+		}
+	}
 	compare(v, runID, "faults", archived, right, func(f record.Fault) string { return fmt.Sprintf("fault %d", f.Number) },
 		func(a, b record.Fault) bool { return reflect.DeepEqual(a, b) })
 	return nil

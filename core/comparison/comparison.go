@@ -186,6 +186,11 @@ func Of(m Measured) (*Comparison, error) {
 			run.Faults = append(run.Faults, f)
 		}
 	}
+	for _, f := range m.Failures {
+		if run := at[f.RunID]; run != nil {
+			run.noteTimeout(f)
+		}
+	}
 	// Runs are grouped, and rows follow them: there are far fewer runs.
 	workloads := m.workloads(runs)
 	for i, g := range workloads {
@@ -342,7 +347,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	counted := repeatsOf(l)
 	l.Interval, l.FewRepeats = counted.name(), counted.warnings()
 	l.Mixture = apartInTime(l)
-	l.Warnings = slices.Concat(l.FewRepeats, notFound(l), notBack(l), failed(l, failures), unequal(runs, len(l.Series)), unequalWays(runs), l.Mixture, drift(l), brief(l))
+	l.Warnings = slices.Concat(l.FewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), unequalWays(runs), l.Mixture, drift(l), brief(l))
 	l.RunWarnings = runWarnings(runs, l)
 	return l, counted
 }

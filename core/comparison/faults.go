@@ -32,6 +32,11 @@ type Fault struct {
 	LostTime  stats.Estimate `json:"lost_time_ns"` // what these take at the rate before: unlike their number, it says nothing of how fast a store is
 	Done      stats.Estimate `json:"done_ns"`      // from the beginning to the end of what operators do; none of other faults
 	All       []record.Fault `json:"-"`
+
+	FailureDetection string `json:"failure_detection,omitempty"` // the store's setting, if it is known
+	// Whether Outage and OfThread measure the operation timeout: see OutageSettings.IsTimeout.
+	OutageIsTimeout   bool `json:"outage_is_timeout,omitempty"`
+	OfThreadIsTimeout bool `json:"thread_outage_is_timeout,omitempty"`
 }
 
 // FaultName is what was done, and to whom: kill:leader, as at the command line.
@@ -166,6 +171,7 @@ func faultOf(of Part, runs []*Run) Fault {
 	for i, figure := range figures {
 		*figure.into = estimated(costs[i])
 	}
+	f.addSettings(runs)
 	f.Faults = len(f.All)
 	for _, one := range f.All {
 		if one.Recovery.FirstAck == nil {

@@ -33,6 +33,7 @@ type Run struct {
 	group             int                    // of the runs that are told apart at the moment
 	costs             map[string]record.Cost // by phase
 	offered           map[string]record.Offered
+	timedOut          []string // the phases in which operations timed out
 }
 
 // Row is one operation of a measured phase of a run.

@@ -9,7 +9,8 @@
 //     injection, or with an acknowledgement after it, so that it is told in a closed loop
 //     too, where a store that does not answer makes few slow samples. It is exact from 10 ms
 //     on; a shorter one is said to be at most as long as it is. Each thread has an outage of
-//     its own, of which the longest is kept.
+//     its own, of which the longest is kept. In an open loop, which is a phase with an offered
+//     rate, an outage begins no earlier than the intended start of a write.
 //   - The first acknowledgement is that of a write that began after the injection: one that
 //     was under way may have been answered by what the fault has ended.
 //   - The rate before is the median, over all stretches of three seconds before the
@@ -49,7 +50,7 @@ type Samples func(take func(thread int, chunk []sample.Sample)) error
 
 // Of returns what each of the faults cost that were injected in a phase. events are those
 // of the run. The samples are asked for twice, and memory grows with the time that they
-// cover, by 4 MB an hour, and not with their number. There is nil for a fault that nothing
+// cover, by 4 MB an hour (7 MB in an open loop), and not with their number. There is nil for a fault that nothing
 // tells of: threads wrote nothing in the phase, no operation ended after it, or the phase
 // lasted for more than 23 hours.
 func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
@@ -82,6 +83,7 @@ type course struct {
 	written   bool  // threads have tried to write
 	over      bool  // a stretch is too long to be counted
 	watched   bool  // there were watchers
+	open      bool  // the phase is an open loop
 }
 
 // thread is how far the samples of one have come.
@@ -91,6 +93,10 @@ type thread struct {
 	last    int64   // when its last operation ended
 	written bool    // it has tried to write
 	outages []int64 // by stretch
+
+	// In an open loop: whether its last write failed, and when.
+	failing bool
+	failed  int64
 }
 
 func newCourse(phase record.Phase, faults []record.Fault) *course {
@@ -100,7 +106,7 @@ func newCourse(phase record.Phase, faults []record.Fault) *course {
 	}
 	slices.Sort(begins[1:])
 	begins = append(begins[:1], slices.Compact(begins[1:])...)
-	c := &course{threads: map[int]*thread{}, last: math.MinInt64}
+	c := &course{threads: map[int]*thread{}, last: math.MinInt64, open: phase.Offered != nil}
 	for i, begin := range begins {
 		s := &stretch{from: begin, to: math.MaxInt64, firstAck: math.MaxInt64}
 		if i+1 < len(begins) {
@@ -132,12 +138,16 @@ func (c *course) count(number int, chunk []sample.Sample) {
 			continue
 		}
 		end, write := s.End(), writes[s.Op]
-		t.reach(end, c.stretches)
+		t.reach(end, c.stretches, c.open)
 		t.last, t.written = end, t.written || write
 		in := c.stretches[t.in]
 		if end-in.from >= mostSteps*step {
 			c.over = true
 			return
+		}
+		if c.open && write {
+			in.noteDue(s)
+			t.write(s, c.stretches)
 		}
 		if s.Status != sample.OK {
 			in.fail(s.Status, write)
@@ -152,18 +162,21 @@ func (c *course) count(number int, chunk []sample.Sample) {
 		if s.Start >= in.from {
 			in.firstAck = min(in.firstAck, end)
 		}
-		t.silent(end)
-		t.since = end
+		if !c.open {
+			t.silent(end)
+			t.since = end
+		}
 	}
 	c.last, c.written = max(c.last, t.last), c.written || t.written
 }
 
 // reach moves a thread on to the stretch in which a moment lies.
-func (t *thread) reach(moment int64, stretches []*stretch) {
-	for moment >= stretches[t.in].to {
-		to := stretches[t.in].to
-		t.silent(to)
-		t.in, t.since = t.in+1, to
+func (t *thread) reach(moment int64, stretches []*stretch, open bool) {
+	for ; moment >= stretches[t.in].to; t.in++ {
+		if to := stretches[t.in].to; !open {
+			t.silent(to)
+			t.since = to
+		}
 	}
 }
 
@@ -178,10 +191,15 @@ func (c *course) end() {
 		if !t.written {
 			continue
 		}
-		t.silent(t.last)
+		if !c.open {
+			t.silent(t.last)
+		}
 		for i, outage := range t.outages {
 			c.stretches[i].threadOutage = max(c.stretches[i].threadOutage, outage)
 		}
+	}
+	if c.open {
+		spreadDue(c.stretches)
 	}
 	first := c.stretches[0]
 	first.calm(0)

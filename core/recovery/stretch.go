@@ -28,6 +28,7 @@ const (
 type stretch struct {
 	from, to int64
 	steps    []counts
+	due      []int64 // by step, see spreadDue; nil in a closed loop
 
 	firstAck        int64 // of a write that began in it
 	threadOutage    int64
@@ -93,8 +94,9 @@ func (s *stretch) fail(of sample.Status, write bool) {
 func (s *stretch) longest(from int) gap {
 	last := s.from + int64(from)*step
 	longest := gap{last, last}
+	last = max(last, s.dueFrom(from))
 	until := func(at int64) {
-		if at-last > longest.to-longest.from {
+		if at > last && at-last > longest.to-longest.from {
 			longest = gap{last, at}
 		}
 	}
@@ -102,7 +104,7 @@ func (s *stretch) longest(from int) gap {
 		if c := s.steps[i]; c.first > 0 {
 			begin := s.from + int64(i)*step - 1
 			until(begin + int64(c.first))
-			last = begin + int64(c.last)
+			last = max(begin+int64(c.last), s.dueFrom(i+1))
 		}
 	}
 	until(s.to)

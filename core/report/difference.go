@@ -161,8 +161,13 @@ func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparis
 
 // differences prints tables in one way or the other.
 func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading, metric string, notes func(sign string, notes []string)) error {
-	var warnings []string
+	var warnings, detection []string
 	for _, d := range all {
+		for _, note := range d.Workload.FailureDetection() {
+			if !slices.Contains(detection, note) {
+				detection = append(detection, note)
+			}
+		}
 		var others []string
 		for _, s := range d.Sides[1:] {
 			others = append(others, s.Name)
@@ -183,7 +188,7 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 			}
 		}
 	}
-	notes("·", slices.Concat([]string{Judged(all)}, c.Guarantees, c.Verified, c.Machines))
+	notes("·", slices.Concat([]string{Judged(all)}, detection, c.Guarantees, c.Verified, c.Machines))
 	notes("!", slices.Concat(c.Absent, warnings, c.RunWarnings))
 	return nil
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -28,6 +29,10 @@ func Faults(l *comparison.Workload) Table {
 		t.Columns = append(t.Columns, Column{"done after", true}, Column{"", false})
 	}
 	t.Columns = append(t.Columns, Column{"faults", true}, Column{"runs", true})
+	detection := len(l.FailureDetection()) > 0
+	if detection {
+		t.Columns = append(t.Columns, Column{"failure detection", false})
+	}
 	for _, part := range l.Faults {
 		for _, s := range l.Series {
 			f := s.Fault(part)
@@ -35,18 +40,33 @@ func Faults(l *comparison.Workload) Table {
 				continue
 			}
 			row := append([]string{part.Name}, s.Values...)
-			row = append(row, ended(f.Outage, f.Silent > 0, "not over")...)
+			row = append(row, markTimeout(ended(f.Outage, f.Silent > 0, "not over"), f.OutageIsTimeout)...)
 			row = append(row, figure(comparison.Nanoseconds, f.Before)[0])
-			row = append(row, ended(f.OfThread, f.Silent > 0, "not over")...)
+			row = append(row, markTimeout(ended(f.OfThread, f.Silent > 0, "not over"), f.OfThreadIsTimeout)...)
 			row = append(row, ended(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not back")...)
 			row = append(row, figure(comparison.Nanoseconds, f.LostTime)...)
 			if done {
 				row = append(row, figure(comparison.Nanoseconds, f.Done)...)
 			}
-			t.Rows = append(t.Rows, append(row, format.Integer(f.Faults), format.Integer(f.Runs)))
+			row = append(row, format.Integer(f.Faults), format.Integer(f.Runs))
+			if detection {
+				row = append(row, cmp.Or(f.FailureDetection, "–"))
+			}
+			t.Rows = append(t.Rows, row)
 		}
 	}
 	return t
+}
+
+// timeoutMark follows an outage that measures the operation timeout.
+const timeoutMark = " (timeout)"
+
+// markTimeout adds timeoutMark to the cells of an estimate.
+func markTimeout(cells []string, isTimeout bool) []string {
+	if isTimeout {
+		cells[1] += timeoutMark
+	}
+	return cells
 }
 
 // ended writes a time, or that most of such times did not come to their end.
@@ -67,6 +87,10 @@ func faults(r record.Account) Table {
 	if watched {
 		t.Columns = append(t.Columns, Column{"watches missed", true}, Column{"told late", true}, Column{"latest", true})
 	}
+	settings := comparison.OutageSettingsOf(r.Run, r.Failures)
+	if settings.FailureDetection != "" {
+		t.Columns = append(t.Columns, Column{"failure detection", false})
+	}
 	for _, f := range r.Faults {
 		name := comparison.FaultName(f)
 		if f.Detail != "" {
@@ -83,9 +107,12 @@ func faults(r record.Account) Table {
 			into -= r.Phases[i].Started
 		}
 		row := []string{name, strings.Join(f.Nodes, ", "), f.Phase, format.Moment(into), since(f.Lifted), since(f.Undone)}
-		row = append(row, cost(f.Recovery)...)
+		row = append(row, cost(f, settings)...)
 		if watched {
 			row = append(row, watches(f.Recovery)...)
+		}
+		if settings.FailureDetection != "" {
+			row = append(row, settings.FailureDetection)
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -101,11 +128,18 @@ func watches(r *record.Recovery) []string {
 }
 
 // cost writes what a fault cost in the columns of a table.
-func cost(r *record.Recovery) []string {
+func cost(f record.Fault, settings comparison.OutageSettings) []string {
+	r := f.Recovery
 	if r == nil {
 		return strings.Split(strings.Repeat("–", 8), "")
 	}
-	outage, ofThread, back, lost := format.Duration(r.Outage), format.Duration(r.ThreadOutage), "–", "–"
+	marked := func(outage time.Duration) string {
+		if r.FirstAck != nil && settings.IsTimeout(f.Phase, outage) {
+			return format.Duration(outage) + timeoutMark
+		}
+		return format.Duration(outage)
+	}
+	outage, ofThread, back, lost := marked(r.Outage), marked(r.ThreadOutage), "–", "–"
 	if r.FirstAck == nil { // it goes on
 		outage, ofThread = "> "+outage, "> "+ofThread
 	}

@@ -102,3 +102,42 @@ stop:3                   node-3          load   28.500 s             –        
 		t.Error(diff)
 	}
 }
+
+func TestOutagesAreShownWithTheirSettings(t *testing.T) {
+	records := killed()
+	for i := range records {
+		r := &records[i]
+		r.Timeout = 5 * time.Second
+		for _, f := range r.Faults {
+			f.Recovery.ThreadOutage = 5030 * time.Millisecond
+		}
+		if r.Store == "etcd" { // ZooKeeper's threads wait as long, but none times out
+			r.Errors, r.Failures = 2, []record.Failure{{Status: "timeout", Count: 2}}
+			if r.Repeat > 0 { // the first run is of a release that did not record it
+				r.FailureDetection = "election timeout 1s"
+			}
+		}
+	}
+	l := comparisontest.Workload(t, records)
+	m := comparisontest.Measured(t, records[1:2])
+	var b strings.Builder
+	for _, table := range []Table{Faults(l), faults(record.Account{Run: m.Runs[0], Faults: m.Faults, Failures: m.Failures})} {
+		if err := table.Write(&b); err != nil {
+			t.Fatal(err)
+		}
+	}
+	got := b.String() + strings.Join(l.Warnings, "\n")
+	for _, want := range []string{
+		`etcd .* 1\.25 s +± 20 % +20\.0 ms +5\.03 s +± 0 % \(timeout\) .* 12 +6 +election timeout 1s\n`,
+		`zookeeper [^(\n]* 5\.03 s [^(\n]* –\n`,
+		`node-1 .* 1\.10 s +5\.03 s \(timeout\) .* election timeout 1s\n`,
+		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(outage of a thread, 5\.03 s\)(\n|$)`,
+	} {
+		if !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("no match for %s in\n%s", want, got)
+		}
+	}
+	if strings.Contains(got, "unequal") {
+		t.Error(got)
+	}
+}

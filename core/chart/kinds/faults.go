@@ -54,7 +54,7 @@ var spans = [...]struct {
 // where each series suffered one kind.
 func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Cost of faults", withoutWrites, l)
-	f.Series = legend(l)
+	f.Series, f.Notes = legend(l), l.FailureDetection()
 	var endless, partly bool
 	for _, part := range l.Suffered() {
 		panel := chart.Panel{Title: part.Name, YLabel: "time", Y: chart.Scale{Unit: chart.Time}}
@@ -97,6 +97,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("Distribution of recovery", withoutWrites, l)
 	f.Series, f.XLabel = legend(l), "time since the fault"
+	f.Notes = l.FailureDetection()
 	var rows [len(spans)][]chart.Panel
 	var some [len(spans)]bool // of the row's panels have a line
 	for _, part := range l.Suffered() {

@@ -48,6 +48,8 @@ type Record struct {
 	Definition       string      // of the workload
 	Offered          record.Offered
 	Faults           []record.Fault // of the run
+	Timeout          time.Duration  // of an operation
+	FailureDetection string
 }
 
 // Measured returns what a comparison of records is made of.
@@ -119,13 +121,13 @@ func environment(known map[int64]record.Environment, r Record) int64 {
 
 func run(t testing.TB, r Record) record.Run {
 	t.Helper()
-	setup, err := json.Marshal(driver.Setup{Nodes: r.Nodes, Reads: r.Reads, Options: r.Options, Hosts: r.Hosts, Endpoints: r.Endpoints, External: len(r.Endpoints) > 0})
+	setup, err := json.Marshal(driver.Setup{Nodes: r.Nodes, Timeout: r.Timeout, Reads: r.Reads, Options: r.Options, Hosts: r.Hosts, Endpoints: r.Endpoints, External: len(r.Endpoints) > 0})
 	if err != nil {
 		t.Fatal(err)
 	}
 	guarantees, err := json.Marshal(driver.Guarantees{
 		Durability: cmp.Or(r.Durability, driver.DurableFsync), HeldBy: cmp.Or(r.HeldBy, driver.Majority), Window: r.Window,
-		Reads: cmp.Or(r.Promised, r.Reads, driver.Linearizable), Connections: r.Connections, Notes: r.Notes,
+		Reads: cmp.Or(r.Promised, r.Reads, driver.Linearizable), Connections: r.Connections, Notes: r.Notes, FailureDetection: r.FailureDetection,
 	})
 	if err != nil {
 		t.Fatal(err)

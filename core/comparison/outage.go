@@ -1,0 +1,116 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// OutageSettings are the settings of a run that decide how long its outages are.
+type OutageSettings struct {
+	FailureDetection string // of the store; empty if it is unknown
+
+	timeout  time.Duration // of an operation
+	timedOut []string      // the phases in which operations timed out
+}
+
+// OutageSettingsOf returns the settings of an archived run. They are empty if its documents
+// cannot be read.
+func OutageSettingsOf(r record.Run, failures []record.Failure) OutageSettings {
+	run, err := newDecoder().run(&r, "")
+	if err != nil {
+		return OutageSettings{}
+	}
+	for _, f := range failures {
+		run.noteTimeout(f)
+	}
+	return run.outageSettings()
+}
+
+func (r *Run) noteTimeout(f record.Failure) {
+	if f.Status == sample.Timeout.String() {
+		r.timedOut = append(r.timedOut, f.Phase)
+	}
+}
+
+func (r *Run) outageSettings() OutageSettings {
+	return OutageSettings{r.Guarantees.FailureDetection, r.Setup.Timeout, r.timedOut}
+}
+
+// IsTimeout reports whether an outage measures the operation timeout rather than the store:
+// operations of the phase timed out, and the outage is about as long as one timeout or two
+// in a row. It can be a little shorter, because the operation may start before the fault.
+func (s OutageSettings) IsTimeout(phase string, outage time.Duration) bool {
+	near := func(timeouts time.Duration) bool {
+		return outage >= timeouts-s.timeout/50 && outage <= timeouts+s.timeout/10
+	}
+	return s.timeout > 0 && slices.Contains(s.timedOut, phase) && (near(s.timeout) || near(2*s.timeout))
+}
+
+// addSettings notes the settings of the runs that the estimates were computed from.
+func (f *Fault) addSettings(runs []*Run) {
+	f.FailureDetection = failureDetection(runs)
+	isTimeout := func(e stats.Estimate) bool {
+		return e.N > 0 && slices.ContainsFunc(runs, func(r *Run) bool { return r.outageSettings().IsTimeout(f.Phase, time.Duration(e.Value)) })
+	}
+	f.OutageIsTimeout, f.OfThreadIsTimeout = isTimeout(f.Outage), isTimeout(f.OfThread)
+}
+
+// failureDetection lists the failure-detection settings that the runs recorded.
+func failureDetection(runs []*Run) string {
+	var settings []string
+	for _, r := range runs {
+		if s := r.Guarantees.FailureDetection; s != "" && !slices.Contains(settings, s) {
+			settings = append(settings, s)
+		}
+	}
+	slices.Sort(settings)
+	return strings.Join(settings, " or ")
+}
+
+// FailureDetection returns a note with each store's failure-detection setting, for display
+// next to outages. There is none if no fault was injected or no setting is known.
+func (l *Workload) FailureDetection() []string {
+	if len(l.Faults) == 0 {
+		return nil
+	}
+	var stores []string
+	for _, store := range selection.GroupBy(l.Runs, "store") {
+		if setting := failureDetection(store.Rows); setting != "" {
+			stores = append(stores, store.Values[0]+": "+setting)
+		}
+	}
+	if len(stores) == 0 {
+		return nil
+	}
+	return []string{"failure detection of " + strings.Join(stores, "; ")}
+}
+
+// timeoutOutages warns of outages that measure the operation timeout.
+func timeoutOutages(l *Workload) []string {
+	var cases []string
+	for _, s := range l.Series {
+		for _, f := range s.Faults {
+			name, outage := "outage", f.Outage
+			switch {
+			case f.OutageIsTimeout:
+			case f.OfThreadIsTimeout:
+				name, outage = "outage of a thread", f.OfThread
+			default:
+				continue
+			}
+			cases = append(cases, fmt.Sprintf("%s, %s (%s, %s)", s.Name, f.Fault, name, format.Duration(time.Duration(outage.Value))))
+		}
+	}
+	if len(cases) == 0 {
+		return nil
+	}
+	return []string{"these outages measure the operation timeout, not the store's recovery: " + few(cases, "; ")}
+}

@@ -1,0 +1,74 @@
+package recovery
+
+import (
+	"math"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// In an open loop the time between two acknowledgements includes the wait for the next
+// write to arrive. That wait says nothing about the store, so it is not an outage.
+
+// noneDue is the due time of a step after which no write ended.
+const noneDue = math.MaxInt64
+
+// write accounts for a thread's next write in an open loop. An outage starts when a write
+// is due. It continues through failed writes, and ends with an acknowledgement; the idle
+// time before the successful write does not count.
+func (t *thread) write(s *sample.Sample, stretches []*stretch) {
+	switch {
+	case !t.failing:
+		t.since = max(t.since, s.Intended)
+	case s.Status != sample.OK || s.Intended <= t.failed:
+	case t.failed < stretches[t.in].from: // the failures belong to an earlier fault
+		t.since = s.Intended
+	default:
+		t.since += s.Intended - t.failed
+	}
+	end := s.End()
+	for i := t.in; i >= 0; i-- {
+		in := stretches[i]
+		t.outages[i] = max(t.outages[i], min(end, in.to)-max(t.since, in.from))
+		if in.from <= t.since {
+			break
+		}
+	}
+	if t.failing = s.Status != sample.OK; t.failing {
+		t.failed = end
+	} else {
+		t.since = end
+	}
+}
+
+// noteDue records the intended start of a write, successful or not, in the step in which
+// it ended.
+func (s *stretch) noteDue(write *sample.Sample) {
+	i := int(max(write.End()-s.from, 0) / step)
+	for len(s.due) <= i {
+		s.due = append(s.due, noneDue)
+	}
+	s.due[i] = min(s.due[i], write.Intended)
+}
+
+// spreadDue turns the due time of each step into the earliest intended start of the writes
+// that ended in that step or in any later one. A final step stands for later stretches.
+func spreadDue(stretches []*stretch) {
+	earliest := int64(noneDue)
+	for n := len(stretches) - 1; n >= 0; n-- {
+		s := stretches[n]
+		s.due = append(s.due, noneDue)
+		for i := len(s.due) - 1; i >= 0; i-- {
+			earliest = min(earliest, s.due[i])
+			s.due[i] = earliest
+		}
+	}
+}
+
+// dueFrom returns when the first of the writes that ended in step i or later was due. In a
+// closed loop a write is always due.
+func (s *stretch) dueFrom(i int) int64 {
+	if s.due == nil {
+		return math.MinInt64
+	}
+	return s.due[min(i, len(s.due)-1)]
+}
