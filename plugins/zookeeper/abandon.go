@@ -18,8 +18,6 @@ func (s *session) Abandon() error {
 	if conn := s.zk(); conn != nil { // else connect closes it, once it has it
 		conn.Close()
 	}
-	if line != nil {
-		line.Close() // the client library does not, while it opens a session
-	}
+	s.disconnect()
 	return nil
 }

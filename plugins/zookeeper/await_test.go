@@ -40,13 +40,13 @@ func TestAWaitSeesWhatHappenedWhileItWasCut(t *testing.T) {
 		for waiter.zk().State() != zk.StateHasSession {
 			waiter.pause(ctx)
 		}
-		waiter.turns.mu.Lock() // it does not come to dial
+		waiter.hosts.mu.Lock() // it does not come to dial
 		waiter.breakOff(false)
 		for waiter.zk().State() == zk.StateHasSession {
 			waiter.pause(ctx)
 		}
 		err := errors.Join(other.Delete(ctx, []byte("/a")), other.Create(ctx, []byte("/a"), nil))
-		waiter.turns.mu.Unlock()
+		waiter.hosts.mu.Unlock()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -61,8 +61,8 @@ func TestAWaitSeesWhatHappenedWhileItWasCut(t *testing.T) {
 	}
 }
 
-// TestAWaitOutlivesItsSession gives the session up, as the guard would.
-func TestAWaitOutlivesItsSession(t *testing.T) {
+// TestAWaitOutlivesAFlush aborts a queued operation, as the guard would.
+func TestAWaitOutlivesAFlush(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Options: quick()})
 	store := open(t, deployed.Setup)
@@ -73,6 +73,8 @@ func TestAWaitOutlivesItsSession(t *testing.T) {
 	go func() { ended <- waiter.AwaitPresent(ctx, []byte("/a")) }()
 	time.Sleep(300 * time.Millisecond)
 	waiter.breakOff(true)
+	time.Sleep(100 * time.Millisecond)
+	waiter.stuck.Store(false) // as the operation does when it returns
 	if err := other.Create(ctx, []byte("/a"), nil); err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,9 @@ import (
 // says.
 const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 
+// syncLimit is the number of ticks after which followers give up a silent leader.
+const syncLimit = 5
+
 // Ports of a node: for clients and, in an ensemble, for the leader and for
 // elections.
 func (zookeeper) Ports(_ context.Context, setup driver.Setup) (int, error) {
@@ -90,7 +93,7 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	set := func(key string, value any) { fmt.Fprintf(&b, "%s=%v\n", key, value) }
 	set("tickTime", setup.Duration("tick-time").Milliseconds())
 	set("initLimit", 10)
-	set("syncLimit", 5)
+	set("syncLimit", syncLimit)
 	set("dataDir", "./data") // in the node's folder, whose name Java's files would spell otherwise
 	set("clientPortAddress", places[index].Host)
 	set("clientPort", places[index].Ports[0])

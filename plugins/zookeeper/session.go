@@ -21,18 +21,24 @@ import (
 type session struct {
 	store  *store
 	number int // of those of the store
-	turns  *turns
+	hosts  *hostProvider
 	synced bool // reads are linearizable
 
-	conn    atomic.Pointer[zk.Conn]
-	guard   *driver.Guard
-	givenUp atomic.Bool     // because an operation did not return
-	made    map[string]bool // parents known to exist
+	conn   atomic.Pointer[zk.Conn]
+	guard  *driver.Guard
+	online atomic.Bool     // a request would be sent now, not queued
+	stuck  atomic.Bool     // the operation in flight waits in the client library's queue
+	made   map[string]bool // parents known to exist
+
+	life    context.Context // of dials and probes; it outlasts the request to close the session
+	release context.CancelFunc
 
 	mu          sync.Mutex
 	line        *line // beneath conn
 	server      string
+	cancelDial  context.CancelFunc
 	established chan struct{} // closed when conn first has a session
+	changed     chan struct{} // closed when it connects, or a round of endpoints has failed
 	reached     bool
 	lost        bool
 	closed      bool
@@ -45,14 +51,17 @@ type session struct {
 
 func newSession(s *store, first int) *session {
 	opened := &session{
-		store: s, number: first, turns: newTurns(s.setup.Endpoints, first), synced: s.setup.Reads == driver.Linearizable,
-		made: map[string]bool{}, watches: map[*watch]struct{}{}, done: make(chan struct{}),
+		store: s, number: first, synced: s.setup.Reads == driver.Linearizable,
+		made: map[string]bool{}, watches: map[*watch]struct{}{},
+		established: make(chan struct{}), changed: make(chan struct{}), done: make(chan struct{}),
 	}
+	opened.hosts = &hostProvider{session: opened, next: first % len(s.setup.Endpoints)}
+	opened.life, opened.release = context.WithCancel(context.Background())
 	opened.guard = driver.NewGuard(s.setup.Timeout, opened.breakOff)
 	return opened
 }
 
-// zk returns the connection, which may have been renewed.
+// zk returns the client library's connection, which is nil before connect.
 func (s *session) zk() *zk.Conn { return s.conn.Load() }
 
 var silent = log.New(io.Discard, "", 0)
@@ -60,12 +69,8 @@ var silent = log.New(io.Discard, "", 0)
 // connect starts a connection, which reconnects by itself from then on, and
 // waits until it has a session.
 func (s *session) connect(ctx context.Context) error {
-	established := make(chan struct{})
-	s.mu.Lock()
-	s.established, s.reached, s.lost, s.hungUp = established, false, false, false
-	s.mu.Unlock()
-	conn, _, err := zk.Connect(s.turns.servers, s.store.setup.Duration(driver.OptionSessionTimeout),
-		zk.WithHostProvider(s.turns), zk.WithDialer(s.dial), zk.WithEventCallback(s.event),
+	conn, _, err := zk.Connect(s.store.setup.Endpoints, s.store.setup.Duration(driver.OptionSessionTimeout),
+		zk.WithHostProvider(s.hosts), zk.WithDialer(s.dial), zk.WithEventCallback(s.event),
 		zk.WithLogger(silent), zk.WithLogInfo(false))
 	if err != nil {
 		return err
@@ -74,7 +79,7 @@ func (s *session) connect(ctx context.Context) error {
 	s.conn.Store(conn)
 	closed := s.closed
 	s.mu.Unlock()
-	if closed { // meanwhile, by who knows no connection or only the one before
+	if closed { // meanwhile, by a caller that found no connection to close
 		conn.Close()
 		return net.ErrClosed
 	}
@@ -82,10 +87,11 @@ func (s *session) connect(ctx context.Context) error {
 	defer failed.Stop()
 	for {
 		select {
-		case <-established:
+		case <-s.established:
 			if s.store.user == "" {
 				return nil
 			}
+			defer context.AfterFunc(ctx, conn.Close)()
 			return classify(conn.AddAuth("digest", []byte(s.store.user+":"+s.store.password)))
 		case <-s.done:
 			return net.ErrClosed
@@ -103,23 +109,6 @@ func (s *session) dialError() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.dialed
-}
-
-func (s *session) dial(network, address string, within time.Duration) (net.Conn, error) {
-	conn, err := s.store.dial(network, address, within)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.dialed = refusal(err)
-	switch {
-	case err != nil:
-		return nil, err
-	case s.abandoned:
-		conn.Close()
-		return nil, net.ErrClosed
-	}
-	s.line, s.server = newLine(conn), address
-	s.line.ended = s.readEnded
-	return s.line, nil
 }
 
 // event hears of the connection and of what is watched.
@@ -144,6 +133,8 @@ func (s *session) stateChanged(state zk.State) {
 	}
 	switch state {
 	case zk.StateHasSession:
+		s.online.Store(true)
+		s.wakeWaiters()
 		if !s.reached {
 			s.reached = true
 			close(s.established)
@@ -153,6 +144,7 @@ func (s *session) stateChanged(state zk.State) {
 			s.store.Tell(driver.SessionResumed, s.server, "")
 		}
 	case zk.StateDisconnected:
+		s.online.Store(false)
 		if s.reached && !s.lost {
 			s.lost = true
 			s.store.Tell(driver.SessionLost, s.server, "")
@@ -160,40 +152,6 @@ func (s *session) stateChanged(state zk.State) {
 	case zk.StateExpired:
 		s.store.Tell(driver.SessionExpired, s.server, "its ephemeral keys are gone")
 	}
-}
-
-// breakOff makes the operation under way return. The first time it cuts the
-// connection, which the session survives; if that does not help it gives up
-// the session.
-func (s *session) breakOff(again bool) {
-	if again {
-		s.store.Tell(driver.SessionExpired, "", "it was given up, as an operation did not return: its ephemeral keys are gone")
-		s.givenUp.Store(true)
-		s.zk().Close()
-		return
-	}
-	s.mu.Lock()
-	line := s.line
-	s.mu.Unlock()
-	if line != nil {
-		line.Close()
-	}
-}
-
-// renew replaces a session that was given up. If it fails the next operation tries
-// again: a connection that comes too late has not said who writes.
-func (s *session) renew(ctx context.Context) error {
-	if err := s.connect(ctx); err != nil {
-		go s.zk().Close() // which takes a second where no server answers
-		return driver.Classed(driver.Unavailable, err)
-	}
-	s.givenUp.Store(false)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for w := range s.watches {
-		w.touchAll()
-	}
-	return nil
 }
 
 // pause waits a moment before something is tried again.
@@ -207,26 +165,26 @@ func (s *session) pause(ctx context.Context) {
 
 // begin is called before every operation, and end after it.
 func (s *session) begin(ctx context.Context) error {
-	if s.givenUp.Load() {
-		renewing, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
-		defer cancel()
-		if err := s.renew(renewing); err != nil {
-			return err
-		}
-	}
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	s.guard.Begin(ctx)
+	ctx = s.guard.Begin(ctx)
+	if s.online.Load() {
+		return nil
+	}
+	if err := s.awaitConnection(ctx); err != nil {
+		return s.end(err)
+	}
 	return nil
 }
 
 func (s *session) end(err error) error {
 	over := s.guard.End()
+	s.stuck.Store(false)
 	switch {
 	case err == nil:
 		return nil
-	case over != nil && errors.Is(err, zk.ErrConnectionClosed):
+	case over != nil && errors.Is(classify(err), driver.ErrUnavailable):
 		return over
 	}
 	return classify(err)
@@ -321,6 +279,9 @@ func (s *session) sync(znode string) error {
 		return nil
 	}
 	_, err := s.zk().Sync(znode)
+	if err == nil && !s.online.Load() { // the read would be queued
+		return zk.ErrConnectionClosed
+	}
 	return err
 }
 
@@ -366,12 +327,23 @@ func (s *session) Close() error {
 		return nil
 	}
 	close(s.done)
-	if conn == nil {
-		return nil
-	}
 	s.guard.Release()
-	conn.Close()
+	if conn != nil {
+		conn.Close()
+	}
+	s.disconnect()
 	return nil
+}
+
+// disconnect ends an attempt to connect, which the client library does not do when it is
+// closed.
+func (s *session) disconnect() {
+	s.release()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.line != nil {
+		s.line.Close()
+	}
 }
 
 // classify gives an error of the client library its class.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -17,10 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-const (
-	secureWithin = 20 * time.Second // a line that stands is secured by TLS
-	lookEvery    = 50 * time.Millisecond
-)
+const lookEvery = 50 * time.Millisecond
 
 // store is an ensemble. Every session has a connection of its own.
 type store struct {
@@ -30,6 +26,7 @@ type store struct {
 	user, password string
 	acl            []zk.ACL // of what the sessions create
 	adminPort      int
+	silent         sync.Map // the set of endpoints that sessions skip: see suspect
 }
 
 // newStore is not connected yet.
@@ -96,21 +93,19 @@ func (s *store) session(ctx context.Context, first int) (*session, error) {
 	return opened, nil
 }
 
-// dial opens a connection to a server, with TLS where that is asked for.
-func (s *store) dial(_, address string, within time.Duration) (net.Conn, error) {
-	conn, err := net.DialTimeout("tcp", address, within)
-	if err != nil || s.tls == nil {
+// dial opens a connection to a server, with TLS unless config is nil.
+func dial(ctx context.Context, address string, config *tls.Config) (net.Conn, error) {
+	conn, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+	if err != nil || config == nil {
 		return conn, err
 	}
-	config := s.tls.Clone()
+	config = config.Clone()
 	if config.ServerName == "" {
 		if config.ServerName, _, err = net.SplitHostPort(address); err != nil {
 			return nil, errors.Join(err, conn.Close())
 		}
 	}
 	secured := tls.Client(conn, config)
-	ctx, cancel := context.WithTimeout(context.Background(), secureWithin)
-	defer cancel()
 	if err := secured.HandshakeContext(ctx); err != nil {
 		conn.Close()
 		return nil, err
@@ -148,15 +143,14 @@ func (s *store) Version(ctx context.Context) (string, error) {
 }
 
 func (s *store) ask(ctx context.Context, endpoint, word string) (string, error) {
-	conn, err := s.dial("tcp", endpoint, driver.AskWithin)
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	conn, err := dial(ctx, endpoint, s.tls)
 	if err != nil {
 		return "", err
 	}
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { conn.Close() })()
-	if err := conn.SetDeadline(time.Now().Add(driver.AskWithin)); err != nil {
-		return "", err
-	}
 	if _, err := conn.Write([]byte(word)); err != nil {
 		return "", err
 	}
@@ -166,39 +160,3 @@ func (s *store) ask(ctx context.Context, endpoint, word string) (string, error) 
 
 // Close has nothing to release: connections are the sessions'.
 func (s *store) Close() error { return nil }
-
-// turns is the order in which a session tries the servers.
-type turns struct {
-	servers []string
-	mu      sync.Mutex
-	next    int
-	tried   int // since the last success
-}
-
-func newTurns(servers []string, first int) *turns {
-	return &turns{servers: slices.Clone(servers), next: first % len(servers)}
-}
-
-// Init is handed the servers in another order, which does not matter.
-func (t *turns) Init([]string) error { return nil }
-
-// Len returns the number of servers.
-func (t *turns) Len() int { return len(t.servers) }
-
-// Next returns the server to try; wait is true when all were tried in vain.
-func (t *turns) Next() (server string, wait bool) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	server = t.servers[t.next]
-	t.next = (t.next + 1) % len(t.servers)
-	wait = t.tried > 0 && t.tried%len(t.servers) == 0
-	t.tried++
-	return server, wait
-}
-
-// Connected notes a success.
-func (t *turns) Connected() {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.tried = 0
-}

@@ -85,6 +85,9 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	} else if !synced(setup) {
 		g.Durability = driver.DurableMemory
 	}
+	if !setup.External && !alone {
+		g.FailureDetection = failureDetection(syncLimit, tick)
+	}
 	g.LargestValue = largestValue(setup)
 	if setup.Reads == driver.Linearizable {
 		g.Notes = append(g.Notes, "each read is a sync and a read, two requests")
@@ -95,6 +98,11 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		g.Notes = append(g.Notes, "reads are not declared linearizable: at the leader a sync does not wait for what a follower has acknowledged a moment ago")
 	}
 	return g, nil
+}
+
+// failureDetection describes how long followers wait for a silent leader.
+func failureDetection(ticks int, tick time.Duration) string {
+	return fmt.Sprintf("sync limit %v (%d ticks of %v)", time.Duration(ticks)*tick, ticks, tick)
 }
 
 // longest is the longest of the times that servers are told: some are an int of

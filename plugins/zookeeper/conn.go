@@ -26,15 +26,20 @@ type line struct {
 	severed chan struct{}
 	closed  chan struct{}
 	closing sync.Once
+	opening bool        // the answer to the session's handshake has not come yet
+	openBy  time.Time   // the deadline of that answer
 	ended   func(error) // is told how reading ended; nil: nobody is
 }
 
-func newLine(conn net.Conn) *line {
-	return &line{Conn: conn, ahead: bufio.NewReaderSize(conn, readAhead), severed: make(chan struct{}), closed: make(chan struct{})}
+func newLine(conn net.Conn, openBy time.Time) *line {
+	return &line{Conn: conn, opening: true, openBy: openBy, ahead: bufio.NewReaderSize(conn, readAhead), severed: make(chan struct{}), closed: make(chan struct{})}
 }
 
 // SetReadDeadline sets when a read ends, about.
 func (l *line) SetReadDeadline(t time.Time) error {
+	if l.opening {
+		t = l.openBy
+	}
 	return moveDeadline(&l.read, t, l.Conn.SetReadDeadline)
 }
 
@@ -64,6 +69,7 @@ func (l *line) cut() {
 
 func (l *line) Read(b []byte) (int, error) {
 	n, err := l.ahead.Read(b)
+	l.opening = false
 	if err != nil {
 		if l.ended != nil {
 			l.ended(err)

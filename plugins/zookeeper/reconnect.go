@@ -1,0 +1,182 @@
+package zookeeper
+
+import (
+	"context"
+	"errors"
+	"net"
+	"os"
+	"sync"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// This file applies the policy of driver.ReconnectPause to the client library. The library
+// fails its queued requests only when the host provider reports a failed round of
+// endpoints, and then sleeps for a second. So the provider does not report rounds, and
+// operations wait for a connection in awaitConnection instead of in the library's queue.
+
+// leastAttempt is the least time that a server gets to answer a new connection. It does
+// not shrink with the operation timeout, or a session might never reconnect.
+const leastAttempt = time.Second
+
+// hostProvider gives the client library the endpoints of a session in turn.
+type hostProvider struct {
+	session *session
+	mu      sync.Mutex
+	next    int
+	tried   int // endpoints since the last success or pause
+}
+
+// Init ignores the library's shuffled list of endpoints.
+func (h *hostProvider) Init([]string) error { return nil }
+
+// Len returns the number of endpoints.
+func (h *hostProvider) Len() int { return len(h.session.store.setup.Endpoints) }
+
+// Next returns the endpoint to try. flush makes the library fail its queued requests, and
+// is the only way to make it notice that the session is closed.
+func (h *hostProvider) Next() (endpoint string, flush bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	s := h.session
+	for skipped := 0; ; skipped++ {
+		if h.tried == h.Len() {
+			h.tried = 0
+			s.mu.Lock()
+			s.wakeWaiters()
+			flush = s.closed
+			s.mu.Unlock()
+			if !flush {
+				time.Sleep(driver.ReconnectPause)
+			}
+		}
+		endpoint = s.store.setup.Endpoints[h.next]
+		h.next = (h.next + 1) % h.Len()
+		h.tried++
+		// Two rounds include a pause, in which the probes of live servers return.
+		if _, silent := s.store.silent.Load(endpoint); !silent || skipped == 2*h.Len() {
+			return endpoint, flush || s.stuck.Load()
+		}
+	}
+}
+
+// Connected starts a new round.
+func (h *hostProvider) Connected() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.tried = 0
+}
+
+// suspect makes all sessions skip an endpoint until it answers a probe, or this session
+// ends. During an election the live servers close every connection, so all sessions would
+// otherwise end up waiting at the one server that is paused.
+func (s *session) suspect(endpoint string) {
+	if len(s.store.setup.Endpoints) == 1 {
+		return
+	}
+	if _, known := s.store.silent.LoadOrStore(endpoint, struct{}{}); known {
+		return
+	}
+	go func() {
+		defer s.store.silent.Delete(endpoint)
+		for silent := true; silent && s.life.Err() == nil; {
+			ctx, cancel := context.WithTimeout(s.life, leastAttempt)
+			_, err := s.store.ask(ctx, endpoint, "srvr")
+			silent = timedOut(err) || ctx.Err() != nil
+			cancel()
+		}
+	}()
+}
+
+func timedOut(err error) bool {
+	return errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded)
+}
+
+// dial connects for the client library. One deadline covers TCP, TLS and the session's
+// handshake, for which the library would wait more than six session timeouts. As in the
+// Java client, all endpoints can be tried within one session timeout.
+func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
+	setup := s.store.setup
+	limit := setup.Duration(driver.OptionSessionTimeout) / time.Duration(len(setup.Endpoints))
+	s.mu.Lock()
+	if s.reached {
+		limit = min(limit, setup.Timeout)
+	}
+	if s.line != nil {
+		s.line.Close() // the library leaves it open when the session has expired
+	}
+	deadline := time.Now().Add(max(limit, leastAttempt))
+	ctx, cancel := context.WithDeadline(s.life, deadline)
+	defer cancel()
+	s.cancelDial = cancel
+	s.mu.Unlock()
+
+	conn, err := dial(ctx, address, s.store.tls)
+	if timedOut(err) {
+		s.suspect(address)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.dialed = refusal(err)
+	switch {
+	case err != nil:
+		return nil, err
+	case s.abandoned || s.life.Err() != nil:
+		conn.Close()
+		return nil, net.ErrClosed
+	}
+	s.line, s.server = newLine(conn, deadline), address
+	s.line.ended = func(err error) {
+		s.online.Store(false)
+		s.readEnded(err)
+		if timedOut(err) {
+			s.suspect(address)
+		}
+	}
+	return s.line, nil
+}
+
+// awaitConnection waits until the session is connected, or a round of endpoints has failed.
+func (s *session) awaitConnection(ctx context.Context) error {
+	s.mu.Lock()
+	changed := s.changed
+	s.mu.Unlock()
+	if s.online.Load() {
+		return nil
+	}
+	select {
+	case <-changed:
+	case <-s.done:
+	case <-ctx.Done():
+		return zk.ErrConnectionClosed
+	}
+	if !s.online.Load() {
+		return zk.ErrNoServer
+	}
+	return nil
+}
+
+// wakeWaiters ends the calls of awaitConnection. The caller holds s.mu.
+func (s *session) wakeWaiters() {
+	close(s.changed)
+	s.changed = make(chan struct{})
+}
+
+// breakOff aborts the operation in flight by closing its connection. The session resumes
+// at the next endpoint. An operation that has still not returned was queued just as the
+// connection broke, and only flushing the library's queue releases it.
+func (s *session) breakOff(again bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if again {
+		s.stuck.Store(true)
+		s.cancelDial()
+	}
+	if s.online.Swap(false) || again {
+		s.suspect(s.server)
+		s.line.Close()
+	}
+}
