@@ -70,7 +70,7 @@ const SDKVersion = "0.1.0"
 // A Driver knows one kind of store. It lives as long as the plugin's process.
 //
 // Optional interfaces: Provisioner, NodeController, Initiator, Commander, LeaderMover,
-// Compactor, Defragmenter, Snapshotter.
+// Compactor, Defragmenter, Snapshotter, EndpointChecker.
 type Driver interface {
 	// Info says what the driver is. It must work without a store.
 	Info() Info

@@ -6,14 +6,16 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
 )
 
-// answerWithin is how long an endpoint has to answer that is asked by itself.
+// answerWithin bounds the check of one endpoint.
 const answerWithin = 5 * time.Second
 
-// askEach opens the store at each endpoint of servers that are not ours, by
-// itself: a driver that reaches some of them is content, and those that do not
-// serve would still be counted as nodes.
+// askEach checks every endpoint of an external cluster and warns of those that fail.
+// Open succeeds as long as some endpoints answer, and the others would still be
+// counted as nodes.
 func (e *engine) askEach(ctx context.Context) {
 	endpoints := e.Setup.Endpoints
 	if !e.Setup.External || len(endpoints) < 2 {
@@ -24,14 +26,7 @@ func (e *engine) askEach(ctx context.Context) {
 	answers := make([]error, len(endpoints))
 	var asked sync.WaitGroup
 	for i, endpoint := range endpoints {
-		asked.Go(func() {
-			alone := e.Setup
-			alone.Endpoints = []string{endpoint}
-			store, err := e.Driver.Open(ctx, alone)
-			if answers[i] = err; err == nil {
-				_ = store.Close() // nothing was done with it
-			}
-		})
+		asked.Go(func() { answers[i] = e.checkEndpoint(ctx, endpoint) })
 	}
 	asked.Wait()
 	var silent []string
@@ -44,4 +39,19 @@ func (e *engine) askEach(ctx context.Context) {
 		e.doubts = append(e.doubts, fmt.Sprintf("%d of %d endpoints did not serve when the load began, so the load went to the others: %s",
 			len(silent), len(endpoints), strings.Join(silent, ", ")))
 	}
+}
+
+// checkEndpoint uses the driver's own check if it has one, and otherwise opens the store
+// at that endpoint alone.
+func (e *engine) checkEndpoint(ctx context.Context, endpoint string) error {
+	if checker, ok := e.Driver.(driver.EndpointChecker); ok {
+		return checker.CheckEndpoint(ctx, e.Setup, endpoint)
+	}
+	alone := e.Setup
+	alone.Endpoints = []string{endpoint}
+	store, err := e.Driver.Open(ctx, alone)
+	if err == nil {
+		_ = store.Close() // nothing was done with it
+	}
+	return err
 }
