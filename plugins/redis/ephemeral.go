@@ -27,9 +27,6 @@ type ephemeral struct {
 	keeping sync.WaitGroup
 }
 
-// ownerOf is the note on whose a key is. It begins as no key does.
-func ownerOf(key string) string { return "owner:" + key }
-
 // createEphemeral creates a key and its note.
 const createEphemeral = `
 if not redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[3]) then return 0 end
@@ -39,16 +36,13 @@ return 1`
 // CreateEphemeral creates a key that the session keeps alive.
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
 	text, _ := s.versioned(value)
-	created, err := s.eval(ctx, createEphemeral, []string{string(key), ownerOf(string(key))}, text, s.ephemeral.id, s.ephemeral.milliseconds())
+	created, err := s.eval(ctx, createEphemeral, []string{string(key), s.store.owners + string(key)}, text, s.ephemeral.id, s.ephemeral.milliseconds())
 	if err := unlessNone(created, err, driver.ErrExists); err != nil {
 		return err
 	}
 	s.ephemeral.keep(string(key))
 	return nil
 }
-
-// counterOf is where the last number below a prefix stands.
-func counterOf(prefix string) string { return "sequence:" + prefix }
 
 // number creates a key with the next number of its prefix, which is ephemeral if its
 // owner is named.
@@ -58,13 +52,13 @@ if ARGV[2] == '' then
   redis.call('SET', key, ARGV[1])
 else
   redis.call('SET', key, ARGV[1], 'PX', ARGV[3])
-  redis.call('SET', 'owner:' .. key, ARGV[2], 'PX', ARGV[3])
+  redis.call('SET', ARGV[4] .. key, ARGV[2], 'PX', ARGV[3])
 end
 return key`
 
 func (s *session) number(ctx context.Context, prefix, value []byte, owner string) (string, error) {
 	text, _ := s.versioned(value)
-	key, err := s.eval(ctx, number, []string{string(prefix), counterOf(string(prefix))}, text, owner, s.ephemeral.milliseconds())
+	key, err := s.eval(ctx, number, []string{string(prefix), s.store.counters + string(prefix)}, text, owner, s.ephemeral.milliseconds(), s.store.owners)
 	if err != nil {
 		return "", err
 	}
@@ -107,9 +101,9 @@ const atOnce = 1000
 const extend = `
 local gone = {}
 for _, key in ipairs(KEYS) do
-  if redis.call('GET', 'owner:' .. key) == ARGV[1] then
+  if redis.call('GET', ARGV[3] .. key) == ARGV[1] then
     redis.call('PEXPIRE', key, ARGV[2])
-    redis.call('PEXPIRE', 'owner:' .. key, ARGV[2])
+    redis.call('PEXPIRE', ARGV[3] .. key, ARGV[2])
   else
     gone[#gone + 1] = key
   end
@@ -130,7 +124,7 @@ func (e *ephemeral) extendAll() {
 		}
 		expired := false
 		for keys := range slices.Chunk(e.all(), atOnce) {
-			gone, err := s.store.shared.Do(s.living, s.store.shared.B().Eval().Script(extend).Numkeys(int64(len(keys))).Key(keys...).Arg(e.id, e.milliseconds()).Build()).AsStrSlice()
+			gone, err := s.store.shared.Do(s.living, s.store.shared.B().Eval().Script(extend).Numkeys(int64(len(keys))).Key(keys...).Arg(e.id, e.milliseconds(), s.store.owners).Build()).AsStrSlice()
 			if err != nil {
 				break // the next tick may find the server
 			}
@@ -139,7 +133,7 @@ func (e *ephemeral) extendAll() {
 			last = time.Now()
 		}
 		if expired {
-			s.store.Tell(driver.SessionExpired, s.store.primary, "ephemeral keys are gone")
+			s.store.Tell(driver.SessionExpired, s.store.primary(), "ephemeral keys are gone")
 		}
 	}
 }
@@ -161,13 +155,13 @@ func (e *ephemeral) forget(keys []string) {
 // remove deletes those keys that are the owner's.
 const remove = `
 for _, key in ipairs(KEYS) do
-  if redis.call('GET', 'owner:' .. key) == ARGV[1] then redis.call('DEL', key, 'owner:' .. key) end
+  if redis.call('GET', ARGV[2] .. key) == ARGV[1] then redis.call('DEL', key, ARGV[2] .. key) end
 end
 return 0`
 
 func (e *ephemeral) remove() error {
 	for keys := range slices.Chunk(e.all(), atOnce) {
-		if _, err := e.session.eval(background, remove, keys, e.id); err != nil && !rueidis.IsRedisNil(err) {
+		if _, err := e.session.eval(background, remove, keys, e.id, e.session.store.owners); err != nil && !rueidis.IsRedisNil(err) {
 			return err
 		}
 	}

@@ -51,8 +51,9 @@ func TestAProtectedServer(t *testing.T) {
 	for want, setup := range map[string]func() driver.Setup{
 		"it refuses the user or password, or wants one: see the option redis.credentials": func() driver.Setup { return with(files, "wrong") },
 		"see the options redis.tls-ca, redis.tls-cert and redis.tls-key":                  func() driver.Setup { return with(others, "right") },
+		"if it requires TLS": func() driver.Setup { return outside(t, deployed, nil) },
 	} {
-		if _, err := Driver().Open(t.Context(), setup()); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := Driver().Open(t.Context(), setup()); !driver.IsRefused(err) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v\nwant %s", err, want)
 		}
 	}

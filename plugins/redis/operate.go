@@ -12,6 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
+// childPoll is how often a server is asked whether its child process has ended.
+const childPoll = 20 * time.Millisecond
+
 // Snapshot has a server write its data to a file, in the place of the one that it wrote before.
 func (redis) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return inBackground(ctx, setup, endpoint, "BGSAVE", "rdb_last_bgsave_status")
@@ -29,11 +32,11 @@ func inBackground(ctx context.Context, setup driver.Setup, endpoint, command, st
 	if err != nil {
 		return err
 	}
-	client, err := s.connect(endpoint, s.dialShared)
-	if err != nil {
-		return refusal(err)
-	}
-	defer client.Close()
+	return s.visit(ctx, endpoint, func(client rueidis.Client) error { return runChild(ctx, client, command, status) })
+}
+
+// runChild waits for the server's current child process, starts another, and waits for that one.
+func runChild(ctx context.Context, client rueidis.Client, command, status string) error {
 	for begun := false; ; {
 		busy, succeeded, err := child(ctx, client, status)
 		switch {
@@ -53,7 +56,7 @@ func inBackground(ctx context.Context, setup driver.Setup, endpoint, command, st
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(lookAgain):
+		case <-time.After(childPoll):
 		}
 	}
 }

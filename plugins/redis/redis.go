@@ -3,11 +3,8 @@
 package redis
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -46,73 +43,6 @@ func (redis) Info() driver.Info {
 		}, driver.ExternalOptions(name)...),
 		Session: (*session)(nil),
 	}
-}
-
-func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchCoalesces: true}
-	err := cmp.Or(setup.CheckEndpoints(6379), setup.CheckExternal(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
-	if err != nil {
-		return g, err
-	}
-	if setup.Duration(driver.OptionSessionTimeout) < time.Second {
-		return g, errors.New("redis.session-timeout should be at least 1s")
-	}
-	fsync := setup.Option("appendfsync")
-	if setup.External {
-		if fsync, err = asked(ctx, setup); err != nil {
-			g.Notes = append(g.Notes, fmt.Sprintf("whether the servers sync their logs is not known: %v", err))
-		}
-	} else if _, err := server(setup); err != nil {
-		return g, err
-	}
-	switch fsync {
-	case always:
-		g.Durability = driver.DurableFsync
-	case everysec:
-		g.Durability, g.Window = driver.DurableInterval, time.Second
-	case no:
-		g.Durability = driver.DurableMemory
-	default:
-		g.Durability = driver.NotKnown
-	}
-	switch copies := copies(setup); {
-	case copies == 0:
-	case fsync != everysec && fsync != no: // WAIT says only that replicas have a write in memory
-		g.Notes = append(g.Notes, fmt.Sprintf("a write is in the memory of %d of %d replicas, too", copies, setup.Nodes-1))
-	case setup.Option("wait") == all:
-		g.HeldBy = driver.AllNodes
-	default:
-		g.HeldBy = driver.Majority
-	}
-	if setup.Nodes > 1 {
-		if !setup.External {
-			g.Notes = append(g.Notes, "no replica takes the primary's place if it is lost")
-		}
-		if setup.Reads == driver.Stale {
-			g.Reads, g.Connections = driver.Stale, 2
-		}
-	}
-	return g, nil
-}
-
-// asked returns what the primary that others have started has for appendfsync, as it
-// tells itself, or none if it does not tell.
-func asked(ctx context.Context, setup driver.Setup) (fsync string, err error) {
-	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
-	defer cancel()
-	s, err := newStore(setup)
-	if err != nil {
-		return "", err
-	}
-	if err := s.findPrimary(ctx); err != nil {
-		return "", err
-	}
-	defer s.Close()
-	settings, err := s.shared.Do(ctx, s.shared.B().ConfigGet().Parameter("appendonly", "appendfsync").Build()).AsStrMap()
-	if settings["appendonly"] == "no" { // what is not in a snapshot is in memory alone
-		return no, nil
-	}
-	return settings["appendfsync"], err
 }
 
 // copies is how many replicas have a write when it is acknowledged.

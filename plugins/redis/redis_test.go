@@ -69,11 +69,7 @@ func TestNothingIsLostWithThePrimary(t *testing.T) {
 	if err := deployed.KillNode(t.Context(), primary); err != nil {
 		t.Fatal(err)
 	}
-	replica, err := store.connect(deployed.Endpoints()[1], store.dialShared)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer replica.Close()
+	replica := admin(t, deployed.Endpoints()[1])
 	if n, err := replica.Do(t.Context(), replica.B().Dbsize().Build()).AsInt64(); n != keys {
 		t.Errorf("the replica has %d of %d keys: %v", n, keys, err)
 	}
@@ -167,7 +163,7 @@ func TestReplicasServeStaleReads(t *testing.T) {
 	if value, err := other.Get(t.Context(), []byte("/a")); string(value) != "1" { // as the write has waited for it
 		t.Errorf("the replica has %q: %v", value, err)
 	}
-	if other.(*session).reader == other.(*session).client || s.reader != s.client {
+	if s.reader.address != deployed.Endpoints()[0] || other.(*session).reader.address != deployed.Endpoints()[1] {
 		t.Error("sessions should read from the nodes in turn")
 	}
 }

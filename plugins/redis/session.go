@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/redis/rueidis"
 
@@ -17,11 +18,12 @@ import (
 // session is one connection to the primary.
 type session struct {
 	store  *store
-	lines  lines // that its clients have
-	client rueidis.Client
-	reader rueidis.Client // to a replica where reads may be stale, else client
+	client *link                // to the primary
+	reader *link                // to any node where reads may be stale, else client
+	active atomic.Pointer[link] // of the operation in flight, which the guard cuts
 	guard  *driver.Guard
 	value  []byte // what is written, with its version before it
+	growth int64  // bytes that the next write may add to the server's memory
 
 	ephemeral ephemeral
 	closing   sync.Once
@@ -39,6 +41,7 @@ func (s *session) versioned(value []byte) (text string, version int64) {
 	version = rand.Int64()
 	s.value = binary.BigEndian.AppendUint64(s.value[:0], uint64(version)) //nolint:gosec // it is not negative
 	s.value = append(s.value, value...)
+	s.growth += int64(len(s.value)) + keyOverhead
 	return rueidis.BinaryString(s.value), version
 }
 
@@ -92,17 +95,17 @@ func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, er
 
 // Delete removes a key, and with it the note on whose it is.
 func (s *session) Delete(ctx context.Context, key []byte) error {
-	deleted, err := s.write(ctx, s.client.B().Del().Key(rueidis.BinaryString(key), ownerOf(string(key))).Build())
+	deleted, err := s.write(ctx, s.client.B().Del().Key(rueidis.BinaryString(key), s.store.owners+string(key)).Build())
 	return unlessNone(deleted, err, driver.ErrNotFound)
 }
 
 // List looks at every key of the server, as Redis keeps them in no order.
 func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err error) {
-	if err := s.begin(ctx); err != nil {
+	if err := s.begin(ctx, s.reader); err != nil {
 		return nil, err
 	}
 	err = scan(background, s.reader, string(prefix), func(found []string) error {
-		keys = append(keys, found...)
+		keys = append(keys, slices.DeleteFunc(found, isBookkeeping)...)
 		return nil
 	})
 	if err := s.end(err); err != nil {
@@ -198,7 +201,6 @@ func (s *session) disconnect(part func() error) error {
 		s.ephemeral.keeping.Wait()
 		err = part()
 		s.guard.Release()
-		s.lines.close()
 		s.client.Close()
 		if s.reader != s.client {
 			s.reader.Close()
@@ -208,13 +210,14 @@ func (s *session) disconnect(part func() error) error {
 }
 
 // background is what requests are sent under: with a context that can end, the
-// client library hands each to another goroutine. The guard cuts the line instead.
+// client library hands each to another goroutine. The guard cuts the connection instead.
 var background = context.Background()
 
 // begin is called before every operation.
-func (s *session) begin(ctx context.Context) error {
+func (s *session) begin(ctx context.Context, over *link) error {
+	s.active.Store(over)
 	within := s.guard.Begin(ctx)
-	s.lines.under(within)
+	over.under(within)
 	if within.Err() != nil {
 		return s.end(within.Err())
 	}
@@ -224,6 +227,9 @@ func (s *session) begin(ctx context.Context) error {
 // end is called after every operation with its error, and returns it classed; that
 // of an answer which says nil as it is.
 func (s *session) end(err error) error {
+	if err != nil && demoted(err) {
+		s.client.drop()
+	}
 	switch over := s.guard.End(); {
 	case err == nil, rueidis.IsRedisNil(err):
 		return err
@@ -234,8 +240,8 @@ func (s *session) end(err error) error {
 }
 
 // ask executes an operation of one request.
-func (s *session) ask(ctx context.Context, client rueidis.Client, command rueidis.Completed) (rueidis.RedisMessage, error) {
-	if err := s.begin(ctx); err != nil {
+func (s *session) ask(ctx context.Context, client *link, command rueidis.Completed) (rueidis.RedisMessage, error) {
+	if err := s.begin(ctx, client); err != nil {
 		return rueidis.RedisMessage{}, err
 	}
 	answer, err := client.Do(background, command).ToMessage()
@@ -245,11 +251,17 @@ func (s *session) ask(ctx context.Context, client rueidis.Client, command rueidi
 // write executes an operation that writes, and waits for the replicas that are to
 // have it.
 func (s *session) write(ctx context.Context, command rueidis.Completed) (rueidis.RedisMessage, error) {
-	if s.store.copies == 0 {
-		return s.ask(ctx, s.client, command)
-	}
-	if err := s.begin(ctx); err != nil {
+	growth := s.growth
+	s.growth = 0
+	if err := s.begin(ctx, s.client); err != nil {
 		return rueidis.RedisMessage{}, err
+	}
+	if err := s.store.memory.reserve(s.client, growth); err != nil {
+		return rueidis.RedisMessage{}, s.end(err)
+	}
+	if s.store.copies == 0 {
+		answer, err := s.client.Do(background, command).ToMessage()
+		return answer, s.end(err)
 	}
 	wait := s.client.B().Wait().Numreplicas(s.store.copies).Timeout(s.store.setup.Timeout.Milliseconds()).Build()
 	answers := s.client.DoMulti(background, command, wait.ToPipe()) // both on this connection
@@ -285,17 +297,29 @@ func unlessNone(answer rueidis.RedisMessage, err, meant error) error {
 
 // busy are the answers of a server that serves no requests, or not this one, for
 // now.
-var busy = []string{"LOADING", "READONLY", "MASTERDOWN", "NOREPLICAS", "TRYAGAIN", "CLUSTERDOWN"}
+var busy = []string{"LOADING", "READONLY", "MASTERDOWN", "NOREPLICAS", "TRYAGAIN", "CLUSTERDOWN", "UNBLOCKED"}
+
+// errorCode returns the first word of a server's error reply, and "" for any other error.
+func errorCode(err error) string {
+	reply, ok := rueidis.IsRedisErr(err)
+	if !ok {
+		return ""
+	}
+	code, _, _ := strings.Cut(reply.Error(), " ")
+	return code
+}
+
+// demoted reports whether a write failed because its server has become a replica.
+func demoted(err error) bool {
+	code := errorCode(err)
+	return code == "READONLY" || code == "UNBLOCKED"
+}
 
 func classify(err error) error {
-	refusal, answered := rueidis.IsRedisErr(err)
-	switch {
-	case errors.Is(err, driver.ErrTimeout):
+	if errors.As(err, new(*driver.Error)) {
 		return err
-	case !answered: // the connection was lost, or there was none
-		return driver.Classed(driver.Unavailable, err)
 	}
-	if word, _, _ := strings.Cut(refusal.Error(), " "); slices.Contains(busy, word) {
+	if code := errorCode(err); code == "" || slices.Contains(busy, code) { // "": the connection failed
 		return driver.Classed(driver.Unavailable, err)
 	}
 	return err

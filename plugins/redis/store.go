@@ -4,20 +4,14 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/tls"
-	"errors"
-	"fmt"
-	"net"
 	"strings"
+	"sync"
 	"sync/atomic"
 
-	"github.com/redis/rueidis"
+	"golang.org/x/sync/singleflight"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
-
-// bufferSize is that of a connection in each direction; the client library's own,
-// half a MiB, is made for many requests at once.
-const bufferSize = 32 << 10
 
 // store is a primary with its replicas. Every session has a connection of its own.
 type store struct {
@@ -25,15 +19,27 @@ type store struct {
 	setup          driver.Setup
 	tls            *tls.Config
 	user, password string
-	primary        string // its address
 	copies         int64  // replicas that a write waits for
-	shared         rueidis.Client
+	owners         string // followed by an ephemeral key, names the key that holds its session's ID
+	counters       string // followed by a prefix, names the counter of its sequential keys
 
-	tells atomic.Bool // the server tells of keys
+	version string
+	shared  *link           // to the primary, for keep-alives, subscriptions and cleaning
+	memory  *memoryBudget   // nil unless an external primary has a known maxmemory
+	living  context.Context // ends when the store is closed
+	leave   context.CancelFunc
+
+	current atomic.Pointer[string] // the primary's endpoint
+	search  singleflight.Group     // for the next primary
+
+	enabling    sync.Mutex
+	notifies    atomic.Bool // keyspace notifications are known to be on
+	rootPattern atomic.Bool // the user may subscribe only to the pattern of all keys below the root
 }
 
 func newStore(setup driver.Setup) (*store, error) {
 	s := &store{setup: setup, copies: copies(setup)}
+	s.owners, s.counters = s.private("owner"), s.private("sequence")
 	var err error
 	if s.tls, err = setup.TLS(); err != nil {
 		return nil, err
@@ -42,158 +48,93 @@ func newStore(setup driver.Setup) (*store, error) {
 	return s, err
 }
 
-// Open returns once there is a primary, with as many replicas as writes wait for.
+// private returns the prefix for one kind of the driver's own keys or channels. It lies
+// below the root, and its colon keeps it apart from the keys of workloads.
+func (s *store) private(kind string) string { return s.setup.Root() + "/:" + kind }
+
+// isBookkeeping reports whether a key is one of the driver's own.
+func isBookkeeping(key string) bool { return strings.Contains(key, "/:") }
+
+// Open returns once there is a primary. In a deployed cluster it also waits for the
+// replicas that writes need. Guarantees checks those of an external cluster, so that
+// keys can still be removed after replicas were lost.
 func (redis) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {
 		return nil, err
 	}
-	if err := setup.Await(ctx, name, "Redis primary", s.findPrimary); err != nil {
+	if err := setup.Await(ctx, name, "Redis primary", s.open); err != nil {
 		return nil, err
 	}
 	return s, nil
 }
 
-// findPrimary asks the servers for their role, and stays connected to the primary.
-func (s *store) findPrimary(ctx context.Context) error {
-	var last error
-	for _, endpoint := range s.setup.Endpoints {
-		client, err := s.connect(endpoint, s.dialShared)
-		if err != nil {
-			last = refusal(err)
-			continue
-		}
-		role, err := client.Do(ctx, client.B().Role().Build()).ToArray()
-		if err == nil && len(role) > 2 {
-			if word, _ := role[0].ToString(); word == "master" {
-				replicas, _ := role[2].ToArray()
-				if len(replicas) >= int(s.copies) {
-					s.primary, s.shared = endpoint, client
-					return nil
-				}
-				err = fmt.Errorf("the primary has %d replicas, and writes are to wait for %d", len(replicas), s.copies)
-			} else {
-				err = errors.New("all of them are replicas")
-			}
-		}
-		last = refusal(err)
-		client.Close()
-	}
-	return last
-}
-
-// refusal marks what trying again does not mend.
-func refusal(err error) error {
-	switch text := err.Error(); {
-	case strings.HasPrefix(text, "WRONGPASS"), strings.HasPrefix(text, "NOAUTH"):
-		return driver.Refused(errors.New("it refuses the user or password, or wants one: see the option redis.credentials"))
-	case strings.HasPrefix(text, "NOPERM"):
-		return driver.Refused(fmt.Errorf("%w: see the option redis.credentials", err))
-	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "):
-		return driver.Refused(fmt.Errorf("%w: see the options redis.tls-ca, redis.tls-cert and redis.tls-key", err))
-	}
-	return err
-}
-
-type dial = func(context.Context, string, *net.Dialer, *tls.Config) (net.Conn, error)
-
-// connect opens one connection to a server, which is opened again when it was lost.
-func (s *store) connect(endpoint string, dial dial) (rueidis.Client, error) {
-	return rueidis.NewClient(rueidis.ClientOption{
-		InitAddress: []string{endpoint}, ForceSingleClient: true, PipelineMultiplex: -1,
-		DisableRetry: true, DisableCache: true, ClientSetInfo: rueidis.DisableClientSetInfo,
-		Username: s.user, Password: s.password,
-		DialCtxFn: dial, Dialer: net.Dialer{Timeout: s.setup.Timeout, KeepAlive: -1}, // which stands for pings, too
-		ConnWriteTimeout:   2 * s.setup.Timeout, // the session's guard comes first
-		ReadBufferEachConn: bufferSize, WriteBufferEachConn: bufferSize, RingScaleEachConn: 8,
-	})
-}
-
-func (s *store) dialShared(ctx context.Context, address string, _ *net.Dialer, _ *tls.Config) (net.Conn, error) {
-	s.tells.Store(false) // it may have been started again, and then has forgotten to
-	return s.dial(ctx, address)
-}
-
-// dial opens a TCP connection, with TLS where that is asked for.
-func (s *store) dial(ctx context.Context, address string) (net.Conn, error) {
-	if s.tls == nil {
-		return new(net.Dialer).DialContext(ctx, "tcp", address)
-	}
-	return (&tls.Dialer{Config: s.tls}).DialContext(ctx, "tcp", address)
-}
-
-// Session connects to the primary, and where reads may be stale to a replica: to one
-// after the other in turn.
-func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
-	opened := &session{store: s}
-	opened.lines = lines{store: s, within: ctx, open: map[*line]bool{}}
-	opened.guard = driver.NewGuard(s.setup.Timeout, opened.lines.cut)
-	opened.ephemeral = ephemeral{session: opened, id: newID(), timeout: s.setup.Duration(driver.OptionSessionTimeout)}
-	opened.living, opened.leave = context.WithCancel(background)
-	defer context.AfterFunc(ctx, func() { opened.lines.cut(false) })()
-	var err error
-	if opened.client, err = s.connect(s.primary, opened.lines.dial); err != nil {
-		return nil, refusal(err)
-	}
-	opened.reader = opened.client
-	if endpoint := s.setup.Endpoints[number%len(s.setup.Endpoints)]; s.setup.Reads == driver.Stale && endpoint != s.primary {
-		if opened.reader, err = s.connect(endpoint, opened.lines.dial); err != nil {
-			opened.client.Close()
-			return nil, refusal(err)
-		}
-	}
-	return opened, nil
-}
-
-// newID is a name that nothing else has.
-func newID() string { return rand.Text() }
-
-// Version asks the primary for its version.
-func (s *store) Version(ctx context.Context) (string, error) {
-	info, err := s.shared.Do(ctx, s.shared.B().Info().Section("server").Build()).ToString()
+func (s *store) open(ctx context.Context) error {
+	primary, _, err := s.survey(ctx)
 	if err != nil {
-		return "", err
+		return err
 	}
-	for _, known := range []struct{ field, program string }{{"valkey_version:", "Valkey "}, {"redis_version:", "Redis "}} {
-		if _, version, ok := strings.Cut(info, known.field); ok {
-			version, _, _ = strings.Cut(version, "\r\n")
-			return known.program + version, nil
+	if !s.setup.External {
+		if err := s.checkReplicas(primary.replicas()); err != nil {
+			return err
 		}
 	}
-	return "", errors.New("the server says no version")
-}
-
-// events are what the server has to tell of, and where: see notify-keyspace-events in
-// redis.conf.
-const events = "K$gxen"
-
-// tellOfKeys has the primary tell what happens to keys. It costs a little with every
-// write, so it is off until somebody listens.
-func (s *store) tellOfKeys(ctx context.Context) error {
-	if s.tells.Load() {
-		return nil
+	s.current.Store(&primary.endpoint)
+	s.version = primary.version
+	if s.setup.External && primary.space().Limit > 0 {
+		s.memory = new(memoryBudget)
 	}
-	const setting = "notify-keyspace-events"
-	if s.setup.External {
-		now, err := s.shared.Do(ctx, s.shared.B().ConfigGet().Parameter(setting).Build()).AsStrMap()
-		if err != nil {
-			return classify(err)
+	s.shared, err = s.connect(ctx, primary.endpoint, func(context.Context, string) string {
+		if !s.setup.External {
+			s.notifies.Store(false) // a restarted server has forgotten CONFIG SET
 		}
-		told := strings.ReplaceAll(now[setting], "A", "$gxe") // an abbreviation
-		if strings.Trim(events, told) != "" {
-			return fmt.Errorf("the server does not tell what happens to keys: set its %s to %s", setting, events)
-		}
-	} else if err := s.shared.Do(ctx, s.shared.B().ConfigSet().ParameterValue().ParameterValue(setting, events).Build()).Error(); err != nil {
-		return classify(err)
+		return s.primary()
+	})
+	if err != nil {
+		return err
 	}
-	s.tells.Store(true)
+	s.living, s.leave = context.WithCancel(background)
+	s.shared.under(s.living)
 	return nil
 }
 
-// Clean removes the keys with the notes on whose they are, and the counters by which
-// some of them were numbered.
+// Session connects to the primary. Where reads may be stale it also connects to a node
+// for reads, taking the nodes in turn.
+func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
+	client, err := s.connect(ctx, s.primary(), s.primaryAfter)
+	if err != nil {
+		s.suspectPrimary()
+		return nil, classify(err)
+	}
+	opened := &session{store: s, client: client, reader: client}
+	if endpoints := s.setup.Endpoints; s.setup.Reads == driver.Stale && len(endpoints) > 1 {
+		for i := range endpoints {
+			if opened.reader, err = s.connect(ctx, endpoints[(number+i)%len(endpoints)], s.endpointAfter); err == nil {
+				break
+			}
+		}
+		if err != nil {
+			client.Close()
+			return nil, classify(err)
+		}
+	}
+	opened.client.report(true)
+	opened.reader.report(true)
+	opened.guard = driver.NewGuard(s.setup.Timeout, func(bool) { opened.active.Load().cut() })
+	opened.ephemeral = ephemeral{session: opened, id: newID(), timeout: s.setup.Duration(driver.OptionSessionTimeout)}
+	opened.living, opened.leave = context.WithCancel(background)
+	return opened, nil
+}
+
+// newID returns a unique name.
+func newID() string { return rand.Text() }
+
+// Version returns the version that the primary reported when the store was opened.
+func (s *store) Version(context.Context) (string, error) { return s.version, nil }
+
+// Clean removes the keys below a prefix with their owner keys and counters.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
-	for _, first := range []string{string(prefix), ownerOf(string(prefix)), counterOf(string(prefix))} {
+	for _, first := range []string{string(prefix), s.owners + string(prefix), s.counters + string(prefix)} {
 		err := scan(ctx, s.shared, first, func(keys []string) error {
 			return s.shared.Do(ctx, s.shared.B().Unlink().Key(keys...).Build()).Error()
 		})
@@ -204,8 +145,9 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	return nil
 }
 
-// Close ends the connection that sessions share.
+// Close closes the connections that sessions share.
 func (s *store) Close() error {
+	s.leave()
 	s.shared.Close()
 	return nil
 }

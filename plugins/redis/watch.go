@@ -2,7 +2,9 @@ package redis
 
 import (
 	"context"
+	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/redis/rueidis"
@@ -15,8 +17,6 @@ const (
 	keyspace = "__keyspace@0__:"
 	// buffer is how many changes may wait for their reader.
 	buffer = 1024
-	// lookAgain is how long a wait pauses that has found no server.
-	lookAgain = 20 * time.Millisecond
 )
 
 // The words in which Redis tells of keys.
@@ -27,42 +27,6 @@ const (
 
 // gone are its words for a key that is no longer there.
 var gone = map[string]bool{"del": true, "expired": true, "evicted": true}
-
-// ear is a connection that channels are heard on.
-type ear struct {
-	messages chan rueidis.PubSubMessage
-	broken   <-chan error
-	closed   chan struct{}
-	release  func()
-}
-
-func (e *ear) close() {
-	close(e.closed)
-	e.release()
-}
-
-// listen subscribes to what is told of keys, and to a channel.
-func (s *store) listen(ctx context.Context, keys, channel string) (*ear, error) {
-	conn, release := s.shared.Dedicate()
-	e := &ear{messages: make(chan rueidis.PubSubMessage, buffer), closed: make(chan struct{}), release: release}
-	e.broken = conn.SetPubSubHooks(rueidis.PubSubHooks{OnMessage: func(m rueidis.PubSubMessage) {
-		select {
-		case e.messages <- m:
-		case <-e.closed:
-		}
-	}})
-	for _, answer := range conn.DoMulti(ctx, conn.B().Psubscribe().Pattern(keyspace+keys).Build(), conn.B().Subscribe().Channel(channel).Build()) {
-		if err := answer.Error(); err != nil {
-			e.close()
-			return nil, classify(err)
-		}
-	}
-	if err := s.tellOfKeys(ctx); err != nil {
-		e.close()
-		return nil, err
-	}
-	return e, nil
-}
 
 // tell publishes what keys have become, in the channel of a watch.
 const tell = `
@@ -76,31 +40,41 @@ return 0`
 // and that only once: so the server is asked to tell the value in the same channel as
 // the changes. Those that came before it have led to it.
 type watch struct {
-	store   *store
+	prefix  string
 	channel string                        // in which values are told
-	asked   chan string                   // keys whose value is to be told
 	pending map[string]*driver.WatchEvent // changes that wait for it
+
+	// The keys whose values are to be published. Adding one must never block: the replies
+	// to those requests arrive on the same connection as the notifications, behind them.
+	mu    sync.Mutex
+	asked []string
+	wake  chan struct{}
 }
 
-// Watch hears the changes on a connection of its own. If that is lost the watch ends,
-// as nobody knows what was missed.
+// Watch receives changes and their values on a connection of its own. If that is lost
+// the watch ends, because the events in between are unknown.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	ctx, cancel := s.whileLiving(ctx)
-	w := &watch{store: s.store, channel: "watch:" + newID(), asked: make(chan string, buffer), pending: map[string]*driver.WatchEvent{}}
-	heard, err := s.listenInTime(ctx, string(prefix)+"*", w.channel)
+	w := &watch{prefix: string(prefix), channel: s.store.private("watch") + "/" + newID(), wake: make(chan struct{}, 1), pending: map[string]*driver.WatchEvent{}}
+	heard, err := s.store.listen(ctx, w.channel, w.prefix)
 	if err != nil {
 		cancel()
 		return nil, err
 	}
+	asking := make(chan struct{})
 	go func() {
+		defer close(asking)
 		defer cancel()
-		w.ask(ctx)
+		w.ask(ctx, heard.conn)
 	}()
 	events := make(chan driver.WatchEvent, buffer)
 	go func() {
-		defer close(events)
-		defer heard.close()
-		defer cancel()
+		defer func() {
+			cancel()
+			close(events)
+			<-asking // before the connection goes back to the pool
+			heard.close()
+		}()
 		for {
 			select {
 			case <-ctx.Done():
@@ -108,7 +82,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 			case <-heard.broken: //nolint:errcheck // that it broke says it all
 				return
 			case m := <-heard.messages:
-				event := w.hear(ctx, m)
+				event := w.hear(m)
 				if event == nil {
 					continue
 				}
@@ -123,39 +97,28 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return events, nil
 }
 
-// listenInTime is an operation.
-func (s *session) listenInTime(ctx context.Context, keys, channel string) (*ear, error) {
-	within, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
-	defer cancel()
-	heard, err := s.store.listen(within, keys, channel)
-	if err != nil && within.Err() != nil && ctx.Err() == nil {
-		return nil, driver.ErrTimeout
-	}
-	return heard, err
-}
-
-// ask has values told, those of many changes with one request.
-func (w *watch) ask(ctx context.Context) {
+// ask has the server publish values, those of many changes with one request.
+func (w *watch) ask(ctx context.Context, conn rueidis.DedicatedClient) {
 	for {
-		var keys []string
 		select {
 		case <-ctx.Done():
 			return
-		case key := <-w.asked:
-			keys = append(keys, key)
+		case <-w.wake:
 		}
-		for len(w.asked) > 0 && len(keys) < atOnce {
-			keys = append(keys, <-w.asked)
-		}
-		client := w.store.shared
-		if client.Do(ctx, client.B().Eval().Script(tell).Numkeys(int64(len(keys))).Key(keys...).Arg(w.channel).Build()).Error() != nil {
-			return
+		w.mu.Lock()
+		asked := w.asked
+		w.asked = nil
+		w.mu.Unlock()
+		for keys := range slices.Chunk(asked, atOnce) {
+			if conn.Do(ctx, conn.B().Eval().Script(tell).Numkeys(int64(len(keys))).Key(keys...).Arg(w.channel).Build()).Error() != nil {
+				return
+			}
 		}
 	}
 }
 
 // hear takes what was told, and returns an event if one is complete.
-func (w *watch) hear(ctx context.Context, m rueidis.PubSubMessage) *driver.WatchEvent {
+func (w *watch) hear(m rueidis.PubSubMessage) *driver.WatchEvent {
 	if m.Pattern == "" {
 		key, text, _ := strings.Cut(m.Message, "\n")
 		event := w.pending[key]
@@ -167,6 +130,9 @@ func (w *watch) hear(ctx context.Context, m rueidis.PubSubMessage) *driver.Watch
 		return event
 	}
 	key := m.Channel[len(keyspace):]
+	if !strings.HasPrefix(key, w.prefix) || isBookkeeping(key) {
+		return nil
+	}
 	event := w.pending[key]
 	switch {
 	case gone[m.Message]:
@@ -177,9 +143,9 @@ func (w *watch) hear(ctx context.Context, m rueidis.PubSubMessage) *driver.Watch
 		}
 		return deleted
 	case m.Message == created:
-		w.wait(ctx, driver.WatchEvent{Type: driver.Created, Key: key, Missed: -1})
+		w.wait(driver.WatchEvent{Type: driver.Created, Key: key, Missed: -1})
 	case m.Message == set && event == nil:
-		w.wait(ctx, driver.WatchEvent{Type: driver.Changed, Key: key})
+		w.wait(driver.WatchEvent{Type: driver.Changed, Key: key})
 	case m.Message == set:
 		if event.Missed++; event.Missed > 0 {
 			event.Type = driver.Changed
@@ -189,11 +155,14 @@ func (w *watch) hear(ctx context.Context, m rueidis.PubSubMessage) *driver.Watch
 }
 
 // wait asks for the value of a change.
-func (w *watch) wait(ctx context.Context, event driver.WatchEvent) {
+func (w *watch) wait(event driver.WatchEvent) {
 	w.pending[event.Key] = &event
+	w.mu.Lock()
+	w.asked = append(w.asked, event.Key)
+	w.mu.Unlock()
 	select {
-	case w.asked <- event.Key:
-	case <-ctx.Done():
+	case w.wake <- struct{}{}:
+	default:
 	}
 }
 
@@ -230,19 +199,25 @@ func (s *session) await(ctx context.Context, key string, present bool) error {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(lookAgain):
+		case <-time.After(driver.ReconnectPause):
 		}
 	}
 }
 
 // awaitOnce listens first and then looks at the key, so that nothing is missed
 // between the two.
-func (s *session) awaitOnce(ctx context.Context, key string, present bool) error {
-	heard, err := s.listenInTime(ctx, key, "wait:"+key)
+func (s *session) awaitOnce(ctx context.Context, key string, present bool) (err error) {
+	heard, err := s.store.listen(ctx, keyspace+key, "")
 	if err != nil {
 		return err
 	}
-	defer heard.close()
+	defer func() {
+		if err != nil {
+			go heard.close() // the server may be silent
+		} else {
+			heard.close()
+		}
+	}()
 	answer, err := s.ask(ctx, s.client, s.client.B().Exists().Key(key).Build())
 	if err != nil {
 		return err
@@ -253,7 +228,7 @@ func (s *session) awaitOnce(ctx context.Context, key string, present bool) error
 	for {
 		select {
 		case m := <-heard.messages:
-			if present && m.Message == set || !present && gone[m.Message] {
+			if m.Channel == keyspace+key && (present && m.Message == set || !present && gone[m.Message]) {
 				return nil
 			}
 		case <-heard.broken: //nolint:errcheck // that it broke says it all

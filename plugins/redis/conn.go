@@ -1,0 +1,160 @@
+package redis
+
+import (
+	"context"
+	"crypto/tls"
+	"math"
+	"net"
+	"sync"
+
+	"github.com/redis/rueidis"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// bufferSize is that of a connection in each direction. The client library's default,
+// half a MiB, is made for many concurrent requests.
+const bufferSize = 32 << 10
+
+// link is a client whose connections can be cut from another goroutine. The client
+// library reconnects on the request after a failure, and the link chooses the server.
+type link struct {
+	rueidis.Client
+	store *store
+	// next returns the server for a new connection, given that of the previous one.
+	// If it is nil the link stays with its first server.
+	next func(ctx context.Context, previous string) string
+
+	mu      sync.Mutex
+	within  context.Context // bounds dialling; for a session, that of the operation in flight
+	address string          // of the latest connection
+	dialled bool
+	open    map[*conn]bool
+	reports bool // lost and resumed connections are incidents
+	lost    bool
+}
+
+// conn is a connection of a link.
+type conn struct {
+	net.Conn
+	address string
+	of      *link
+}
+
+// connect opens a link with one connection. ctx bounds the call, and later dials until
+// under is called.
+func (s *store) connect(ctx context.Context, address string, next func(context.Context, string) string) (*link, error) {
+	l := &link{store: s, next: next, within: ctx, address: address, open: map[*conn]bool{}}
+	defer context.AfterFunc(ctx, l.cut)()
+	var err error
+	l.Client, err = rueidis.NewClient(rueidis.ClientOption{
+		InitAddress: []string{address}, ForceSingleClient: true, PipelineMultiplex: -1,
+		DisableRetry: true, DisableCache: true, ClientSetInfo: rueidis.DisableClientSetInfo,
+		Username: s.user, Password: s.password,
+		DialCtxFn: l.dial, Dialer: net.Dialer{Timeout: s.setup.Timeout, KeepAlive: -1}, // which stands for pings, too
+		ConnWriteTimeout:   2 * s.setup.Timeout, // the session's guard comes first
+		ReadBufferEachConn: bufferSize, WriteBufferEachConn: bufferSize, RingScaleEachConn: 8,
+		// Every watch and wait holds a pooled connection, and a full pool blocks without a timeout.
+		BlockingPoolSize: math.MaxInt32,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return l, nil
+}
+
+// visit calls use with a new connection to one server, which is cut when ctx ends.
+func (s *store) visit(ctx context.Context, address string, use func(rueidis.Client) error) error {
+	l, err := s.connect(ctx, address, nil)
+	if err != nil {
+		return err
+	}
+	defer l.Close()
+	defer context.AfterFunc(ctx, l.cut)()
+	return use(l)
+}
+
+// dial opens a TCP connection, with TLS if the options ask for it.
+func (s *store) dial(ctx context.Context, address string) (net.Conn, error) {
+	dialer := &net.Dialer{Timeout: s.setup.Timeout}
+	if s.tls == nil {
+		return dialer.DialContext(ctx, "tcp", address)
+	}
+	return (&tls.Dialer{NetDialer: dialer, Config: s.tls}).DialContext(ctx, "tcp", address)
+}
+
+func (l *link) under(ctx context.Context) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.within = ctx
+}
+
+// report turns the incidents for lost and resumed connections on or off.
+func (l *link) report(on bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.reports = on
+}
+
+// dial is called by the client library for every connection.
+func (l *link) dial(context.Context, string, *net.Dialer, *tls.Config) (net.Conn, error) {
+	l.mu.Lock()
+	within, address, again := l.within, l.address, l.dialled
+	l.mu.Unlock()
+	if again && l.next != nil {
+		address = l.next(within, address)
+	}
+	raw, err := l.store.dial(within, address)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.address, l.dialled = address, true
+	if err != nil {
+		return nil, err
+	}
+	if err := within.Err(); err != nil { // the cut came too early for this connection
+		raw.Close()
+		return nil, err
+	}
+	opened := &conn{raw, address, l}
+	l.open[opened] = true
+	if l.lost {
+		l.lost = false
+		l.store.Tell(driver.SessionResumed, address, "")
+	}
+	return opened, nil
+}
+
+// Close is called by the client library when the connection has failed or its link is closed.
+func (c *conn) Close() error {
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
+	if c.of.open[c] && c.of.reports {
+		c.of.lost = true
+		c.of.store.Tell(driver.SessionLost, c.address, "")
+	}
+	delete(c.of.open, c)
+	return c.Conn.Close()
+}
+
+// cut closes all connections, so that requests in flight return.
+func (l *link) cut() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for open := range l.open {
+		open.Conn.Close()
+	}
+}
+
+// drop makes the next request reconnect. The client library notices a closed connection
+// only when a request fails on it, so a PING is spent on that.
+func (l *link) drop() {
+	l.cut()
+	_ = l.Do(background, l.B().Ping().Build()).Error()
+}
+
+// Close cuts the connections first, because the client library would wait for a silent server.
+func (l *link) Close() {
+	l.report(false)
+	l.cut()
+	l.Client.Close()
+}

@@ -1,0 +1,90 @@
+package redis
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/redis/rueidis"
+	"golang.org/x/sync/singleflight"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// primary returns the endpoint that was last known to be the primary.
+func (s *store) primary() string { return *s.current.Load() }
+
+// endpointAfter returns the next endpoint in the list. Any node can serve stale reads.
+func (s *store) endpointAfter(_ context.Context, failed string) string {
+	endpoints := s.setup.Endpoints
+	return endpoints[(slices.Index(endpoints, failed)+1)%len(endpoints)]
+}
+
+// primaryAfter returns the endpoint for a session whose connection to the primary has
+// failed. The next one in the list will not do: a replica would serve stale reads.
+func (s *store) primaryAfter(ctx context.Context, failed string) string {
+	for failed == s.primary() && ctx.Err() == nil && s.living.Err() == nil {
+		searched := s.suspectPrimary()
+		if searched == nil {
+			break
+		}
+		select {
+		case result := <-searched:
+			if result.Err == nil { // otherwise a search that began earlier has given up
+				return s.primary()
+			}
+		case <-ctx.Done():
+		}
+	}
+	return s.primary()
+}
+
+// suspectPrimary starts a search for the primary unless one is in progress, and returns a
+// channel that reports its end. It returns nil if no other endpoint can take over:
+// nothing promotes the replicas of a deployed cluster.
+func (s *store) suspectPrimary() <-chan singleflight.Result {
+	if !s.setup.External || len(s.setup.Endpoints) < 2 {
+		return nil
+	}
+	return s.search.DoChan("", func() (any, error) { return nil, s.findPrimary() })
+}
+
+// findPrimary polls all endpoints concurrently, so that a silent one delays nothing,
+// until one reports that it is the primary or the timeout of an operation has passed.
+func (s *store) findPrimary() error {
+	ctx, cancel := context.WithTimeout(s.living, s.setup.Timeout)
+	defer cancel()
+	var first sync.Once
+	var err error = driver.ErrUnavailable
+	var polls sync.WaitGroup
+	for _, endpoint := range s.setup.Endpoints {
+		polls.Go(func() {
+			for ctx.Err() == nil {
+				if s.isPrimary(ctx, endpoint) {
+					first.Do(func() { s.follow(endpoint); err = nil })
+					cancel()
+				}
+				select {
+				case <-ctx.Done():
+				case <-time.After(driver.ReconnectPause):
+				}
+			}
+		})
+	}
+	polls.Wait()
+	return err
+}
+
+func (s *store) isPrimary(ctx context.Context, endpoint string) bool {
+	var n node
+	return s.visit(ctx, endpoint, func(client rueidis.Client) error { return n.hello(client) }) == nil && n.primary
+}
+
+// follow directs new connections to a primary, and closes the shared ones to its predecessor.
+func (s *store) follow(endpoint string) {
+	if previous := s.current.Swap(&endpoint); *previous != endpoint {
+		s.notifies.Store(false)
+		s.shared.cut()
+	}
+}

@@ -1,0 +1,242 @@
+package redis
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/redis/rueidis"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// noSyncOnRewrite is the setting that suspends fsync while a server saves in the background.
+const noSyncOnRewrite = "no-appendfsync-on-rewrite"
+
+// replicaWait bounds the WAIT that counts replicas for a user who may not call INFO.
+const replicaWait = 500 * time.Millisecond
+
+// replicaSet holds the facts from which a setup's guarantees follow.
+type replicaSet struct {
+	primary  string   // its effective appendfsync; "" if unknown
+	replicas []string // the same for each replica that is named as an endpoint
+	online   int64    // replicas that the primary has, named or not
+}
+
+// Guarantees leaves FailureDetection empty: a deployed cluster has no failover, and the
+// servers of an external one do not know the settings of whatever promotes them.
+func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchCoalesces: true}
+	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(6379), setup.CheckExternal(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
+	if err != nil {
+		return g, err
+	}
+	if setup.Duration(driver.OptionSessionTimeout) < time.Second {
+		return g, errors.New("redis.session-timeout should be at least 1s")
+	}
+	fsync, replicas := setup.Option("appendfsync"), max(setup.Nodes-1, 0)
+	servers := replicaSet{primary: fsync, replicas: slices.Repeat([]string{fsync}, replicas), online: int64(replicas)}
+	if setup.External {
+		switch servers, err = askExternal(ctx, setup, &g); {
+		case driver.IsRefused(err):
+			return g, fmt.Errorf("%s at %s: %w", name, strings.Join(setup.Endpoints, ", "), err)
+		case err != nil: // Open waits for servers that do not answer yet
+			servers = replicaSet{online: int64(replicas)}
+			g.Notes = append(g.Notes, fmt.Sprintf("whether the servers sync their logs is not known: %v", err))
+		}
+	} else if _, err := server(setup); err != nil {
+		return g, err
+	}
+	servers.declareWrites(setup, &g)
+	switch {
+	case servers.online == 0 && replicas == 0:
+	case setup.External:
+		g.Reads = driver.Sequential
+		g.Notes = append(g.Notes, "after a failover a deposed primary may serve stale reads, and acknowledged writes may be lost")
+	default:
+		g.Notes = append(g.Notes, "no replica takes the primary's place if it is lost")
+	}
+	if replicas > 0 && setup.Reads == driver.Stale {
+		g.Reads, g.Connections = driver.Stale, 2
+	}
+	return g, nil
+}
+
+// checkAddresses rejects URLs, which CheckEndpoints accepts. Its error omits any password.
+func checkAddresses(setup driver.Setup) error {
+	for _, endpoint := range setup.Endpoints {
+		if !strings.ContainsAny(endpoint, "/@") {
+			continue
+		}
+		if !strings.Contains(endpoint, "://") {
+			endpoint = "//" + endpoint
+		}
+		example := "localhost:6379"
+		if u, err := url.Parse(endpoint); err == nil && u.Hostname() != "" {
+			example = net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "6379"))
+		}
+		return fmt.Errorf("a redis endpoint cannot be a URL or a socket: write host:port, such as %s, and use the options redis.credentials and redis.tls-ca for a password and TLS", example)
+	}
+	return nil
+}
+
+// declareWrites sets the durability and its holders.
+func (r replicaSet) declareWrites(setup driver.Setup, g *driver.Guarantees) {
+	fsync := r.primary
+	switch copies := copies(setup); {
+	case copies == 0:
+	case fsync != everysec && fsync != no, r.online > int64(len(r.replicas)):
+		// WAIT confirms only that a write is in memory, and also counts replicas that were not named.
+		g.Notes = append(g.Notes, fmt.Sprintf("a write is in the memory of %d of %d replicas, too", copies, max(r.online, int64(setup.Nodes-1))))
+	default:
+		g.HeldBy = driver.Majority
+		if setup.Option("wait") == all {
+			g.HeldBy = driver.AllNodes
+		}
+		// Any replica may be among those that acknowledge, so the weakest one decides.
+		if slices.Contains(r.replicas, no) {
+			fsync = no
+		} else if fsync != no && slices.Contains(r.replicas, "") {
+			fsync = ""
+		}
+	}
+	switch fsync {
+	case always:
+		g.Durability = driver.DurableFsync
+	case everysec:
+		g.Durability, g.Window = driver.DurableInterval, time.Second
+	case no:
+		g.Durability = driver.DurableMemory
+	default:
+		g.Durability = driver.NotKnown
+	}
+}
+
+// askExternal inspects an external cluster, and adds notes and missing capabilities to g.
+func askExternal(ctx context.Context, setup driver.Setup, g *driver.Guarantees) (replicaSet, error) {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	s, err := newStore(setup)
+	if err != nil {
+		return replicaSet{}, err
+	}
+	primary, others, err := s.survey(ctx)
+	if err != nil {
+		return replicaSet{}, err
+	}
+	if space := primary.space(); space.Limit > 0 && headroom(space) <= 0 { // even a probe could evict a key
+		return replicaSet{}, driver.Refused(fmt.Errorf("the primary uses %d bytes, more than %d%% of its maxmemory of %d: free memory or raise the limit", space.Used, ceilingPercent, space.Limit))
+	}
+	r := replicaSet{primary: primary.fsync(), online: primary.replicas()}
+	for _, n := range others {
+		if n.info["master_link_status"] == "up" && primary.info != nil && n.info["master_replid"] != primary.info["master_replid"] {
+			return r, driver.Refused(fmt.Errorf("%s is a replica of another primary than %s: name one primary and its replicas", n.endpoint, primary.endpoint))
+		}
+		r.replicas = append(r.replicas, n.fsync())
+	}
+	err = s.visit(ctx, primary.endpoint, func(client rueidis.Client) error {
+		if primary.info == nil {
+			online, err := client.Do(background, client.B().Wait().Numreplicas(max(s.copies, 1)).Timeout(min(replicaWait, setup.Timeout).Milliseconds()+1).Build()).AsInt64()
+			if err != nil && (s.copies > 0 || errorCode(err) == "") {
+				return refusal(err)
+			}
+			r.online = online
+			g.Notes = append(g.Notes, "the user may not call INFO, so benchctl cannot stop the run before maxmemory is reached")
+		}
+		if err := s.checkReplicas(r.online); err != nil {
+			return driver.Refused(err)
+		}
+		return s.probePermissions(client, g)
+	})
+	if err != nil {
+		return r, err
+	}
+	if primary.configErr != nil {
+		g.Notes = append(g.Notes, fmt.Sprintf("whether the servers sync their logs is not known: %v", primary.configErr))
+	} else if primary.config[noSyncOnRewrite] == "yes" {
+		g.Notes = append(g.Notes, "the primary does not sync its log while it saves in the background ("+noSyncOnRewrite+")")
+	}
+	return r, nil
+}
+
+// fsync returns the value of appendfsync that a server honours at all times, "" if unknown.
+func (n *node) fsync() string {
+	if n.config["appendonly"] == "no" || n.config[noSyncOnRewrite] == "yes" {
+		return no
+	}
+	return n.config["appendfsync"]
+}
+
+// probePermissions tries the commands of a run on a key that expires after a millisecond.
+// It rejects a user who cannot run any workload, and declares the capabilities that the
+// user or the server's settings rule out.
+func (s *store) probePermissions(client rueidis.Client, g *driver.Guarantees) error {
+	key := s.private("probe") + "/" + newID()
+	err := firstError(client.DoMulti(background,
+		client.B().Set().Key(key).Value("").PxMilliseconds(1).Build(),
+		client.B().Get().Key(key).Build(),
+		client.B().Del().Key(key).Build(),
+		client.B().Unlink().Key(key).Build(),
+		client.B().Scan().Cursor(0).Match(key).Count(1).Build()))
+	if err != nil && driver.Classify(classify(err)) == driver.Other {
+		return driver.Refused(fmt.Errorf("cannot use keys below %s/: %w", s.setup.Root(), err))
+	} else if err != nil {
+		return err
+	}
+	for _, feature := range []struct {
+		name         string
+		probe        func(rueidis.Client) error
+		capabilities []driver.Capability
+	}{
+		{"scripts", probeScripts, []driver.Capability{
+			driver.CapabilityCompareAndSet, driver.CapabilityTransaction, driver.CapabilityCreateSequential,
+			driver.CapabilityCreateEphemeral, driver.CapabilityEphemeralSequential, driver.CapabilityWatch,
+		}},
+		{"watches and waits", s.probeNotifications, []driver.Capability{driver.CapabilityWatch, driver.CapabilityAwait}},
+		{"watches", s.probeWatch, []driver.Capability{driver.CapabilityWatch}},
+	} {
+		missing := slices.DeleteFunc(feature.capabilities, func(c driver.Capability) bool { return slices.Contains(g.Lacks, c) })
+		if len(missing) == 0 {
+			continue
+		}
+		switch err := feature.probe(client); {
+		case err == nil:
+		case driver.Classify(classify(err)) != driver.Other:
+			return err
+		default:
+			g.Lacks = append(g.Lacks, missing...)
+			g.Notes = append(g.Notes, fmt.Sprintf("no %s: %v", feature.name, cmp.Or(errors.Unwrap(err), err)))
+		}
+	}
+	return nil
+}
+
+func probeScripts(client rueidis.Client) error {
+	return client.Do(background, client.B().Eval().Script("return 0").Numkeys(0).Build()).Error()
+}
+
+// probeWatch tries the pattern and the channel that a watch needs.
+func (s *store) probeWatch(client rueidis.Client) error {
+	conn, release := client.Dedicate()
+	defer release()
+	channel := s.private("watch") + "/" + newID()
+	return cmp.Or(
+		conn.Do(background, conn.B().Publish().Channel(channel).Message("").Build()).Error(),
+		s.subscribeBelow(background, conn, s.private("probe")+"/"))
+}
+
+// firstError returns the first error of a pipeline. A nil reply is not an error.
+func firstError(replies []rueidis.RedisResult) error {
+	for _, reply := range replies {
+		if err := reply.Error(); err != nil && !rueidis.IsRedisNil(err) {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,163 @@
+package redis
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/redis/rueidis"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// events are the classes of keyspace notifications that watches and waits need: see
+// notify-keyspace-events in redis.conf.
+const events = "K$gxen"
+
+var errNoNotifications = driver.Classed(driver.Other, fmt.Errorf("the server sends too few keyspace notifications: set its notify-keyspace-events to %s", events))
+
+// subscription is a pooled connection that receives messages.
+type subscription struct {
+	conn     rueidis.DedicatedClient
+	messages chan rueidis.PubSubMessage
+	broken   <-chan error
+	closed   chan struct{}
+	release  func()
+	timeout  time.Duration
+}
+
+// close unsubscribes and returns the connection to the pool, or closes it if the server
+// does not reply.
+func (sub *subscription) close() {
+	close(sub.closed)
+	defer time.AfterFunc(sub.timeout, sub.conn.Close).Stop()
+	sub.release()
+}
+
+// listen subscribes to a channel and, unless prefix is empty, to the notifications of the
+// keys below it. It returns within the timeout of an operation, although the client
+// library's pool heeds no context.
+func (s *store) listen(ctx context.Context, channel, prefix string) (*subscription, error) {
+	within, cancel := context.WithTimeout(ctx, s.setup.Timeout)
+	defer cancel()
+	var sub *subscription
+	done := make(chan error)
+	go func() {
+		sub = s.newSubscription()
+		err := s.subscribe(within, sub.conn, channel, prefix)
+		select {
+		case done <- err:
+			if err == nil {
+				return
+			}
+		case <-within.Done():
+		}
+		sub.close()
+	}()
+	var err error
+	select {
+	case err = <-done:
+		if err == nil {
+			return sub, nil
+		}
+	case <-within.Done():
+	}
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if within.Err() != nil {
+		err = driver.ErrTimeout
+	}
+	if err = classify(err); driver.Classify(err) != driver.Other {
+		s.suspectPrimary()
+	}
+	return nil, err
+}
+
+func (s *store) newSubscription() *subscription {
+	sub := &subscription{messages: make(chan rueidis.PubSubMessage, buffer), closed: make(chan struct{}), timeout: s.setup.Timeout}
+	sub.conn, sub.release = s.shared.Dedicate()
+	sub.broken = sub.conn.SetPubSubHooks(rueidis.PubSubHooks{OnMessage: func(m rueidis.PubSubMessage) {
+		select {
+		case sub.messages <- m:
+		case <-sub.closed:
+		}
+	}})
+	return sub
+}
+
+func (s *store) subscribe(ctx context.Context, conn rueidis.DedicatedClient, channel, prefix string) error {
+	if err := conn.Do(ctx, conn.B().Subscribe().Channel(channel).Build()).Error(); err != nil {
+		return err
+	}
+	if prefix != "" {
+		if err := s.subscribeBelow(ctx, conn, prefix); err != nil {
+			return err
+		}
+	}
+	return s.enableNotifications(ctx)
+}
+
+// subscribeBelow subscribes to the notifications of at least the keys below a prefix.
+// An ACL allows a pattern only if it lists that very pattern, so a user who is confined
+// to the root must subscribe to all of it.
+func (s *store) subscribeBelow(ctx context.Context, conn rueidis.DedicatedClient, prefix string) error {
+	root := s.setup.Root() + "/"
+	below := strings.HasPrefix(prefix, root)
+	if !below || !s.rootPattern.Load() {
+		err := conn.Do(ctx, conn.B().Psubscribe().Pattern(keyspace+prefix+"*").Build()).Error()
+		if !below || errorCode(err) != "NOPERM" {
+			return err
+		}
+		s.rootPattern.Store(true)
+	}
+	return conn.Do(ctx, conn.B().Psubscribe().Pattern(keyspace+root+"*").Build()).Error()
+}
+
+// enableNotifications turns keyspace notifications on at a deployed primary, where they
+// are off until needed because they slow every write. At an external primary it only
+// checks that they are on.
+func (s *store) enableNotifications(ctx context.Context) (err error) {
+	if s.notifies.Load() {
+		return nil
+	}
+	s.enabling.Lock()
+	defer s.enabling.Unlock()
+	switch {
+	case s.notifies.Load():
+	case s.setup.External:
+		err = s.visit(ctx, s.primary(), s.probeNotifications)
+	default:
+		err = s.shared.Do(ctx, s.shared.B().ConfigSet().ParameterValue().ParameterValue("notify-keyspace-events", events).Build()).Error()
+	}
+	s.notifies.Store(err == nil)
+	return err
+}
+
+// probeNotifications lets a key of its own expire and checks the notifications for it.
+// Hosted servers do not offer CONFIG GET.
+func (s *store) probeNotifications(client rueidis.Client) error {
+	key := s.private("probe") + "/" + newID()
+	conn, release := client.Dedicate()
+	defer release()
+	var received sync.Map
+	conn.SetPubSubHooks(rueidis.PubSubHooks{OnMessage: func(m rueidis.PubSubMessage) { received.Store(m.Message, true) }})
+	do := func(command rueidis.Completed) error { return conn.Do(background, command).Error() }
+	err := cmp.Or(do(conn.B().Subscribe().Channel(keyspace+key).Build()), do(conn.B().Set().Key(key).Value("").PxMilliseconds(1).Build()))
+	for exists := true; exists && err == nil; time.Sleep(time.Millisecond) {
+		exists, err = conn.Do(background, conn.B().Exists().Key(key).Build()).AsBool()
+	}
+	// All notifications arrive before the reply to a later command.
+	if err := cmp.Or(err, do(conn.B().Exists().Key(key).Build())); err != nil {
+		return err
+	}
+	for _, event := range []string{created, set, "expire", "expired"} { // the classes n, $, g and x
+		if _, ok := received.Load(event); !ok {
+			return errNoNotifications
+		}
+	}
+	return nil
+}
