@@ -246,7 +246,11 @@ func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarante
 	if len(lacks) == 0 {
 		return nil
 	}
-	return &Refused{fmt.Sprintf("workload %s needs the operation %s, and %s %s", r.Workload, lacks[0].What, r.where(), lacks[0].But)}
+	reason := fmt.Sprintf("workload %s needs the operation %s, and %s %s", r.Workload, lacks[0].What, r.where(), lacks[0].But)
+	if len(r.Endpoints) > 0 && len(g.Lacks) > 0 && len(g.Notes) > 0 { // the notes name the missing setting or permission
+		reason += " (" + strings.Join(g.Notes, "; ") + ")"
+	}
+	return &Refused{reason}
 }
 
 // where names a run's store as it is deployed.
