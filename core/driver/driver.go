@@ -226,4 +226,5 @@ const (
 	SessionLost    IncidentKind = "session-lost"    // its connection broke; the session may live on
 	SessionResumed IncidentKind = "session-resumed" // it is connected again
 	SessionExpired IncidentKind = "session-expired" // the store has given it up; a new one takes its place
+	SessionAdded   IncidentKind = "session-added"   // it has reached a limit of the store, and the driver has opened an extra one for it
 )

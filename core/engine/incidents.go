@@ -79,6 +79,9 @@ func (i *incidents) warnings() []string {
 	if n := i.counts[driver.SessionLost]; n > 0 {
 		warnings = append(warnings, fmt.Sprintf("sessions lost their connection %d times%s", n, i.where()))
 	}
+	if n := i.counts[driver.SessionAdded]; n > 0 {
+		warnings = append(warnings, fmt.Sprintf("the driver opened extra sessions %d times, because a session had as many ephemeral keys as the store can hold in one", n))
+	}
 	if i.total > incidentsKept {
 		warnings = append(warnings, fmt.Sprintf("only the first %d of %d incidents are among the events", incidentsKept, i.total))
 	}

@@ -19,5 +19,6 @@ func (s *session) Abandon() error {
 		conn.Close()
 	}
 	s.disconnect()
+	s.endExtra((*session).Abandon)
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/go-zookeeper/zk"
 
@@ -16,14 +17,22 @@ import (
 // limit.
 const cleanAtOnce = 500
 
+// cleanRequestTimeout is the least timeout of a request of Clean. ZooKeeper returns all
+// children of a znode in one answer, which can take longer than a measured operation may.
+const cleanRequestTimeout = time.Minute
+
+// deleteOverhead is the size of a delete in a multi request, without its path.
+const deleteOverhead = 17
+
 // Clean removes the directory of the prefix with all that is in it, and the
 // directories above that are left empty.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
-	opened, err := s.session(ctx, 0)
-	if err != nil {
+	opened := newSession(s, 0)
+	opened.guard = driver.NewGuard(max(s.setup.Timeout, cleanRequestTimeout), opened.breakOff)
+	defer opened.Close()
+	if err := opened.connect(ctx); err != nil {
 		return err
 	}
-	defer opened.Close()
 	dir := strings.TrimSuffix(string(prefix), "/")
 	if err := opened.Sync(ctx); err != nil {
 		return err
@@ -31,8 +40,9 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	if err := opened.empty(ctx, dir); err != nil {
 		return err
 	}
-	for _, dir := range []string{dir, root} { // the other is made when a store is opened
+	for _, dir := range []string{dir, s.setup.Root()} { // the other is made when a store is opened
 		for removed := true; removed && dir != "/"; dir = path.Dir(dir) {
+			var err error
 			if removed, err = opened.removeDirectory(ctx, dir); err != nil {
 				return err
 			}
@@ -48,14 +58,16 @@ func (s *session) empty(ctx context.Context, dir string) error {
 		if err != nil || len(children) == 0 {
 			return err
 		}
-		if slices.Contains(children, dirSign) {
+		if s.deep(dir, children) {
 			for _, child := range children {
 				if err := s.empty(ctx, path.Join(dir, child)); err != nil {
 					return err
 				}
 			}
 		}
-		for some := range slices.Chunk(children, cleanAtOnce) {
+		longest := len(slices.MaxFunc(children, func(a, b string) int { return len(a) - len(b) }))
+		fit := s.store.transactionLimit / (len(dir) + 1 + longest + deleteOverhead)
+		for some := range slices.Chunk(children, max(1, min(cleanAtOnce, fit))) {
 			var requests []any
 			for _, child := range some {
 				requests = append(requests, &zk.DeleteRequest{Path: path.Join(dir, child), Version: -1})
@@ -74,6 +86,9 @@ func (s *session) removeDirectory(ctx context.Context, dir string) (removed bool
 	if errors.Is(err, driver.ErrNotFound) {
 		return true, nil
 	}
+	if errors.Is(err, zk.ErrNoAuth) {
+		return false, nil
+	}
 	if err != nil || string(value) != dirMark {
 		return false, err
 	}
@@ -87,6 +102,9 @@ func (s *session) removeDirectory(ctx context.Context, dir string) (removed bool
 	}
 	err = s.multi(ctx, append(requests, &zk.DeleteRequest{Path: dir, Version: -1})...)
 	if errors.Is(err, driver.ErrConflict) || errors.Is(err, driver.ErrNotFound) { // others are at work in it
+		return false, nil
+	}
+	if errors.Is(err, zk.ErrNoAuth) && strings.HasPrefix(s.store.setup.Root()+"/", dir+"/") { // its parent is outside the key prefix
 		return false, nil
 	}
 	return err == nil, err

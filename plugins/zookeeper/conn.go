@@ -3,8 +3,10 @@ package zookeeper
 import (
 	"bufio"
 	"crypto/tls"
+	"encoding/binary"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -26,13 +28,17 @@ type line struct {
 	severed chan struct{}
 	closed  chan struct{}
 	closing sync.Once
-	opening bool        // the answer to the session's handshake has not come yet
-	openBy  time.Time   // the deadline of that answer
-	ended   func(error) // is told how reading ended; nil: nobody is
+	opening bool          // the answer to the session's handshake has not come yet
+	openBy  time.Time     // the deadline of that answer
+	granted *atomic.Int64 // receives the session timeout in that answer
+	ended   func(error)   // is told how reading ended; nil: nobody is
 }
 
-func newLine(conn net.Conn, openBy time.Time) *line {
-	return &line{Conn: conn, opening: true, openBy: openBy, ahead: bufio.NewReaderSize(conn, readAhead), severed: make(chan struct{}), closed: make(chan struct{})}
+func newLine(conn net.Conn, openBy time.Time, granted *atomic.Int64) *line {
+	return &line{
+		Conn: conn, opening: true, openBy: openBy, granted: granted,
+		ahead: bufio.NewReaderSize(conn, readAhead), severed: make(chan struct{}), closed: make(chan struct{}),
+	}
 }
 
 // SetReadDeadline sets when a read ends, about.
@@ -67,9 +73,29 @@ func (l *line) cut() {
 	raw.Close()
 }
 
-func (l *line) Read(b []byte) (int, error) {
-	n, err := l.ahead.Read(b)
-	l.opening = false
+// peekHandshake reads the granted session timeout, which the client library does not
+// expose. It also keeps the library from allocating whatever length the first bytes of
+// another protocol happen to spell.
+func (l *line) peekHandshake() error {
+	const longest = 256
+	head, err := l.ahead.Peek(12) // length, protocol version, timeout
+	if err != nil {
+		return err
+	}
+	if binary.BigEndian.Uint32(head) > longest {
+		return otherProtocol(string(head))
+	}
+	l.granted.Store(int64(binary.BigEndian.Uint32(head[8:])) * int64(time.Millisecond))
+	return nil
+}
+
+func (l *line) Read(b []byte) (n int, err error) {
+	if l.opening {
+		l.opening, err = false, l.peekHandshake()
+	}
+	if err == nil {
+		n, err = l.ahead.Read(b)
+	}
 	if err != nil {
 		if l.ended != nil {
 			l.ended(err)

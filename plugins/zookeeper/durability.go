@@ -1,6 +1,7 @@
 package zookeeper
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,43 +17,30 @@ import (
 // adminPort is where servers answer over HTTP, unless they are told otherwise.
 const adminPort = 8080
 
-// asked says where a write is when servers acknowledge it that others have started, as
-// they tell it themselves, or why that is not known; and whether there is but one.
-func asked(ctx context.Context, setup driver.Setup) (kept driver.Durability, alone bool, note string) {
-	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
-	defer cancel()
-	s, err := newStore(setup)
-	if err == nil {
-		state, _ := s.ask(ctx, setup.Endpoints[0], "srvr")
-		alone = strings.Contains(state, "Mode: standalone")
-		if !setup.Bool("sync") { // whoever runs them has said so
-			return driver.DurableMemory, alone, ""
-		}
-		kept, err = s.whereKept(ctx)
-	}
-	if err != nil {
-		return driver.NotKnown, alone, fmt.Sprintf("whether the servers sync their logs is not known: %v", err)
-	}
-	return kept, alone, ""
-}
+// notWhitelisted is in the answer to a four-letter word that a server does not allow.
+const notWhitelisted = "not in the whitelist"
 
-// whereKept asks every server, any of which may be of the majority that a write waits
-// for.
+// whereKept asks every voting server, any of which may be in the majority that a write
+// waits for.
 func (s *store) whereKept(ctx context.Context) (driver.Durability, error) {
-	voters := 0
-	for i, endpoint := range s.setup.Endpoints {
+	voters, quorum := 0, ""
+	for _, endpoint := range s.setup.Endpoints {
 		m, err := s.written(ctx, endpoint)
 		switch {
 		case err != nil:
 			return "", fmt.Errorf("%s does not tell: %w", endpoint, err)
+		case m["server_state"] == "observer":
+			continue
 		case m["cnt_fsynctime"] == "0":
 			return driver.DurableMemory, nil
-		case m["server_state"] != "observer":
-			voters++
 		}
-		if of := m["quorum_size"]; i == len(s.setup.Endpoints)-1 && of != "" && of != strconv.Itoa(voters) {
-			return "", fmt.Errorf("there are %s servers, and %d of them among the endpoints", of, voters)
-		}
+		voters, quorum = voters+1, cmp.Or(m["quorum_size"], quorum)
+	}
+	switch {
+	case voters == 0:
+		return "", errors.New("all endpoints are observers")
+	case quorum != "" && quorum != strconv.Itoa(voters):
+		return "", fmt.Errorf("there are %s servers, and %d of them among the endpoints", quorum, voters)
 	}
 	return driver.DurableFsync, nil
 }
@@ -65,32 +53,55 @@ func (s *store) written(ctx context.Context, endpoint string) (map[string]string
 		switch {
 		case err != nil:
 			return nil, err
+		case m["server_state"] == "observer": // it need not keep a log
+			return m, nil
 		case m["cnt_fsynctime"] == "" || m["cnt_sync_processor_queue_flush_time_ms"] == "":
 			return nil, errors.New("it publishes no metrics of its log")
 		case m["cnt_sync_processor_queue_flush_time_ms"] != "0":
 			return m, nil
 		}
-		if err := s.knock(ctx); err != nil {
+		opened, err := s.session(ctx, 0)
+		if err != nil {
+			return nil, err
+		}
+		err = opened.Sync(ctx) // a transaction that changes nothing
+		opened.pause(ctx)
+		opened.Close()
+		if err != nil {
 			return nil, err
 		}
 	}
 }
 
-// metrics are what a server publishes for monitoring: by a four-letter word, which it
-// may not be set to answer, or else over HTTP.
+// metrics returns a server's metrics.
 func (s *store) metrics(ctx context.Context, endpoint string) (map[string]string, error) {
-	answer, err := s.ask(ctx, endpoint, "mntr")
+	return s.query(ctx, endpoint, "mntr", "monitor")
+}
+
+// fields parses the answer to a four-letter word: lines of a name and a value.
+func fields(answer string) map[string]string {
+	m := map[string]string{}
+	for line := range strings.Lines(answer) {
+		if i := strings.IndexAny(line, "\t="); i > 0 {
+			m[strings.TrimPrefix(line[:i], "zk_")] = strings.TrimSpace(line[i+1:])
+		}
+	}
+	return m
+}
+
+// query sends a four-letter word, or if that is not whitelisted the same command to the
+// admin server.
+func (s *store) query(ctx context.Context, endpoint, word, adminCommand string) (map[string]string, error) {
+	answer, err := s.ask(ctx, endpoint, word)
 	if err != nil {
 		return nil, err
 	}
-	m := map[string]string{}
-	for line := range strings.Lines(answer) {
-		if name, value, ok := strings.Cut(strings.TrimSpace(line), "\t"); ok {
-			m[strings.TrimPrefix(name, "zk_")] = value
-		}
-	}
+	m := fields(answer)
 	if len(m) > 0 {
 		return m, nil
+	}
+	if !strings.Contains(answer, notWhitelisted) {
+		return nil, fmt.Errorf("it answers %s with %.60q", word, strings.TrimSpace(answer))
 	}
 	host, port, err := net.SplitHostPort(endpoint)
 	if err != nil {
@@ -101,10 +112,10 @@ func (s *store) metrics(ctx context.Context, endpoint string) (map[string]string
 		err = errors.New("that is another server")
 	}
 	if err == nil {
-		m, err = command(ctx, admin, "monitor")
+		m, err = command(ctx, admin, adminCommand)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("it does not answer the word mntr (4lw.commands.whitelist), nor at %s: %w", admin, err)
+		return nil, fmt.Errorf("it does not answer the word %s (4lw.commands.whitelist), nor at %s: %w", word, admin, err)
 	}
 	return m, nil
 }

@@ -66,7 +66,7 @@ func TestTLS(t *testing.T) {
 	promises(t, outside(t, deployed, with(files.CA, files.Certificate, files.Key)), driver.DurableFsync, driver.Linearizable, "")
 	refused(t, "certificate signed by unknown authority", outside(t, deployed, with(others.CA, files.Certificate, files.Key)))
 	refused(t, "zookeeper.tls-cert and zookeeper.tls-key", outside(t, deployed, with(files.CA, others.Certificate, others.Key)))
-	refused(t, "no ZooKeeper server serves at "+deployed.Endpoints()[0]+": it accepts connections and ends them before a session is open: perhaps ", outside(t, deployed, quick()))
+	refused(t, "zookeeper at "+deployed.Endpoints()[0]+": it speaks TLS: set the option zookeeper.tls-ca", outside(t, deployed, quick()))
 }
 
 func TestPasswords(t *testing.T) {
@@ -113,13 +113,13 @@ func TestMoreSessionsThanAServerTakes(t *testing.T) {
 	}}
 	deployed := deploy(t, few, driver.Setup{Options: quick()})
 	store := open(t, outside(t, deployed, quick()))
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for number := range 3 {
 		store.must(t, number)
 	}
 	_, err := store.Session(ctx, 3)
-	want := "it accepts connections and ends them before a session is open: perhaps it has lost the majority of its ensemble, or it has as many connections of this address as it takes (maxClientCnxns, 60 by default; this is session 4), or it speaks TLS (see the option zookeeper.tls-ca)"
+	want := "it closes connections without an answer: it has probably reached its limit of connections from one address (maxClientCnxns, 60 by default; this is session 4)"
 	if err == nil || err.Error() != want {
 		t.Errorf("%v\nwant %s", err, want)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -47,7 +48,7 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 		nodes = append(nodes, driver.Node{
 			Name:     driver.NodeName(i),
 			Endpoint: client,
-			Command:  append([]string{java}, arguments(setup, jars)...),
+			Command:  append([]string{java}, arguments(setup, jars, places)...),
 			Files: map[string]string{
 				"zoo.cfg":          configuration(setup, places, i),
 				"data/myid":        strconv.Itoa(i+1) + "\n",
@@ -64,7 +65,7 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 
 // arguments name the node's folder by a dot: it is where the server runs, and
 // whatever its name has in it stands in no class path and no file.
-func arguments(setup driver.Setup, jars string) []string {
+func arguments(setup driver.Setup, jars string, places []driver.Place) []string {
 	forceSync := "yes"
 	if !setup.Bool("sync") {
 		forceSync = "no"
@@ -78,12 +79,19 @@ func arguments(setup driver.Setup, jars string) []string {
 		"-Dzookeeper.admin.enableServer=false",
 		"-Dzookeeper.jmx.log4j.disable=true",
 		"-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-		"-Djava.net.preferIPv4Stack=true",
 		"-XX:+ExitOnOutOfMemoryError",
 		"-XX:-UsePerfData", // leaves no file outside of the node's folder
 	}
+	if !slices.ContainsFunc(places, mayBeIPv6) {
+		args = append(args, "-Djava.net.preferIPv4Stack=true") // which disables IPv6
+	}
 	args = append(args, strings.Fields(setup.Option("jvm-flags"))...)
 	return append(args, mainClass, "zoo.cfg")
+}
+
+// mayBeIPv6 reports whether a node's host is an IPv6 address or a name.
+func mayBeIPv6(place driver.Place) bool {
+	return place.Host != "" && net.ParseIP(place.Host).To4() == nil
 }
 
 // configuration is the zoo.cfg of the node at an index. What it does not set
@@ -98,7 +106,7 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	set("clientPortAddress", places[index].Host)
 	set("clientPort", places[index].Ports[0])
 	set("maxClientCnxns", 0) // all threads come from one address
-	set("4lw.commands.whitelist", "srvr,ruok,mntr")
+	set("4lw.commands.whitelist", "srvr,ruok,mntr,conf,envi")
 	if len(places) > 1 {
 		for i, place := range places {
 			set(fmt.Sprintf("server.%d", i+1), fmt.Sprintf("%s:%d", place.Address(1), place.Ports[2]))

@@ -8,8 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/go-zookeeper/zk"
-
 	"github.com/benchctl/benchctl/core/driver"
 )
 
@@ -128,7 +126,7 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 		conn.Close()
 		return nil, net.ErrClosed
 	}
-	s.line, s.server = newLine(conn, deadline), address
+	s.line, s.server = newLine(conn, deadline, &s.granted), address
 	s.line.ended = func(err error) {
 		s.online.Store(false)
 		s.readEnded(err)
@@ -140,23 +138,20 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 }
 
 // awaitConnection waits until the session is connected, or a round of endpoints has failed.
-func (s *session) awaitConnection(ctx context.Context) error {
+func (s *session) awaitConnection(ctx context.Context) (connected bool) {
 	s.mu.Lock()
 	changed := s.changed
 	s.mu.Unlock()
 	if s.online.Load() {
-		return nil
+		return true
 	}
 	select {
 	case <-changed:
 	case <-s.done:
 	case <-ctx.Done():
-		return zk.ErrConnectionClosed
+		return false
 	}
-	if !s.online.Load() {
-		return zk.ErrNoServer
-	}
-	return nil
+	return s.online.Load()
 }
 
 // wakeWaiters ends the calls of awaitConnection. The caller holds s.mu.

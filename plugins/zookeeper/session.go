@@ -30,6 +30,10 @@ type session struct {
 	stuck  atomic.Bool     // the operation in flight waits in the client library's queue
 	made   map[string]bool // parents known to exist
 
+	granted atomic.Int64 // the session timeout that the server chose, in nanoseconds
+	owned   ephemerals
+	extra   []*session // own the ephemeral znodes that do not fit in this session; appended to under mu
+
 	life    context.Context // of dials and probes; it outlasts the request to close the session
 	release context.CancelFunc
 
@@ -53,6 +57,7 @@ func newSession(s *store, first int) *session {
 	opened := &session{
 		store: s, number: first, synced: s.setup.Reads == driver.Linearizable,
 		made: map[string]bool{}, watches: map[*watch]struct{}{},
+		owned:       ephemerals{paths: map[string]struct{}{}},
 		established: make(chan struct{}), changed: make(chan struct{}), done: make(chan struct{}),
 	}
 	opened.hosts = &hostProvider{session: opened, next: first % len(s.setup.Endpoints)}
@@ -85,6 +90,8 @@ func (s *session) connect(ctx context.Context) error {
 	}
 	failed := time.NewTicker(lookEvery)
 	defer failed.Stop()
+	slow := time.NewTicker(diagnoseEvery)
+	defer slow.Stop()
 	for {
 		select {
 		case <-s.established:
@@ -97,6 +104,13 @@ func (s *session) connect(ctx context.Context) error {
 			return net.ErrClosed
 		case <-ctx.Done():
 			return s.noSession()
+		case <-slow.C:
+			if !s.store.setup.External {
+				continue
+			}
+			if err := s.diagnose(ctx); err != nil && !s.online.Load() {
+				return err
+			}
 		case <-failed.C:
 			if err := s.dialError(); driver.IsRefused(err) {
 				return err
@@ -163,6 +177,9 @@ func (s *session) pause(ctx context.Context) {
 	}
 }
 
+// errOffline is the cause of an operation that was never sent.
+var errOffline = errors.New("no server accepts the session")
+
 // begin is called before every operation, and end after it.
 func (s *session) begin(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
@@ -172,10 +189,15 @@ func (s *session) begin(ctx context.Context) error {
 	if s.online.Load() {
 		return nil
 	}
-	if err := s.awaitConnection(ctx); err != nil {
-		return s.end(err)
+	if s.awaitConnection(ctx) {
+		return nil
 	}
-	return nil
+	over := s.guard.End()
+	s.stuck.Store(false)
+	if over != nil {
+		return fmt.Errorf("%w: %w", over, errOffline)
+	}
+	return driver.Classed(driver.Unavailable, errOffline)
 }
 
 func (s *session) end(err error) error {
@@ -196,21 +218,9 @@ func (s *session) Create(ctx context.Context, key, value []byte) error {
 	return err
 }
 
-// CreateEphemeral creates a znode that vanishes with the session.
-func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
-	_, err := s.create(ctx, string(key), value, zk.FlagEphemeral)
-	return err
-}
-
 // CreateSequential lets the server number a znode.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
 	return s.create(ctx, string(prefix), value, zk.FlagSequence)
-}
-
-// CreateEphemeralSequential lets the server number a znode that vanishes with
-// the session.
-func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	return s.create(ctx, string(prefix), value, zk.FlagEphemeralSequential)
 }
 
 func (s *session) create(ctx context.Context, key string, value []byte, flags int32) (string, error) {
@@ -302,7 +312,12 @@ func (s *session) Delete(ctx context.Context, key []byte) error {
 	if err := s.begin(ctx); err != nil {
 		return err
 	}
-	return s.end(s.zk().Delete(string(key), -1))
+	znode := string(key)
+	err := s.zk().Delete(znode, -1)
+	if err == nil {
+		s.disown(znode)
+	}
+	return s.end(err)
 }
 
 // Sync returns once the session's server has applied all that was acknowledged
@@ -312,7 +327,10 @@ func (s *session) Sync(ctx context.Context) error {
 	if err := s.begin(ctx); err != nil {
 		return err
 	}
-	_, err := s.zk().Multi(&zk.CheckVersionRequest{Path: "/", Version: -1})
+	_, err := s.zk().Multi(&zk.CheckVersionRequest{Path: s.store.setup.Root(), Version: -1})
+	if errors.Is(err, zk.ErrNoNode) { // a check that fails is a transaction too
+		err = nil
+	}
 	return s.end(err)
 }
 
@@ -332,6 +350,7 @@ func (s *session) Close() error {
 		conn.Close()
 	}
 	s.disconnect()
+	s.endExtra((*session).Close)
 	return nil
 }
 

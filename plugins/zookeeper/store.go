@@ -1,6 +1,7 @@
 package zookeeper
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -27,11 +28,15 @@ type store struct {
 	acl            []zk.ACL // of what the sessions create
 	adminPort      int
 	silent         sync.Map // the set of endpoints that sessions skip: see suspect
+	// transactionLimit is the most bytes of paths in one transaction.
+	transactionLimit int
+	heap             heapOf
 }
 
 // newStore is not connected yet.
 func newStore(setup driver.Setup) (*store, error) {
 	s := &store{setup: setup, acl: zk.WorldACL(zk.PermAll), adminPort: adminPort}
+	s.transactionLimit = min(largestValue(setup), usualRequest-requestOverhead)
 	var err error
 	if s.tls, err = setup.TLS(); err != nil {
 		return nil, err
@@ -57,18 +62,23 @@ func (zookeeper) Open(ctx context.Context, setup driver.Setup) (driver.Store, er
 	return s, nil
 }
 
-// Everything that benchctl writes lies below root.
-const root = "/benchctl"
-
-// knock opens a session and creates a key. A wrong password shows only there:
-// the server takes any, as the name of somebody who may do little.
+// knock opens a session and tries each permission that a run needs on the key prefix. A
+// wrong password shows only there: the server accepts any, as an identity without rights.
 func (s *store) knock(ctx context.Context) error {
 	opened, err := s.session(ctx, 0)
 	if err != nil {
 		return err
 	}
 	defer opened.Close()
-	err = opened.CreateEphemeral(ctx, fmt.Appendf(nil, "%s/open-%d", root, opened.zk().SessionID()), nil)
+	root := s.setup.Root()
+	key := fmt.Appendf(nil, "%s/open-%d", root, opened.zk().SessionID())
+	err = opened.CreateEphemeral(ctx, key, nil)
+	if err == nil {
+		err = cmp.Or(opened.Delete(ctx, key), opened.Sync(ctx))
+		if errors.Is(err, zk.ErrNoAuth) {
+			return driver.Refused(fmt.Errorf("the ACL of %s must grant create, read and delete, and lacks read or delete", root))
+		}
+	}
 	if errors.Is(err, zk.ErrNoAuth) {
 		if s.user == "" {
 			return driver.Refused(fmt.Errorf("it needs a user and password to write below %s: see the option zookeeper.credentials", root))
@@ -122,18 +132,22 @@ func refusal(err error) error {
 	return err
 }
 
-// Version asks a server for its version by a four-letter word.
+// Version returns the product and version in the first answer to srvr.
 func (s *store) Version(ctx context.Context) (string, error) {
-	var err error
+	err := errors.New("no endpoint serves")
 	for _, endpoint := range s.setup.Endpoints {
-		var answer string
-		if answer, err = s.ask(ctx, endpoint, "srvr"); err != nil {
+		if _, silent := s.silent.Load(endpoint); silent {
 			continue
 		}
-		if _, version, ok := strings.Cut(answer, "Zookeeper version: "); ok {
+		ctx, cancel := context.WithTimeout(ctx, driver.AskWithin/time.Duration(len(s.setup.Endpoints)))
+		answer, failed := s.ask(ctx, endpoint, "srvr")
+		cancel()
+		err = cmp.Or(failed, err)
+		first, _, _ := strings.Cut(answer, "\n")
+		if product, version, ok := strings.Cut(first, " version: "); ok {
 			version, _, _ = strings.Cut(version, ",")
 			version, _, _ = strings.Cut(version, "-")
-			return "ZooKeeper " + version, nil
+			return strings.Replace(product, "Zookeeper", "ZooKeeper", 1) + " " + strings.TrimPrefix(version, "v"), nil
 		}
 	}
 	if s.setup.External {

@@ -12,7 +12,8 @@ import (
 
 // A directory is a znode that was made to be a parent. It has dirMark as its
 // value; one that has directories below it also has a child called dirSign, so
-// that List need look into children only where there may be more below.
+// that List need look into children only where there may be more below. The key
+// prefix may belong to the operator, so it gets no sign and neither do its parents.
 const (
 	dirMark = "\x00benchctl directory"
 	dirSign = "benchctl.tree"
@@ -23,12 +24,16 @@ func (s *session) makeParent(dir string) error {
 	if dir == "/" || s.made[dir] {
 		return nil
 	}
+	root := s.store.setup.Root()
+	if dir == root {
+		return s.makeRoot()
+	}
 	above := path.Dir(dir)
 	if err := s.makeParent(above); err != nil {
 		return err
 	}
 	for _, znode := range []string{path.Join(above, dirSign), dir} {
-		if s.made[znode] || znode == "/"+dirSign {
+		if s.made[znode] || znode == "/"+dirSign || znode == path.Join(root, dirSign) {
 			continue
 		}
 		if _, err := s.zk().Create(znode, []byte(dirMark), zk.FlagPersistent, s.store.acl); err != nil && !errors.Is(err, zk.ErrNodeExists) {
@@ -37,6 +42,36 @@ func (s *session) makeParent(dir string) error {
 		s.made[znode] = true
 	}
 	return nil
+}
+
+// makeRoot makes the key prefix unless it exists, which needs no permission on its parent.
+func (s *session) makeRoot() error {
+	root := s.store.setup.Root()
+	exists, _, err := s.zk().Exists(root)
+	if err != nil || exists {
+		return err
+	}
+	return s.makeMissing(root)
+}
+
+// makeMissing makes a directory and its missing parents, and touches none that exists.
+func (s *session) makeMissing(dir string) error {
+	_, err := s.zk().Create(dir, []byte(dirMark), zk.FlagPersistent, s.store.acl)
+	if errors.Is(err, zk.ErrNoNode) {
+		if err = s.makeMissing(path.Dir(dir)); err == nil {
+			_, err = s.zk().Create(dir, []byte(dirMark), zk.FlagPersistent, s.store.acl)
+		}
+	}
+	if errors.Is(err, zk.ErrNodeExists) {
+		return nil
+	}
+	return err
+}
+
+// deep reports whether a directory with these children may have directories in it.
+func (s *session) deep(dir string, children []string) bool {
+	root := s.store.setup.Root()
+	return dir == "/" || dir == root || strings.HasPrefix(root, dir+"/") || slices.Contains(children, dirSign)
 }
 
 // List returns the znodes below a directory: one request, and where there are
@@ -69,7 +104,7 @@ func (s *session) list(dir string, keys []string) ([]string, error) {
 		}
 		return nil, err
 	}
-	deep := dir == "/" || slices.Contains(children, dirSign)
+	deep := s.deep(dir, children)
 	for _, child := range children {
 		znode := path.Join(dir, child)
 		if !deep {

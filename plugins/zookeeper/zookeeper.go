@@ -19,6 +19,8 @@ import (
 const (
 	name    = "zookeeper"
 	version = "0.1.0" // of the driver
+
+	defaultSessionTimeout = 10 * time.Second
 )
 
 // Driver returns the driver.
@@ -38,7 +40,7 @@ func (zookeeper) Info() driver.Info {
 			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "how long a server waits for more writes to share an fsync (flushDelay)"},
 			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "transactions after which a server takes a snapshot (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "the unit of the servers' timeouts (tickTime)"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "10s", Help: "silence of a client after which its session and ephemeral keys vanish"},
+			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "silence of a client after which its session and ephemeral keys vanish"},
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
 		WatchCoalesces: true, // see Guarantees
@@ -51,7 +53,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		// One-shot watches see the state when they are set again, not all that led to it.
 		WatchCoalesces: true,
 	}
-	err := cmp.Or(setup.CheckEndpoints(2181), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
 	if err != nil {
 		return g, err
 	}
@@ -78,9 +80,12 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	}
 	alone := setup.Nodes == 1
 	if setup.External {
-		var note string
-		if g.Durability, alone, note = asked(ctx, setup); note != "" {
-			g.Notes = append(g.Notes, note)
+		s, err := newStore(setup)
+		if err == nil {
+			alone, err = s.inspect(ctx, &g)
+		}
+		if err != nil {
+			return g, err
 		}
 	} else if !synced(setup) {
 		g.Durability = driver.DurableMemory
@@ -95,7 +100,11 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	if setup.Reads == driver.Linearizable && !alone {
 		// docs/stores/zookeeper.md has what was measured.
 		g.Reads = driver.Sequential
-		g.Notes = append(g.Notes, "reads are not declared linearizable: at the leader a sync does not wait for what a follower has acknowledged a moment ago")
+		g.Notes = append(g.Notes, "reads are not declared linearizable: at the leader a sync does not wait for what a follower has acknowledged a moment ago",
+			"--reads sequential gives the same guarantee with one request")
+	}
+	if setup.Reads == driver.Sequential {
+		g.Notes = append(g.Notes, "each read is one request, without a sync")
 	}
 	return g, nil
 }
@@ -124,13 +133,16 @@ const (
 	mostRequest  = 1536 << 10
 )
 
+// requestOverhead is left free in a request or transaction for its header and key.
+const requestOverhead = 1023
+
 // largestValue is of a request, which has a key and what belongs to it, too.
 func largestValue(setup driver.Setup) int {
 	request := usualRequest
 	if n, err := strconv.ParseInt(property(setup, "jute.maxbuffer"), 0, 64); err == nil {
 		request = int(min(n, mostRequest))
 	}
-	return max(1, request-1023)
+	return max(1, request-requestOverhead)
 }
 
 // property returns what a JVM's flags set a property to. Of those that it is given the

@@ -170,6 +170,9 @@ func TestTheLeaderIsKilled(t *testing.T) {
 	deployed := deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: 2 * time.Second, Options: quick("session-timeout", "10s")})
 	all := outside(t, deployed, quick())
 	promises(t, all, driver.DurableFsync, driver.Sequential, "")
+	if g, err := Driver().Guarantees(t.Context(), all); err != nil || g.FailureDetection != "sync limit 2.5s (5 ticks of 500ms)" {
+		t.Errorf("%+v, %v", g, err)
+	}
 	all.Endpoints, all.Nodes = all.Endpoints[:1], 1
 	promises(t, all, driver.NotKnown, driver.Sequential, "there are 3 servers, and 1 of them among the endpoints")
 	store := open(t, deployed.Setup)

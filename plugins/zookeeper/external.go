@@ -1,0 +1,140 @@
+package zookeeper
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// member is what an endpoint of an external ensemble reports of itself.
+type member struct {
+	endpoint  string
+	mode      string // empty if it does not serve
+	sessionID int64  // of a trial session; 0 if none was opened
+	granted   time.Duration
+	err       error
+}
+
+// checkAddresses rejects endpoints that are not plain addresses.
+func checkAddresses(setup driver.Setup) error {
+	for _, endpoint := range setup.Endpoints {
+		switch {
+		case strings.Contains(endpoint, "://"):
+			return fmt.Errorf("endpoint %s has a scheme: write host:port, and set the option zookeeper.tls-ca for TLS", endpoint)
+		case strings.Contains(endpoint, "/"):
+			return fmt.Errorf("endpoint %s has a path: write host:port, and use --key-prefix instead of a chroot", endpoint)
+		}
+	}
+	return nil
+}
+
+// inspect fills in the guarantees that depend on an external ensemble, and reports whether
+// that is a single server. Servers that are down are left for Open to report.
+func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	members := s.members(ctx)
+	if err := checkMembers(members); err != nil {
+		return false, err
+	}
+	asked := s.setup.Duration(driver.OptionSessionTimeout)
+	if i := slices.IndexFunc(members, func(m member) bool { return m.sessionID != 0 && m.granted != asked }); i >= 0 {
+		clamped := fmt.Sprintf("%s grants a session timeout of %v instead of %v (minSessionTimeout, maxSessionTimeout)", members[i].endpoint, members[i].granted, asked)
+		if asked != defaultSessionTimeout { // the run would be archived under a value that it did not have
+			return false, fmt.Errorf("%s: set zookeeper.session-timeout=%v", clamped, members[i].granted)
+		}
+		g.Notes = append(g.Notes, clamped)
+	}
+	observers := 0
+	for _, m := range members {
+		alone = alone || m.mode == "standalone"
+		if m.mode == "observer" {
+			observers++
+		}
+	}
+	if observers > 0 {
+		g.Notes = append(g.Notes, fmt.Sprintf("observers, which do not vote, are %d of the %d endpoints", observers, len(members)))
+	}
+	if i := slices.IndexFunc(members, func(m member) bool { return m.mode != "" }); i >= 0 && !alone {
+		g.FailureDetection = s.configuredDetection(ctx, members[i].endpoint)
+	}
+	if !s.setup.Bool("sync") { // the operator has said so
+		g.Durability = driver.DurableMemory
+		return alone, nil
+	}
+	if i := slices.IndexFunc(members, func(m member) bool { return m.err != nil }); i >= 0 {
+		err = fmt.Errorf("%s does not tell: %w", members[i].endpoint, members[i].err)
+	} else {
+		g.Durability, err = s.whereKept(ctx)
+	}
+	if err != nil {
+		g.Durability = driver.NotKnown
+		g.Notes = append(g.Notes, fmt.Sprintf("whether the servers sync their logs is not known: %v", err))
+	}
+	return alone, nil
+}
+
+// members asks all endpoints for their role, and opens a trial session at each.
+func (s *store) members(ctx context.Context) []member {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin/2)
+	defer cancel()
+	members := make([]member, len(s.setup.Endpoints))
+	var asking sync.WaitGroup
+	for i, endpoint := range s.setup.Endpoints {
+		asking.Go(func() {
+			status, err := s.status(ctx, endpoint)
+			members[i] = member{endpoint: endpoint, mode: mode(status), err: err}
+			if err != nil || members[i].mode == "" {
+				return
+			}
+			only := &store{setup: s.setup, tls: s.tls}
+			only.setup.Endpoints = []string{endpoint}
+			if trial, err := only.session(ctx, 0); err == nil { // Open reports why it fails
+				members[i].sessionID, members[i].granted = trial.zk().SessionID(), time.Duration(trial.granted.Load())
+				trial.Close()
+			}
+		})
+	}
+	asking.Wait()
+	return members
+}
+
+// checkMembers rejects endpoints that are all unusable, or are not one ensemble.
+func checkMembers(members []member) error {
+	var endpoints []string
+	var causes []error
+	for _, m := range members {
+		endpoints, causes = append(endpoints, m.endpoint), append(causes, m.err)
+		for _, other := range members {
+			// Two addresses of one server are fine. Its session IDs count up from a base that
+			// has the server's start time above the lowest 16 bits.
+			apart := max(m.sessionID-other.sessionID, other.sessionID-m.sessionID) >= 1<<15
+			if m.mode == "standalone" && m.sessionID != 0 && other.sessionID != 0 && apart {
+				return fmt.Errorf("%s is a standalone server and shares no data with %s: name the servers of one ensemble", m.endpoint, other.endpoint)
+			}
+		}
+	}
+	if err := allRefused(endpoints, causes); err != nil {
+		return fmt.Errorf("%s at %s: %w", name, strings.Join(endpoints, ", "), err)
+	}
+	return nil
+}
+
+// configuredDetection reads the failure detection by the word conf. It is empty where that
+// is not whitelisted: the admin server does not report syncLimit.
+func (s *store) configuredDetection(ctx context.Context, endpoint string) string {
+	answer, _ := s.ask(ctx, endpoint, "conf")
+	settings := fields(answer)
+	ticks, _ := strconv.Atoi(settings["syncLimit"])
+	tick, _ := strconv.Atoi(settings["tickTime"])
+	if ticks <= 0 || tick <= 0 {
+		return ""
+	}
+	return failureDetection(ticks, time.Duration(tick)*time.Millisecond)
+}
