@@ -46,13 +46,15 @@ between those of a selection that differ in a key. For each metric there is a
 table with the median of each side, the difference from the first side with its
 95 % interval, p, and what it was computed of. Repeats of one experiment are
 compared within their blocks, so that what changes on the machine meanwhile is
-the same for both sides. Of sides with unequal guarantees none is called better.
+the same for both sides. Neither side is called better if they differ in a
+guarantee that the workload uses, or if only one is called in-process.
 
 A and B are selections as in ` + "`benchctl runs`" + `, each one word of the shell:
 quote those that are several. --fail-on makes the exit code 6 where a difference
 is surely beyond a threshold: p99>+10%, throughput<-5%, or of one operation or
-phase alone, set p99>+10%. --self splits runs of the same thing, and says how often
-this machine has them differ. The metrics are ` + strings.Join(comparison.MetricNames(), ", ") + `.`,
+phase alone, set p99>+10%. The exit code is 1 if a result of the baseline that a
+threshold names could not be judged. --self splits runs of the same thing, and says
+how often this machine has them differ. The metrics are ` + strings.Join(comparison.MetricNames(), ", ") + `.`,
 		Example: `  benchctl compare store:etcd store:zookeeper
   benchctl compare 'store:etcd nodes:1' 'store:etcd nodes:3'
   benchctl compare --by store --vs etcd workload:create-set-delete
@@ -207,12 +209,16 @@ func (a *app) printDifferences(all []*comparison.Differences, c *comparison.Comp
 // sayThresholds says what is beyond a threshold, and fails where that is sure.
 func (a *app) sayThresholds(checked []comparison.Checked) error {
 	var exceeded []string
+	isExceeded := func(c comparison.Checked) bool { return len(c.Exceeded) > 0 }
 	for _, c := range checked {
 		for _, what := range c.Unsure {
 			report.Notes(a.stderr, "!", []string{fmt.Sprintf("beyond %s, and not surely: %s", c.Threshold, what)})
 		}
 		for _, what := range c.Exceeded {
 			exceeded = append(exceeded, fmt.Sprintf("%s (%s)", what, c.Threshold))
+		}
+		if c.Unjudged != "" && slices.ContainsFunc(checked, isExceeded) { // otherwise it is the error
+			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s cannot be judged: %s", c.Threshold, c.Unjudged)})
 		}
 		if c.Blind() {
 			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s is not exceeded, which says little: %s", c.Threshold, c.Hidden())})

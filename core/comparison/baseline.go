@@ -29,7 +29,10 @@ func Against(ctx context.Context, baseline, from Archived, e *selection.Expressi
 		ids, lacking, err := Find(ctx, archive, e)
 		if err == nil {
 			both[i].Latency = true
-			err = both[i].read(ctx, archive, Sided, ids)
+			err = both[i].read(ctx, archive.Source, Sided, ids) // Archived would hide Lenient
+		}
+		for n, damaged := range both[i].Damaged {
+			both[i].Damaged[n] = archive.Name + ": " + damaged
 		}
 		var none *NoRuns
 		if errors.As(err, &none) {
@@ -114,7 +117,7 @@ func renumbered[T any](of map[int64]T, by int64) map[int64]T {
 // with adds what was measured elsewhere, under other numbers.
 func (m Measured) with(more Measured) Measured {
 	m.Runs, m.Summaries, m.Failures = append(m.Runs, more.Runs...), append(m.Summaries, more.Summaries...), append(m.Failures, more.Failures...)
-	m.Faults = append(m.Faults, more.Faults...)
+	m.Faults, m.Damaged = append(m.Faults, more.Faults...), append(m.Damaged, more.Damaged...)
 	m.Verified, m.Offered, m.Costs = joined(m.Verified, more.Verified), joined(m.Offered, more.Offered), joined(m.Costs, more.Costs)
 	m.Environments, m.Definitions = joined(m.Environments, more.Environments), joined(m.Definitions, more.Definitions)
 	return m

@@ -198,7 +198,7 @@ func Of(m Measured) (*Comparison, error) {
 			run.group = i
 		}
 	}
-	rows := make([][]*Row, len(workloads))
+	rows, used, ops := make([][]*Row, len(workloads)), make([]usage, len(workloads)), usages{}
 	all := make([]Row, 0, len(m.Summaries)) // one piece of memory for all
 	for i := range m.Summaries {
 		s := &m.Summaries[i]
@@ -206,10 +206,14 @@ func Of(m Measured) (*Comparison, error) {
 		if !selected || s.Warmup || !m.compares(run) {
 			continue
 		}
+		used[run.group] |= ops.of(s.Op) // selected or not: operations affect each other
 		all = append(all, Row{run, s})
 		if row := &all[len(all)-1]; m.Keep == nil || m.Keep(row) {
 			rows[run.group] = append(rows[run.group], row)
 		}
+	}
+	for i, g := range workloads {
+		narrowGuarantees(g.Rows, used[i])
 	}
 	c := &Comparison{Selected: len(runs), LeftOut: m.leftOut(runs)}
 	c.From, c.Until = span(runs)
@@ -347,7 +351,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	counted := repeatsOf(l)
 	l.Interval, l.FewRepeats = counted.name(), counted.warnings()
 	l.Mixture = apartInTime(l)
-	l.Warnings = slices.Concat(l.FewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), unequalWays(runs), l.Mixture, drift(l), brief(l))
+	l.Warnings = slices.Concat(l.FewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), mixedTransports(runs), l.Mixture, drift(l), brief(l))
 	l.RunWarnings = runWarnings(runs, l)
 	return l, counted
 }

@@ -50,7 +50,7 @@ func TestWarnings(t *testing.T) {
 	want := []string{
 		"too few repeats for an interval: some have only 1 where 6 are needed",
 		"memory, 1 node, 1 thread: 5 of 105 set operations failed; they are not counted in throughput or latency",
-		"unequal guarantees: etcd: writes acknowledged after fsync on a majority, linearizable reads; memory: writes acknowledged in memory of a majority, linearizable reads",
+		"unequal guarantees: etcd: writes acknowledged after fsync on a majority; memory: writes acknowledged in memory of a majority",
 	}
 	if diff := cmp.Diff(want, warnings(t, append(records, weaker))); diff != "" {
 		t.Error(diff)

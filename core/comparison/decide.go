@@ -2,7 +2,6 @@ package comparison
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
@@ -31,6 +30,9 @@ type Decided struct {
 	Both    string `json:"both,omitempty"`
 	Decided bool   `json:"decided"` // all of the parts are
 	Parts   []Look `json:"parts,omitempty"`
+	// Incomparable is UnequalGuarantees or DifferentTransports if a decision does not make
+	// either side the better one.
+	Incomparable string `json:"incomparable,omitempty"`
 }
 
 // Look is what the looks at one operation or phase of a pair have come to.
@@ -42,6 +44,7 @@ type Look struct {
 	Blocks     int               `json:"blocks"` // that both sides have
 	Decision   Decision          `json:"decision"`
 	Difference *stats.Difference `json:"difference,omitempty"` // at the look that has decided, else at the last one; nil: there was none
+	NoData     string            `json:"no_data,omitempty"`    // why a side that has runs has no value
 }
 
 // Decision is what a look has come to.
@@ -71,6 +74,7 @@ func (d Deciding) Of(c *Comparison) []Decided {
 		decided[i] = Decided{A: p.NameOfA, B: p.NameOfB, Both: p.Both}
 	}
 	for _, l := range c.Workloads {
+		d.noteIncomparable(l, decided)
 		m := deciding(l)
 		for _, part := range m.Parts(l) {
 			answers := func(p Part) bool {
@@ -79,13 +83,21 @@ func (d Deciding) Of(c *Comparison) []Decided {
 			if !slices.ContainsFunc(l.Parts, answers) {
 				continue
 			}
-			values := d.valuesOf(l, m, part)
+			values, lacking := d.valuesOf(l, m, part)
 			for i, p := range d.Pairs {
-				if len(values[p.A])+len(values[p.B]) > 0 {
-					look := Look{Metric: m.Name, Phase: part.Phase, Op: part.Op, Name: part.Name}
-					look.at(values[p.A], values[p.B], d)
-					decided[i].Parts = append(decided[i].Parts, look)
+				if len(values[p.A])+len(values[p.B]) == 0 {
+					continue
 				}
+				look := Look{Metric: m.Name, Phase: part.Phase, Op: part.Op, Name: part.Name, Decision: Undecided}
+				switch {
+				case lacking[p.B]:
+					look.NoData = m.lackedBy(p.NameOfB)
+				case lacking[p.A]:
+					look.NoData = m.lackedBy(p.NameOfA)
+				default:
+					look.at(values[p.A], values[p.B], d)
+				}
+				decided[i].Parts = append(decided[i].Parts, look)
 			}
 		}
 	}
@@ -96,9 +108,30 @@ func (d Deciding) Of(c *Comparison) []Decided {
 	return decided
 }
 
-// valuesOf returns what each side came to in one part of a workload: nothing of those
-// of which any run has no figure, see Metric.repeats.
-func (d Deciding) valuesOf(l *Workload, m Metric, part Part) map[int][]inBlock {
+// noteIncomparable marks the pairs whose runs of a workload differ in the guarantees that
+// it uses, or in their transport.
+func (d Deciding) noteIncomparable(l *Workload, decided []Decided) {
+	sides := map[int]*conditions{}
+	for _, r := range l.Runs {
+		if r.Position < 0 || r.Position >= len(d.Sides) {
+			continue
+		}
+		side := d.Sides[r.Position]
+		if sides[side] == nil {
+			sides[side] = &conditions{}
+		}
+		sides[side].add(r)
+	}
+	for i, p := range d.Pairs {
+		if a, b := sides[p.A], sides[p.B]; a != nil && b != nil {
+			decided[i].Incomparable = incomparable(a.differ(*b))
+		}
+	}
+}
+
+// valuesOf returns the values of each side in one part of a workload, and the sides of which
+// some run has none. The values of those must not be compared: see Metric.repeats.
+func (d Deciding) valuesOf(l *Workload, m Metric, part Part) (map[int][]inBlock, map[int]bool) {
 	values, seen, lacking := map[int][]inBlock{}, map[*Run]bool{}, map[int]bool{}
 	rows := l.Rows
 	if m.fault {
@@ -114,13 +147,11 @@ func (d Deciding) valuesOf(l *Workload, m Metric, part Part) map[int][]inBlock {
 		value, is := m.of(r)
 		values[side], lacking[side] = append(values[side], inBlock{r.ID, r.Repeat, value}), lacking[side] || !is
 	}
-	maps.DeleteFunc(values, func(side int, _ []inBlock) bool { return lacking[side] })
-	return values
+	return values, lacking
 }
 
 // at looks at two sides at each planned number of blocks, until one decides.
 func (k *Look) at(a, b []inBlock, d Deciding) {
-	k.Decision = Undecided
 	var valuesOfA, valuesOfB []stats.Value
 	for _, block := range common(a, b) {
 		valuesOfA = append(valuesOfA, stats.Value{Block: block[0].repeat, Value: block[0].value})

@@ -174,3 +174,34 @@ func TestWhatPairsAreDecidedBy(t *testing.T) {
 		}
 	}
 }
+
+func TestAPairIsNotDecidedWithoutData(t *testing.T) {
+	const definition = `{name: w, version: 1, summary: s, source: s, keys: {space: shared, count: 10}, values: {size: 10},
+  phases: [{name: fill, warmup: true, mix: {create: 1}, fill: true}, {name: set, mix: {set: 99, get: 1}, for: 1s}], answers: {figures: [p99]}}`
+	records := blocks(8, 1, func(r *made) { r.Definition = definition })
+	for _, r := range records {
+		r.Op, r.Ops = "get", 50 // too few for a p99, on both sides
+		records = append(records, r)
+	}
+	got := looked(t, records, 0.05)
+	if got.Decided || len(got.Parts) != 2 || got.Parts[0].Decision != comparison.DecidedEqual || got.Parts[1].NoData == "" {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestAPairSaysWhyItIsIncomparable(t *testing.T) {
+	for want, change := range map[string]func(*made){
+		"":                             func(r *made) { r.Promised = "sequential" },
+		comparison.UnequalGuarantees:   func(r *made) { r.Durability = "memory" },
+		comparison.DifferentTransports: func(r *made) { r.Connections = 1 },
+	} {
+		got := looked(t, blocks(8, 2, func(r *made) {
+			if r.Store == "zookeeper" {
+				change(r)
+			}
+		}), 0.05)
+		if got.Incomparable != want {
+			t.Errorf("%q, want %q", got.Incomparable, want)
+		}
+	}
+}

@@ -2,7 +2,6 @@ package comparison
 
 import (
 	"encoding/json"
-	"maps"
 	"math"
 	"slices"
 
@@ -20,7 +19,10 @@ type Differences struct {
 	Sides    []*Side   `json:"sides"` // the first is what the others are compared with
 	Keys     []string  `json:"keys"`  // that tell the rows apart
 	Tables   []Table   `json:"tables"`
+	Gaps     []Gap     `json:"not_compared,omitempty"`
 	Warnings []string  `json:"warnings,omitempty"`
+
+	absent []*Differences // see noteAbsent
 }
 
 // Side is one of those that are compared.
@@ -55,6 +57,10 @@ type Cell struct {
 	Adjusted   float64           `json:"-"`                    // p, corrected for how many were compared
 	Unequal    bool              `json:"unequal_guarantees,omitempty"`
 	Verdict    Verdict           `json:"verdict,omitempty"`
+	// OtherTransport is set if one of the two sides is called in-process and the other over sockets.
+	OtherTransport bool `json:"different_transports,omitempty"`
+
+	ran, some bool // the side has runs in this row; some of them have a value
 }
 
 // MarshalJSON writes p where it is known.
@@ -77,7 +83,7 @@ type Verdict string
 const (
 	Better    Verdict = "better"
 	Worse     Verdict = "worse"
-	Different Verdict = "different"           // and with guarantees that are unequal or not known none is better
+	Different Verdict = "different"           // and neither is better: see Cell.Incomparable
 	Same      Verdict = "no difference shown" // which is not to say that there is none
 	TooFew    Verdict = "too few repeats"
 )
@@ -94,6 +100,13 @@ type sided struct {
 // differ compares sides of the runs of a workload. asked are the keys that tell
 // the sides apart on purpose.
 func differ(l *Workload, sides []*Side, asked []string) *Differences {
+	d := tabulate(l, sides, asked)
+	d.Warnings = slices.Concat(d.oneSided(), d.partly(), besides(sides, d.Keys, asked), apart(sides), costless(sides))
+	return d
+}
+
+// tabulate computes the tables and the gaps. Only the first side must have runs.
+func tabulate(l *Workload, sides []*Side, asked []string) *Differences {
 	d := &Differences{Workload: l, Ref: l.Ref(), By: asked, Sides: sides}
 	at := map[*Run]int{}
 	for i, s := range sides {
@@ -115,7 +128,6 @@ func differ(l *Workload, sides []*Side, asked []string) *Differences {
 			d.Tables = append(d.Tables, table)
 		}
 	}
-	d.Warnings = slices.Concat(d.oneSided(), d.partly(), besides(sides, d.Keys, asked), apart(sides), costless(sides))
 	return d
 }
 
@@ -124,6 +136,9 @@ func within(sides []*Side, asked []string) []string {
 	vary := map[string]bool{}
 	var all []*Run
 	for _, s := range sides {
+		if len(s.runs) == 0 {
+			continue
+		}
 		all = append(all, s.runs...)
 		for _, key := range selection.Series(s.runs) {
 			if selection.Varies(s.runs, key) {
@@ -210,6 +225,7 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 			if c.fill(m, groups[i].Rows, len(d.Sides), blocks) {
 				t.Rows = append(t.Rows, c)
 			}
+			d.noteGaps(m, c)
 		}
 	}
 	return t
@@ -231,15 +247,10 @@ func totals(rows []sided) []sided {
 // fill computes the cells of a row, and reports whether anything was measured.
 func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) bool {
 	of := make([][]*Row, sides)
-	promises := make([]map[string]bool, sides)
-	unknown := make([]bool, sides)
+	under := make([]conditions, sides)
 	for _, r := range rows {
 		of[r.side] = append(of[r.side], r.Row)
-		unknown[r.side] = unknown[r.side] || !r.known
-		if promises[r.side] == nil {
-			promises[r.side] = map[string]bool{}
-		}
-		promises[r.side][r.promise] = true
+		under[r.side].add(r.Run)
 	}
 	values := make([][]stats.Value, sides)
 	measured := false
@@ -247,11 +258,11 @@ func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) boo
 		var some bool
 		values[side], some = m.repeats(of[side], func(r *Run) int { return blocks[r] })
 		measured, c.partly = measured || some, c.partly || some && values[side] == nil
-		cell := Cell{Estimate: stats.Summarize(numbers(values[side]))}
+		cell := Cell{Estimate: stats.Summarize(numbers(values[side])), ran: len(of[side]) > 0, some: some}
 		if side > 0 && len(values[0]) > 0 && len(values[side]) > 0 {
 			difference := stats.Compare(values[0], values[side])
 			cell.Difference = &difference
-			cell.Unequal = unknown[0] || unknown[side] || !maps.Equal(promises[0], promises[side])
+			cell.Unequal, cell.OtherTransport = under[0].differ(under[side])
 		}
 		c.Cells = append(c.Cells, cell)
 	}

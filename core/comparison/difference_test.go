@@ -80,6 +80,7 @@ func TestDifferences(t *testing.T) {
 		return all
 	}
 	different := map[string]comparison.Verdict{"throughput": comparison.Different, "p50": comparison.Different, "p99": comparison.Different, "cpu": comparison.Different, "memory": same, "written": same}
+	op := func(name string) func(*made) { return func(r *made) { r.Op = name } }
 	second := func(change func(*made)) func(*made) {
 		return func(r *made) {
 			if r.Store == "zookeeper" {
@@ -91,19 +92,27 @@ func TestDifferences(t *testing.T) {
 		records []made
 		want    map[string]comparison.Verdict
 	}{
-		"slower":                    {blocks(12, 0.9), slower},
-		"faster":                    {blocks(12, 1.2), faster},
-		"alike":                     {blocks(12, 1), alike},
-		"too few":                   {blocks(3, 0.5), of(comparison.TooFew)},
-		"another durability":        {blocks(12, 0.9, second(func(r *made) { r.Durability = "memory" })), different},
-		"other holders":             {blocks(12, 0.9, second(func(r *made) { r.HeldBy = "primary" })), different},
-		"other reads":               {blocks(12, 0.9, second(func(r *made) { r.Promised = "stale" })), different},
-		"another window":            {blocks(12, 0.9, func(r *made) { r.Durability, r.Window = "interval", time.Second }, second(func(r *made) { r.Window = time.Minute })), different},
-		"the same window":           {blocks(12, 0.9, func(r *made) { r.Durability, r.Window = "interval", time.Second }), slower},
-		"one durability not known":  {blocks(12, 0.9, second(func(r *made) { r.Durability = driver.NotKnown })), different},
-		"both durabilities unknown": {blocks(12, 0.9, func(r *made) { r.Durability = driver.NotKnown }), different},
-		"both holders unknown":      {blocks(12, 0.9, func(r *made) { r.HeldBy = driver.NotKnown }), different},
-		"both reads unknown":        {blocks(12, 0.9, func(r *made) { r.Promised = driver.NotKnown }), different},
+		"slower":                             {blocks(12, 0.9), slower},
+		"faster":                             {blocks(12, 1.2), faster},
+		"alike":                              {blocks(12, 1), alike},
+		"too few":                            {blocks(3, 0.5), of(comparison.TooFew)},
+		"another durability":                 {blocks(12, 0.9, second(func(r *made) { r.Durability = "memory" })), different},
+		"other holders":                      {blocks(12, 0.9, second(func(r *made) { r.HeldBy = "primary" })), different},
+		"other reads, unused":                {blocks(12, 0.9, second(func(r *made) { r.Promised = "stale" })), slower},
+		"another window":                     {blocks(12, 0.9, func(r *made) { r.Durability, r.Window = "interval", time.Second }, second(func(r *made) { r.Window = time.Minute })), different},
+		"the same window":                    {blocks(12, 0.9, func(r *made) { r.Durability, r.Window = "interval", time.Second }), slower},
+		"one durability not known":           {blocks(12, 0.9, second(func(r *made) { r.Durability = driver.NotKnown })), different},
+		"both durabilities unknown":          {blocks(12, 0.9, func(r *made) { r.Durability = driver.NotKnown }), different},
+		"both holders unknown":               {blocks(12, 0.9, func(r *made) { r.HeldBy = driver.NotKnown }), different},
+		"both reads unknown":                 {blocks(12, 0.9, op("get"), func(r *made) { r.Promised = driver.NotKnown }), different},
+		"unknown reads, unused":              {blocks(12, 0.9, func(r *made) { r.Promised = driver.NotKnown }), slower},
+		"other reads":                        {blocks(12, 0.9, op("get"), second(func(r *made) { r.Promised = "sequential" })), different},
+		"other reads in a recipe":            {blocks(12, 0.9, op("lock"), second(func(r *made) { r.Promised = "sequential" })), different},
+		"other reads, an imported operation": {blocks(12, 0.9, op("scan"), second(func(r *made) { r.Promised = "sequential" })), different},
+		"another durability, unused":         {blocks(12, 0.9, op("get"), second(func(r *made) { r.Durability = "memory" })), slower},
+		"in-process against sockets":         {blocks(12, 0.9, second(func(r *made) { r.Connections = 1 })), different},
+		"more connections":                   {blocks(12, 0.9, func(r *made) { r.Connections = 1 }, second(func(r *made) { r.Connections = 2 })), slower},
+		"another failure detection":          {blocks(12, 0.9, second(func(r *made) { r.FailureDetection = "tick 2s" })), slower},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if diff := cmp.Diff(c.want, verdicts(by(t, c.records, "store"))); diff != "" {

@@ -81,14 +81,14 @@ func unequal(runs []*Run, series int) []string {
 	return []string{UnequalGuarantees + ": " + strings.Join(kinds, "; ")}
 }
 
-// unequalWays warns of stores that are called inside of the load generator beside others
-// that are asked over a network, which takes longer whatever the store does.
-func unequalWays(runs []*Run) []string {
-	called := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return r.Guarantees.Connections != 0 || r.Guarantees.SharedConnections != 0 })
+// mixedTransports warns of in-process stores that are compared with stores reached over
+// sockets, which takes longer whatever the store does.
+func mixedTransports(runs []*Run) []string {
+	called := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.inProcess() })
 	if len(called) == 0 || len(called) == len(runs) {
 		return nil
 	}
-	return []string{fmt.Sprintf("unequal ways: %s is called inside of the load generator, and the others are asked over connections", strings.Join(selection.ValuesOf(called, "store"), ", "))}
+	return []string{fmt.Sprintf("%s: %s is called in-process and the others over sockets, so neither is called better", DifferentTransports, strings.Join(selection.ValuesOf(called, "store"), ", "))}
 }
 
 // distinction names the runs of a store that promise one thing by what those

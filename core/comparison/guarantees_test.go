@@ -13,7 +13,7 @@ import (
 
 // promising is a record of a setup that promises what is said.
 func promising(store string, nodes int, durability driver.Durability, reads driver.Consistency, options map[string]string, notes ...string) made {
-	r := of(store, nodes, 1, "set", 1)
+	r := of(store, nodes, 1, "read-modify-write", 1)
 	r.Durability, r.Promised, r.Options, r.Notes = durability, reads, options, notes
 	return r
 }

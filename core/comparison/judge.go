@@ -70,7 +70,7 @@ func judge(cells []Compared) (judged int) {
 			c.Verdict = TooFew
 		case !shown:
 			c.Verdict = Same
-		case c.Unequal:
+		case c.Incomparable() != "":
 			c.Verdict = Different
 		case c.Difference.Effect > 0 == (c.Table.Better == "higher"):
 			c.Verdict = Better

@@ -25,15 +25,16 @@ type Run struct {
 	Verified   record.Result      `json:"verified,omitempty"` // held or undecided, or empty if nothing was checked, or not to the end
 	Faults     []record.Fault     `json:"-"`
 
-	load              string // what is executed but for faults, where that tells workloads apart
-	promise, declared string
-	known             bool                   // what is promised
-	machine           int64                  // its number: the least of the environments that are the same but for the filesystem
-	filesystem        string                 // of the nodes' data; empty: no node keeps any
-	group             int                    // of the runs that are told apart at the moment
-	costs             map[string]record.Cost // by phase
-	offered           map[string]record.Offered
-	timedOut          []string // the phases in which operations timed out
+	load       string                 // what is executed but for faults, where that tells workloads apart
+	declared   string                 // all guarantees
+	promise    string                 // the guarantees that the workload uses
+	known      bool                   // whether these are known
+	machine    int64                  // its number: the least of the environments that are the same but for the filesystem
+	filesystem string                 // of the nodes' data; empty: no node keeps any
+	group      int                    // of the runs that are told apart at the moment
+	costs      map[string]record.Cost // by phase
+	offered    map[string]record.Offered
+	timedOut   []string // the phases in which operations timed out
 }
 
 // Row is one operation of a measured phase of a run.
@@ -49,7 +50,7 @@ const workloadHash = "workload-sha256"
 // loadKey is the key of what a workload executes but for its faults.
 const loadKey = "load"
 
-// promiseWords is the key of all that a setup promises, in words.
+// promiseWords is the key of the guarantees that a run's workload uses, in words.
 const promiseWords = "promise"
 
 // Value returns the run's value of a key.
@@ -157,7 +158,7 @@ var ErrDocument = errors.New("the archive is damaged")
 type decoder struct {
 	setups     map[string]*driver.Setup
 	guarantees map[string]*driver.Guarantees
-	promises   map[declaration]promise
+	declared   map[declaration]string
 }
 
 // declaration is what a promise is made of.
@@ -166,13 +167,8 @@ type declaration struct {
 	guarantees *driver.Guarantees
 }
 
-type promise struct {
-	words, declared string
-	known           bool
-}
-
 func newDecoder() decoder {
-	return decoder{map[string]*driver.Setup{}, map[string]*driver.Guarantees{}, map[declaration]promise{}}
+	return decoder{map[string]*driver.Setup{}, map[string]*driver.Guarantees{}, map[declaration]string{}}
 }
 
 func (d decoder) run(r *record.Run, verified record.Result) (*Run, error) {
@@ -185,14 +181,14 @@ func (d decoder) run(r *record.Run, verified record.Result) (*Run, error) {
 		return nil, fmt.Errorf("%w: the guarantees of run %d: %w", ErrDocument, r.ID, err)
 	}
 	both := declaration{run.Setup, run.Guarantees}
-	said, known := d.promises[both]
+	said, known := d.declared[both]
 	if !known {
 		whole := *run.Guarantees
 		whole.Reads = run.reads()
-		said = promise{whole.Promise(), whole.String(), whole.Known()}
-		d.promises[both] = said
+		said = whole.String()
+		d.declared[both] = said
 	}
-	run.promise, run.declared, run.known = said.words, said.declared, said.known
+	run.declared = said
 	return run, nil
 }
 

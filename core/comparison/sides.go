@@ -78,14 +78,17 @@ func Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Di
 // between compares the runs of one side with those of another. asked are the keys
 // that tell them apart on purpose.
 func (c *Comparison) between(a, b string, asked []string, side func(run int64) int) ([]*Differences, error) {
-	var all []*Differences
-	for _, l := range c.Workloads {
+	sidesOf := func(l *Workload) []*Side {
 		sides := []*Side{{Name: a}, {Name: b}}
 		for _, r := range l.Runs {
 			of := sides[side(r.ID)]
 			of.runs = append(of.runs, r)
 		}
-		if len(sides[0].runs) > 0 && len(sides[1].runs) > 0 {
+		return slices.DeleteFunc(sides, func(s *Side) bool { return len(s.runs) == 0 })
+	}
+	var all []*Differences
+	for _, l := range c.Workloads {
+		if sides := sidesOf(l); len(sides) == 2 {
 			all = append(all, differ(l, sides, asked))
 		} else {
 			c.lacks(l.Ref(), l.LeftOut)
@@ -94,6 +97,7 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 	if len(all) == 0 {
 		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, c.workloadsOf(side))
 	}
+	c.noteAbsent(all, sidesOf)
 	return all, nil
 }
 
@@ -139,6 +143,7 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 		}
 	}
 	if len(all) > 0 {
+		c.noteAbsent(all, func(l *Workload) []*Side { return sidesBy(l, keys) })
 		return all, nil
 	}
 	if len(c.Workloads) == 0 {

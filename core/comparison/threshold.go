@@ -1,7 +1,6 @@
 package comparison
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -11,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/selection"
 )
 
 // Threshold is a difference that a side must not have from the first: p99>+10%.
@@ -67,8 +65,11 @@ func (t Threshold) beyond(share float64) bool {
 
 // names reports whether the threshold is of a cell.
 func (t Threshold) names(c Compared) bool {
-	return c.Table.Name == t.metric && (t.op == "" || t.op == c.Row.Op || t.op == c.Row.Phase)
+	return c.Table.Name == t.metric && t.covers(c.Row.Phase, c.Row.Op)
 }
+
+// covers reports whether the threshold applies to an operation of a phase.
+func (t Threshold) covers(phase, op string) bool { return t.op == "" || t.op == op || t.op == phase }
 
 // Checked is what came of a threshold.
 type Checked struct {
@@ -76,13 +77,13 @@ type Checked struct {
 	Exceeded   []string // what is surely beyond it
 	Unsure     []string // what is beyond it, and not surely so
 	Judged     int      // differences
-	Unjudged   string   // why nothing could be judged, if nothing was
+	Unjudged   string   // the results that could not be judged, and why; empty if all were
 	Detectable float64  // of those in which none is shown, the greatest that would have to be there to show in 80 %; 0: none
 }
 
 // Blind reports whether a difference beyond the threshold would hardly have shown.
 func (c Checked) Blind() bool {
-	return len(c.Exceeded) == 0 && c.Judged > 0 && c.Detectable > math.Abs(c.Threshold.share)
+	return len(c.Exceeded) == 0 && c.Unjudged == "" && c.Judged > 0 && c.Detectable > math.Abs(c.Threshold.share)
 }
 
 // Hidden says which difference would have shown, where one beyond the threshold would not.
@@ -91,8 +92,8 @@ func (c Checked) Hidden() string {
 }
 
 // Check judges the differences that any of the thresholds names: those are corrected
-// for how many they are, whatever else stands in the tables. It fails where nothing
-// could be judged.
+// for how many they are, whatever else stands in the tables. It fails unless each
+// threshold was judged for everything that it names in the baseline.
 func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err error) {
 	var named []Compared
 	for _, d := range all {
@@ -107,24 +108,27 @@ func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err e
 	}
 	judge(named)
 	for _, t := range thresholds {
-		one, failed := t.check(slices.DeleteFunc(slices.Clone(named), func(c Compared) bool { return !t.names(c) }))
+		one, failed := t.check(slices.DeleteFunc(slices.Clone(named), func(c Compared) bool { return !t.names(c) }), all)
 		checked, err = append(checked, one), errors.Join(err, failed)
 	}
 	return checked, err
 }
 
 // check looks at what the threshold names.
-func (t Threshold) check(named []Compared) (Checked, error) {
+func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) {
 	checked := Checked{Threshold: t}
-	var few, unequal string
+	var unjudged []string
+	several := len(all) > 1 || len(all) == 1 && len(all[0].absent) > 0 // workloads
+	of := func(d *Differences) string {
+		if several {
+			return d.Ref + ", "
+		}
+		return ""
+	}
 	for _, c := range named {
 		d := c.Difference
-		switch {
-		case c.Verdict == TooFew:
-			few = c.TooFew()
-			continue
-		case c.Unequal:
-			unequal = "the sides have unequal guarantees, or some that are not known"
+		if reason := c.unjudged(); reason != "" {
+			unjudged = append(unjudged, of(c.Of)+c.where()+": "+reason)
 			continue
 		}
 		checked.Judged++
@@ -145,19 +149,59 @@ func (t Threshold) check(named []Compared) (Checked, error) {
 			checked.Unsure = append(checked.Unsure, said)
 		}
 	}
-	if checked.Judged > 0 {
+	for _, compared := range all {
+		for _, d := range append([]*Differences{compared}, compared.absent...) {
+			for _, gap := range t.gaps(d) {
+				unjudged = append(unjudged, of(d)+gap)
+			}
+		}
+	}
+	switch {
+	case len(unjudged) > 0:
+		checked.Unjudged = few(unjudged, "; ")
+	case checked.Judged == 0:
+		checked.Unjudged = "nothing that was compared has such a figure on both sides"
+	default:
 		return checked, nil
 	}
-	checked.Unjudged = cmp.Or(few, unequal, "nothing that was compared has such a figure on both sides")
 	return checked, fmt.Errorf("%w %s cannot be judged: %s", ErrThreshold, t, checked.Unjudged)
+}
+
+// gaps describes the results that the threshold names and that have no difference.
+func (t Threshold) gaps(d *Differences) []string {
+	var gaps []string
+	for _, g := range d.Gaps {
+		if g.Metric == t.metric && t.covers(g.Phase, g.Op) {
+			gaps = append(gaps, g.Name+": "+g.Reason)
+		}
+	}
+	// Some percentiles are compared only for the workloads that ask for them.
+	l := d.Workload
+	if m, _ := FindMetric(t.metric); m.phase || l == nil || slices.ContainsFunc(metricsOf(l), func(m Metric) bool { return m.Name == t.metric }) {
+		return gaps
+	}
+	for _, part := range l.Parts {
+		if t.covers(part.Phase, part.Op) {
+			gaps = append(gaps, fmt.Sprintf("%s: %s is not a metric of this workload", part.Name, t.metric))
+		}
+	}
+	return gaps
+}
+
+// unjudged explains why a difference cannot be compared with a threshold, or is empty.
+func (c Compared) unjudged() string {
+	switch {
+	case c.Verdict == TooFew:
+		return c.TooFew()
+	case c.Unequal:
+		return "the sides have unequal guarantees, or some that are not known"
+	case c.OtherTransport:
+		return "one side is called in-process and the other over sockets"
+	}
+	return ""
 }
 
 // where names what a cell is of.
 func (c Compared) where() string {
-	var of []string
-	if name := selection.Name(c.Of.Keys, c.Row.Values); name != "" {
-		of = append(of, name)
-	}
-	of = append(of, c.Row.Name)
-	return fmt.Sprintf("%s, %s against %s", strings.Join(of, ", "), c.Of.Sides[c.Side].Name, c.Of.Sides[0].Name)
+	return fmt.Sprintf("%s, %s against %s", c.Of.rowName(c.Row), c.Of.Sides[c.Side].Name, c.Of.Sides[0].Name)
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -118,7 +119,7 @@ func (t tally) by(write func(float64) string) string {
 func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 	var higher, lower, same, few tally
 	var least comparison.Cell // of those in which none is shown, the one that would have shown least
-	tooFew, all, unequal := "", 0, false
+	tooFew, all, incomparable := "", 0, ""
 	for _, row := range t.Rows {
 		c := row.Cells[side]
 		if c.Difference == nil {
@@ -140,10 +141,11 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 				of = &higher
 			}
 			of.add(math.Abs(c.Difference.Effect))
-			of.p, unequal = max(of.p, c.Adjusted), unequal || c.Verdict == comparison.Different
+			of.p, incomparable = max(of.p, c.Adjusted), cmp.Or(incomparable, c.Incomparable())
 		}
 	}
-	if all == 0 {
+	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != t.Name || g.Side != d.Sides[side].Name })
+	if all += len(gaps); all == 0 {
 		return ""
 	}
 	var said []string
@@ -168,8 +170,18 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 	if few.cases > 0 {
 		said = append(said, fmt.Sprintf("nothing can be said in %s, with %s measured: %s", cases(few.cases, all), few.by(format.Change), tooFew))
 	}
+	if len(gaps) > 0 {
+		example := ""
+		if len(gaps) > 1 {
+			example = "for example "
+		}
+		said = append(said, fmt.Sprintf("not compared in %s (%s%s: %s)", cases(len(gaps), all), example, gaps[0].Name, gaps[0].Reason))
+	}
 	none := ""
-	if unequal {
+	switch incomparable {
+	case comparison.DifferentTransports:
+		none = " Neither is called better: one is called in-process and the other over sockets."
+	case comparison.UnequalGuarantees:
 		none = fmt.Sprintf(" Neither is called better: %s and %s do not promise the same.", d.Sides[side].Name, d.Sides[0].Name)
 	}
 	return fmt.Sprintf("%s against %s, %s (%s is better): %s.%s", d.Sides[side].Name, d.Sides[0].Name, t.Name, t.Better, strings.Join(said, "; "), none)
@@ -222,10 +234,10 @@ func Verdict(d *comparison.Differences, t comparison.Table) Table {
 		Column{"median", true}, Column{"of " + d.Sides[0].Name, true}, Column{"p", true}, Column{"repeats", false})
 	for _, row := range t.Rows {
 		for i, cell := range row.Cells {
-			if i == 0 || cell.Difference == nil {
+			if i == 0 || cell.Estimate.N == 0 && row.Cells[0].Estimate.N == 0 {
 				continue
 			}
-			said := differing(cell)
+			said := differing(cell, i)
 			table.Rows = append(table.Rows, append(slices.Clone(row.Values), row.Name, d.Sides[i].Name, said[4], said[0], said[1],
 				figure(t.Unit, cell.Estimate)[0], figure(t.Unit, row.Cells[0].Estimate)[0], said[2], said[3]))
 		}

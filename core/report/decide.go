@@ -102,7 +102,24 @@ func (d *Decisions) Print(w io.Writer) error {
 		notes = append(notes, fmt.Sprintf("%s undecided: %s", format.Integer(undecided), d.wouldDecide()))
 	}
 	Notes(w, "·", notes)
+	Notes(w, "!", d.caveats(names))
 	return nil
+}
+
+// caveats lists the pairs that are not comparable, and the parts that have no data.
+func (d *Decisions) caveats(names []string) []string {
+	var caveats []string
+	for i, pair := range d.Pairs {
+		if pair.Incomparable != "" {
+			caveats = append(caveats, fmt.Sprintf("%s: %s, so neither is called better", names[i], pair.Incomparable))
+		}
+		for _, look := range pair.Parts {
+			if look.NoData != "" {
+				caveats = append(caveats, fmt.Sprintf("%s: %s cannot be decided: %s", names[i], look.Name, look.NoData))
+			}
+		}
+	}
+	return caveats
 }
 
 // wouldDecide says what it takes to decide what is undecided, if the rest goes on like

@@ -28,7 +28,7 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 		table.Columns = append(table.Columns, difference...)
 		for _, row := range t.Rows {
 			first, second := row.Cells[0], row.Cells[1]
-			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, figure(t.Unit, first.Estimate), figure(t.Unit, second.Estimate), differing(second)))
+			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, figure(t.Unit, first.Estimate), figure(t.Unit, second.Estimate), differing(second, 1)))
 		}
 		return table
 	}
@@ -40,7 +40,7 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 			if i > 0 {
 				named = make([]string, len(named)) // as above
 			}
-			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, figure(t.Unit, cell.Estimate), differing(cell)))
+			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, figure(t.Unit, cell.Estimate), differing(cell, i)))
 		}
 	}
 	return table
@@ -77,10 +77,13 @@ func figure(u comparison.Unit, e stats.Estimate) []string {
 
 // differing writes how a side differs from the first, how sure that is, of how
 // many repeats, and what can be said of it.
-func differing(c comparison.Cell) []string {
+func differing(c comparison.Cell, side int) []string {
 	d := c.Difference
-	if d == nil {
+	switch {
+	case side == 0:
 		return []string{"", "", "", "", ""}
+	case d == nil:
+		return []string{"", "", "", "", "not compared"}
 	}
 	p := "–"
 	if !math.IsNaN(c.Adjusted) {
@@ -112,7 +115,7 @@ func said(c comparison.Cell) string {
 		}
 		return "~"
 	case comparison.Different:
-		return "unequal guarantees"
+		return c.Incomparable()
 	}
 	return string(c.Verdict)
 }
@@ -134,6 +137,9 @@ func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 		switch {
 		case len(c.Exceeded) > 0:
 			result = "exceeded"
+			if c.Unjudged != "" {
+				why += "; cannot be judged: " + c.Unjudged
+			}
 		case c.Unjudged != "":
 			result, why = "cannot be judged", c.Unjudged
 		case len(c.Unsure) > 0:

@@ -73,6 +73,13 @@ func section(page, title string) string {
 	return strings.TrimSpace(text)
 }
 
+func changed(records []comparisontest.Record, change func(*comparisontest.Record)) []comparisontest.Record {
+	for i := range records {
+		change(&records[i])
+	}
+	return records
+}
+
 func TestThePageAnswersFirst(t *testing.T) {
 	one, both := []int{1}, []int{1, 3}
 	for name, c := range map[string]struct {
@@ -85,6 +92,14 @@ func TestThePageAnswersFirst(t *testing.T) {
 			"- b against a, throughput (higher is better): lower in the one case, by N % (p at most N in each, corrected for all differences in the tables)."},
 		"of unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
 			"- b against a, throughput (higher is better): higher in the one case, by N % (p at most N in each, corrected for all differences in the tables). Neither is called better: b and a do not promise the same."},
+		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
+			if r.Store == "a" {
+				r.Connections = 1
+			}
+		}),
+			"- b against a, throughput (higher is better): higher in the one case, by N % (p at most N in each, corrected for all differences in the tables). Neither is called better: one is called in-process and the other over sockets."},
+		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, one}),
+			"- b against a, throughput (higher is better): higher in 1 of 2 cases, by N % (p at most N in each, corrected for all differences in the tables); not compared in 1 of 2 cases (3 nodes, set: no complete run of b measured it)."},
 		"none": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 1.001, driver.DurableFsync, one}),
 			"- b against a, throughput (higher is better): no difference is shown in the one case, with N % measured; one of N % would have been shown in N % of such comparisons, with N repeats one of N %."},
 		"too few": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),

@@ -46,6 +46,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	cells := celled(l, over, moments)
 	var worse, others []string // changes
 	var without missing
+	var covered coverage
 	var of []workload.Figure // the panels
 	for _, a := range shown.figures {
 		values := make(chart.Estimates, len(over.series))
@@ -55,6 +56,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 				values[i] = append(values[i], estimateOf(a.of, a.part, cells[i][j]))
 			}
 			levels[i] = levelsOf(values[i], a.of)
+			covered.add(fmt.Sprintf("%s: %s of %s", f.Series[i].Name(), called(a.of), a.part.Name), values[i], cells[i], moments)
 			for _, level := range levels[i] {
 				said := fmt.Sprintf("%s: %s of %s %s from %s on", f.Series[i].Name(), called(a.of), a.part.Name, strings.TrimSpace(level.Label+" "+level.Interval), moments[level.From].name)
 				switch {
@@ -83,13 +85,58 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	case len(worse)+len(others) > 0:
 		f.Notes = append([]string{"dashed: levels, which change by what is written; in a ring: a regression"}, worse...)
 		f.Caption = append(f.Caption, others...)
-	case len(moments) < stats.FewestForChanges:
+	case covered.searched == 0:
 		f.Notes = []string{fmt.Sprintf("a change is found among %d points at least", stats.FewestForChanges)}
+	case len(covered.gaps) > 0:
+		f.Notes = []string{"no change of level was found in the values that exist, but some are missing"}
 	default:
 		f.Notes = []string{"no change of level was found"}
 	}
 	f.Missing = without.lines()
+	if len(moments) >= stats.FewestForChanges { // otherwise the note applies to all lines
+		f.Missing = append(f.Missing, covered.lines()...)
+	}
 	return f, nil
+}
+
+// coverage tracks where a history lacks the values to show a change. A series that became
+// too slow for a percentile, or whose runs all fail, must not read as unchanged.
+type coverage struct {
+	searched int // lines with enough points to find a change
+	gaps     []string
+}
+
+// add checks one line. rows are those of its series at each moment.
+func (c *coverage) add(line string, values []stats.Estimate, rows [][]*comparison.Row, moments []moment) {
+	points, lacking, last := 0, 0, -1
+	for j, e := range values {
+		switch {
+		case e.N > 0:
+			points, last = points+1, j
+		case len(rows[j]) > 0:
+			lacking++
+		}
+	}
+	if points >= stats.FewestForChanges {
+		c.searched++
+	}
+	switch {
+	case points < stats.FewestForChanges:
+		c.gaps = append(c.gaps, fmt.Sprintf("%s has %s, too few to find a change", line, format.Count(points, "point")))
+	case last < len(values)-1:
+		c.gaps = append(c.gaps, fmt.Sprintf("%s has no value after %s", line, moments[last].name))
+	case lacking > 0:
+		c.gaps = append(c.gaps, fmt.Sprintf("%s has no value at %s", line, format.Count(lacking, "point")))
+	}
+}
+
+// lines returns the first few gaps, for a caption.
+func (c *coverage) lines() []string {
+	const most = 4
+	if more := len(c.gaps) - most; more > 1 {
+		return append(c.gaps[:most:most], fmt.Sprintf("values are missing in %s more lines", format.Integer(more)))
+	}
+	return c.gaps
 }
 
 // recalled is the key of what a history is drawn over.

@@ -269,6 +269,29 @@ func TestHistoryFindsTheDay(t *testing.T) {
 	}
 }
 
+func TestHistoryDoesNotCallMissingValuesUnchanged(t *testing.T) {
+	late := func(r record) bool { return r.Store == "etcd" && r.Experiment > 10 }
+	crawling := nightly(14, 99, 99)
+	for i, r := range crawling {
+		if late(r) {
+			crawling[i].Ops = 50
+		}
+	}
+	for name, c := range map[string]struct {
+		records []record
+		want    string
+	}{
+		"too slow for a p99": {crawling, "etcd, 3 nodes, 10 threads: p99 of set has no value after 10 Mar"},
+		"no more runs":       {slices.DeleteFunc(nightly(14, 99, 99), late), "has no value after 10 Mar"},
+		"a short series":     {slices.DeleteFunc(nightly(14, 99, 99), func(r record) bool { return r.Store == "etcd" && !late(r) }), "has 4 points, too few to find a change"},
+	} {
+		f := mustMake(t, "history", c.records, Options{})
+		if slices.Contains(f.Notes, "no change of level was found") || !strings.Contains(strings.Join(f.Missing, "\n"), c.want) {
+			t.Errorf("%s: notes %q, missing %q", name, f.Notes, f.Missing)
+		}
+	}
+}
+
 func TestHistoryOverALabelIsInTheOrderOfTime(t *testing.T) {
 	f := mustMake(t, "history", nightly(7, 99, 99), Options{Over: "build"})
 	if want := []string{"b0", "b6", "b5", "b4", "b3", "b2", "b1"}; !slices.Equal(f.Panels[0].X.Names, want) || f.Provenance.Options["over"] != "build" {

@@ -64,8 +64,15 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if len(said) > 0 {
 		f.Notes = append(f.Notes, "of the differences: "+strings.Join(said, ", "))
 	}
-	if s.verdicts[comparison.Different] > 0 {
+	if s.incomparable[comparison.UnequalGuarantees] {
 		f.Notes = append(f.Notes, "different: the guarantees are not equal, so neither side is better")
+	}
+	if s.incomparable[comparison.DifferentTransports] {
+		f.Notes = append(f.Notes, "different: one side is called in-process and the other over sockets, so neither is better")
+	}
+	if len(d.Gaps) > 0 {
+		g := d.Gaps[0]
+		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(d.Gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
 	if s.nothing > 0 {
 		f.Missing = append(f.Missing, format.Count(s.nothing, "difference")+" from nothing or to nothing: it has no share")
@@ -95,12 +102,13 @@ type sides struct {
 	values [][]string // of the keys, in order
 	legend []chart.Series
 
-	verdicts map[comparison.Verdict]int
-	nothing  int // differences that have no share: a side's median is nothing
+	verdicts     map[comparison.Verdict]int
+	incomparable map[string]bool // the reasons for the verdict Different
+	nothing      int             // differences that have no share: a side's median is nothing
 }
 
 func newSides(l *comparison.Workload, d *comparison.Differences, keys []string) *sides {
-	s := &sides{verdicts: map[comparison.Verdict]int{}}
+	s := &sides{verdicts: map[comparison.Verdict]int{}, incomparable: map[string]bool{}}
 	for _, table := range d.Tables {
 		for _, row := range table.Rows {
 			if !slices.ContainsFunc(s.values, func(v []string) bool { return slices.Equal(v, row.Values) }) {
@@ -154,6 +162,9 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 				continue
 			}
 			s.verdicts[cell.Verdict]++
+			if cell.Verdict == comparison.Different {
+				s.incomparable[cell.Incomparable()] = true
+			}
 			d := cell.Difference
 			if math.IsNaN(d.Effect) || math.IsInf(d.Effect, 0) || d.Effect <= -1 {
 				s.nothing++

@@ -1,0 +1,121 @@
+package comparison
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// DifferentTransports begins the warning about an in-process store that is compared with
+// one reached over sockets.
+const DifferentTransports = "different transports"
+
+// usage is the set of guarantees that operations depend on.
+type usage uint8
+
+const (
+	usesWrites usage = 1 << iota // durability and replication
+	usesReads                    // read consistency
+	usesAll    = usesWrites | usesReads
+)
+
+// usageOf returns the guarantees that an operation depends on. An imported operation that
+// benchctl does not know may depend on all of them.
+func usageOf(name string) usage {
+	op, err := sample.ParseOp(name)
+	switch {
+	case err != nil:
+		return usesAll
+	case op == sample.OpGet, op == sample.OpList:
+		return usesReads
+	case op.Reads(), slices.Contains(op.Needs(), sample.CapabilityAwait): // recipes read before they wait
+		return usesAll
+	}
+	return usesWrites // including sessions, which are replicated, and watches, which follow writes
+}
+
+// usages caches usageOf, which is needed for every summary of an archive.
+type usages map[string]usage
+
+func (u usages) of(op string) usage {
+	if u[op] == 0 {
+		u[op] = usageOf(op)
+	}
+	return u[op]
+}
+
+// usedGuarantees describes the guarantees of a run that its workload uses, and reports
+// whether all of them are known.
+func (r *Run) usedGuarantees(used usage) (words string, known bool) {
+	g := *r.Guarantees
+	g.Reads = r.reads()
+	// The unused half is replaced by a known value, and is the first or the last clause.
+	switch used {
+	case usesWrites:
+		g.Reads = driver.Linearizable
+		words = g.Promise()
+		return words[:strings.LastIndex(words, ", ")], g.Known()
+	case usesReads:
+		g.Durability, g.HeldBy = driver.DurableFsync, driver.Majority
+		words = g.Promise()
+		return words[strings.LastIndex(words, ", ")+len(", "):], g.Known()
+	}
+	return g.Promise(), g.Known()
+}
+
+// narrowGuarantees makes the runs of a workload compare by the guarantees that it uses.
+func narrowGuarantees(runs []*Run, used usage) {
+	first := map[declaration]*Run{}
+	for _, r := range runs {
+		both := declaration{r.Setup, r.Guarantees}
+		if same := first[both]; same != nil {
+			r.promise, r.known = same.promise, same.known
+			continue
+		}
+		r.promise, r.known = r.usedGuarantees(used)
+		first[both] = r
+	}
+}
+
+// inProcess reports whether the store is called inside the load generator, without a network.
+func (r *Run) inProcess() bool {
+	return r.Guarantees.Connections == 0 && r.Guarantees.SharedConnections == 0
+}
+
+// conditions are the used guarantees and the transports of some runs.
+type conditions struct {
+	promises           []string // sorted
+	unknown            bool
+	inProcess, sockets bool
+}
+
+func (c *conditions) add(r *Run) {
+	if i, found := slices.BinarySearch(c.promises, r.promise); !found {
+		c.promises = slices.Insert(c.promises, i, r.promise)
+	}
+	c.unknown = c.unknown || !r.known
+	c.inProcess, c.sockets = c.inProcess || r.inProcess(), c.sockets || !r.inProcess()
+}
+
+// differ reports in which ways two sides are not comparable.
+func (c conditions) differ(other conditions) (guarantees, transports bool) {
+	return c.unknown || other.unknown || !slices.Equal(c.promises, other.promises),
+		c.inProcess != other.inProcess || c.sockets != other.sockets
+}
+
+// incomparable names the reason why neither of two sides is called better, or is empty.
+func incomparable(guarantees, transports bool) string {
+	switch {
+	case guarantees:
+		return UnequalGuarantees
+	case transports:
+		return DifferentTransports
+	}
+	return ""
+}
+
+// Incomparable returns UnequalGuarantees or DifferentTransports if the cell's side cannot
+// be called better or worse than the baseline, and otherwise "".
+func (c Cell) Incomparable() string { return incomparable(c.Unequal, c.OtherTransport) }

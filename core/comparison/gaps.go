@@ -1,0 +1,99 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// Gap is a result that the baseline measured and that could not be compared with another
+// side. It must never be read as "no change".
+type Gap struct {
+	Metric string   `json:"metric"`
+	Values []string `json:"values"` // of Differences.Keys
+	Phase  string   `json:"phase"`
+	Op     string   `json:"op,omitempty"`
+	Side   string   `json:"side"`
+	Reason string   `json:"reason"`
+	Name   string   `json:"-"` // of the series and its operation or phase
+}
+
+// noteGaps records the sides of a row that have no difference from the baseline.
+func (d *Differences) noteGaps(m Metric, row *Cells) {
+	baseline := row.Cells[0]
+	// Most phases have no search, and some stores no server process: a baseline without
+	// any value of a per-phase metric did not measure it.
+	if !baseline.ran || m.phase && !baseline.some {
+		return
+	}
+	for side := 1; side < len(row.Cells); side++ {
+		cell, name := row.Cells[side], d.Sides[side].Name
+		var reason string
+		switch {
+		case cell.Difference != nil:
+			continue
+		case !cell.ran:
+			reason = "no complete run of " + name + " measured it"
+		case cell.Estimate.N == 0:
+			reason = m.lackedBy(name)
+		default:
+			reason = m.lackedBy(d.Sides[0].Name)
+		}
+		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Op, name, reason, d.rowName(row)})
+	}
+}
+
+// lackedBy explains why a side has runs, but no value of the metric.
+func (m Metric) lackedBy(side string) string {
+	switch {
+	case m.fault:
+		return fmt.Sprintf("the %s did not end in some runs of %s", m.Name, side)
+	case m.phase:
+		return fmt.Sprintf("%s was not recorded in some runs of %s", m.Name, side)
+	}
+	return fmt.Sprintf("some runs of %s have no %s (too few successful operations, or not recorded)", side, m.Name)
+}
+
+// rowName names the series and the operation or phase of a row.
+func (d *Differences) rowName(row *Cells) string {
+	if series := selection.Name(d.Keys, row.Values); series != "" {
+		return series + ", " + row.Name
+	}
+	return row.Name
+}
+
+// noteAbsent finds the workloads that the baseline ran and one of the other sides did not
+// run at all. They have no tables, so their gaps travel with the first of the differences.
+// sidesOf returns the sides that have runs of a workload.
+func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*Side) {
+	first := all[0]
+	var others []string
+	for _, d := range all {
+		for _, s := range d.Sides[1:] {
+			if !slices.Contains(others, s.Name) {
+				others = append(others, s.Name)
+			}
+		}
+	}
+	for _, l := range c.Workloads {
+		sides := sidesOf(l)
+		if !lead(sides, first.Sides[0].Name) {
+			continue
+		}
+		pair, names := []*Side{sides[0]}, []string(nil)
+		for _, name := range others {
+			if !slices.ContainsFunc(sides, func(s *Side) bool { return s.Name == name }) {
+				pair, names = append(pair, &Side{Name: name}), append(names, name)
+			}
+		}
+		if len(names) == 0 {
+			continue
+		}
+		first.absent = append(first.absent, tabulate(l, pair, first.By))
+		if len(sides) > 1 || len(l.LeftOut) == 0 { // otherwise Comparison.lacks has named it
+			c.Absent = append(c.Absent, fmt.Sprintf("%s is not compared for %s: no complete run", l.Ref(), strings.Join(names, ", ")))
+		}
+	}
+}

@@ -1,0 +1,123 @@
+package comparison_test
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// lenient is an archive that has found some of its runs corrupt.
+type lenient struct {
+	*source
+	corrupt []int64
+}
+
+func (lenient) Costs(context.Context, ...int64) ([]record.Cost, error) { return nil, nil }
+func (l lenient) LeftOut() []int64                                     { return l.corrupt }
+
+// release is eight repeats on one node and on three. change edits the three-node runs,
+// and drops those for which it returns false.
+func release(change func(*made) bool) []made {
+	var records []made
+	for repeat := range 8 {
+		for _, nodes := range []int{1, 3} {
+			r := of("etcd", nodes, 1, "set", float64(900+repeat))
+			r.Repeat, r.Ops, r.P99 = repeat, 9000, time.Duration(2e6+1000*repeat)
+			if nodes == 1 || change(&r) {
+				records = append(records, r)
+			}
+		}
+	}
+	return records
+}
+
+func unchanged(*made) bool { return true }
+
+func against(t *testing.T, baseline, next []made, corrupt ...int64) ([]*comparison.Differences, *comparison.Comparison) {
+	t.Helper()
+	archive := func(name string, records []made, corrupt []int64) comparison.Archived {
+		return comparison.Archived{Name: name, Source: lenient{&source{measured: comparisontest.Measured(t, records)}, corrupt}}
+	}
+	e, err := selection.Parse("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, c, err := comparison.Against(t.Context(), archive("old.db", baseline, corrupt), archive("new.db", next, nil), e)
+	if err != nil {
+		t.Fatal(err)
+	}
+	comparison.Judge(all)
+	return all, c
+}
+
+// unjudged returns why a threshold does not pass although it is not exceeded.
+func unjudged(t *testing.T, all []*comparison.Differences, text string) string {
+	t.Helper()
+	threshold, err := comparison.ParseThreshold(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	checked, err := comparison.Check(all, []comparison.Threshold{threshold})
+	if errors.Is(err, comparison.ErrThreshold) != (checked[0].Unjudged != "") || len(checked[0].Exceeded) > 0 {
+		t.Errorf("%+v, %v", checked, err)
+	}
+	return checked[0].Unjudged
+}
+
+func TestAThresholdPassesOnlyWhatItJudged(t *testing.T) {
+	gone := func(*made) bool { return false }
+	crawling := func(r *made) bool { r.Ops, r.Throughput, r.P99 = 50, 5, 100*r.P99; return true }
+	otherWorkload := func(r *made) bool { r.Workload = "x"; return true }
+	otherOp := func(r *made) bool { r.Op = "put"; return true }
+	for name, c := range map[string]struct {
+		baseline, next  func(*made) bool
+		threshold, want string
+	}{
+		"unchanged":                {unchanged, unchanged, "p99>+20%", ""},
+		"a new series":             {gone, unchanged, "p99>+20%", ""},
+		"too slow for a p99":       {unchanged, crawling, "p99>+20%", "3 nodes, set: some runs of new.db have no p99"},
+		"no p99 in the baseline":   {crawling, unchanged, "p99>+20%", "3 nodes, set: some runs of old.db have no p99"},
+		"no p99 on either side":    {crawling, crawling, "p99>+20%", "3 nodes, set: some runs of new.db have no p99"},
+		"one repeat left":          {unchanged, func(r *made) bool { return r.Repeat == 0 }, "throughput<-10%", "3 nodes, set, new.db against old.db: too few repeats"},
+		"a missing series":         {unchanged, gone, "throughput<-10%", "3 nodes, set: no complete run of new.db measured it"},
+		"a failed series":          {unchanged, func(r *made) bool { r.State = record.Failed; return true }, "throughput<-10%", "3 nodes, set: no complete run of new.db"},
+		"a missing workload":       {otherWorkload, gone, "throughput<-10%", "x@1, set: no complete run of new.db measured it"},
+		"a missing operation":      {otherOp, gone, "put p99>+20%", "3 nodes, put: no complete run of new.db"},
+		"missing, but not named":   {otherOp, gone, "set p99>+20%", ""},
+		"a weaker guarantee":       {unchanged, func(r *made) bool { r.HeldBy = "primary"; return true }, "p99>+20%", "new.db"},
+		"no longer over a network": {unchanged, func(r *made) bool { r.Connections = 0; return true }, "p99>+20%", "3 nodes, set, new.db against old.db: one side is called in-process"},
+		"not a metric of it":       {unchanged, unchanged, "p90>+20%", "set: p90 is not a metric of this workload"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			all, _ := against(t, release(c.baseline), release(c.next))
+			if got := unjudged(t, all, c.threshold); (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
+				t.Errorf("%q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+func TestAThresholdByKeyNeedsEveryWorkloadOfTheBaseline(t *testing.T) {
+	onlyEtcd := slices.DeleteFunc(blocks(8, 1, func(r *made) { r.Workload = "x" }), func(r made) bool { return r.Store != "etcd" })
+	all := by(t, slices.Concat(blocks(8, 1), onlyEtcd), "store")
+	if got, want := unjudged(t, all, "throughput<-10%"), "x@1, set: no complete run of zookeeper measured it"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestCorruptRunsOfABaselineAreLeftOut(t *testing.T) {
+	baseline := release(unchanged)
+	all, c := against(t, baseline, release(unchanged), baseline[0].Run)
+	named := func(w string) bool { return strings.HasPrefix(w, "old.db: run ") }
+	if runs := all[0].Sides[0].Runs; runs != len(baseline)-1 || !slices.ContainsFunc(c.RunWarnings, named) {
+		t.Errorf("%d runs, warnings %q", runs, c.RunWarnings)
+	}
+}
