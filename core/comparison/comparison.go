@@ -73,6 +73,7 @@ type Workload struct {
 	Params      map[string]Param `json:"params,omitempty"` // of the workload, if they were asked for
 	Details     Details          `json:"-"`                // of single runs, as far as they were asked for
 
+	selected []*Run // complete or not
 	namesake bool   // another workload has the same name and version
 	united   string // names all that it is made of, where they are several
 }
@@ -229,6 +230,7 @@ func Of(m Measured) (*Comparison, error) {
 			continue
 		}
 		load := loads[i]
+		load.selected = g.Rows
 		load.LeftOut, load.Warnings = left, append(load.Warnings, left...)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {

@@ -66,8 +66,9 @@ func (d *Differences) rowName(row *Cells) string {
 
 // noteAbsent finds the workloads that the baseline ran and one of the other sides did not
 // run at all. They have no tables, so their gaps travel with the first of the differences.
-// sidesOf returns the sides that have runs of a workload.
-func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*Side) {
+// sidesOf returns the sides that have complete runs of a workload. keys, if any, name the sides,
+// so that a side is noticed even if all of its runs failed.
+func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*Side, keys []string) {
 	first := all[0]
 	var others []string
 	for _, d := range all {
@@ -83,8 +84,8 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 			continue
 		}
 		pair, names := []*Side{sides[0]}, []string(nil)
-		for _, name := range others {
-			if !slices.ContainsFunc(sides, func(s *Side) bool { return s.Name == name }) {
+		for _, name := range slices.Concat(others, l.attempted(keys)) {
+			if !slices.Contains(names, name) && !slices.ContainsFunc(sides, func(s *Side) bool { return s.Name == name }) {
 				pair, names = append(pair, &Side{Name: name}), append(names, name)
 			}
 		}
@@ -96,4 +97,19 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 			c.Absent = append(c.Absent, fmt.Sprintf("%s is not compared for %s: no complete run", l.Ref(), strings.Join(names, ", ")))
 		}
 	}
+}
+
+// attempted names the sides that have any run of the workload. A run that failed early may
+// lack the value of a key, such as the store's version, and then belongs to no side.
+func (l *Workload) attempted(keys []string) []string {
+	if len(keys) == 0 {
+		return nil
+	}
+	var names []string
+	for _, g := range selection.GroupBy(l.selected, keys...) {
+		if !slices.Contains(g.Values, "") {
+			names = append(names, sideName(g.Values))
+		}
+	}
+	return names
 }

@@ -113,6 +113,14 @@ func TestAThresholdByKeyNeedsEveryWorkloadOfTheBaseline(t *testing.T) {
 	}
 }
 
+func TestAThresholdByKeyNoticesASideWhoseRunsAllFailed(t *testing.T) {
+	failed := blocks(1, 1, func(r *made) { r.Store, r.State = "redis", record.Failed })
+	all := by(t, slices.Concat(blocks(8, 1), failed), "store")
+	if got := unjudged(t, all, "throughput<-10%"); !strings.Contains(got, "set: no complete run of redis measured it") {
+		t.Error(got)
+	}
+}
+
 func TestCorruptRunsOfABaselineAreLeftOut(t *testing.T) {
 	baseline := release(unchanged)
 	all, c := against(t, baseline, release(unchanged), baseline[0].Run)

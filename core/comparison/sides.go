@@ -97,7 +97,7 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 	if len(all) == 0 {
 		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, c.workloadsOf(side))
 	}
-	c.noteAbsent(all, sidesOf)
+	c.noteAbsent(all, sidesOf, nil)
 	return all, nil
 }
 
@@ -143,7 +143,7 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 		}
 	}
 	if len(all) > 0 {
-		c.noteAbsent(all, func(l *Workload) []*Side { return sidesBy(l, keys) })
+		c.noteAbsent(all, func(l *Workload) []*Side { return sidesBy(l, keys) }, keys)
 		return all, nil
 	}
 	if len(c.Workloads) == 0 {
