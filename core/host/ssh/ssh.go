@@ -16,6 +16,7 @@ import (
 	"net"
 	"os/exec"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
@@ -45,8 +46,11 @@ type Agents func(system, machine string) (*host.Program, error)
 // cache is where the programs are kept that a machine was sent.
 const cache = `cache="${XDG_CACHE_HOME:-$HOME/.cache}/benchctl"; `
 
-// hello begins the line that comes first of us: what a user's shell prints comes before it.
+// hello begins the greeting. The output of the login shell precedes it, even on the same line.
 const hello = "benchctl-host "
+
+// greetingTimeout leaves the user time to answer a prompt of ssh. Tests shorten it.
+var greetingTimeout = 2 * time.Minute
 
 // begin has the other side say what it is, hear which agent it is to be, take that if it
 // has not got it, and be it. There is no quote in it, no line break and no exclamation mark:
@@ -114,7 +118,15 @@ func (c *connection) Read(p []byte) (int, error) { return c.from.Read(p) }
 
 // begin goes through the script of the same name.
 func (c *connection) begin(name string, agents Agents) error {
-	system, machine, err := c.hear()
+	timeout := time.AfterFunc(greetingTimeout, func() {
+		c.Kill()
+		_ = c.Close() // ends the read even if a child of ssh keeps the pipe open
+	})
+	system, machine, printed, err := c.hear()
+	if !timeout.Stop() {
+		return fmt.Errorf("host %s did not run benchctl's command within %v; it printed %q: check that `ssh %s true` returns without asking for input",
+			name, greetingTimeout, printed, name)
+	}
 	if err != nil {
 		return unreachable(name, c.Reason())
 	}
@@ -143,16 +155,19 @@ func (c *connection) begin(name string, agents Agents) error {
 	return nil
 }
 
-// hear returns what the other side says that it is.
-func (c *connection) hear() (system, machine string, err error) {
+// hear reads the greeting. If none comes, it returns the end of the host's output.
+func (c *connection) hear() (system, machine, printed string, err error) {
+	const kept = 200 // bytes
 	for {
 		line, err := c.from.ReadString('\n')
-		if err != nil {
-			return "", "", err
+		if _, what, found := strings.Cut(line, hello); found && err == nil {
+			system, machine, _ = strings.Cut(strings.TrimSpace(what), " ")
+			return system, machine, "", nil
 		}
-		if what, is := strings.CutPrefix(strings.TrimSpace(line), hello); is {
-			system, machine, _ = strings.Cut(what, " ")
-			return system, machine, nil
+		printed += line
+		printed = printed[max(0, len(printed)-kept):]
+		if err != nil {
+			return "", "", printed, err
 		}
 	}
 }

@@ -1,0 +1,43 @@
+package ssh
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/host"
+)
+
+func TestLoginShellOutput(t *testing.T) {
+	for name, c := range map[string]struct {
+		script  string
+		timeout time.Duration
+		want    string
+	}{
+		"no line break": {`printf '\033]0;lab\007'; for command; do :; done; exec sh -c "$command"`, time.Minute, "greeted"},
+		"no greeting":   {`printf 'Choose a menu item: '; exec sleep 600`, time.Second, `it printed "Choose a menu item: "`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			if err := os.WriteFile(filepath.Join(dir, "ssh"), []byte("#!/bin/sh\n"+c.script+"\n"), 0o700); err != nil {
+				t.Fatal(err)
+			}
+			t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+			t.Setenv("XDG_CACHE_HOME", dir)
+			defer func(d time.Duration) { greetingTimeout = d }(greetingTimeout)
+			greetingTimeout = c.timeout
+			_, err := Connect(t.Context(), Target{Destination: "n1"}, func(system, machine string) (*host.Program, error) {
+				if system == "" || machine == "" || strings.Contains(system, "lab") {
+					t.Errorf("system %q, machine %q", system, machine)
+				}
+				return nil, errors.New("greeted")
+			})
+			if err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Errorf("%v; want %q", err, c.want)
+			}
+		})
+	}
+}
