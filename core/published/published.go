@@ -145,7 +145,7 @@ var Elections = []Election{
 	},
 	{
 		Label: "Raft, median", Took: 287 * time.Millisecond,
-		Source: `Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (USENIX ATC 2014), section 9.3`,
+		Source: `Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)" (2014), section 9.3`,
 		Lacks:  "5 servers, election timeouts from 150 to 155 ms; until a leader was elected, not until a write was acknowledged",
 	},
 }
