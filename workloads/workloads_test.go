@@ -78,11 +78,16 @@ func TestReleasedDefinitionsStayAsTheyAre(t *testing.T) {
 		"slow-disk-leader@1":   "d4abe2a712a2b073f5d36b067f0af19e91678187d38f80b061838818bd700f3b",
 		"watch-fanout@1":       "82df2fb5ac6b7900c5ec706af55c99ce78aad19ef9c20bcc01012d1838b27579",
 		"ycsb-a@1":             "476e95301747d69ca44f751a48c59b8cab4f82aa3059cc1eca9ef2414b152ba6",
+		"ycsb-a@2":             "752b848cfc3ea31aa3d1e92587c1c028eab817bc85c084a2fc1ddad4b6627f9f",
 		"ycsb-b@1":             "5ec12ae134d72a40c18b05475286f99ea7fe1c70c91ac128788d3eb350aa6f35",
+		"ycsb-b@2":             "e93fd0751f9cb05b380b7eb4f478b6f1591d0338ba9b63027842538dbba4107b",
 		"ycsb-c@1":             "43c13a023026b08f74c5408a47f75446de4d153c931b796f0f9be0a08d742a97",
+		"ycsb-c@2":             "f2d200c4ac82bc76a6c8e52c975502801d9ea32a43250f5c448d7234d3a15f1b",
 		"ycsb-d@1":             "a0b19fbc336f219cdeb1fbe07117d1de8c1859c3a2e073e776fe85b1496325dc",
 		"ycsb-e@1":             "85b49ab8d3ef9a9a6f2f49c29f062d857e912e6d632c63585ac1dcb066a51bfe",
+		"ycsb-e@2":             "3ad9679b582d327b4bf3725f1cc58a065d1af5d933020178d794c3c7b17c01ce",
 		"ycsb-f@1":             "26f78931fbe641db5f0e2b903fb7570b54aeec885f62aaed21bfeba88e4a8000",
+		"ycsb-f@2":             "c4a1f22429307cd73875bb63ccacff5004988efd2dc97a83ce2591ff168ffb9d",
 	}
 	definitions, err := All()
 	if err != nil {

@@ -1,5 +1,5 @@
 name: ycsb-c
-version: 1
+version: 2
 summary: Only reads, of few popular keys
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload C
 description: |
@@ -20,7 +20,7 @@ params:
     help: how long the mix runs before the measurement
 keys:
   space: shared
-  choose: zipfian
+  choose: scrambled-zipfian
   count: $keys
 values:
   size: $size

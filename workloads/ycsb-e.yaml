@@ -1,12 +1,12 @@
 name: ycsb-e
-version: 1
+version: 2
 summary: Mostly lists of folders, some new keys
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload E
 description: |
-  YCSB's core workload of short scans, as far as it applies: the stores have no
-  scan that begins at a key and has a length. A list of one folder of a tree takes
-  its place, which gives the names of the keys (ten, as they are spread over a
-  hundred folders) and not their values; the uniform length of a scan is left out.
+  An approximation of YCSB's workload E, which scans 1 to 100 records with their values
+  from a chosen key on. Some stores have such a scan (etcd's Range), but others do not,
+  so the operations that all drivers share include none. This workload lists one directory
+  of a tree instead, which returns the names of its keys (ten at first) without values.
   A record is one value here: reads and updates of single fields are left out.
 params:
   keys:
@@ -23,7 +23,7 @@ params:
     help: how long the mix runs before the measurement
 keys:
   space: shared
-  choose: zipfian
+  choose: scrambled-zipfian
   count: $keys
   depth: 1
   fan-out: 100

@@ -1,5 +1,5 @@
 name: ycsb-f
-version: 1
+version: 2
 summary: Half reads, half read-modify-writes, of few popular keys
 source: workload F of the core workloads that YCSB ships (Cooper et al., "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, has A to E)
 description: |
@@ -22,7 +22,7 @@ params:
     help: how long the mix runs before the measurement
 keys:
   space: shared
-  choose: zipfian
+  choose: scrambled-zipfian
   count: $keys
 values:
   size: $size

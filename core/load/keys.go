@@ -21,12 +21,14 @@ const (
 	ChooseZipfian    Choice = "zipfian" // the earlier created, the more often
 	ChooseLatest     Choice = "latest"  // the later created, the more often
 	ChooseHotspot    Choice = "hotspot" // some keys get most operations
+	// ChooseScrambledZipfian is the distribution that YCSB calls zipfian.
+	ChooseScrambledZipfian Choice = "scrambled-zipfian"
 )
 
 // The words of the fields of keys.
 var (
 	Spaces  = Words[Space]{SpaceThread, SpaceShared}
-	Choices = Words[Choice]{ChooseSequential, ChooseUniform, ChooseZipfian, ChooseLatest, ChooseHotspot}
+	Choices = Words[Choice]{ChooseSequential, ChooseUniform, ChooseZipfian, ChooseLatest, ChooseHotspot, ChooseScrambledZipfian}
 )
 
 // Keys describes the keys of a load. In one that was bound from a definition
@@ -35,7 +37,7 @@ type Keys struct {
 	Space   Space   `json:"space"`
 	Choose  Choice  `json:"choose"`
 	Count   int     `json:"count,omitempty"`    // keys of a shared space
-	Skew    float64 `json:"skew,omitempty"`     // exponent of zipfian and latest
+	Skew    float64 `json:"skew,omitempty"`     // exponent of the ranked choices
 	HotKeys float64 `json:"hot_keys,omitempty"` // hotspot: percent of the keys that are hot
 	HotOps  float64 `json:"hot_ops,omitempty"`  // hotspot: percent of the operations that go to them
 	Depth   int     `json:"depth,omitempty"`    // folders between the space's folder and a key
@@ -43,7 +45,9 @@ type Keys struct {
 }
 
 // Ranked reports whether keys are chosen by their rank, with a skew.
-func (c Choice) Ranked() bool { return c == ChooseZipfian || c == ChooseLatest }
+func (c Choice) Ranked() bool {
+	return c == ChooseZipfian || c == ChooseScrambledZipfian || c == ChooseLatest
+}
 
 // Breach returns the first rule that the keys do not keep, if there is one.
 func (k Keys) Breach() *Breach {
@@ -59,7 +63,7 @@ func (k Keys) Breach() *Breach {
 		within("fan-out", k.FanOut, Limits.FanOut),
 		rule(!shared || k.Count != 0, "space", "a shared key space needs a count: add count, the number of keys that all threads share"),
 		rule(shared || k.Count == 0, "count", "count belongs to a shared key space: a thread's own keys are those it creates"),
-		rule(ranked || k.Skew == 0, "skew", "skew belongs to the choices zipfian and latest, and this one is %s: take skew away", k.Choose),
+		rule(ranked || k.Skew == 0, "skew", "skew belongs to the choices zipfian, scrambled-zipfian and latest, and this one is %s: take skew away", k.Choose),
 		rule(!ranked || k.Skew != 0, "choose", "%s needs a skew above 0", k.Choose),
 		rule(hotspot || k.HotKeys == 0, "hot-keys", "hot-keys belongs to the choice hotspot, and this one is %s: take hot-keys away", k.Choose),
 		rule(hotspot || k.HotOps == 0, "hot-ops", "hot-ops belongs to the choice hotspot, and this one is %s: take hot-ops away", k.Choose),

@@ -113,6 +113,8 @@ func (k *keySpace) choose(n int64) int64 {
 	switch k.choice {
 	case ChooseZipfian, ChooseLatest:
 		return k.zipf.draw(k.random, n) - 1
+	case ChooseScrambledZipfian:
+		return k.zipf.scrambled(k.random, n)
 	case ChooseHotspot:
 		return k.hotspot(n)
 	}

@@ -58,12 +58,12 @@ func TestValidate(t *testing.T) {
 		want  string
 	}{
 		"space":           {func(w *Load) { w.Keys.Space = "" }, `keys: space: "" is none of thread, shared`},
-		"choice":          {func(w *Load) { w.Keys.Choose = "x" }, `keys: choose: "x" is none of sequential, uniform, zipfian, latest, hotspot`},
+		"choice":          {func(w *Load) { w.Keys.Choose = "x" }, `keys: choose: "x" is none of sequential, uniform, zipfian, latest, hotspot, scrambled-zipfian`},
 		"count":           {func(w *Load) { w.Keys.Count = -1 }, "keys: count: -1 is not within 1 to 100000000"},
 		"no count":        {func(w *Load) { w.Keys.Count = 0 }, "keys: a shared key space needs a count: add count, the number of keys that all threads share"},
 		"no skew":         {func(w *Load) { w.Keys.Skew = 0 }, "keys: zipfian needs a skew above 0"},
 		"skew":            {func(w *Load) { w.Keys.Skew = math.NaN() }, "keys: skew: NaN is not within 0.001 to 100"},
-		"skew of others":  {func(w *Load) { w.Keys.Choose = ChooseUniform }, "keys: skew belongs to the choices zipfian and latest, and this one is uniform: take skew away"},
+		"skew of others":  {func(w *Load) { w.Keys.Choose = ChooseUniform }, "keys: skew belongs to the choices zipfian, scrambled-zipfian and latest, and this one is uniform: take skew away"},
 		"no hotspot":      {func(w *Load) { w.Keys.Choose, w.Keys.Skew = ChooseHotspot, 0 }, "keys: hotspot needs hot-keys and hot-ops above 0"},
 		"hotspot":         {func(w *Load) { w.Keys.HotOps = 5 }, "keys: hot-ops belongs to the choice hotspot, and this one is zipfian: take hot-ops away"},
 		"depth":           {func(w *Load) { w.Keys.Depth = 17 }, "keys: depth: 17 is not within 0 to 16"},

@@ -61,3 +61,21 @@ func (z *zipf) inverse(u float64) float64 {
 	}
 	return math.Exp(u * math.Log1p(t) / t)
 }
+
+// scrambledRanks is the number of ranks that YCSB draws from, whatever the number of keys.
+const scrambledRanks = 10_000_000_000
+
+// scrambled draws a position below n as YCSB's ScrambledZipfianGenerator does: it hashes a
+// rank with FNV-1a. Many ranks fall on each position, which flattens the distribution.
+func (z *zipf) scrambled(random *rand.Rand, n int64) int64 {
+	rank := uint64(z.draw(random, scrambledRanks) - 1)
+	hash := uint64(0xcbf29ce484222325)
+	for range 8 {
+		hash = (hash ^ rank&0xff) * 0x100000001b3
+		rank >>= 8
+	}
+	if hash > math.MaxInt64 { // YCSB takes the absolute value of a signed hash
+		hash = -hash
+	}
+	return int64(hash % uint64(n))
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
@@ -24,6 +25,9 @@ type Description struct {
 	Engine *bool `json:"engine,omitempty"`
 	// WatchCoalesces is Guarantees.WatchCoalesces for every setup.
 	WatchCoalesces bool `json:"watch_coalesces,omitempty"`
+	// KeyChoices lists the key distributions that the plugin's engine implements. Plugins
+	// of earlier releases omit it, and lack load.ChooseScrambledZipfian.
+	KeyChoices []load.Choice `json:"key_choices,omitempty"`
 	// Unsupported lists the features that the plugin does not implement. A plugin
 	// does not send it: client.Describe finds them.
 	Unsupported []Feature `json:"unsupported,omitempty"`
@@ -60,6 +64,7 @@ func Describe(d driver.Driver) Description {
 		Capabilities:    []driver.Capability{},
 		Options:         append([]driver.Option{}, info.Options...),
 		WatchCoalesces:  info.WatchCoalesces,
+		KeyChoices:      load.Choices,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

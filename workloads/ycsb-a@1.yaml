@@ -1,0 +1,38 @@
+name: ycsb-a
+version: 1
+summary: Half reads, half updates, of few popular keys
+source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload A
+description: |
+  The update-heavy one of YCSB's core workloads, such as a store of sessions.
+  A record is one value here: reads and updates of single fields are left out.
+params:
+  keys:
+    default: 1000
+    help: records
+  size:
+    default: 1000
+    help: bytes of a record; the source has 10 fields of 100 bytes
+  duration:
+    default: 5s
+    help: how long the mix is measured
+  warmup:
+    default: 1s
+    help: how long the mix runs before the measurement
+keys:
+  space: shared
+  choose: zipfian
+  count: $keys
+values:
+  size: $size
+phases:
+  - name: fill
+    warmup: true
+    mix: {create: 1}
+    fill: true
+  - name: warm-up
+    warmup: true
+    mix: {get: 50, set: 50}
+    for: $warmup
+  - name: mix
+    mix: {get: 50, set: 50}
+    for: $duration
