@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
@@ -53,12 +54,52 @@ func (e *execution) checkPlaces(ctx context.Context, runs []experiment.Run) erro
 	}
 	asked := map[string]bool{}
 	for _, run := range runs {
-		if key := run.Store + " " + strings.Join(run.Endpoints, " "); len(run.Endpoints) > 0 && !asked[key] {
+		run = e.plan.Runs[run.Position] // with its options resolved
+		if len(run.Endpoints) == 0 {
+			continue
+		}
+		if key := run.Store + " " + strings.Join(run.Endpoints, " "); !asked[key] {
 			asked[key] = true
 			if err := e.checkEndpoints(ctx, run.Store, run.Endpoints); err != nil {
 				return err
 			}
 		}
+		if key := run.Deployment(); !asked[key] {
+			asked[key] = true
+			if err := e.checkOpen(ctx, run); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// checkOpen opens the external cluster of a run and one session. Only the driver can tell
+// whether the protocol, the TLS settings and the credentials are right.
+func (e *execution) checkOpen(ctx context.Context, run experiment.Run) error {
+	plugin, err := e.plugins.launch(ctx, nil, run.Store, run.Env)
+	if err != nil {
+		return err
+	}
+	defer plugin.Close()
+	description, err := plugin.Describe(ctx)
+	if err != nil {
+		return err
+	}
+	setup, err := e.plan.DriverSetup(description, run)
+	if err != nil {
+		return err
+	}
+	store, err := plugin.Open(ctx, setup)
+	if err == nil {
+		defer store.HangUp()
+		_, err = store.Session(ctx)
+	}
+	if classed, ok := errors.AsType[*driver.Error](err); ok && classed.Err != nil {
+		err = classed.Err // the class is meaningful for operations only
+	}
+	if err != nil {
+		return fmt.Errorf("plugin %s: open the store: %w", run.Store, err)
 	}
 	return nil
 }

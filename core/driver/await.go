@@ -2,8 +2,10 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
+	"net"
 	"strings"
 	"time"
 )
@@ -12,12 +14,14 @@ const (
 	knockEvery = 50 * time.Millisecond
 	// externalPatience is for stores that should serve already.
 	externalPatience = 10 * time.Second
+	// diagnoseWithin bounds the check of whether anything listens at the endpoints.
+	diagnoseWithin = 500 * time.Millisecond
 )
 
-// Await is for Open: it knocks at a store until that serves, which is when knock
-// returns no error, or one of Refused. It gives up when ctx ends, for an external
-// store after ten seconds at the latest, and then says what knock said last. Servers
-// are what answers, such as "etcd server".
+// Await is for Open: it calls knock until that succeeds, or returns an error marked by
+// Refused. It gives up when ctx ends, and then reports knock's last error. For an external
+// store it gives up after ten seconds at the latest, and immediately on an unknown host
+// name or a failed TLS handshake. Servers names what should answer, such as "etcd server".
 func (s Setup) Await(ctx context.Context, store, servers string, knock func(context.Context) error) error {
 	if s.External {
 		var cancel context.CancelFunc
@@ -26,22 +30,59 @@ func (s Setup) Await(ctx context.Context, store, servers string, knock func(cont
 	}
 	at := strings.Join(s.Endpoints, ", ")
 	var telling error // the last one that says more than that time is up
+	unusable := 0     // consecutive errors that retrying does not fix
 	for {
 		err := knock(ctx)
+		if unusable++; !s.External || !misconfigured(err) {
+			unusable = 0
+		}
 		switch {
 		case err == nil:
 			return nil
-		case IsRefused(err):
+		case IsRefused(err), unusable >= max(len(s.Endpoints), 1): // knock may try one endpoint at a time
 			return fmt.Errorf("%s at %s: %w", store, at, err)
 		case ctx.Err() == nil || telling == nil:
 			telling = err
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("no %s serves at %s: %w: are they running, and enough of them?", servers, at, telling)
+			return fmt.Errorf("no %s serves at %s: %w: %s", servers, at, telling, s.diagnose(ctx))
 		case <-time.After(knockEvery):
 		}
 	}
+}
+
+// misconfigured reports whether an error shows a wrong host name or wrong TLS settings.
+func misconfigured(err error) bool {
+	if dns, ok := errors.AsType[*net.DNSError](err); ok {
+		return dns.IsNotFound
+	}
+	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "remote error" { // a TLS alert
+		return true
+	}
+	return errors.As(err, new(*tls.CertificateVerificationError)) || errors.As(err, new(tls.RecordHeaderError))
+}
+
+// diagnose returns what to check after Await has timed out. Servers that accept
+// connections are running, so the user must look elsewhere.
+func (s Setup) diagnose(ctx context.Context) string {
+	const down = "are they running, and enough of them?"
+	if !s.External || len(s.Endpoints) == 0 || errors.Is(ctx.Err(), context.Canceled) {
+		return down
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), diagnoseWithin)
+	defer cancel()
+	for _, endpoint := range s.Endpoints {
+		if _, address, ok := strings.Cut(endpoint, "://"); ok {
+			endpoint = address
+		}
+		conn, err := new(net.Dialer).DialContext(ctx, "tcp", strings.TrimRight(endpoint, "/"))
+		if err != nil {
+			return down
+		}
+		_ = conn.Close() // nothing was sent
+	}
+	return "every endpoint accepts connections, so check that it is the store's client port, that the TLS settings match, and that the cluster has a quorum"
 }
 
 // Refused marks an error that trying again does not mend, such as a wrong password.
