@@ -321,10 +321,10 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 }
 
 // kinds are those that an incident may have. Events of nodes are benchctl's own.
-var kinds = regexp.MustCompile(`^(session|search)-[a-z-]{1,40}$`)
+var kinds = regexp.MustCompile(`^(session|search|space)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
-	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)) {
+	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+1) {
 		return breach("more than %d incidents came", mostIncidents)
 	}
 	if !kinds.MatchString(e.Kind) {

@@ -86,13 +86,19 @@ func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 	}
 	defer e.close(store)
 	e.askEach(ctx)
+	endGuard, err := e.guardSpace(ctx, store)
+	if err != nil {
+		return err
+	}
 
 	if p.Lead == nil {
 		if err := e.start(time.Now()); err != nil {
+			endGuard()
 			return err
 		}
 	}
 	total, err := e.stages(ctx)
+	endGuard()
 	if err := cmp.Or(faultOf(ctx), err); err != nil {
 		return err
 	}
@@ -126,7 +132,8 @@ func (e *engine) countFrom(zero time.Time) {
 	}
 }
 
-// faultOf returns the fault of a driver in another process that has ended a run.
+// faultOf returns the error that has ended a run: the fault of a driver in another
+// process, or a cluster that is filling up.
 func faultOf(ctx context.Context) error {
 	if fault := context.Cause(ctx); !errors.Is(fault, ctx.Err()) {
 		return fault

@@ -152,8 +152,11 @@ func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
 	s.observer.Progress(s.stages[phase].Phase, at, ops, failures)
 }
 
-// Incident archives what befell a session.
+// Incident archives an incident, and shows the space that a run left in use.
 func (s *sink) Incident(at time.Duration, i driver.Incident) error {
+	if i.Kind == protocol.SpaceLeft {
+		s.observer.Left(fmt.Sprintf("%s: %s", s.run, i.Detail))
+	}
 	return s.writer.Event(record.Event{At: at, Kind: string(i.Kind), Node: i.Node, Detail: i.Detail})
 }
 

@@ -145,3 +145,7 @@ func Hand(event *driverpb.RunEvent, sink Sink) error {
 	}
 	return nil
 }
+
+// SpaceLeft is the kind of the incident that reports how much storage a run left in use
+// on an external cluster. It is not a warning, because it does not affect the results.
+const SpaceLeft driver.IncidentKind = "space-left"
