@@ -21,6 +21,7 @@ import (
 // checkFlags are the flags of plugin check as they were given.
 type checkFlags struct {
 	setupFlags
+	prefix  string
 	cases   []string
 	output  string
 	timeout time.Duration
@@ -60,6 +61,7 @@ it draws as a page for a browser, too.`,
 	}
 	flags := cmd.Flags()
 	f.register(flags)
+	registerKeyPrefix(flags, &f.prefix)
 	flags.StringSliceVar(&f.cases, "case", nil, "the `CASE`s to carry out instead of all")
 	flags.StringVarP(&f.output, "output", "o", ".", "the `FOLDER` for pictures of what proves a failure")
 	flags.DurationVar(&f.timeout, "timeout", 5*time.Second, "`D` after which an operation counts as failed")
@@ -86,6 +88,10 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 	case f.ready <= 0:
 		return usagef("--ready-timeout %v should be above 0", f.ready)
 	}
+	var err error
+	if f.prefix, err = parseKeyPrefix(f.prefix); err != nil {
+		return err
+	}
 	if err := conformance.Known(f.cases); err != nil {
 		return &usageError{err}
 	}
@@ -95,7 +101,6 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 	console := newConsole(a.stderr)
 	defer console.clear()
 	plugins := plugins{search: launch.NewSearch(a.getenv), log: a.logger(console)}
-	var err error
 	var all []checked
 	failed := 0
 	for _, name := range names {
@@ -138,6 +143,7 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins plugins, f
 	if err != nil {
 		return nil, err
 	}
+	setup.KeyPrefix = f.prefix
 	guarantees, ports, err := launched.Prepare(ctx, setup)
 	if err != nil {
 		return nil, err

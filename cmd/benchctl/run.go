@@ -30,6 +30,7 @@ type runFlags struct {
 	labels       []string
 	env          []string
 	endpoints    []string
+	keyPrefix    string
 	repeat       int
 	untilDecided string
 	seed         uint64
@@ -158,6 +159,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.Uint64Var(&f.seed, "seed", 0, "`N` for the order of runs and the operations (default: the workload's)")
 	flags.StringArrayVar(&f.options, "option", nil, "an option of a store's driver, `store.key=value,…`; several values are swept; may be repeated")
 	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "`URL`s of a store that runs already, one for each node; none is deployed then")
+	registerKeyPrefix(flags, &f.keyPrefix)
 	flags.StringSliceVar(&f.nodeHosts, "node-hosts", nil, "`HOST`s that nodes live on, in turn, such as ssh:n1, or kube:3 for three pods, or network for one of this machine each (docs/hosts.md); none: this machine")
 	flags.DurationSliceVar(&f.distance, "distance", nil, "`D`s that it takes from node to node and back, such as 0s,2ms,10ms; nodes live on a network of this machine then")
 	registerEnv(flags, &f.env)

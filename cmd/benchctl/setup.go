@@ -38,6 +38,18 @@ func (f *setupFlags) register(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "`URL`s of a store that runs already; none is deployed then")
 }
 
+func registerKeyPrefix(flags *pflag.FlagSet, prefix *string) {
+	flags.StringVar(prefix, "key-prefix", driver.DefaultKeyPrefix, "read and write only keys below `PREFIX`, such as /team/bench")
+}
+
+func parseKeyPrefix(text string) (string, error) {
+	prefix, err := experiment.ParseKeyPrefix(text)
+	if err != nil {
+		return "", usagef("--key-prefix: %w", err)
+	}
+	return prefix, nil
+}
+
 // read checks what was given for so many stores.
 func (f *setupFlags) read(stores int) error {
 	options, err := parseOptions(f.options)

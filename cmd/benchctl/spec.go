@@ -108,6 +108,12 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 			return usagef("--verify %q is none of none, read-back, linearizable", f.verify)
 		}
 	}
+	if given("key-prefix") {
+		var err error
+		if spec.KeyPrefix, err = parseKeyPrefix(f.keyPrefix); err != nil {
+			return err
+		}
+	}
 	for _, l := range f.labels {
 		name, value, ok := strings.Cut(l, "=")
 		if !ok || name == "" {

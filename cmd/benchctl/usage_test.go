@@ -59,7 +59,7 @@ func TestMistakesOfUsageExitWith2(t *testing.T) {
 	visit(root)
 	for _, line := range []string{
 		"rnu", "workload shwo x", "help nothing", "help run nothing", "completion csh",
-		"run --nodes 0", "run --nodes -1", "run --threads 0", "run --repeat 0", "run --repeat -1", "run --timeout 0s", "run --timeout -1s", "run --ready-timeout 0s",
+		"run --key-prefix team", "plugin check memory --key-prefix /a/..", "run --nodes 0", "run --nodes -1", "run --threads 0", "run --repeat 0", "run --repeat -1", "run --timeout 0s", "run --timeout -1s", "run --ready-timeout 0s",
 		"run --node-hosts n1", "run --node-hosts kube:", "run --node-hosts kube:0", "hosts clean kube:3",
 		"run --reads any", "run --verify all", "run --label x", "run --label =x", "run --param x", "run --param x=", "run --param x=1", "run --param size=x",
 		"run --param size=1 --param size=2", "run --duration 0s", "run --duration -1s", "run --option x", "run --option x=y", "run --option etcd.x=1", "run --option .x=1",

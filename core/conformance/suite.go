@@ -196,7 +196,7 @@ func (s *Suite) Try(ctx context.Context, name string) (result Result) {
 	defer cancel()
 	t := &trial{
 		plugin: s.subject.Plugin, claims: s.claims, ctx: ctx,
-		prefix: fmt.Sprintf("/check-%s-%s", strconv.FormatInt(began.UnixNano(), 36), c.name),
+		prefix: fmt.Sprintf("%s/check-%s-%s", s.subject.Setup.Root(), strconv.FormatInt(began.UnixNano(), 36), c.name),
 	}
 	defer func() {
 		result.Took = time.Since(began)

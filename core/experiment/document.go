@@ -69,6 +69,9 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 			return nil, fmt.Errorf("read the plan: run at position %d: %w", i, err)
 		}
 	}
+	if err := plan.checkKeyPrefix(plan.Runs); err != nil {
+		return nil, fault.Errorf(ErrPlan, "read the plan: %w", err)
+	}
 	plan.name()
 	if err := plan.checkPairs(); err != nil {
 		return nil, fmt.Errorf("read the plan: %w", err)

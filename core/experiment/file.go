@@ -22,7 +22,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 // What the mappings of a file can have.
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "labels", "timeout", "verify",
-		"hosts", "threads", "stores", "setups", "workloads", "exclude"}
+		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude"}
 	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance"}
 	workloadFields = []string{"workload", "params"}
 )
@@ -110,6 +110,12 @@ func (p *reading) experiment(root ast.Node) {
 	if e, ok := top["verify"]; ok {
 		if p.Verify = load.Verify(p.TextOf(e)); !slices.Contains(load.Verifications, p.Verify) {
 			p.Fail(p.At(e.Value), "verify: %q is none of %s", p.Verify, verifications())
+		}
+	}
+	if e, ok := top["key_prefix"]; ok {
+		var err error
+		if p.KeyPrefix, err = ParseKeyPrefix(p.TextOf(e)); err != nil {
+			p.Fail(p.At(e.Value), "key_prefix: %v", err)
 		}
 	}
 	if e, ok := top["labels"]; ok {

@@ -34,6 +34,9 @@ type Terms struct {
 	ReadyTimeout time.Duration `json:"ready_timeout_ns,omitempty"`
 	// Verify is how much of what stores acknowledge is checked.
 	Verify load.Verify `json:"verify,omitempty"`
+	// KeyPrefix is the directory of the keys of all runs, as ParseKeyPrefix returns it.
+	// If it is empty, driver.DefaultKeyPrefix applies.
+	KeyPrefix string `json:"key_prefix,omitempty"`
 	// DataDir is the folder in which nodes keep their data while a run lasts;
 	// empty: the system's temporary folder.
 	DataDir string `json:"data_dir,omitempty"`
@@ -126,6 +129,9 @@ func NewPlan(spec Spec) (*Plan, error) {
 		if err := spec.checkDivided(run); err != nil {
 			return nil, err
 		}
+	}
+	if err := spec.checkKeyPrefix(left); err != nil {
+		return nil, err
 	}
 	plan := &Plan{Terms: spec.Terms}
 	order := rand.New(rand.NewPCG(spec.Seed, 0))

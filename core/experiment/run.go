@@ -232,6 +232,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		Env:       run.Env,
 		Endpoints: run.Endpoints,
 		External:  len(run.Endpoints) > 0,
+		KeyPrefix: p.KeyPrefix,
 		NodeHosts: run.NodeHosts,
 		Hosts:     hosts,
 		Distance:  run.Distance,

@@ -108,7 +108,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 			return err
 		}
 	}
-	r.keys = keyPrefix(r.writer.ID(), p.setup.External)
+	r.keys = keyPrefix(p.setup, r.writer.ID())
 	x.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
@@ -203,15 +203,6 @@ func (r *running) request(p prepared) protocol.RunRequest {
 		StartTimeout: startTimeout,
 		Verify:       cmp.Or(r.execution.plan.Verify, load.VerifyReadBack),
 	}
-}
-
-// keyPrefix is the folder of a run's keys. A cluster that runs already may have
-// what a run of the same number has left that another archive holds.
-func keyPrefix(run int64, external bool) string {
-	if external {
-		return fmt.Sprintf("/benchctl/%d-%x", run, time.Now().Unix())
-	}
-	return fmt.Sprintf("/benchctl/%d", run)
 }
 
 // end releases the deployment and archives how the run has ended, which began

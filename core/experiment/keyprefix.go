@@ -1,0 +1,71 @@
+package experiment
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// Drivers are promised keys of at most 250 bytes and 20 parts. The limits of a prefix
+// leave room for the longest key that a workload can name.
+const (
+	maxKeyParts    = 20
+	maxPrefixBytes = 100
+	maxPrefixParts = 8
+)
+
+var keyPart = regexp.MustCompile(`^[A-Za-z0-9_.-]+$`)
+
+// ParseKeyPrefix validates the directory for the keys of all runs, and returns it
+// without a trailing slash.
+func ParseKeyPrefix(text string) (string, error) {
+	prefix := strings.TrimSuffix(text, "/")
+	path, absolute := strings.CutPrefix(prefix, "/")
+	parts := strings.Split(path, "/")
+	switch {
+	case len(prefix) > maxPrefixBytes:
+		return "", fmt.Errorf("invalid key prefix: it has %d bytes, and the limit is %d", len(prefix), maxPrefixBytes)
+	case !absolute:
+		return "", fmt.Errorf("invalid key prefix %q: want a slash and a name, such as /team/bench", text)
+	case len(parts) > maxPrefixParts:
+		return "", fmt.Errorf("invalid key prefix %q: it has %d parts, and the limit is %d", text, len(parts), maxPrefixParts)
+	}
+	for _, part := range parts {
+		if !keyPart.MatchString(part) || part == "." || part == ".." {
+			return "", fmt.Errorf(`invalid key prefix %q: each part must consist of ASCII letters, digits, "-", "_" and ".", and cannot be "." or ".."`, text)
+		}
+	}
+	return prefix, nil
+}
+
+// checkKeyPrefix rejects an invalid prefix, and one that makes the keys of a run too deep.
+func (t Terms) checkKeyPrefix(runs []Run) error {
+	if t.KeyPrefix == "" {
+		return nil
+	}
+	if prefix, err := ParseKeyPrefix(t.KeyPrefix); err != nil {
+		return err
+	} else if prefix != t.KeyPrefix {
+		return fmt.Errorf("invalid key prefix %q: omit the trailing slash", t.KeyPrefix)
+	}
+	for _, run := range runs {
+		const fixed = 3 // the run, the key space and the key's name
+		if parts := strings.Count(t.KeyPrefix, "/") + fixed + run.load.Keys.Depth; parts > maxKeyParts {
+			return fmt.Errorf("keys of workload %s would have %d parts below the key prefix %s, and the limit is %d: shorten the prefix or reduce \"depth\"",
+				run.Workload, parts, t.KeyPrefix, maxKeyParts)
+		}
+	}
+	return nil
+}
+
+// keyPrefix returns the directory of a run's keys. On an external cluster it includes the
+// time, because a run with the same number in another archive may have left keys there.
+func keyPrefix(setup driver.Setup, run int64) string {
+	if setup.External {
+		return fmt.Sprintf("%s/%d-%x", setup.Root(), run, time.Now().Unix())
+	}
+	return fmt.Sprintf("%s/%d", setup.Root(), run)
+}

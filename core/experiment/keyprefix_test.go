@@ -1,0 +1,107 @@
+package experiment
+
+import (
+	"context"
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+func TestParseKeyPrefix(t *testing.T) {
+	longest := "/" + strings.Repeat("x", maxPrefixBytes-1)
+	for text, want := range map[string]string{
+		"/team/bench": "/team/bench", "/team/bench/": "/team/bench", "/A.b_c-1": "/A.b_c-1", longest: longest,
+		"": "", "/": "", "//": "", "team": "", "/a//b": "", "/a/..": "", "/./a": "", "/a b": "", "/ä": "", "/a*": "", "/a\n": "",
+		longest + "x": "", strings.Repeat("/a", maxPrefixParts+1): "",
+	} {
+		if got, err := ParseKeyPrefix(text); got != want || (err != nil) != (want == "") {
+			t.Errorf("ParseKeyPrefix(%q) = %q, %v; want %q", text, got, err, want)
+		}
+	}
+}
+
+func TestKeysFitBelowTheLongestPrefix(t *testing.T) {
+	prefix := keyPrefix(driver.Setup{External: true, KeyPrefix: "/" + strings.Repeat("x", maxPrefixBytes-1)}, math.MaxInt64)
+	g := load.NewGenerator(&load.Load{
+		Keys:   load.Keys{Space: load.SpaceThread, Choose: load.ChooseSequential, Depth: int(load.Limits.Depth.Most), FanOut: int(load.Limits.FanOut.Most)},
+		Phases: []load.Phase{{Ops: 1, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}}},
+	}, 1, protocol.MaxThreads-1, protocol.MaxThreads, prefix)
+	g.StartPhase(0)
+	if allocs := testing.AllocsPerRun(10, func() { g.Next() }); allocs > 0 {
+		t.Errorf("naming a key allocates %v times", allocs)
+	}
+	const moreDigits = 19 - 8 // in the name of the key with the highest number
+	if key := string(g.Key()); !strings.HasPrefix(key, prefix+"/") || len(key)+moreDigits > 250 || strings.Count(key, "/") > maxKeyParts {
+		t.Errorf("key %s has %d bytes", key, len(key))
+	}
+}
+
+func TestKeyPrefixLimitsTheDepth(t *testing.T) {
+	for depth, fits := range map[string]bool{"15": true, "16": false} {
+		_, err := parseAndPlan("name: x\nstores: a\nkey_prefix: /team/bench\nworkloads: [{workload: list-depth, params: {depth: " + depth + "}}]\n")
+		if (err == nil) != fits || !fits && !strings.Contains(err.Error(), "would have 21 parts") {
+			t.Errorf("depth %s: %v", depth, err)
+		}
+	}
+}
+
+func parseAndPlan(source string) (*Plan, error) {
+	spec, err := parse(source)
+	if err != nil {
+		return nil, err
+	}
+	return NewPlan(spec)
+}
+
+func TestKeyPrefixSurvivesResume(t *testing.T) {
+	plan, err := parseAndPlan("name: x\nstores: a\nkey_prefix: /team/bench/\nsetups: [{endpoints: {a: 'far:1'}}]\nworkloads: [create-set-delete]\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	document, err := plan.Document()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := ParsePlan([]byte(strings.Replace(string(document), `"/team/bench"`, `"/team/.."`, 1)), workloads.Find); err == nil {
+		t.Error("an archived plan with an invalid prefix was accepted")
+	}
+	if plan, err = ParsePlan(document, workloads.Find); err != nil {
+		t.Fatal(err)
+	}
+	w := newWorld(t)
+	var request protocol.RunRequest
+	w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
+		request = r
+		return steady(ctx, r, sink)
+	}
+	if _, err := w.Execute(t.Context(), plan); err != nil {
+		t.Fatal(err)
+	}
+	if request.Setup.Root() != "/team/bench" || !strings.HasPrefix(request.KeyPrefix, "/team/bench/1-") {
+		t.Errorf("the root is %s, and the run's keys are below %s", request.Setup.Root(), request.KeyPrefix)
+	}
+	expect(t, "cleanup", w.asked("clean"), "clean /team/bench/1")
+}
+
+func TestOlderPluginsAreRefusedScrambledZipfian(t *testing.T) {
+	for _, c := range []struct {
+		workload string
+		choices  []load.Choice
+		refused  bool
+	}{{"ycsb-a", nil, true}, {"ycsb-a@1", nil, false}, {"ycsb-a", load.Choices, false}} {
+		plan, err := parseAndPlan("name: x\nstores: a\nworkloads: [" + c.workload + "]\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = plan.CheckFeatures(t.Context(), plan.Runs[0], protocol.Description{KeyChoices: c.choices}, nil, driver.Setup{}, 0)
+		if (err != nil) != c.refused {
+			t.Errorf("%s with the choices %v: %v", c.workload, c.choices, err)
+		}
+	}
+}
