@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
 )
 
 // cleanWithin bounds the removal of a run's keys.
@@ -21,6 +23,9 @@ func (r *running) clean(ctx context.Context, p prepared, failure error) {
 	defer cancel()
 	if err := r.removeKeys(ctx, p, failure); err != nil {
 		left := fmt.Sprintf("%s: keys of the run are left in the cluster, below %s: remove them there (%v)", r.run, r.keys, err)
+		if other, ok := driver.AsLeftBehind(err); ok {
+			left = fmt.Sprintf("%s: the run's keys were removed, but %s", r.run, other)
+		}
 		observer.Left(left)
 		_ = r.writer.Warn(left) // see RunWriter
 	}
