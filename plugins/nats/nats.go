@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -20,8 +21,6 @@ const (
 	name          = "nats"
 	driverVersion = "0.1.0"
 	always        = "always" // sync-interval: before a write is acknowledged
-	// largestValue leaves room for headers in a message, which may have 1 MiB.
-	largestValue = 1<<20 - 1<<10
 )
 
 // Driver returns the driver.
@@ -43,35 +42,50 @@ func (natsDriver) Info() driver.Info {
 	}
 }
 
-func (natsDriver) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g := driver.Guarantees{
-		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads,
-		Connections: 1, WatchCoalesces: true, LargestValue: largestValue,
-		Notes: []string{"each set and each delete is a read and a write, two requests"},
-	}
-	err := cmp.Or(setup.CheckEndpoints(4222), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
+func (natsDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(4222), setup.CheckExternal(name), checkNodes(setup), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
 	if err != nil {
-		return g, err
+		return driver.Guarantees{}, err
 	}
+	planned := newLayout(setup)
+	g := planned.guarantees(setup, driver.DurableFsync)
 	if interval := setup.Option("sync-interval"); interval != always {
 		g.Durability = driver.DurableInterval
 		if g.Window, err = time.ParseDuration(interval); err != nil || g.Window <= 0 {
 			return g, fmt.Errorf("nats.sync-interval is %q: give always, or a duration such as 2m", interval)
 		}
 	}
-	switch {
-	case setup.Nodes == 1: // the bucket has one replica
-		g.Reads = driver.Linearizable
-	case setup.Reads != driver.Stale:
-		g.Reads = driver.Sequential
-		g.Notes = append(g.Notes, "reads are not declared linearizable: the leader answers them without asking whether it still leads; lists come from any replica, which may lag")
+	if !setup.External {
+		_, err = setup.Server(name, "binary", commandServer)
+		return g, err
 	}
-	if setup.External {
-		g.Durability, g.Window = driver.NotKnown, 0
+	found, err := inspect(ctx, setup)
+	switch {
+	case driver.IsRefused(err):
+		return g, err
+	case err != nil: // Open waits for the servers, and reports them if they stay away
+		g = planned.guarantees(setup, driver.NotKnown)
+		g.HeldBy, g.Reads = driver.NotKnown, driver.NotKnown
+		g.Notes = append(g.Notes, fmt.Sprintf("the bucket's settings are not known: %v", err))
 		return g, nil
 	}
-	_, err = setup.Server(name, "binary", commandServer)
-	return g, err
+	return found.guarantees(setup, driver.NotKnown), nil
+}
+
+func checkSchemes(setup driver.Setup) error {
+	for _, endpoint := range setup.Endpoints {
+		if scheme, _, ok := strings.Cut(endpoint, "://"); ok && !slices.Contains([]string{"nats", "tls", "ws", "wss"}, scheme) {
+			return fmt.Errorf("endpoint %s has the scheme %s: write host:port, optionally after nats://, tls://, ws:// or wss://", endpoint, scheme)
+		}
+	}
+	return nil
+}
+
+func checkNodes(setup driver.Setup) error {
+	if !setup.External && (setup.Nodes > mostReplicas || setup.Nodes%2 == 0) {
+		return fmt.Errorf("nats runs on 1, 3 or 5 nodes, not %d: a bucket has at most %d replicas, and an even number tolerates no more failures than the odd one below", setup.Nodes, mostReplicas)
+	}
+	return nil
 }
 
 // commandServer is the command of the plugin's binary that runs the carried

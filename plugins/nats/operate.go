@@ -20,9 +20,9 @@ func (natsDriver) MoveLeader(ctx context.Context, setup driver.Setup) error {
 	if err != nil {
 		return err
 	}
-	opened, err := s.session(setup.Endpoints)
+	opened, err := s.control()
 	if err != nil {
-		return refusal(err)
+		return s.refusal(err)
 	}
 	defer opened.Close()
 	before := ""
@@ -42,7 +42,7 @@ func (natsDriver) MoveLeader(ctx context.Context, setup driver.Setup) error {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(lookAgain):
+		case <-time.After(driver.ReconnectPause):
 		}
 	}
 }

@@ -16,12 +16,15 @@ const (
 	increment       = "Nats-Incr" // header of a message that counts
 )
 
+// counterSubject returns the subject of a key in the stream of counters.
+func counterSubject(key []byte) string { return counterSubjects + subject(key)[len(subjects):] }
+
 // CreateSequential counts, and then creates the key of that number: two requests, as
 // no batch can use a number that it makes.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (key string, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
 		// A prefix may end in a slash, and a subject in no dot.
-		counter := counterSubjects + subject(prefix)[len(subjects):] + "n"
+		counter := counterSubject(prefix) + "n"
 		counted, err := s.publish(ctx, &nats.Msg{Subject: counter, Header: nats.Header{increment: {"+1"}}})
 		if err != nil {
 			return err

@@ -16,8 +16,12 @@ import (
 type session struct {
 	store *store
 	conn  *nats.Conn
+	link  *link
 	js    jetstream.JetStream // for what is made of several messages
 	guard *driver.Guard
+
+	mu        sync.Mutex
+	consumers map[string]bool // the names of those that are not deleted yet
 
 	closing sync.Once
 	living  context.Context // ends with the session
@@ -73,7 +77,7 @@ func (s *session) change(ctx context.Context, present bool, message *nats.Msg) e
 
 // current reads what was acknowledged: the only replica has it, else the leader.
 func (s *session) current(ctx context.Context, subject string) (entry, error) {
-	if s.store.setup.Nodes == 1 {
+	if s.store.layout.directIsCurrent() {
 		return s.read(ctx, subject)
 	}
 	return s.readLeader(ctx, subject)
@@ -97,7 +101,7 @@ func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, version int64, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
 		look := s.current
-		if s.store.setup.Reads == driver.Stale {
+		if s.store.layout.readsDirect(s.store.setup.Reads) {
 			look = s.read
 		}
 		found, err := look(ctx, subject(key))
@@ -160,7 +164,7 @@ func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err e
 		if err != nil {
 			return err
 		}
-		defer last.stop()
+		defer last.delete(ctx)
 		for last.pending > 0 {
 			message, err := last.next(ctx)
 			if err != nil {
@@ -180,6 +184,7 @@ func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err e
 func (s *session) Close() error {
 	s.closing.Do(func() {
 		s.leave()
+		s.stopConsumers()
 		s.guard.Release()
 		s.conn.Close()
 	})
@@ -187,10 +192,14 @@ func (s *session) Close() error {
 }
 
 // do executes an operation, whatever number of requests it takes, within the time
-// that an operation has.
+// that an operation has. After a timeout the session moves to the next server.
 func (s *session) do(ctx context.Context, operation func(context.Context) error) error {
-	err := operation(s.guard.Begin(ctx))
-	switch over := s.guard.End(); {
+	socket, err := s.link.run(s.guard.Begin(ctx), operation)
+	over := s.guard.End()
+	if errors.Is(over, driver.ErrTimeout) {
+		s.link.leave(socket)
+	}
+	switch {
 	case err == nil:
 		return nil
 	case over != nil:

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
+	"sync"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -15,12 +15,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-const (
-	reconnectEvery = 20 * time.Millisecond
-	// batches is the level of JetStream's API from which several messages can be
-	// written at once: that of nats-server 2.12.
-	batches = 2
-)
+// askWithin is the timeout of connections that inspect or clean a cluster. It is
+// independent of the timeout of measured operations, which may be very short.
+const askWithin = 3 * time.Second
 
 // store is a cluster. Every session has a connection of its own.
 type store struct {
@@ -28,6 +25,12 @@ type store struct {
 	setup          driver.Setup
 	tls            *tls.Config
 	user, password string
+
+	layout  layout   // set by Open
+	created []string // the streams that Open has created on an external cluster
+
+	mu    sync.Mutex
+	gauge *session // Space's connection; nil until it is called
 }
 
 func newStore(setup driver.Setup) (*store, error) {
@@ -40,142 +43,134 @@ func newStore(setup driver.Setup) (*store, error) {
 	return s, err
 }
 
-// Open makes the bucket, and returns once each server serves it.
+// Open creates the streams that are missing, and returns once each server serves them.
 func (natsDriver) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {
 		return nil, err
 	}
-	err = setup.Await(ctx, name, "NATS server with JetStream", func(ctx context.Context) error {
-		for _, endpoint := range setup.Endpoints {
-			if err := s.knock(ctx, endpoint); err != nil {
-				return fmt.Errorf("%s: %w", endpoint, err)
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return nil, err
+	if err := setup.Await(ctx, name, "NATS server with JetStream", s.knock); err != nil {
+		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
 }
 
-// knock makes the streams, if there are none, and sends each a write that it can
-// only refuse. A server that has just joined its cluster does not know yet who
-// takes writes.
-func (s *store) knock(ctx context.Context, endpoint string) error {
-	opened, err := s.session([]string{endpoint})
+func (s *store) knock(ctx context.Context) error {
+	servers, err := s.reachEach()
 	if err != nil {
-		return refusal(err)
-	}
-	defer opened.Close()
-	account, err := opened.js.AccountInfo(ctx)
-	switch {
-	case errors.Is(err, jetstream.ErrJetStreamNotEnabled), errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount):
-		return driver.Refused(errors.New("JetStream is off: start the servers with it"))
-	case err != nil:
 		return err
-	case account.API.Level < batches:
-		return driver.Refused(errors.New("its version is below 2.12, which cannot write several keys at once"))
 	}
-	for _, config := range []jetstream.StreamConfig{s.bucket(), s.counters()} {
-		if _, err := opened.js.CreateOrUpdateStream(ctx, config); err != nil {
+	defer closeAll(servers)
+	if s.setup.External {
+		err = s.adopt(ctx, servers[0])
+	} else {
+		err = s.provide(ctx, servers[0])
+	}
+	if err != nil {
+		return err
+	}
+	for i, server := range servers {
+		if err := server.do(ctx, server.takesWrites); err != nil {
+			return fmt.Errorf("%s: %w", s.setup.Endpoints[i], err)
+		}
+	}
+	return nil
+}
+
+// provide creates the streams of a cluster that benchctl has deployed.
+func (s *store) provide(ctx context.Context, server *session) error {
+	s.layout = newLayout(s.setup)
+	for _, config := range []jetstream.StreamConfig{s.layout.bucket, *s.layout.counters} {
+		if _, err := server.js.CreateOrUpdateStream(ctx, config); err != nil {
 			return err
 		}
 	}
-	return opened.do(ctx, func(ctx context.Context) error {
-		for _, impossible := range []*nats.Msg{
-			onRevision(&nats.Msg{Subject: subjects + "=open"}, 1<<60),
-			{Subject: counterSubjects + "open", Header: nats.Header{increment: {"nothing"}}},
-		} {
-			_, err := opened.write(ctx, impossible)
-			var refusal *jetstream.APIError
-			if !errors.Is(err, errChanged) && (!errors.As(err, &refusal) || refusal.Code != 400) {
-				return err
-			}
+	return nil
+}
+
+// adopt uses the streams of an external cluster as they are, and creates the missing ones.
+func (s *store) adopt(ctx context.Context, server *session) (err error) {
+	if s.layout, err = server.inspect(ctx); err != nil {
+		return err
+	}
+	for _, config := range s.layout.missing {
+		if !slices.Contains(s.created, config.Name) {
+			s.created = append(s.created, config.Name) // first, as the answer may be lost
 		}
-		return nil
-	})
+		_, err := server.js.CreateStream(ctx, config)
+		var rejected *jetstream.APIError
+		if errors.As(err, &rejected) && rejected.Code != 503 && !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
+			err = driver.Refused(err)
+		}
+		if err != nil {
+			return fmt.Errorf("create stream %s with %d replicas: %w", config.Name, config.Replicas, err)
+		}
+	}
+	return nil
 }
 
-// bucket is a key-value bucket as JetStream's clients make it, one that takes
-// batches too. Replicas answer reads beside the leader where that was asked for,
-// or where there is one alone.
-func (s *store) bucket() jetstream.StreamConfig {
-	return jetstream.StreamConfig{
-		Name: stream, Subjects: []string{subjects + ">"}, Replicas: s.setup.Nodes,
-		MaxMsgsPerSubject: 1, Discard: jetstream.DiscardNew, AllowRollup: true, DenyDelete: true,
-		AllowDirect:        s.setup.Nodes == 1 || s.setup.Reads == driver.Stale,
-		AllowAtomicPublish: true,
+// takesWrites sends each stream a write that it can only reject. A server that has just
+// joined its cluster does not know yet which server takes writes.
+func (s *session) takesWrites(ctx context.Context) error {
+	probes := []*nats.Msg{s.store.impossibleWrite()}
+	if s.store.layout.counters != nil {
+		probes = append(probes, s.store.impossibleCount())
 	}
+	for _, probe := range probes {
+		_, err := s.write(ctx, probe)
+		var rejected *jetstream.APIError
+		if !errors.Is(err, errChanged) && (!errors.As(err, &rejected) || rejected.Code != 400) {
+			return err
+		}
+	}
+	return nil
 }
 
-// counters are where sequences get their numbers.
-func (s *store) counters() jetstream.StreamConfig {
-	return jetstream.StreamConfig{
-		Name: counters, Subjects: []string{counterSubjects + ">"}, Replicas: s.setup.Nodes,
-		MaxMsgsPerSubject: 1, AllowMsgCounter: true,
-	}
+// probeKey is below the root, and is never written: no key has an equals sign.
+func (s *store) probeKey() []byte { return []byte(s.setup.Root() + "/=probe") }
+
+func (s *store) impossibleWrite() *nats.Msg {
+	return onRevision(&nats.Msg{Subject: subject(s.probeKey())}, 1<<60)
 }
 
-// refusal marks what trying again does not mend.
-func refusal(err error) error {
-	switch text := err.Error(); {
-	case errors.Is(err, nats.ErrAuthorization):
-		return driver.Refused(errors.New("it refuses the user or password, or wants one: see the option nats.credentials"))
-	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "), errors.Is(err, nats.ErrSecureConnRequired), errors.Is(err, nats.ErrSecureConnWanted):
-		return driver.Refused(fmt.Errorf("%w: see the options nats.tls-ca, nats.tls-cert and nats.tls-key", err))
-	}
-	return err
+func (s *store) impossibleCount() *nats.Msg {
+	return &nats.Msg{Subject: counterSubject(s.probeKey()), Header: nats.Header{increment: {"nothing"}}}
 }
 
 // Session connects to one server: sessions go to them in turn, and to the next
-// one that serves when theirs is lost.
+// one when theirs is lost or silent.
 func (s *store) Session(_ context.Context, number int) (driver.Session, error) {
 	first := number % len(s.setup.Endpoints)
-	opened, err := s.session(slices.Concat(s.setup.Endpoints[first:], s.setup.Endpoints[:first]))
+	opened, err := s.session(slices.Concat(s.setup.Endpoints[first:], s.setup.Endpoints[:first]), s.setup.Timeout)
 	if err != nil {
-		return nil, refusal(err)
+		return nil, classify(err)
 	}
 	return opened, nil
 }
 
-func (s *store) session(servers []string) (*session, error) {
-	options := nats.GetDefaultOptions()
-	options.Servers, options.NoRandomize, options.IgnoreDiscoveredServers = servers, true, true
-	options.User, options.Password, options.TLSConfig, options.Secure = s.user, s.password, s.tls, s.tls != nil
-	options.Timeout = s.setup.Timeout
-	options.MaxReconnect, options.ReconnectWait, options.ReconnectJitter = -1, reconnectEvery, reconnectEvery
-	options.ReconnectBufSize = -1 // what is sent without a connection fails, rather than later
-	at := ""                      // of the callbacks, which are called one after the other
-	connected := func(c *nats.Conn) { at = strings.TrimPrefix(c.ConnectedUrl(), "nats://") }
-	options.ConnectedCB = connected
-	options.DisconnectedErrCB = func(_ *nats.Conn, err error) {
-		if err != nil { // else it was closed
-			s.Tell(driver.SessionLost, at, "")
-		}
-	}
-	options.ReconnectedCB = func(c *nats.Conn) {
-		connected(c)
-		s.Tell(driver.SessionResumed, at, "")
-	}
-	conn, err := options.Connect()
+func (s *store) session(servers []string, timeout time.Duration) (*session, error) {
+	conn, link, err := s.connect(servers, timeout)
 	if err != nil {
 		return nil, err
 	}
-	js, err := jetstream.New(conn, jetstream.WithDefaultTimeout(s.setup.Timeout))
+	js, err := jetstream.New(conn, jetstream.WithDefaultTimeout(timeout))
 	if err != nil {
 		conn.Close()
 		return nil, err
 	}
-	opened := &session{store: s, conn: conn, js: js, guard: driver.NewGuard(s.setup.Timeout, nil)}
+	opened := &session{store: s, conn: conn, link: link, js: js, guard: driver.NewGuard(timeout, link.unblock), consumers: map[string]bool{}}
 	opened.living, opened.leave = context.WithCancel(context.Background())
 	return opened, nil
 }
 
+// control opens a connection for requests that are not measured.
+func (s *store) control() (*session, error) {
+	return s.session(s.setup.Endpoints, max(askWithin, s.setup.Timeout))
+}
+
 // Version asks a server for its version.
 func (s *store) Version(context.Context) (string, error) {
-	opened, err := s.session(s.setup.Endpoints)
+	opened, err := s.control()
 	if err != nil {
 		return "", err
 	}
@@ -183,5 +178,16 @@ func (s *store) Version(context.Context) (string, error) {
 	return "nats-server " + opened.conn.ConnectedServerVersion(), nil
 }
 
-// Close has nothing to release: connections are the sessions'.
-func (s *store) Close() error { return nil }
+// Close removes the streams that Open created and nobody has written to, because Clean is
+// not called for a run that fails before it begins.
+func (s *store) Close() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.gauge != nil {
+		_ = s.gauge.Close() // it cannot fail
+		s.gauge = nil
+	}
+	created := s.created
+	s.created = nil
+	return s.removeUnused(created)
+}

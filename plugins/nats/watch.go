@@ -3,7 +3,6 @@ package nats
 import (
 	"context"
 	"errors"
-	"strconv"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -12,84 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-const (
-	// watchBuffer is how many changes may wait for their reader.
-	watchBuffer = 1024
-	// heartbeat is how often a server that has nothing to say tells that it is
-	// there. After two that are missing another one is asked.
-	heartbeat = time.Second
-	// forgotten is how long a server keeps a consumer that nobody asks.
-	forgotten = 10 * time.Second
-	// lookAgain is how long a watch or a wait pauses that has found no server.
-	lookAgain = 20 * time.Millisecond
-)
-
-// consumer reads the messages of some subjects in their order, which a server sends by
-// itself. To ask for them would be a second request, and one that is lost where a server
-// does not know yet which other has the consumer.
-type consumer struct {
-	messages *nats.Subscription
-	pending  uint64 // messages that are there and have not been read
-	read     uint64
-	last     uint64 // revision of the last one that was read
-}
-
-func (s *session) consume(ctx context.Context, config jetstream.ConsumerConfig) (*consumer, error) {
-	config.DeliverSubject, config.IdleHeartbeat = s.conn.NewInbox(), heartbeat
-	config.AckPolicy, config.Replicas, config.MemoryStorage, config.InactiveThreshold = jetstream.AckNonePolicy, 1, true, forgotten
-	messages, err := s.conn.SubscribeSync(config.DeliverSubject)
-	if err != nil {
-		return nil, err
-	}
-	c := &consumer{messages: messages, last: config.OptStartSeq - 1}
-	err = messages.SetPendingLimits(-1, -1) // a list may be long
-	if err == nil {
-		var made jetstream.PushConsumer
-		if made, err = s.js.CreateOrUpdatePushConsumer(ctx, stream, config); err == nil {
-			c.pending = made.CachedInfo().NumPending
-			return c, nil
-		}
-	}
-	c.stop()
-	return nil, err
-}
-
-// stop lets the server know that nobody listens any more.
-func (c *consumer) stop() { _ = c.messages.Unsubscribe() } // fails only if the connection has ended
-
-// next waits for a message. Its error says that others have to be read from another
-// consumer, beginning after the last.
-func (c *consumer) next(ctx context.Context) (*nats.Msg, error) {
-	for {
-		message, err := c.within(ctx, 2*heartbeat)
-		if err != nil {
-			return nil, err
-		}
-		if message.Header.Get("Status") != "" { // the server is there
-			if sent := message.Header.Get("Nats-Last-Consumer"); sent != "" && sent != strconv.FormatUint(c.read, 10) {
-				return nil, errDropped
-			}
-			continue
-		}
-		told, err := message.Metadata()
-		if err != nil {
-			return nil, err
-		}
-		if c.read++; told.Sequence.Consumer != c.read {
-			return nil, errDropped
-		}
-		c.pending, c.last = told.NumPending, told.Sequence.Stream
-		return message, nil
-	}
-}
-
-func (c *consumer) within(ctx context.Context, most time.Duration) (*nats.Msg, error) {
-	ctx, cancel := context.WithTimeout(ctx, most)
-	defer cancel()
-	return c.messages.NextMsgWithContext(ctx)
-}
-
-var errDropped = driver.Classed(driver.Unavailable, errors.New("the server has dropped a message on its way"))
+// watchBuffer is how many changes may wait for their reader.
+const watchBuffer = 1024
 
 // follow reads the changes of subjects from a revision on; 0: those that come after all
 // which were acknowledged before.
@@ -152,14 +75,21 @@ func (s *session) resume(ctx context.Context, subjects string, broken *consumer)
 	broken.stop()
 	for ctx.Err() == nil {
 		within, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
-		next, err := s.follow(within, subjects, broken.last+1)
+		var next *consumer
+		socket, err := s.link.run(within, func(ctx context.Context) (err error) {
+			next, err = s.follow(ctx, subjects, broken.last+1)
+			return err
+		})
 		cancel()
 		if err == nil {
 			return next
 		}
+		if errors.Is(err, context.DeadlineExceeded) { // a watcher's session has no operation that would time out
+			s.link.leave(socket)
+		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(lookAgain):
+		case <-time.After(driver.ReconnectPause):
 		}
 	}
 	return broken
@@ -212,7 +142,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(lookAgain):
+		case <-time.After(driver.ReconnectPause):
 		}
 	}
 }

@@ -1,0 +1,215 @@
+package nats
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// batches is the level of JetStream's API from which several messages can be
+// written at once: that of nats-server 2.12.
+const batches = 2
+
+// reachEach connects to every endpoint, and checks that they are distinct JetStream
+// servers of one cluster.
+func (s *store) reachEach() ([]*session, error) {
+	endpoints := s.setup.Endpoints
+	servers, errs := make([]*session, len(endpoints)), make([]error, len(endpoints))
+	var reaching sync.WaitGroup
+	for i, endpoint := range endpoints {
+		reaching.Go(func() {
+			var err error
+			if servers[i], err = s.session([]string{endpoint}, askWithin); err != nil {
+				errs[i] = fmt.Errorf("%s: %w", endpoint, s.refusal(err))
+			}
+		})
+	}
+	reaching.Wait()
+	err := cmp.Or(errs...)
+	if i := slices.IndexFunc(errs, driver.IsRefused); i >= 0 {
+		err = errs[i]
+	}
+	if err == nil {
+		if err = checkMembers(endpoints, servers); err == nil {
+			return servers, nil
+		}
+		err = driver.Refused(err)
+	}
+	closeAll(servers)
+	return nil, err
+}
+
+func closeAll(servers []*session) {
+	for _, server := range servers {
+		if server != nil {
+			_ = server.Close() // it cannot fail
+		}
+	}
+}
+
+func checkMembers(endpoints []string, servers []*session) error {
+	seen := map[string]string{} // endpoints by server ID
+	cluster := servers[0].conn.ConnectedClusterName()
+	for i, server := range servers {
+		id := server.conn.ConnectedServerId()
+		switch enabled, level := server.conn.ConnectedServerJetStream(); {
+		case !enabled:
+			return fmt.Errorf("%s: JetStream is off: start the servers with it", endpoints[i])
+		case level < batches:
+			return fmt.Errorf("%s: its version is below 2.12, which cannot write several keys at once", endpoints[i])
+		case seen[id] != "":
+			return fmt.Errorf("%s and %s are the same server: name each server once", seen[id], endpoints[i])
+		case i > 0 && (cluster == "" || cluster != server.conn.ConnectedClusterName()):
+			return fmt.Errorf("%s and %s are not in the same cluster", endpoints[0], endpoints[i])
+		}
+		seen[id] = endpoints[i]
+	}
+	return nil
+}
+
+// inspect returns the layout that a run gets on an external cluster. It changes nothing.
+func inspect(ctx context.Context, setup driver.Setup) (layout, error) {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	s, err := newStore(setup)
+	if err != nil {
+		return layout{}, err
+	}
+	servers, err := s.reachEach()
+	if err != nil {
+		return layout{}, err
+	}
+	defer closeAll(servers)
+	return servers[0].inspect(ctx)
+}
+
+func (s *session) inspect(ctx context.Context) (layout, error) {
+	if err := s.mayAsk(); err != nil {
+		return layout{}, err
+	}
+	account, err := s.js.AccountInfo(ctx)
+	if errors.Is(err, jetstream.ErrJetStreamNotEnabled) || errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
+		return layout{}, driver.Refused(errors.New("JetStream is off for the user's account"))
+	}
+	if err != nil {
+		return layout{}, err
+	}
+	l := newLayout(s.store.setup)
+	l.maxPayload = int(s.conn.MaxPayload())
+	if err := s.locate(ctx, &l, &l.bucket, account); err != nil {
+		return l, err
+	}
+	l.counters.Replicas, l.counters.Storage = l.bucket.Replicas, l.bucket.Storage
+	switch err := s.locate(ctx, &l, l.counters, account); {
+	case driver.IsRefused(err): // only sequential keys need it
+		l.counters, l.noCounters = nil, err
+	case err != nil:
+		return l, err
+	}
+	return l, s.mayPublish(s.store.bucketProbes(&l)...)
+}
+
+// locate replaces config by that of the existing stream, or else adds it to the missing
+// streams, if it can be created.
+func (s *session) locate(ctx context.Context, l *layout, config *jetstream.StreamConfig, account *jetstream.AccountInfo) error {
+	probes := []*nats.Msg{bodiless("STREAM.INFO." + config.Name), s.store.impossiblePurge(config.Name)}
+	if config.Name == counters {
+		probes = append(probes, s.store.impossibleCount())
+	}
+	if err := s.mayPublish(probes...); err != nil {
+		return err
+	}
+	existing, err := s.js.Stream(ctx, config.Name)
+	if err == nil {
+		want := *config
+		*config = existing.CachedInfo().Config
+		return checkExisting(*config, want)
+	}
+	if !errors.Is(err, jetstream.ErrStreamNotFound) {
+		return err
+	}
+	switch tier, _ := tierOf(account, config.Replicas); {
+	case tier.Limits.MaxBytesRequired:
+		err = driver.Refused(errors.New("the account requires max_bytes: create the stream with a limit of your choice"))
+	case tier.Limits.MaxStreams > 0 && tier.Streams+len(l.missing) >= tier.Limits.MaxStreams:
+		err = driver.Refused(fmt.Errorf("the account has reached its limit of %d streams", tier.Limits.MaxStreams))
+	default:
+		err = s.mayPublish(bodiless("STREAM.CREATE." + config.Name))
+	}
+	if err != nil {
+		return fmt.Errorf("the stream %s does not exist and cannot be created: %w", config.Name, err)
+	}
+	l.missing = append(l.missing, *config)
+	return nil
+}
+
+// bucketProbes returns a harmless request for each permission that operations need.
+func (s *store) bucketProbes(l *layout) []*nats.Msg {
+	at := subject(s.probeKey())
+	consumer := stream + "." + consumerName(nats.NewInbox()) // which does not exist
+	probes := []*nats.Msg{s.impossibleWrite(), bodiless("CONSUMER.CREATE." + consumer + "." + at), bodiless("CONSUMER.DELETE." + consumer)}
+	if l.readsDirect(s.setup.Reads) {
+		probes = append(probes, &nats.Msg{Subject: askReplica + at})
+	}
+	if !l.directIsCurrent() {
+		probes = append(probes, &nats.Msg{Subject: askLeader})
+	}
+	return probes
+}
+
+// bodiless returns a request of JetStream's API without a body, which creates nothing. Purges
+// and deletions need no body, and ignore an invalid one: never probe them this way on
+// anything that exists.
+func bodiless(api string) *nats.Msg { return &nats.Msg{Subject: "$JS.API." + api} }
+
+// impossiblePurge returns a purge that the server rejects, as "seq" and "keep" exclude each
+// other. Its filter matches no message either.
+func (s *store) impossiblePurge(name string) *nats.Msg {
+	filter := subject(s.probeKey())
+	if name == counters {
+		filter = counterSubject(s.probeKey())
+	}
+	return &nats.Msg{Subject: "$JS.API.STREAM.PURGE." + name, Data: fmt.Appendf(nil, `{"filter": %q, "seq": 1, "keep": 1}`, filter)}
+}
+
+// mayAsk checks that the user may receive answers, and ask for the account's limits.
+func (s *session) mayAsk() error {
+	return s.permitted(func() error {
+		inbox, err := s.conn.SubscribeSync(s.conn.NewInbox() + ".*")
+		if err != nil {
+			return err
+		}
+		return errors.Join(inbox.Unsubscribe(), s.conn.Publish("$JS.API.INFO", nil))
+	})
+}
+
+// mayPublish checks that the user may publish each of the messages.
+func (s *session) mayPublish(probes ...*nats.Msg) error {
+	for _, probe := range probes {
+		if err := s.permitted(func() error { return s.conn.PublishMsg(probe) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// permitted reports a permission that send lacks. A server does not answer a forbidden
+// request, which would only time out. It sends an error before its answer to the next ping.
+func (s *session) permitted(send func() error) error {
+	before := s.conn.LastError()
+	if err := cmp.Or(send(), s.conn.FlushTimeout(askWithin)); err != nil {
+		return err
+	}
+	if err := s.conn.LastError(); errors.Is(err, nats.ErrPermissionViolation) && !errors.Is(err, before) {
+		return driver.Refused(fmt.Errorf("%w: docs/stores/nats.md lists the permissions that a run needs", err))
+	}
+	return nil
+}

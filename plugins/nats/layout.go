@@ -1,0 +1,143 @@
+package nats
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+const (
+	// mostReplicas is nats-server's limit for a stream.
+	mostReplicas = 5
+	// mostConsumers replaces the default of 1,000 on a deployed cluster: each watcher and
+	// each list in flight is a consumer.
+	mostConsumers = 1 << 20
+	// headerRoom is the part of a message that is kept for its headers.
+	headerRoom = 1 << 10
+	// createdFor is the metadata key that marks a stream as created by benchctl. Its value
+	// is the key prefix. A stream without it is never deleted.
+	createdFor = "benchctl-created-for"
+)
+
+// layout is the configuration of the streams that a run uses.
+type layout struct {
+	bucket     jetstream.StreamConfig
+	counters   *jetstream.StreamConfig  // nil: there is no such stream, and none can be created
+	noCounters error                    // the reason for that
+	missing    []jetstream.StreamConfig // those of the two that Open has to create
+	maxPayload int                      // of the server
+}
+
+// newLayout returns the streams that benchctl creates. The bucket is as JetStream's clients
+// make it, and takes batches too. Replicas answer reads only if stale reads were asked for,
+// or if there is just one.
+func newLayout(setup driver.Setup) layout {
+	replicas := min(setup.Nodes, mostReplicas)
+	l := layout{
+		bucket: jetstream.StreamConfig{
+			Name: stream, Subjects: []string{subjects + ">"}, Replicas: replicas,
+			MaxMsgsPerSubject: 1, Discard: jetstream.DiscardNew, AllowRollup: true, DenyDelete: true,
+			AllowDirect: replicas == 1 || setup.Reads == driver.Stale, AllowAtomicPublish: true,
+		},
+		counters: &jetstream.StreamConfig{
+			Name: counters, Subjects: []string{counterSubjects + ">"}, Replicas: replicas,
+			MaxMsgsPerSubject: 1, AllowMsgCounter: true,
+		},
+		maxPayload: 1 << 20,
+	}
+	if setup.External {
+		mark := map[string]string{createdFor: setup.Root()}
+		l.bucket.Metadata, l.counters.Metadata = mark, mark
+	} else {
+		l.bucket.MaxConsumers = mostConsumers
+	}
+	return l
+}
+
+// directIsCurrent reports whether a direct get sees every acknowledged write.
+func (l *layout) directIsCurrent() bool { return l.bucket.AllowDirect && l.bucket.Replicas == 1 }
+
+// readsDirect reports whether a Get is a direct get, which any replica answers.
+func (l *layout) readsDirect(reads driver.Consistency) bool {
+	return l.directIsCurrent() || l.bucket.AllowDirect && reads == driver.Stale
+}
+
+// guarantees returns what the streams promise, if the servers sync as durability says.
+func (l *layout) guarantees(setup driver.Setup, durability driver.Durability) driver.Guarantees {
+	b := l.bucket
+	largest := min(l.maxPayload, cmp.Or(max(int(b.MaxMsgSize), 0), l.maxPayload))
+	g := driver.Guarantees{
+		Durability: durability, HeldBy: driver.Majority, Reads: driver.Linearizable,
+		Connections: 1, WatchCoalesces: true, LargestValue: max(largest-headerRoom, largest/2),
+		Notes: []string{"each set and each delete is a read and a write, two requests"},
+	}
+	if b.Replicas > 1 {
+		g.FailureDetection = "election timeout 4s to 9s" // constants of nats-server
+		g.Reads = driver.Stale
+		if !l.readsDirect(setup.Reads) {
+			g.Reads = driver.Sequential
+			g.Notes = append(g.Notes, "reads are not declared linearizable: the leader answers them without asking whether it still leads; lists come from any replica, which may lag")
+		}
+	}
+	if b.Replicas != setup.Nodes {
+		g.Notes = append(g.Notes, fmt.Sprintf("the bucket's replica count is %d, and the endpoint count is %d", b.Replicas, setup.Nodes))
+	}
+	if b.Replicas/2 < setup.Nodes/2 { // a majority of the replicas is no majority of the nodes
+		g.HeldBy = driver.NotKnown
+		if b.Replicas == 1 {
+			g.HeldBy = driver.Primary
+		}
+	}
+	if b.Storage == jetstream.MemoryStorage || b.PersistMode == jetstream.AsyncPersistMode {
+		g.Durability = driver.DurableMemory
+	}
+	if b.MaxMsgsPerSubject != 1 {
+		g.Notes = append(g.Notes, fmt.Sprintf("the bucket keeps earlier revisions of each key (max_msgs_per_subject %d)", b.MaxMsgsPerSubject))
+	}
+	if !b.AllowAtomicPublish {
+		g.Lacks = append(g.Lacks, driver.CapabilityTransaction)
+		g.Notes = append(g.Notes, "no transactions: the bucket does not have allow_atomic")
+	}
+	if l.counters == nil {
+		g.Lacks = append(g.Lacks, driver.CapabilityCreateSequential)
+		g.Notes = append(g.Notes, fmt.Sprintf("no sequential keys: %v", l.noCounters))
+	}
+	return g
+}
+
+// checkExisting rejects a stream that a run would harm, or whose settings would make the
+// results wrong. want is the stream that benchctl would have created.
+func checkExisting(c, want jetstream.StreamConfig) error {
+	var reason string
+	switch {
+	case c.Sealed || c.Mirror != nil:
+		reason = "it is sealed or a mirror, so it takes no writes"
+	case !slices.Contains(c.Subjects, want.Subjects[0]) || c.SubjectTransform != nil:
+		reason = "it does not store the subjects " + want.Subjects[0]
+	case c.NoAck:
+		reason = "it does not acknowledge writes (no_ack)"
+	case c.AllowMsgCounter != want.AllowMsgCounter:
+		reason = fmt.Sprintf("allow_msg_counter must be %t", want.AllowMsgCounter)
+	case c.Retention != jetstream.LimitsPolicy:
+		reason = "its retention policy removes messages that were read"
+	case c.MaxAge > 0:
+		reason = fmt.Sprintf("its keys expire after %v (max_age), which would count as lost writes", c.MaxAge)
+	case c.MaxMsgs > 0:
+		reason = fmt.Sprintf("a run could exhaust its limit of %d messages (max_msgs)", c.MaxMsgs)
+	case c.MaxBytes > 0 && c.Discard == jetstream.DiscardOld:
+		reason = "a run could evict its oldest messages (max_bytes with discard: old)"
+	case c.DiscardNewPerSubject:
+		reason = "it rejects overwrites (discard_new_per_subject)"
+	case c.DenyPurge:
+		reason = "a run's keys could not be removed (deny_purge)"
+	case c.RePublish != nil:
+		reason = "it would republish a run's writes outside the key prefix (republish)"
+	default:
+		return nil
+	}
+	return driver.Refused(fmt.Errorf("cannot use the existing stream %s, and benchctl does not change it: %s", c.Name, reason))
+}
