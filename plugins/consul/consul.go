@@ -25,14 +25,17 @@ const (
 
 	// mostSteps is how many steps a transaction may have. Each key takes two.
 	mostSteps = 64
-	// largestValue leaves room in a request of 512 KiB, in which a transaction's values
-	// are base64 and stand in JSON.
-	largestValue = 512<<10/4*3 - 16<<10
+	// largestRequest is the default of kv_max_value_size and txn_max_req_len.
+	largestRequest = 512 << 10
 
 	// leastTTL is what servers ask of a session by default, and mostTTL always.
 	leastTTL = 10 * time.Second
 	mostTTL  = 24 * time.Hour
 )
+
+// valueWithin returns the largest value that fits a request, in which a transaction's values
+// are base64 inside JSON.
+func valueWithin(request int) int { return request/4*3 - request/32 }
 
 // Driver returns the driver.
 func Driver() driver.Driver { return consul{} }
@@ -56,16 +59,13 @@ func (consul) Info() driver.Info {
 func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
 		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1,
-		WatchCoalesces: true, LargestValue: largestValue, LargestTransaction: mostSteps / 2,
+		WatchCoalesces: true, LargestValue: valueWithin(largestRequest), LargestTransaction: mostSteps / 2,
 	}
-	err := cmp.Or(setup.CheckEndpoints(8500), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
+	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(8500), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
 	if err != nil {
 		return g, err
 	}
-	least := 2 * time.Second
-	if setup.External {
-		least = 2 * leastTTL
-	}
+	const least = 2 * time.Second
 	switch timeout := setup.Duration(driver.OptionSessionTimeout); {
 	case timeout < least, timeout > 2*mostTTL:
 		return g, fmt.Errorf("consul.session-timeout should be at least %v and at most %v", least, 2*mostTTL)
@@ -76,14 +76,23 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		g.Notes = append(g.Notes, "the leader answers reads without asking whether it still leads, and a new one may for a moment be behind what a session has read")
 	}
 	if setup.External {
-		var note string
-		if g.Durability, note = asked(ctx, setup); note != "" {
-			g.Notes = append(g.Notes, note)
-		}
-		return g, nil
+		err = inspect(ctx, setup, &g)
+		return g, err
+	}
+	if setup.Nodes > 1 {
+		g.FailureDetection = fmt.Sprintf("heartbeat timeout %ds", setup.Int(optionMultiplier))
 	}
 	_, err = server(setup)
 	return g, err
+}
+
+func checkSchemes(setup driver.Setup) error {
+	for _, endpoint := range setup.Endpoints {
+		if scheme, _, ok := strings.Cut(endpoint, "://"); ok && scheme != "http" && scheme != "https" {
+			return fmt.Errorf("endpoint %s has the scheme %s: write host:port, optionally after http:// or https://", endpoint, scheme)
+		}
+	}
+	return nil
 }
 
 // server returns the program to deploy.

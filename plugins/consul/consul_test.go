@@ -70,13 +70,20 @@ func TestNothingIsLostWithTheLeader(t *testing.T) {
 	if err := s.CreateEphemeral(t.Context(), []byte("/mine"), nil); err != nil {
 		t.Fatal(err)
 	}
+	external := deployed.Setup
+	external.External, external.Nodes, external.Endpoints = true, 1, external.Endpoints[at:at+1]
+	for _, setup := range []driver.Setup{deployed.Setup, external} {
+		if g, err := Driver().Guarantees(t.Context(), setup); err != nil || g.FailureDetection != "heartbeat timeout 1s" {
+			t.Errorf("%+v: %v", g, err)
+		}
+	}
 	for n := range before + after {
 		if n == before {
 			if err := deployed.KillNode(t.Context(), leader); err != nil {
 				t.Fatal(err)
 			}
 		}
-		for deadline := time.Now().Add(time.Minute); ; time.Sleep(lookAgain) {
+		for deadline := time.Now().Add(time.Minute); ; time.Sleep(driver.ReconnectPause) {
 			err := s.Create(t.Context(), fmt.Appendf(nil, "/k/%d", n), nil)
 			if err == nil || n >= before && errors.Is(err, driver.ErrExists) { // after an answer that was lost
 				break

@@ -70,17 +70,24 @@ func (l *lease) hold(ctx context.Context) (string, error) {
 func (l *lease) keep(id string, signs *line) {
 	s := l.session
 	defer signs.close()
-	tick := time.NewTicker(ttl(s.store.setup) / 2)
-	defer tick.Stop()
+	every := ttl(s.store.setup) / 2
+	next := time.NewTimer(every)
+	defer next.Stop()
 	for {
 		select {
 		case <-s.living.Done():
 			return
-		case <-tick.C:
+		case <-next.C:
 		}
-		ctx, cancel := context.WithTimeout(s.living, s.store.setup.Timeout)
+		// A silent node must leave enough time to renew at another one.
+		ctx, cancel := context.WithTimeout(s.living, every)
 		a, err := signs.askUntil(ctx, http.MethodPut, "/v1/session/renew/"+id, nil)
 		cancel()
+		if err == nil {
+			next.Reset(every)
+		} else {
+			next.Reset(driver.ReconnectPause)
+		}
 		if err == nil && a.status == http.StatusNotFound {
 			l.mu.Lock()
 			l.id = ""

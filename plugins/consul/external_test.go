@@ -29,6 +29,7 @@ func protected(files drivertest.Certificates) drivertest.Provisioned {
 			ports["http"], ports["https"] = -1, ports["http"]
 			config["ca_file"], config["cert_file"], config["key_file"] = files.CA, files.Certificate, files.Key
 			config["verify_incoming_https"] = true
+			config["session_ttl_min"] = "7s"
 			config["acl"] = map[string]any{"enabled": true, "default_policy": "deny", "tokens": map[string]string{"master": token}}
 			text, err := json.Marshal(config)
 			if err != nil {
@@ -72,8 +73,8 @@ func TestAProtectedCluster(t *testing.T) {
 		}
 		t.Log(err)
 	}
-	if g, err := Driver().Guarantees(t.Context(), with(files, "wrong")); err != nil || g.Durability != driver.NotKnown {
-		t.Errorf("the agent says nothing, and %+v is declared: %v", g, err)
+	if _, err := Driver().Guarantees(t.Context(), with(files, "wrong")); !driver.IsRefused(err) {
+		t.Errorf("a dry run with a wrong token: %v", err)
 	}
 	setup := with(files, token)
 	setup.Endpoints = []string{"https://" + setup.Endpoints[0] + "/"}
@@ -104,6 +105,7 @@ func TestAProtectedCluster(t *testing.T) {
 	if keys, err := s.List(t.Context(), []byte("/")); err != nil || len(keys) > 0 {
 		t.Errorf("clean has left %v: %v", keys, err)
 	}
+	t.Run("least privilege", func(t *testing.T) { leastPrivilege(t, setup) })
 }
 
 // TestAnAgentInDevelopmentMode has its log in memory, and says so.

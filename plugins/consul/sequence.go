@@ -5,13 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// counterOf is where the numbers are counted that were given below a prefix. It is no
-// path of ours, so that no list or watch of one shows it.
-func counterOf(prefix []byte) string { return "/benchctl-sequence" + string(prefix) }
+// counterOf returns the key that counts the sequential keys of a prefix. It is below the
+// root, but outside every run's directory, so that no list or watch of a run shows it.
+func (s *store) counterOf(prefix []byte) string {
+	return s.setup.Root() + "/~sequences" + strings.TrimPrefix(string(prefix), s.setup.Root())
+}
 
 // CreateSequential numbers a key that lasts.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
@@ -31,7 +34,7 @@ func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value [
 // written in one transaction, on condition that nobody has counted since. Whoever loses
 // reads the counter and tries again.
 func (s *session) number(ctx context.Context, prefix []byte, write func(key []byte) step) (string, error) {
-	counter := []byte(counterOf(prefix))
+	counter := []byte(s.store.counterOf(prefix))
 	var key []byte
 	err := s.do(ctx, func(ctx context.Context) error {
 		seen, known := s.numbered[string(prefix)]

@@ -5,23 +5,16 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-const (
-	// blocking asks for an answer once something has changed since an index, or ten
-	// minutes have passed, the most that Consul allows.
-	blocking = "&wait=10m&index="
-	// buffer is how many changes may wait for their reader.
-	buffer = 1024
-	// lookAgain is how long a wait pauses that has found no server.
-	lookAgain = 20 * time.Millisecond
-)
+// buffer is how many changes may wait for their reader.
+const buffer = 1024
 
 // entry is a key as Consul lists it.
 type entry struct {
@@ -38,9 +31,17 @@ type view struct {
 }
 
 // next waits until something has changed since the last look, and returns all that is
-// there. It may return without a change.
+// there. It may return without a change: the agent is asked to answer after a timeout at the
+// latest, because a silent agent could not be told from an idle one otherwise.
 func (v *view) next(ctx context.Context) (there []entry, err error) {
-	a, err := v.line.askUntil(ctx, http.MethodGet, v.path+blocking+strconv.FormatUint(v.index, 10), nil)
+	timeout := v.line.store.setup.Timeout
+	wait := max(timeout, time.Second)
+	within, cancel := context.WithTimeout(ctx, wait+wait/16+timeout) // Consul adds up to a sixteenth
+	defer cancel()
+	a, err := v.line.askUntil(within, http.MethodGet, fmt.Sprintf("%s&wait=%dms&index=%d", v.path, wait.Milliseconds(), v.index), nil)
+	if err != nil && within.Err() != nil && ctx.Err() == nil {
+		return nil, driver.Classed(driver.Unavailable, err)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +125,7 @@ func changes(known map[string]entry, there []entry) (now map[string]entry, told 
 func pause(ctx context.Context) {
 	select {
 	case <-ctx.Done():
-	case <-time.After(lookAgain):
+	case <-time.After(driver.ReconnectPause):
 	}
 }
 

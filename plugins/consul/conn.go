@@ -110,6 +110,9 @@ func (l *line) connect(ctx context.Context) error {
 		var host string
 		if conn, host, err = l.store.dial(ctx, endpoint); err != nil {
 			l.number++
+			if ctx.Err() != nil { // skipping the others too would lead back to this endpoint
+				break
+			}
 			continue
 		}
 		l.mu.Lock()
@@ -120,7 +123,7 @@ func (l *line) connect(ctx context.Context) error {
 			l.store.Tell(driver.SessionResumed, host, "")
 		}
 		l.lost = false
-		return nil
+		return ctx.Err() // breakOff may have come before there was a connection
 	}
 	return driver.Classed(driver.Unavailable, err)
 }

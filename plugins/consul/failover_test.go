@@ -1,0 +1,57 @@
+package consul
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/enginetest"
+)
+
+// TestSessionsLeaveASilentEndpoint reaches one agent by two endpoints, and silences the first.
+func TestSessionsLeaveASilentEndpoint(t *testing.T) {
+	t.Parallel()
+	drivertest.Needs(t, Driver())
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 2 * time.Second, Options: soon}).Setup
+	proxy, silence := enginetest.Proxy(t, setup.Endpoints[0])
+	setup.Endpoints = []string{proxy, setup.Endpoints[0]}
+	store, err := Driver().Open(t.Context(), setup)
+	if err != nil {
+		t.Fatal(err)
+	}
+	opened, err := store.Session(t.Context(), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer opened.Close()
+	s := opened.(*session)
+	if err := s.CreateEphemeral(t.Context(), []byte("/mine"), nil); err != nil {
+		t.Fatal(err)
+	}
+	events, err := s.Watch(t.Context(), []byte("/k/"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	silence()
+	expired := time.After(setup.Duration(driver.OptionSessionTimeout) + time.Second)
+	if err := s.Put(t.Context(), []byte("/k/lost"), nil); !errors.Is(err, driver.ErrTimeout) {
+		t.Fatalf("a put to the silent endpoint: %v", err)
+	}
+	if err := s.Put(t.Context(), []byte("/k/a"), nil); err != nil {
+		t.Fatalf("the put after a timeout: %v", err)
+	}
+	select {
+	case event := <-events:
+		if event.Key != "/k/a" {
+			t.Errorf("%+v", event)
+		}
+	case <-time.After(time.Minute):
+		t.Fatal("the watch stays with the silent endpoint")
+	}
+	<-expired
+	if _, err := s.Get(t.Context(), []byte("/mine")); err != nil {
+		t.Errorf("the ephemeral key after the session timeout: %v", err)
+	}
+}
