@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -40,12 +41,24 @@ func (doozer) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarante
 	}
 	if setup.Nodes > 1 {
 		g.Notes = append(g.Notes, "a server answers reads from its own copy, which may be behind the others")
+		if !setup.External {
+			g.FailureDetection = "no leader, fill delay 100ms" // doozerd's default
+		}
 	}
-	err := cmp.Or(setup.CheckEndpoints(8046), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(8046), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
 	if err == nil && !setup.External {
 		_, err = server(setup)
 	}
 	return g, err
+}
+
+func checkSchemes(setup driver.Setup) error {
+	for _, endpoint := range setup.Endpoints {
+		if strings.Contains(endpoint, "://") {
+			return fmt.Errorf("endpoint %s has a scheme: write host:port", endpoint)
+		}
+	}
+	return nil
 }
 
 func server(setup driver.Setup) (string, error) {

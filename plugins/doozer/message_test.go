@@ -132,7 +132,7 @@ func TestOthersThatAnswer(t *testing.T) {
 			_, _ = receive(client)
 			_, _ = client.Write([]byte(answer))
 		})
-		if _, err := reach(context.Background(), node); err == nil || !strings.Contains(err.Error(), want) || driver.Classify(err) != driver.Unavailable {
+		if _, err := new(store).reach(context.Background(), node); err == nil || !strings.Contains(err.Error(), want) || driver.Classify(err) != driver.Unavailable || !driver.IsRefused(err) {
 			t.Errorf("%q: %v, want %s", answer, err, want)
 		}
 	}
@@ -142,7 +142,7 @@ func TestOthersThatAnswer(t *testing.T) {
 // is not followed for ever.
 func TestAFolderWithoutEnd(t *testing.T) {
 	entry := "\x08\x01\x2a\x64" + strings.Repeat("x", 100)
-	l, err := dial(t.Context(), listen(t, func(_ int, client net.Conn) {
+	l, err := new(store).dial(t.Context(), listen(t, func(_ int, client net.Conn) {
 		for {
 			if _, err := receive(client); err != nil || send(client, []byte(entry)) != nil {
 				return

@@ -36,11 +36,13 @@ func folderOf(prefix []byte) string {
 
 // Files that are no keys, which their dots tell.
 const (
-	never   = "/.never"   // is only ever deleted
+	never   = "/.never"   // is only ever deleted, in the root directory of keys
 	counter = "/.counter" // is written for its revision, in the folder of numbered keys
 )
 
-func isKey(path string) bool { return !strings.HasSuffix(path, counter) && path != never }
+func isKey(path string) bool {
+	return !strings.HasSuffix(path, counter) && !strings.HasSuffix(path, never)
+}
 
 // What a server takes. Servers send each other a change in one packet, and cut one that
 // is longer than 3,000 bytes: then it is never agreed upon, nor is any after it.

@@ -201,11 +201,11 @@ func (s *session) connected(ctx context.Context) (*line, error) {
 	}
 	if !s.lost {
 		s.lost = true
+		s.turn++ // a silent server still accepts connections
 		s.store.Tell(driver.SessionLost, l.node, "")
 	}
-	next, err := s.store.reachAny(ctx, s.turn)
-	if err != nil {
-		s.turn++ // this one may answer nobody
+	next, turn, err := s.store.reachAny(ctx, s.turn)
+	if s.turn = turn; err != nil {
 		return nil, err
 	}
 	s.line.Store(next)

@@ -30,7 +30,10 @@ func (doozer) Open(ctx context.Context, setup driver.Setup) (driver.Store, error
 func (s *store) await(ctx context.Context) error {
 	return s.setup.Await(ctx, name, "doozerd that takes writes", func(ctx context.Context) error {
 		for _, node := range s.setup.Endpoints {
-			reached, err := reach(ctx, node)
+			reached, err := s.reach(ctx, node)
+			if s.setup.External && errors.Is(err, errReadOnly) { // a deployed server is about to get its place
+				err = driver.Refused(err)
+			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", node, err)
 			}
@@ -41,8 +44,8 @@ func (s *store) await(ctx context.Context) error {
 }
 
 // reach connects to a server, and returns once that has caught up with the others.
-func reach(ctx context.Context, node string) (*line, error) {
-	l, err := dial(ctx, node)
+func (s *store) reach(ctx context.Context, node string) (*line, error) {
+	l, err := s.dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
@@ -61,33 +64,36 @@ func reach(ctx context.Context, node string) (*line, error) {
 var errSilent = driver.Classed(driver.Unavailable, errors.New("it takes connections, and does not answer as a doozerd does"))
 
 // reachAny connects to the server whose turn it is, or else to the next one that takes
-// writes.
-func (s *store) reachAny(ctx context.Context, turn int) (l *line, err error) {
-	for i := range s.setup.Endpoints {
-		if l, err = reach(ctx, s.node(turn+i)); err == nil {
-			return l, nil
+// writes. It returns that server's turn, or after a failure the turn to try next.
+func (s *store) reachAny(ctx context.Context, turn int) (l *line, next int, err error) {
+	for range s.setup.Endpoints {
+		within, cancel := context.WithTimeout(ctx, s.setup.Timeout)
+		l, err = s.reach(within, s.node(turn))
+		cancel()
+		if err == nil {
+			break
+		}
+		if turn++; ctx.Err() != nil {
+			break
 		}
 	}
-	return nil, err
+	return l, turn, err
 }
 
 func (s *store) node(turn int) string { return s.setup.Endpoints[turn%len(s.setup.Endpoints)] }
 
 // ask reaches a server for some requests, which end with ctx.
 func (s *store) ask(ctx context.Context, turn int, requests func(*line) error) error {
-	l, err := s.reachAny(ctx, turn)
+	l, _, err := s.reachAny(ctx, turn)
 	if err != nil {
 		return err
 	}
 	return l.until(ctx, requests)
 }
 
-// lookAgain is how long a watch or a wait pauses that has found no server.
-const lookAgain = 20 * time.Millisecond
-
 // persist does as ask, and again at the next server whenever the connection is lost.
 func (s *store) persist(ctx context.Context, turn int, requests func(*line) error) error {
-	for {
+	for ; ; turn++ {
 		err := s.ask(ctx, turn, requests)
 		if driver.Classify(err) != driver.Unavailable {
 			return err
@@ -95,7 +101,7 @@ func (s *store) persist(ctx context.Context, turn int, requests func(*line) erro
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(lookAgain):
+		case <-time.After(driver.ReconnectPause):
 		}
 	}
 }
@@ -105,7 +111,12 @@ func (s *store) persist(ctx context.Context, turn int, requests func(*line) erro
 func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
 	var l *line
 	err := s.inTime(ctx, func(ctx context.Context) (err error) {
-		l, err = dial(ctx, s.node(number))
+		for range s.setup.Endpoints {
+			if l, err = s.dial(ctx, s.node(number)); err == nil {
+				break
+			}
+			number++
+		}
 		return err
 	})
 	if err != nil {

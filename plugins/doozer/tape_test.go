@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
 )
 
 // tape is where the messages between this driver and a doozerd are kept: of each
@@ -85,6 +87,9 @@ func replay(t *testing.T) string {
 			if err != nil {
 				return
 			}
+			if bytes.Equal(recorded.request, syncAt(never)) { // recorded with the file at the top level
+				recorded.request = syncAt(driver.DefaultKeyPrefix + never)
+			}
 			if !bytes.Equal(request, recorded.request) {
 				t.Errorf("connection %d, request %d: %x, and recorded was %x", number, i, request, recorded.request)
 				return
@@ -95,6 +100,11 @@ func replay(t *testing.T) string {
 		}
 		_, _ = io.Copy(io.Discard, client) // until it is closed
 	})
+}
+
+// syncAt returns the request by which a connection catches up.
+func syncAt(path string) []byte {
+	return request{verb: verbDel, path: []byte(path), rev: clobber}.append(nil)
 }
 
 // record passes messages on to a doozerd, and writes the tape when the test ends.

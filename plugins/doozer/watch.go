@@ -48,7 +48,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		defer close(events)
 		defer cancel()
 		if err := l.until(ctx, follow); driver.Classify(err) == driver.Unavailable {
-			_ = s.store.persist(ctx, turn, follow) // which says why it ends
+			_ = s.store.persist(ctx, turn+1, follow) // which says why it ends
 		}
 	}()
 	return events, nil
@@ -57,7 +57,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 // look names the files below a folder, and leaves the connection open.
 func (s *session) look(ctx context.Context, folder string) (l *line, files []string, rev int64, err error) {
 	err = s.store.inTime(ctx, func(ctx context.Context) (err error) {
-		if l, err = s.store.reachAny(ctx, s.turn); err != nil {
+		if l, _, err = s.store.reachAny(ctx, s.turn); err != nil {
 			return err
 		}
 		forget := context.AfterFunc(ctx, l.cut)

@@ -21,18 +21,19 @@ const longest = 64 << 10
 type line struct {
 	conn   net.Conn
 	node   string // its address
+	never  []byte // the path that catchUp deletes
 	reader *bufio.Reader
 	sent   []byte
 	read   []byte // the last response, until the next request
 	broken atomic.Bool
 }
 
-func dial(ctx context.Context, node string) (*line, error) {
+func (s *store) dial(ctx context.Context, node string) (*line, error) {
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", node)
 	if err != nil {
 		return nil, driver.Classed(driver.Unavailable, err)
 	}
-	return &line{conn: conn, node: node, reader: bufio.NewReader(conn)}, nil
+	return &line{conn: conn, node: node, never: append(pathOf(nil, []byte(s.setup.Root())), never...), reader: bufio.NewReader(conn)}, nil
 }
 
 // cut ends the connection, so that whoever waits for an answer returns.
@@ -82,7 +83,7 @@ func (l *line) exchange(answer *response) error {
 	}
 	n := binary.BigEndian.Uint32(length)
 	if n > longest {
-		return fmt.Errorf("a message of %d bytes is announced: is it a doozerd?", n)
+		return driver.Refused(fmt.Errorf("a message of %d bytes is announced: is it a doozerd?", n))
 	}
 	if _, err := l.reader.Discard(4); err != nil {
 		return err
@@ -95,10 +96,10 @@ func (l *line) exchange(answer *response) error {
 		return err
 	}
 	if err := answer.parse(l.read); err != nil {
-		return err
+		return driver.Refused(err)
 	}
 	if answer.tag != tag {
-		return fmt.Errorf("doozerd answered request %d, and %d was sent", answer.tag, tag)
+		return driver.Refused(fmt.Errorf("doozerd answered request %d, and %d was sent", answer.tag, tag))
 	}
 	return nil
 }
@@ -108,7 +109,7 @@ func (l *line) exchange(answer *response) error {
 // writes are applied in one order. A NOP would not do, as a server may take another
 // one's for it.
 func (l *line) catchUp() error {
-	_, err := l.ask(request{verb: verbDel, path: []byte(never), rev: clobber})
+	_, err := l.ask(request{verb: verbDel, path: l.never, rev: clobber})
 	return err
 }
 
