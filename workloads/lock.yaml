@@ -1,12 +1,13 @@
 name: lock
-version: 1
+version: 2
 summary: All threads take the same locks, and give them back at once
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, section 2.4, simple locks without herd effect'
 description: |
-  How fast a contended lock goes from hand to hand. A thread creates an ephemeral
-  numbered key, waits until the one before it is gone, and then holds the lock;
-  each waits for one other only, so that a release wakes one. lock lasts from the
-  request until the lock is held, all waiting included; unlock is the deletion.
+  How fast a contended lock passes from thread to thread. It uses the store's native
+  lock if the driver has one. Otherwise it uses the generic recipe, as version 1 does
+  for all stores: a thread creates an ephemeral sequential key and waits until the key
+  before it is gone. The output says which. lock lasts from the request until the lock
+  is held, including all waiting; unlock is the release.
 params:
   locks:
     default: 1
@@ -27,8 +28,10 @@ phases:
   - name: warm-up
     warmup: true
     mix: {lock: 1}
+    native: true
     for: $warmup
   - name: contend
     mix: {lock: 1}
+    native: true
     for: $duration
 answers: {figures: [throughput, p50, p99]}

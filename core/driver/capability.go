@@ -40,6 +40,8 @@ var ofSessions = []struct {
 	{CapabilityTransaction, is[Transactor]},
 	{CapabilityAwait, is[Awaiter]},
 	{CapabilityAbandon, is[Abandoner]},
+	{CapabilityNativeLock, is[Locker]},
+	{CapabilityNativeElection, is[Elector]},
 }
 
 func is[Optional any](s Session) bool {

@@ -20,6 +20,7 @@
 //   - Operations of a session: [Putter], [CompareAndSetter], [Transactor],
 //     [SequentialCreator], [EphemeralCreator], [EphemeralSequentialCreator].
 //   - To be told, and to wait: [Watcher], [Awaiter], [Syncer].
+//   - The store's own lock and election: [Locker], [Elector].
 //   - The death of a client: [Abandoner].
 //   - Of a store: its servers' version ([Versioner]), what befalls sessions
 //     ([Notifier]), and removing what a run has left ([Cleaner]).
@@ -109,7 +110,7 @@ type Store interface {
 //
 // Optional interfaces: Putter, EphemeralCreator, SequentialCreator,
 // EphemeralSequentialCreator, CompareAndSetter, Transactor, Watcher, Awaiter,
-// Syncer, Abandoner.
+// Syncer, Abandoner, Locker, Elector.
 type Session interface {
 	// Create writes a new key. It fails with ErrExists if the key is present.
 	Create(ctx context.Context, key, value []byte) error

@@ -277,7 +277,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	watching := e.startWatching(phase)
 	defer watching.cancel()
 	var stop atomic.Bool
-	meeting := &meeting{threads: e.Threads}
+	meeting := e.newMeeting(phase)
 	ready, release := new(sync.WaitGroup), make(chan struct{})
 	returned := make(chan int, len(e.workers))
 	loops := make([]*phaseLoop, len(e.workers))

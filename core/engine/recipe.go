@@ -21,6 +21,30 @@ type meeting struct {
 	threads   int          // that take part
 	resigned  atomic.Int64 // when the last leader began to resign, in nanoseconds from the run's zero
 	lastRound atomic.Int64 // of the barrier, after which all threads end the phase; 0: not known
+
+	nativeLock, nativeElection bool       // use the driver's, if it has one
+	exclusion                  *exclusion // nil: it is not verified
+}
+
+// newMeeting prepares the meeting of a phase.
+func (e *engine) newMeeting(phase load.Phase) *meeting {
+	m := &meeting{
+		threads:        e.Threads,
+		nativeLock:     phase.Native && !slices.Contains(e.guarantees.Lacks, driver.CapabilityNativeLock),
+		nativeElection: phase.Native && !slices.Contains(e.guarantees.Lacks, driver.CapabilityNativeElection),
+	}
+	if phase.Native && !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 {
+		m.exclusion = &exclusion{locks: map[string]holder{}}
+	}
+	return m
+}
+
+// verifyExclusion reports whether the locks of the phase that has just ended were exclusive.
+func (e *engine) verifyExclusion(index int) error {
+	if len(e.workers) == 0 || e.workers[0].meeting.exclusion == nil {
+		return nil
+	}
+	return e.outbox.Put(protocol.Verdict(index, e.workers[0].meeting.exclusion.verdict(e.incidents.expired(), len(e.workers) == e.Threads)))
 }
 
 // lastRoundDone notes that a thread has been through a round of the barrier,
@@ -144,78 +168,6 @@ func (r *recipe) expire(ctx context.Context, key []byte) {
 		return
 	}
 	r.part(sample.OpExpire, step("wait until the key has gone", r.able.awaiter.AwaitAbsent(ctx, key)))
-}
-
-// lockAndUnlock takes a place in the lock's queue, waits until all before it
-// have given theirs up, and gives up its own: the recipe of Hunt et al. (2010),
-// locks without herd effect. Each waits only for the one before it.
-func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
-	place, err := r.queue(ctx, string(lock)+"/")
-	if r.part(sample.OpLock, err) {
-		r.part(sample.OpUnlock, r.session.Delete(ctx, []byte(place)))
-		return
-	}
-	r.leaveQueue(place)
-}
-
-// elect stands for election, and resigns once the thread leads, so that the
-// next one does. What is measured is the hand-over: from the moment at which
-// the leader before began to resign, if the thread stood for election by then.
-func (r *recipe) elect(ctx context.Context, folder []byte) {
-	place, err := r.queue(ctx, string(folder))
-	if resigned := time.Duration(r.meeting.resigned.Load()); resigned > r.start {
-		r.start, r.intended = resigned, resigned
-	}
-	if !r.part(sample.OpElection, err) {
-		r.leaveQueue(place)
-		return
-	}
-	r.meeting.resigned.Store(int64(time.Since(r.zero)))
-	if err := r.session.Delete(ctx, []byte(place)); err != nil && r.run.Err() == nil {
-		r.part(sample.OpDelete, err)
-	}
-}
-
-// queue takes a place in a folder, and returns once it is the first.
-func (r *recipe) queue(ctx context.Context, folder string) (place string, err error) {
-	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(folder+"n-"), nil)
-	if err != nil {
-		return place, step("take a place in the queue", err)
-	}
-	for {
-		places, err := r.session.List(ctx, []byte(folder))
-		if err != nil {
-			return place, step("list the queue", err)
-		}
-		slices.SortFunc(places, func(a, b string) int { return strings.Compare(number(a), number(b)) })
-		at := slices.Index(places, place)
-		switch {
-		case at == 0:
-			return place, nil
-		case at < 0:
-			return place, driver.Classed(sample.Unavailable, fmt.Errorf("the place %s is gone: its session has expired", place))
-		}
-		if err := r.able.awaiter.AwaitAbsent(ctx, []byte(places[at-1])); err != nil {
-			return place, step("wait for the one before", err)
-		}
-	}
-}
-
-// number is what the store has appended to a place.
-func number(place string) string { return place[strings.LastIndexByte(place, '-')+1:] }
-
-// leaveQueue gives a place up that was of no use, lest the others wait for it.
-// They do if that fails, until the session ends, so it is recorded.
-func (r *recipe) leaveQueue(place string) {
-	if place == "" || r.run.Err() != nil {
-		return
-	}
-	ctx, cancel := context.WithTimeout(r.run, r.setup.Timeout)
-	defer cancel()
-	err := r.session.Delete(ctx, []byte(place))
-	if err != nil && driver.Classify(err) != sample.NotFound {
-		r.part(sample.OpDelete, step("leave the queue", err))
-	}
 }
 
 // enterAndLeave passes a double barrier: all threads enter before any goes on,

@@ -60,6 +60,9 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 				return total, err
 			}
 		}
+		if err := e.verifyExclusion(i); err != nil {
+			return total, err
+		}
 		if err := verifier.verified(ctx, i, phase); err != nil {
 			return total, err
 		}

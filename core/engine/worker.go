@@ -56,6 +56,8 @@ type abilities struct {
 	awaiter             driver.Awaiter
 	watcher             driver.Watcher
 	abandoner           driver.Abandoner
+	locker              driver.Locker
+	elector             driver.Elector
 }
 
 func abilitiesOf(s driver.Session) (a abilities) {
@@ -68,6 +70,8 @@ func abilitiesOf(s driver.Session) (a abilities) {
 	a.awaiter, _ = s.(driver.Awaiter)
 	a.watcher, _ = s.(driver.Watcher)
 	a.abandoner, _ = s.(driver.Abandoner)
+	a.locker, _ = s.(driver.Locker)
+	a.elector, _ = s.(driver.Elector)
 	return a
 }
 

@@ -31,6 +31,10 @@ type Phase struct {
 	KeysPerTransaction int `json:"keys_per_transaction,omitempty"` // of its transactions, if it has any
 	Watchers           int `json:"watchers,omitempty"`             // sessions that watch the shared keys meanwhile
 
+	// Native makes locks and elections use the store's own primitive if the driver has one.
+	// Plugins that predate the field ignore it, and use the generic recipe.
+	Native bool `json:"native,omitempty"`
+
 	// Faults are benchctl's to execute. A plugin is told only that there are some: when
 	// the phase has ended it waits until the store is whole again.
 	Faults []Fault `json:"-"`

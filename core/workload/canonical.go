@@ -46,6 +46,7 @@ type canonicalPhase struct {
 	KeysPerTransaction string           `json:"keys_per_transaction,omitempty"`
 	Watchers           string           `json:"watchers,omitempty"`
 	Faults             []canonicalFault `json:"faults,omitempty"`
+	Native             bool             `json:"native,omitempty"`
 }
 
 type canonicalShare struct {
@@ -100,7 +101,7 @@ func (form canonicalForm) document() []byte {
 
 func (p phaseDefinition) canonical() canonicalPhase {
 	form := canonicalPhase{
-		Name: p.name, Warmup: p.warmup, Fill: p.fill,
+		Name: p.name, Warmup: p.warmup, Fill: p.fill, Native: p.native,
 		For: p.fields.text("for", ""),
 		Ops: p.fields.text("ops", ""),
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
 )
 
 const defaultKeysPerTransaction = 2
@@ -19,6 +20,7 @@ type phaseDefinition struct {
 	name     string
 	warmup   bool
 	fill     bool
+	native   bool
 	mix      []shareDefinition
 	mixPlace place
 	faults   []faultDefinition
@@ -55,7 +57,7 @@ func (p *reading) readPhases(phases yamlfile.Entry) {
 
 func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	phase := phaseDefinition{place: p.At(node)}
-	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "faults"}, names(phaseFields)...)...)
+	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "native", "faults"}, names(phaseFields)...)...)
 	name, ok := entries["name"]
 	if !ok {
 		p.Fail(phase.place, "the phase lacks a name")
@@ -74,12 +76,21 @@ func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	if e, ok := entries["fill"]; ok {
 		phase.fill = p.Boolean(e)
 	}
+	if e, ok := entries["native"]; ok {
+		phase.native = p.Boolean(e)
+		if !slices.ContainsFunc(phase.mix, func(s shareDefinition) bool { return contends(s.op) }) {
+			p.Fail(e.At, "phase %s: `native` needs lock or election in the mix", phase.name)
+		}
+	}
 	if e, ok := entries["faults"]; ok {
 		phase.faults = p.readFaults(e)
 	}
 	p.oneEnd(phase)
 	return phase
 }
+
+// contends reports whether an operation has a native form.
+func contends(op sample.Op) bool { return op == sample.OpLock || op == sample.OpElection }
 
 // oneEnd demands that exactly one thing ends a phase.
 func (p *reading) oneEnd(phase phaseDefinition) {
@@ -102,6 +113,7 @@ func (p *reading) oneEnd(phase phaseDefinition) {
 
 func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	phase := load.Phase{Name: p.name, Warmup: p.warmup, Fill: p.fill, Mix: b.mix(p)}
+	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return contends(s.Op) })
 	phase.For = b.duration(p.fields, "for")
 	if f := p.fields["for"]; f.given && phase.For <= 0 {
 		b.fail(f.place, "%s: a phase of %v can never be measured: give it a duration above 0", b.what("for", f), phase.For)

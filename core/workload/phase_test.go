@@ -27,6 +27,7 @@ var phaseMistakes = map[string]struct{ keys, phase, want string }{
 	"locks of a thread":     {own, "ops: 1, mix: {lock: 1}", "8:28: phase p: lock picks among locks that threads share: it needs space: shared"},
 	"watching a thread":     {own, "ops: 1, mix: {get: 1}, watchers: 2", "8:48: phase p: watchers watch the keys that threads share: they need space: shared"},
 	"too many watchers":     {together, "ops: 1, mix: {get: 1}, watchers: 10001", "8:48: watchers: 10001 is not within 0 to 10000"},
+	"native without a lock": {own, "ops: 1, mix: {get: 1}, native: true", "8:38: phase p: `native` needs lock or election in the mix"},
 	"no transaction":        {own, "ops: 1, mix: {get: 1}, keys-per-transaction: 2", "8:60: phase p: keys-per-transaction belongs to a mix with transaction: add it to the mix, or take keys-per-transaction away"},
 	"one key":               {own, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 1", "8:68: keys-per-transaction: 1 is not within 2 to 100"},
 	"keys there are not":    {together, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 11", "8:68: phase p: a transaction of 11 keys does not fit into a shared space of 10: raise count"},

@@ -1,0 +1,35 @@
+package driver
+
+import "context"
+
+// The capabilities of sessions that are a Locker or an Elector.
+const (
+	CapabilityNativeLock     = Capability("native-lock")
+	CapabilityNativeElection = Capability("native-election")
+)
+
+// A Locker is a session that takes locks as the store's own client library does. Phases
+// with `native: true` use it. Other phases use the generic recipe, so the session must
+// also be an EphemeralSequentialCreator and an Awaiter.
+//
+// A lock is named by a prefix, and the driver writes only below that prefix.
+type Locker interface {
+	// Lock returns once the session holds the lock, which it does until Unlock or the end
+	// of the session. Setup.Timeout bounds each request, and ctx bounds the wait.
+	//
+	// The fencing token must be greater than those of the lock's earlier holders.
+	// benchctl uses it to verify mutual exclusion. A store without such a number returns 0.
+	Lock(ctx context.Context, prefix []byte) (token int64, err error)
+	// Unlock releases the lock. It is also called after a failed Lock, to leave the queue.
+	// It fails with ErrNotFound if the session neither holds the lock nor waits for it.
+	Unlock(ctx context.Context, prefix []byte) error
+}
+
+// An Elector is a session that elects a leader as the store's own client library does.
+// The rules of Locker apply: Campaign corresponds to Lock, and Resign to Unlock.
+type Elector interface {
+	// Campaign returns once the session is the leader.
+	Campaign(ctx context.Context, prefix []byte) (token int64, err error)
+	// Resign ends the session's leadership or candidacy.
+	Resign(ctx context.Context, prefix []byte) error
+}

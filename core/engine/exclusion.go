@@ -1,0 +1,92 @@
+package engine
+
+import (
+	"fmt"
+	"sync"
+
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// propertyExclusion is that no lock has two holders, and no election two leaders.
+const propertyExclusion = "mutual-exclusion"
+
+// exclusion verifies mutual exclusion among the threads of one load generator in one phase.
+// Threads release a lock as soon as they have it, so two holders would rarely be seen
+// together. Fencing tokens also reveal a thread that has overtaken another in the queue.
+//
+// A nil *exclusion checks nothing.
+type exclusion struct {
+	mu        sync.Mutex
+	locks     map[string]holder
+	checked   int64
+	violation string // the first
+	failed    bool   // a request failed, and may have released a lock later
+}
+
+// holder is the thread that acquired a lock last.
+type holder struct {
+	thread int
+	token  int64
+	holds  bool
+}
+
+// acquired records that the store has granted a lock to a thread.
+func (x *exclusion) acquired(prefix string, thread int, token int64) {
+	if x == nil {
+		return
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.checked++
+	switch last := x.locks[prefix]; {
+	case x.violation != "":
+	case last.holds:
+		x.violation = fmt.Sprintf("thread %d acquired %s while thread %d held it", thread, prefix, last.thread)
+	case token < last.token:
+		x.violation = fmt.Sprintf("thread %d acquired %s with fencing token %d after thread %d had it with %d", thread, prefix, token, last.thread, last.token)
+	}
+	x.locks[prefix] = holder{thread, token, true}
+}
+
+// releasing records that a thread is about to ask the store to release a lock.
+func (x *exclusion) releasing(prefix string) {
+	if x == nil {
+		return
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	last := x.locks[prefix]
+	last.holds = false
+	x.locks[prefix] = last
+}
+
+// releaseFailed records a release whose outcome is unknown.
+func (x *exclusion) releaseFailed() {
+	if x == nil {
+		return
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.failed = true
+}
+
+// verdict judges the phase. A holder whose session has expired loses its lock without
+// knowing it, which is no fault of the store.
+func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	v := record.Verdict{Property: propertyExclusion, Result: record.Held, Checked: x.checked}
+	switch {
+	case x.violation != "" && (sessionsExpired || x.failed):
+		v.Result, v.Detail = record.Undecided, x.violation+", which an expired session or a failed release may explain"
+	case x.violation != "":
+		v.Result, v.Detail = record.Violated, x.violation
+	case x.checked == 0:
+		v.Result, v.Detail = record.Undecided, "no lock or leadership was acquired"
+	case allThreads:
+		v.Detail = fmt.Sprintf("none of %d acquisitions overlapped with another", x.checked)
+	default:
+		v.Detail = fmt.Sprintf("none of the first load generator's %d acquisitions overlapped with another of its own", x.checked)
+	}
+	return v
+}

@@ -1,0 +1,132 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// claim is one attempt to acquire a lock or a leadership.
+type claim struct {
+	prefix  string
+	acquire func(ctx context.Context, prefix []byte) (token int64, err error)
+	release func(ctx context.Context, prefix []byte) error
+}
+
+// lockAndUnlock acquires a lock and releases it immediately.
+func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
+	c := r.queued(string(lock) + "/")
+	if locker := r.able.locker; r.meeting.nativeLock && locker != nil {
+		c.acquire, c.release = locker.Lock, locker.Unlock
+	}
+	if !r.part(sample.OpLock, r.acquire(ctx, c)) {
+		r.withdraw(c)
+		return
+	}
+	r.part(sample.OpUnlock, r.release(ctx, c))
+}
+
+// elect stands for election, and resigns once the thread leads, so that the
+// next one does. What is measured is the hand-over: from the moment at which
+// the leader before began to resign, if the thread stood for election by then.
+func (r *recipe) elect(ctx context.Context, prefix []byte) {
+	c := r.queued(string(prefix))
+	if elector := r.able.elector; r.meeting.nativeElection && elector != nil {
+		c.acquire, c.release = elector.Campaign, elector.Resign
+	}
+	err := r.acquire(ctx, c)
+	if resigned := time.Duration(r.meeting.resigned.Load()); resigned > r.start {
+		r.start, r.intended = resigned, resigned
+	}
+	if !r.part(sample.OpElection, err) {
+		r.withdraw(c)
+		return
+	}
+	r.meeting.resigned.Store(int64(time.Since(r.zero)))
+	if err := r.release(ctx, c); err != nil && r.run.Err() == nil {
+		r.part(sample.OpDelete, err)
+	}
+}
+
+func (r *recipe) acquire(ctx context.Context, c claim) error {
+	token, err := c.acquire(ctx, []byte(c.prefix))
+	if err == nil {
+		r.meeting.exclusion.acquired(c.prefix, r.thread, token)
+	}
+	return err
+}
+
+func (r *recipe) release(ctx context.Context, c claim) error {
+	r.meeting.exclusion.releasing(c.prefix)
+	err := c.release(ctx, []byte(c.prefix))
+	if err != nil {
+		r.meeting.exclusion.releaseFailed()
+	}
+	return err
+}
+
+// withdraw leaves the queue after a failed attempt. If that fails too, the other threads
+// wait until the session ends, so the failure is recorded.
+func (r *recipe) withdraw(c claim) {
+	if r.run.Err() != nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.run, r.setup.Timeout)
+	defer cancel()
+	if err := c.release(ctx, []byte(c.prefix)); err != nil && driver.Classify(err) != sample.NotFound {
+		r.meeting.exclusion.releaseFailed()
+		r.part(sample.OpDelete, step("leave the queue", err))
+	}
+}
+
+// queued returns a claim by the generic recipe: the lock without herd effect of Hunt et
+// al. (2010), in which each thread waits only for the one before it.
+func (r *recipe) queued(prefix string) claim {
+	var place string
+	return claim{
+		prefix: prefix,
+		acquire: func(ctx context.Context, _ []byte) (_ int64, err error) {
+			place, err = r.queue(ctx, prefix)
+			return 0, err
+		},
+		release: func(ctx context.Context, _ []byte) error {
+			if place == "" {
+				return driver.ErrNotFound
+			}
+			return r.session.Delete(ctx, []byte(place))
+		},
+	}
+}
+
+// queue takes a place in a folder, and returns once it is the first.
+func (r *recipe) queue(ctx context.Context, folder string) (place string, err error) {
+	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(folder+"n-"), nil)
+	if err != nil {
+		return place, step("take a place in the queue", err)
+	}
+	for {
+		places, err := r.session.List(ctx, []byte(folder))
+		if err != nil {
+			return place, step("list the queue", err)
+		}
+		slices.SortFunc(places, func(a, b string) int { return strings.Compare(number(a), number(b)) })
+		at := slices.Index(places, place)
+		switch {
+		case at == 0:
+			return place, nil
+		case at < 0:
+			return place, driver.Classed(sample.Unavailable, fmt.Errorf("the place %s is gone: its session has expired", place))
+		}
+		if err := r.able.awaiter.AwaitAbsent(ctx, []byte(places[at-1])); err != nil {
+			return place, step("wait for the one before", err)
+		}
+	}
+}
+
+// number is what the store has appended to a place.
+func number(place string) string { return place[strings.LastIndexByte(place, '-')+1:] }

@@ -1,0 +1,37 @@
+package experiment
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// lockNotes says whether the locks and elections of a load use the store's own primitive
+// or the generic recipe, which can cost a store twice as many writes.
+func lockNotes(l *load.Load, plugin protocol.Description) []string {
+	primitives := map[sample.Op]driver.Capability{
+		sample.OpLock:     driver.CapabilityNativeLock,
+		sample.OpElection: driver.CapabilityNativeElection,
+	}
+	var notes []string
+	for _, phase := range l.Phases {
+		for _, share := range phase.Mix {
+			primitive, ok := primitives[share.Op]
+			if !ok {
+				continue
+			}
+			note := fmt.Sprintf("%ss use the generic recipe (a queue of ephemeral sequential keys)", share.Op)
+			if phase.Native && plugin.Has(primitive) {
+				note = fmt.Sprintf("%ss use the store's native %[1]s", share.Op)
+			}
+			if !slices.Contains(notes, note) {
+				notes = append(notes, note)
+			}
+		}
+	}
+	return notes
+}
