@@ -54,11 +54,11 @@ func whereKept(ctx context.Context, setup driver.Setup) (kept driver.Durability,
 	all := map[string]metrics{}
 	for i, endpoint := range s.endpoints {
 		member, syncs, err := s.syncs(ctx, endpoint, func() error {
-			_, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, writesNothing())
+			_, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.writesNothing())
 			return err
 		})
 		if err != nil {
-			return "", "", fmt.Errorf("%s does not tell: %w", setup.Endpoints[i], plain(err))
+			return "", "", fmt.Errorf("%s does not tell: %w", setup.Endpoints[i], s.explain(err))
 		}
 		if !syncs {
 			return driver.DurableMemory, "", nil
@@ -106,13 +106,14 @@ const segment = 64 << 20
 
 // metrics are what a member publishes for monitoring.
 type metrics struct {
-	id      string // in hexadecimal digits
-	version *semver.Version
-	syncs   float64 // of its log, since it started
-	written float64 // bytes, likewise
+	id          string // in hexadecimal digits
+	version     *semver.Version
+	syncs       float64 // of its log, since it started
+	written     float64 // bytes, likewise
+	size, quota float64 // of its database, in bytes; 0 if not published
 }
 
-var metric = regexp.MustCompile(`^etcd_(server_id|server_version|disk_wal_fsync_duration_seconds_count|disk_wal_write_bytes_total)(?:\{\w+="([^"]+)"\})? (\S+)$`)
+var metric = regexp.MustCompile(`^etcd_(server_id|server_version|disk_wal_fsync_duration_seconds_count|disk_wal_write_bytes_total|mvcc_db_total_size_in_bytes|server_quota_backend_bytes)(?:\{\w+="([^"]+)"\})? (\S+)$`)
 
 func (s *store) metrics(ctx context.Context, endpoint string) (m metrics, err error) {
 	scheme, address, _ := strings.Cut(endpoint, "://")
@@ -144,6 +145,8 @@ func (s *store) metrics(ctx context.Context, endpoint string) (m metrics, err er
 		}
 	}
 	m.id = found["server_id"]
+	m.size, _ = strconv.ParseFloat(found["mvcc_db_total_size_in_bytes"], 64)
+	m.quota, _ = strconv.ParseFloat(found["server_quota_backend_bytes"], 64)
 	var errs [3]error
 	m.version, errs[0] = semver.NewVersion(found["server_version"])
 	m.syncs, errs[1] = strconv.ParseFloat(found["disk_wal_fsync_duration_seconds_count"], 64)

@@ -14,21 +14,21 @@ const cleanAtOnce = 5000
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	client, err := s.connect(ctx, 0)
 	if err != nil {
-		return plain(err)
+		return s.explain(err)
 	}
 	defer client.Close()
-	for _, first := range []string{string(prefix), counters + string(prefix)} {
+	for _, first := range []string{string(prefix), s.counter(prefix)} {
 		for {
 			found, err := client.Get(ctx, first, clientv3.WithPrefix(), clientv3.WithKeysOnly(), clientv3.WithLimit(cleanAtOnce))
 			if err != nil {
-				return plain(err)
+				return s.explain(err)
 			}
 			if len(found.Kvs) == 0 {
 				break
 			}
 			last := string(found.Kvs[len(found.Kvs)-1].Key)
 			if _, err := client.Delete(ctx, first, clientv3.WithRange(last+"\x00")); err != nil {
-				return plain(err)
+				return s.explain(err)
 			}
 		}
 	}

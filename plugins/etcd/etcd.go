@@ -23,6 +23,8 @@ const (
 	driverVersion = "0.1.0"
 	mostQuota     = 1 << 20 // GiB, more than any disk and no overflow in bytes
 
+	longestElection = 50 * time.Second
+
 	// roomBeside is what a request has beside its value, in bytes.
 	roomBeside = 1 << 10
 
@@ -56,7 +58,7 @@ func (etcd) Info() driver.Info {
 
 func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1}
-	err := cmp.Or(setup.CheckEndpoints(2379), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	err := cmp.Or(setup.CheckEndpoints(2379), checkSchemes(setup.Endpoints), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
 	if err != nil {
 		return g, err
 	}
@@ -65,6 +67,8 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		return g, errors.New("etcd.heartbeat should be at least 10ms and etcd.election at least five times it")
 	case setup.Duration("heartbeat")%time.Millisecond != 0 || setup.Duration("election")%time.Millisecond != 0:
 		return g, errors.New("etcd.heartbeat and etcd.election should be whole milliseconds, as servers take them")
+	case setup.Duration("election") > longestElection:
+		return g, fmt.Errorf("etcd.election should be at most %v, or the servers do not start", longestElection)
 	case setup.Int(optionConnections) < 0 || setup.Int(optionConnections) > mostConnections:
 		return g, fmt.Errorf("etcd.connections should be 0, for one a thread, or at most %d", mostConnections)
 	case setup.Int("quota") < 1 || setup.Int("quota") > mostQuota:
@@ -81,7 +85,11 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		g.Connections, g.SharedConnections = 0, shared
 	}
 	var note string
+	limits := deployedLimits(setup)
 	if setup.External {
+		if limits, err = inspect(ctx, setup); err != nil {
+			return g, err
+		}
 		g.Durability, note = asked(ctx, setup)
 	} else {
 		g.Durability, note = started(setup)
@@ -90,7 +98,10 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		}
 	}
 	g.LargestValue = max(1, given(setup, "ETCD_MAX_REQUEST_BYTES", 3<<19)-roomBeside)
-	g.LargestTransaction = given(setup, "ETCD_MAX_TXN_OPS", 128)
+	g.LargestTransaction = given(setup, "ETCD_MAX_TXN_OPS", limits.transaction)
+	if limits.lease > leaseSeconds(setup) {
+		g.Notes = append(g.Notes, fmt.Sprintf("the servers grant no lease shorter than %ds, so ephemeral keys outlive etcd.session-timeout", limits.lease))
+	}
 	if note != "" {
 		g.Notes = append(g.Notes, note)
 	}

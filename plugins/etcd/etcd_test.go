@@ -221,6 +221,8 @@ func TestSetupsThatAreRefused(t *testing.T) {
 	for want, setup := range map[string]driver.Setup{
 		"etcd runs on 1, 3, 5 or 7 nodes":              {Nodes: 2},
 		"not stale":                                    {Nodes: 1, Reads: driver.Stale},
+		"etcd.election should be at most 50s":          {Nodes: 1, Options: map[string]string{"election": "1m"}},
+		"unsupported scheme":                           {Nodes: 1, External: true, Endpoints: []string{"redis://127.0.0.1:1"}},
 		"five times":                                   {Nodes: 1, Options: map[string]string{"election": "200ms"}},
 		"etcd.quota should be at least 1":              {Nodes: 1, Options: map[string]string{"quota": "0"}},
 		"the shortest lease that etcd grants":          {Nodes: 1, Options: map[string]string{"session-timeout": "1s"}},

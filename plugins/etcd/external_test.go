@@ -56,7 +56,7 @@ func TestTLS(t *testing.T) {
 	for want, options := range map[string]map[string]string{
 		"x509: certificate signed by unknown authority":               with(others.CA, files.Certificate, files.Key),
 		"see the options etcd.tls-ca, etcd.tls-cert and etcd.tls-key": with(files.CA, others.Certificate, others.Key),
-		"it accepts connections and ends them: perhaps it speaks TLS": {},
+		"it speaks TLS: use https://":                                 {},
 	} {
 		_, err := Driver().Open(t.Context(), outside(t, deployed, options))
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n") {

@@ -42,6 +42,13 @@ func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value [
 	return s.number(ctx, prefix, value, int64(id))
 }
 
+// leaseSeconds is the TTL that sessions ask for.
+func leaseSeconds(setup driver.Setup) int64 {
+	return ceilSeconds(setup.Duration(driver.OptionSessionTimeout))
+}
+
+func ceilSeconds(d time.Duration) int64 { return int64((d + time.Second - 1) / time.Second) }
+
 // hold returns the lease, which it takes first if there is none.
 func (l *lease) hold(ctx context.Context) (clientv3.LeaseID, error) {
 	l.mu.Lock()
@@ -50,8 +57,7 @@ func (l *lease) hold(ctx context.Context) (clientv3.LeaseID, error) {
 		return l.id, nil
 	}
 	s := l.session
-	ttl := int64((s.store.setup.Duration(driver.OptionSessionTimeout) + time.Second - 1) / time.Second)
-	granted, err := pb.NewLeaseClient(s.client.ActiveConnection()).LeaseGrant(s.begin(ctx), &pb.LeaseGrantRequest{TTL: ttl})
+	granted, err := pb.NewLeaseClient(s.client.ActiveConnection()).LeaseGrant(s.begin(ctx), &pb.LeaseGrantRequest{TTL: leaseSeconds(s.store.setup)})
 	if err := s.end(err); err != nil {
 		return 0, err
 	}
@@ -134,4 +140,11 @@ func (l *lease) revoke() error {
 		return classify(err)
 	}
 	return nil
+}
+
+// current returns the lease, 0 if there is none.
+func (l *lease) current() clientv3.LeaseID {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.id
 }

@@ -81,7 +81,7 @@ func (etcd) Compact(ctx context.Context, setup driver.Setup) error {
 		return err
 	}
 	defer client.Close()
-	now, err := client.Get(ctx, "/", clientv3.WithCountOnly())
+	now, err := client.Get(ctx, setup.Root()+"/", clientv3.WithCountOnly())
 	if err != nil {
 		return said(err)
 	}

@@ -3,13 +3,17 @@ package etcd
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// counters is where the numbers stand that were given below a prefix. It is
-// no path, so that no list or watch of one shows it.
-const counters = "benchctl-sequence:"
+// counter returns the key that counts the sequential keys of a prefix. It lies below the
+// root and outside every run's prefix, so that no list or watch of a run shows it. The
+// colon keeps it apart from all keys of workloads.
+func (s *store) counter(prefix []byte) string {
+	return s.setup.Root() + "/:sequence" + strings.TrimPrefix(string(prefix), s.setup.Root())
+}
 
 // CreateSequential numbers a key that lasts.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
@@ -21,7 +25,7 @@ func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (s
 // learns the number from the refusal and tries again. The key hangs on a lease,
 // 0 for none; the counter does not.
 func (s *session) number(ctx context.Context, prefix, value []byte, lease int64) (string, error) {
-	counter := append([]byte(counters), prefix...)
+	counter := []byte(s.store.counter(prefix))
 	seen := s.numbered[string(prefix)]
 	for {
 		key := fmt.Sprintf("%s%010d", prefix, seen)

@@ -31,6 +31,7 @@ type session struct {
 
 	lease    lease
 	numbered map[string]int64 // the numbers given below each prefix, as last seen
+	campaign int64            // create revision of the key of the last Campaign; 0: unknown
 
 	closing  sync.Once
 	living   context.Context // ends with the session
@@ -240,7 +241,7 @@ func (s *session) List(ctx context.Context, prefix []byte) ([]string, error) {
 // Sync makes a linearizable read of nothing: it returns once the session's
 // node has applied all that was committed before.
 func (s *session) Sync(ctx context.Context) error {
-	_, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: []byte{0}, CountOnly: true})
+	_, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: s.store.probeKey(), CountOnly: true})
 	return s.end(err)
 }
 

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
@@ -35,12 +34,13 @@ type store struct {
 	endpoints      []string // with their scheme
 	tls            *tls.Config
 	user, password string
-	shared         []line // by all sessions; none: each has its own
+	shared         []line  // by all sessions; none: each has its own
+	gauges         []gauge // one for each endpoint
 }
 
 // newStore is not connected yet.
 func newStore(setup driver.Setup) (*store, error) {
-	s := &store{setup: setup, shared: make([]line, setup.Int(optionConnections))}
+	s := &store{setup: setup, shared: make([]line, setup.Int(optionConnections)), gauges: make([]gauge, len(setup.Endpoints))}
 	var err error
 	if s.tls, err = setup.TLS(); err != nil {
 		return nil, err
@@ -82,8 +82,8 @@ func (s *store) url(endpoint string) string {
 	return "http://" + endpoint
 }
 
-// Everything that benchctl writes lies below root.
-const root = "/benchctl"
+// probeKey is a key below the root that is never written.
+func (s *store) probeKey() []byte { return []byte(s.setup.Root() + "/open") }
 
 // knock asks one endpoint for its leader, and whether we may write. It comes
 // without credentials first: with them the client library says only that time
@@ -96,9 +96,9 @@ func (s *store) knock(ctx context.Context, index int) error {
 	defer stranger.Close()
 	answer, err := pb.NewMaintenanceClient(stranger.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
 	switch {
-	case errors.Is(rpctypes.Error(err), rpctypes.ErrUserEmpty): // it asks who we are
+	case needsUser(err):
 	case err != nil:
-		return plain(err)
+		return s.diagnose(ctx, index, err)
 	case answer.Leader == 0:
 		return errors.New("it knows no leader")
 	}
@@ -107,52 +107,22 @@ func (s *store) knock(ctx context.Context, index int) error {
 		return plain(err)
 	}
 	defer client.Close()
-	if _, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, writesNothing()); err != nil {
-		return plain(err)
+	if _, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.writesNothing()); err != nil {
+		return s.explain(err)
 	}
 	return nil
 }
 
 // writesNothing is a request that writes if a condition holds which never does.
 // The server answers it only to a user who may read and write.
-func writesNothing() *pb.TxnRequest {
-	key := []byte(root + "/open")
+func (s *store) writesNothing() *pb.TxnRequest {
+	key := s.probeKey()
 	return &pb.TxnRequest{
 		Compare: []*pb.Compare{{
 			Key: key, Target: pb.Compare_CREATE, Result: pb.Compare_LESS, TargetUnion: &pb.Compare_CreateRevision{},
 		}},
 		Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: key}}}},
 	}
-}
-
-// plain takes the wrapping of gRPC off an error, and marks a refusal.
-func plain(err error) error {
-	text, known := status.Convert(err).Message(), rpctypes.Error(err)
-	if known != nil {
-		text = known.Error()
-	}
-	if _, inner, ok := strings.Cut(text, `connection error: desc = "`); ok {
-		text = strings.ReplaceAll(strings.TrimSuffix(inner, `"`), `\"`, `"`)
-	}
-	for _, wrapping := range []string{"transport: ", "Error while dialing: ", "error reading server preface: "} {
-		text = strings.TrimPrefix(text, wrapping)
-	}
-	text, _, _ = strings.Cut(text, " (possibly because of ") // says nothing more
-	switch {
-	case errors.Is(known, rpctypes.ErrAuthFailed):
-		return driver.Refused(errors.New("it refuses the user or password: see the option etcd.credentials"))
-	case errors.Is(known, rpctypes.ErrUserEmpty):
-		return driver.Refused(errors.New("it needs a user and password: see the option etcd.credentials"))
-	case errors.Is(known, rpctypes.ErrNoSpace):
-		return driver.Refused(errors.New("its database is full: compact and defragment it and disarm its alarm, or give it a larger quota"))
-	case errors.Is(known, rpctypes.ErrPermissionDenied):
-		return driver.Refused(fmt.Errorf("it does not let this user read and write below %s: see the option etcd.credentials", root))
-	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "):
-		return driver.Refused(fmt.Errorf("%s: see the options etcd.tls-ca, etcd.tls-cert and etcd.tls-key", text))
-	case text == "EOF":
-		return errors.New("it accepts connections and ends them: perhaps it speaks TLS (see the option etcd.tls-ca), takes no more connections, or is no etcd")
-	}
-	return errors.New(text)
 }
 
 // window is the HTTP/2 flow-control window of a connection. With one that is
@@ -220,11 +190,23 @@ func (s *store) Version(ctx context.Context) (string, error) {
 	}
 	defer client.Close()
 	answer, err := pb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
+	if needsUser(err) { // some versions answer Status only to root
+		published, err := s.metrics(ctx, s.endpoints[0])
+		if err != nil {
+			return "etcd", nil //nolint:nilerr // a run does not need the version
+		}
+		return "etcd " + published.version.String(), nil
+	}
 	if err != nil {
 		return "", plain(err)
 	}
 	return "etcd " + answer.Version, nil
 }
 
-// Close has nothing to release: connections are the sessions'.
-func (s *store) Close() error { return nil }
+// Close closes the connections of Space. The others belong to the sessions.
+func (s *store) Close() error {
+	for i := range s.gauges {
+		s.gauges[i].close()
+	}
+	return nil
+}

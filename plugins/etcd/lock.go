@@ -1,0 +1,151 @@
+package etcd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// The methods in this file send the same requests as Mutex and Election in clientv3's
+// package concurrency. Those types would retry reads, and need a lease of their own.
+// Each contender writes one key, named after its lease. The keys' create revisions order
+// the queue and serve as fencing tokens.
+
+var errLeaseExpired = driver.Classed(driver.Unavailable, errors.New("the lease expired while the session waited for the lock"))
+
+// Lock corresponds to Mutex.Lock.
+func (s *session) Lock(ctx context.Context, prefix []byte) (int64, error) {
+	owner := byCreation(prefix, pb.RangeRequest_ASCEND)
+	key, revision, answer, err := s.enqueue(ctx, prefix, &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: owner}})
+	if err != nil {
+		return 0, err
+	}
+	if first := answer.Responses[1].GetResponseRange().Kvs; len(first) == 0 || first[0].CreateRevision == revision {
+		return revision, nil
+	}
+	if err := s.awaitTurn(ctx, prefix, revision); err != nil {
+		return 0, err
+	}
+	own, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: key})
+	if err := s.end(err); err != nil {
+		return 0, err
+	}
+	if len(own.Kvs) == 0 {
+		return 0, errLeaseExpired
+	}
+	return revision, nil
+}
+
+// Unlock corresponds to Mutex.Unlock.
+func (s *session) Unlock(ctx context.Context, prefix []byte) error {
+	return s.Delete(ctx, contender(prefix, s.lease.current()))
+}
+
+// Campaign corresponds to Election.Campaign.
+func (s *session) Campaign(ctx context.Context, prefix []byte) (revision int64, err error) {
+	if _, s.campaign, _, err = s.enqueue(ctx, prefix); err != nil {
+		return 0, err
+	}
+	return s.campaign, s.awaitTurn(ctx, prefix, s.campaign)
+}
+
+// Resign corresponds to Election.Resign.
+func (s *session) Resign(ctx context.Context, prefix []byte) error {
+	key := contender(prefix, s.lease.current())
+	if s.campaign == 0 { // the campaign's write failed, and may have taken effect
+		return s.Delete(ctx, key)
+	}
+	answer, err := s.commit(ctx, &pb.TxnRequest{
+		Compare: createdAt(key, s.campaign),
+		Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &pb.DeleteRangeRequest{Key: key}}}},
+	})
+	if err == nil && !answer.Succeeded {
+		return driver.ErrNotFound
+	}
+	return err
+}
+
+// enqueue creates the session's key unless a failed attempt has left it, and returns its
+// create revision. The transaction also executes the given requests.
+func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.RequestOp) (key []byte, revision int64, answer *pb.TxnResponse, err error) {
+	id, err := s.lease.hold(ctx)
+	if err != nil {
+		return nil, 0, nil, err
+	}
+	key = contender(prefix, id)
+	put := &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: key, Lease: int64(id)}}}
+	get := &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: key}}}
+	answer, err = s.commit(ctx, &pb.TxnRequest{
+		Compare: createdAt(key, 0),
+		Success: append([]*pb.RequestOp{put}, also...),
+		Failure: append([]*pb.RequestOp{get}, also...),
+	})
+	switch {
+	case err != nil:
+		return nil, 0, nil, err
+	case answer.Succeeded:
+		return key, answer.Header.Revision, answer, nil
+	}
+	return key, answer.Responses[0].GetResponseRange().Kvs[0].CreateRevision, answer, nil
+}
+
+// awaitTurn returns once no key below the prefix was created before a revision.
+func (s *session) awaitTurn(ctx context.Context, prefix []byte, revision int64) error {
+	predecessor := byCreation(prefix, pb.RangeRequest_DESCEND)
+	predecessor.MaxCreateRevision = revision - 1
+	for {
+		answer, err := s.kv.Range(s.begin(ctx), predecessor)
+		if err := s.end(err); err != nil || len(answer.Kvs) == 0 {
+			return err
+		}
+		if err := s.awaitDelete(ctx, answer.Kvs[0].Key, answer.Header.Revision); err != nil {
+			return err
+		}
+	}
+}
+
+// awaitDelete returns once a key that existed at a revision is deleted, or the server has
+// ended the watch because that revision was compacted.
+func (s *session) awaitDelete(ctx context.Context, key []byte, revision int64) error {
+	watching, cancel := s.whileLiving(ctx)
+	defer cancel()
+	responses, err := s.openWatch(watching, cancel, string(key), clientv3.WithRev(revision))
+	if err != nil {
+		return err
+	}
+	for response := range responses {
+		for _, event := range response.Events {
+			if event.Type == mvccpb.DELETE {
+				return nil
+			}
+		}
+	}
+	return ctx.Err()
+}
+
+// contender returns the key with which the holder of a lease queues below a prefix.
+func contender(prefix []byte, lease clientv3.LeaseID) []byte {
+	return fmt.Appendf(nil, "%s%x", prefix, lease)
+}
+
+// byCreation asks for the oldest or the newest key below a prefix.
+func byCreation(prefix []byte, order pb.RangeRequest_SortOrder) *pb.RangeRequest {
+	return &pb.RangeRequest{
+		Key: prefix, RangeEnd: []byte(clientv3.GetPrefixRangeEnd(string(prefix))),
+		SortTarget: pb.RangeRequest_CREATE, SortOrder: order, Limit: 1,
+	}
+}
+
+// createdAt is the condition that a key has a create revision; 0 means that it is absent.
+func createdAt(key []byte, revision int64) []*pb.Compare {
+	return []*pb.Compare{{
+		Key: key, Target: pb.Compare_CREATE, Result: pb.Compare_EQUAL,
+		TargetUnion: &pb.Compare_CreateRevision{CreateRevision: revision},
+	}}
+}

@@ -1,0 +1,80 @@
+package etcd
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"go.etcd.io/etcd/client/v3/concurrency"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
+)
+
+func TestNativeLockAndElection(t *testing.T) {
+	testenv.WithoutRace(t)
+	t.Parallel()
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Minute, Options: map[string]string{"sync": "false", "session-timeout": "60s"}}).Setup
+	sessions := openAll(t, setup, 2)
+	s, other := sessions[0], sessions[1]
+	proposals := func() uint64 {
+		status, err := s.client.Status(t.Context(), s.client.Endpoints()[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		return status.RaftIndex
+	}
+
+	const threads, each = 8, 5
+	for _, op := range []sample.Op{sample.OpLock, sample.OpElection} {
+		for _, native := range []bool{true, false} {
+			before := proposals()
+			o := run(t, setup, "/benchctl/"+op.String(), threads, 1, load.Phase{Name: "contend", Mix: only(op), Ops: each, Native: native})
+			perLock := float64(proposals()-before-2*threads) / (threads * each) // without granting and revoking leases
+			t.Logf("%s, native %v: %.2f proposals each", op, native, perLock)
+			// The recipe needs more, if only because its threads start with the same counter.
+			if native != (perLock < 2.1) || perLock < 2 {
+				t.Errorf("%s, native %v: %.2f proposals each", op, native, perLock)
+			}
+			if checked := o.verdicts["mutual-exclusion"].Checked; native && checked != threads*each {
+				t.Errorf("%s: mutual exclusion was verified for %d acquisitions", op, checked)
+			}
+		}
+	}
+
+	t.Run("excludes other contenders", func(t *testing.T) {
+		prefix := []byte("/l/")
+		first, err := s.Lock(t.Context(), prefix)
+		if err != nil {
+			t.Fatal(err)
+		}
+		library, err := concurrency.NewSession(other.client)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer library.Close()
+		if err := concurrency.NewMutex(library, "/l").TryLock(t.Context()); !errors.Is(err, concurrency.ErrLocked) {
+			t.Errorf("clientv3's Mutex: %v, want it to find the lock held", err)
+		}
+		for name, acquire := range map[string]func(context.Context, []byte) (int64, error){"lock": other.Lock, "campaign": other.Campaign} {
+			brief, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
+			if _, err := acquire(brief, prefix); err == nil {
+				t.Errorf("%s succeeded while another session held the lock", name)
+			}
+			cancel()
+		}
+		if err := s.Unlock(t.Context(), prefix); err != nil {
+			t.Fatal(err)
+		}
+		if second, err := other.Lock(t.Context(), prefix); err != nil || second <= first {
+			t.Errorf("after the release: token %d after %d, %v", second, first, err)
+		}
+		if err := s.Unlock(t.Context(), prefix); !errors.Is(err, driver.ErrNotFound) {
+			t.Errorf("a second release: %v", err)
+		}
+	})
+}

@@ -1,0 +1,102 @@
+package etcd
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// memberTimeout bounds a question to a single member, so that a silent member does not
+// delay the answers of the others for long.
+const memberTimeout = 3 * time.Second
+
+// connectTo opens a connection that stays with one endpoint.
+func (s *store) connectTo(ctx context.Context, endpoint string) (*clientv3.Client, error) {
+	alone := &store{setup: s.setup, endpoints: []string{endpoint}, tls: s.tls, user: s.user, password: s.password}
+	alone.setup.Timeout = memberTimeout
+	return alone.connect(ctx, 0)
+}
+
+// Space returns the database size and the quota of the endpoint with the least room. One
+// member over its quota stops writes in the whole cluster. Endpoints that do not answer
+// are skipped, unless none does.
+func (s *store) Space(ctx context.Context) (driver.Space, error) {
+	ctx, cancel := context.WithTimeout(ctx, memberTimeout)
+	defer cancel()
+	spaces, errs := make([]driver.Space, len(s.gauges)), make([]error, len(s.gauges))
+	var asking sync.WaitGroup
+	for i := range s.gauges {
+		asking.Go(func() { spaces[i], errs[i] = s.gauges[i].read(ctx, s, s.endpoints[i]) })
+	}
+	asking.Wait()
+	var fullest *driver.Space
+	for i := range spaces {
+		if errs[i] == nil && (fullest == nil || fuller(spaces[i], *fullest)) {
+			fullest = &spaces[i]
+		}
+	}
+	if fullest == nil {
+		return driver.Space{}, fmt.Errorf("ask %s for its database size: %w", s.setup.Endpoints[0], errs[0])
+	}
+	fullest.Setting = "quota-backend-bytes"
+	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION` and `etcdctl defrag --cluster`"
+	return *fullest, nil
+}
+
+// fuller reports whether a has less room than b.
+func fuller(a, b driver.Space) bool {
+	return a.Limit > 0 && (b.Limit == 0 || a.Limit-a.Used < b.Limit-b.Used)
+}
+
+// gauge reads the space of one member, over a connection that it keeps.
+type gauge struct {
+	mu     sync.Mutex
+	client *clientv3.Client
+	quota  int64 // from the member's metrics; 0: not read yet
+}
+
+// read returns the size of the database file, free pages included, because etcd compares
+// that with the quota.
+func (g *gauge) read(ctx context.Context, s *store, endpoint string) (driver.Space, error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.client == nil {
+		client, err := s.connectTo(ctx, endpoint)
+		if err != nil {
+			return driver.Space{}, plain(err)
+		}
+		g.client = client
+	}
+	status, err := pb.NewMaintenanceClient(g.client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
+	switch {
+	case needsUser(err): // some versions answer Status only to root
+		published, err := s.metrics(ctx, endpoint)
+		return driver.Space{Used: int64(published.size), Limit: max(0, int64(published.quota))}, err
+	case err != nil:
+		return driver.Space{}, plain(err)
+	case status.DbSizeQuota != 0: // a negative quota means that there is none
+		return driver.Space{Used: status.DbSize, Limit: max(0, status.DbSizeQuota)}, nil
+	case g.quota == 0: // Status has the quota only from etcd 3.6 on
+		published, err := s.metrics(ctx, endpoint)
+		if err != nil {
+			return driver.Space{}, fmt.Errorf("read the quota from /metrics: %w", err)
+		}
+		g.quota = int64(published.quota)
+	}
+	return driver.Space{Used: status.DbSize, Limit: max(0, g.quota)}, nil
+}
+
+func (g *gauge) close() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.client != nil {
+		_ = g.client.Close() // says only that it was closed
+		g.client = nil
+	}
+}
