@@ -25,6 +25,7 @@ import (
 // existing bucket with one replica.
 const accounts = `accounts { A { jetstream { max_file: 100000000, max_mem: 10000000 }, users: [
   {user: admin, password: secret}
+  {user: creator, password: secret, permissions: {publish: {deny: "$JS.API.STREAM.DELETE.>"}}}
   {user: least, password: secret, permissions: {subscribe: "_INBOX.>", publish: [
     "$KV.benchctl.team.bench.>", "$JS.API.INFO", "$JS.API.STREAM.INFO.KV_benchctl", "$JS.API.STREAM.PURGE.KV_benchctl",
     "$JS.API.DIRECT.GET.KV_benchctl.$KV.benchctl.team.bench.>",
@@ -200,12 +201,25 @@ func (f foreign) createdStreams(t *testing.T) {
 		t.Error(err)
 	}
 	stillNone()
+	dry, err := drivertest.Serve(t, Driver()).Open(t.Context(), setup) // as --dry-run does
+	if err != nil {
+		t.Fatal(err)
+	}
+	dry.HangUp()
+	stillNone()
+	rejects(t, f.as(t, "creator"), "$JS.API.STREAM.DELETE.KV_benchctl")
+	stillNone()
 
 	_, s := open(t, setup)
+	stillThere := f.unchanged(t)
+	if _, err := s.conn.RequestMsgWithContext(t.Context(), impossibleDelete(stream)); err != nil {
+		t.Fatal(err)
+	}
+	stillThere()
 	if err := s.Put(t.Context(), []byte("/other"), nil); err != nil {
 		t.Fatal(err)
 	}
-	err := drivertest.Serve(t, Driver()).Clean(t.Context(), setup, "/team/bench/1/")
+	err = drivertest.Serve(t, Driver()).Clean(t.Context(), setup, "/team/bench/1/")
 	if left, _ := driver.AsLeftBehind(err); !strings.HasPrefix(left, "the stream KV_benchctl, which benchctl created, is left behind") {
 		t.Errorf("a bucket that somebody else has begun to use: %v", err)
 	}

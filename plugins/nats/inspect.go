@@ -142,7 +142,7 @@ func (s *session) locate(ctx context.Context, l *layout, config *jetstream.Strea
 	case tier.Limits.MaxStreams > 0 && tier.Streams+len(l.missing) >= tier.Limits.MaxStreams:
 		err = driver.Refused(fmt.Errorf("the account has reached its limit of %d streams", tier.Limits.MaxStreams))
 	default:
-		err = s.mayPublish(bodiless("STREAM.CREATE." + config.Name))
+		err = s.mayPublish(bodiless("STREAM.CREATE."+config.Name), impossibleDelete(config.Name))
 	}
 	if err != nil {
 		return fmt.Errorf("the stream %s does not exist and cannot be created: %w", config.Name, err)
@@ -178,6 +178,12 @@ func (s *store) impossiblePurge(name string) *nats.Msg {
 		filter = counterSubject(s.probeKey())
 	}
 	return &nats.Msg{Subject: "$JS.API.STREAM.PURGE." + name, Data: fmt.Appendf(nil, `{"filter": %q, "seq": 1, "keep": 1}`, filter)}
+}
+
+// impossibleDelete returns a deletion that the server rejects, as it has a JSON body. It is
+// sent only for a stream that was just found to be missing.
+func impossibleDelete(name string) *nats.Msg {
+	return &nats.Msg{Subject: "$JS.API.STREAM.DELETE." + name, Data: []byte(`{"probe": true}`)}
 }
 
 // mayAsk checks that the user may receive answers, and ask for the account's limits.
