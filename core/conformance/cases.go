@@ -57,6 +57,7 @@ var cases = []testCase{
 	{name: "isolation", function: Conduct, run: isolation},
 	{name: "cancellation", function: Conduct, run: cancellation},
 	{name: "close-twice", function: Conduct, run: closeTwice},
+	{name: "failover", function: Conduct, needs: failsOver, run: failover, waits: true},
 	{name: "clean", function: Conduct, needs: knowsClean, run: cleans},
 	{name: "guarantees", function: Conduct, run: declares},
 	{name: "counting", function: Conduct, run: counting},

@@ -200,12 +200,14 @@ func (s *Suite) Try(ctx context.Context, name string) (result Result) {
 	}
 	defer func() {
 		result.Took = time.Since(began)
-		if found := recover(); found != nil {
-			failed, ok := found.(*failure)
-			if !ok {
-				panic(found)
-			}
-			result.failed(t, failed)
+		switch found := recover().(type) {
+		case nil:
+		case *failure:
+			result.failed(t, found)
+		case notOffered:
+			result.Verdict, result.Detail = Lacking, string(found)
+		default:
+			panic(found)
 		}
 		if t.store != nil {
 			result.Detail += t.leave(ctx)

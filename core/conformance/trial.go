@@ -34,6 +34,9 @@ type failure struct {
 	starts []any    // what the key may have had before
 }
 
+// notOffered ends a case that turns out not to apply to the driver, and says why.
+type notOffered string
+
 // failf ends the case. What shows why is what was done last to the key that was
 // last asked for.
 func (t *trial) failf(format string, args ...any) {

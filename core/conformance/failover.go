@@ -1,0 +1,196 @@
+package conformance
+
+import (
+	"crypto/rand"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+const (
+	failoverTimeout = time.Second      // of an operation in this case
+	failoverWithin  = 30 * time.Second // until a session must work again
+	// failoverTimeouts is one more than the policy allows, for a slow machine.
+	failoverTimeouts = 2
+	// failoverValue is large enough to tell a write from keepalives by its size.
+	failoverValue = 2000
+
+	// With driver.ReconnectPause these attempts take 0.4 s for each endpoint. A client that
+	// backs off, or sleeps for a second after each round, does not make them in time.
+	attemptsPerEndpoint = 20
+	attemptsWithin      = 10 * time.Second
+)
+
+// failsOver reports whether the reconnect policy can be tested. Drivers that predate the
+// policy declare no failure detection. A proxy's address does not match a certificate.
+func failsOver(c claims) bool {
+	config, err := c.setup.TLS()
+	unproxied := func(endpoint string) bool {
+		_, _, err := net.SplitHostPort(addressOf(endpoint))
+		return err != nil || strings.HasPrefix(endpoint, "https:") || strings.HasPrefix(endpoint, "tls:") || strings.HasPrefix(endpoint, "unix")
+	}
+	return c.guarantees.FailureDetection != "" && len(c.setup.Endpoints) > 1 && err == nil && config == nil &&
+		!slices.ContainsFunc(c.setup.Endpoints, unproxied)
+}
+
+// proxied is a store that is reached through a proxy for each node.
+type proxied struct {
+	*trial
+	proxies []*proxy
+	store   *client.Store
+	value   []byte
+}
+
+// failover tests the policy of driver.ReconnectPause. The nodes stay healthy, so that the
+// case shows the driver's behaviour and not the store's election.
+func failover(t *trial) (string, string) {
+	p := &proxied{trial: t, value: make([]byte, min(failoverValue, t.claims.largestValue()))}
+	_, _ = rand.Read(p.value) // never fails; random bytes do not compress
+	defer p.close()
+	p.open()
+	t.must("create", t.session().Create(t.ctx, t.key("a"), nil))
+
+	var s *client.Session
+	used := map[*proxy]bool{}
+	for range 2 * len(p.proxies) {
+		next, err := p.store.Session(t.ctx)
+		t.must("open a session", err)
+		if node := p.nodeOf(next); node != nil {
+			s, used[node] = next, true
+		}
+		if len(used) > 1 {
+			break
+		}
+		t.must("close", next.Close())
+	}
+	if len(used) < 2 {
+		panic(notOffered("the driver does not write through several endpoints"))
+	}
+
+	// An ephemeral key survives only if the session timeout outlasts the silence.
+	sessionTimeout, known, _ := t.claims.sessionTimeout()
+	ephemeral := t.claims.can(sample.OpCreateEphemeral) && known && sessionTimeout >= 5*failoverTimeout
+	if ephemeral {
+		t.must("create-ephemeral", s.CreateEphemeral(t.ctx, t.key("ephemeral"), []byte("1")))
+	}
+	p.leaves(s, silent, "stopped answering")
+	p.leaves(s, closing, "closed its connections")
+	if ephemeral {
+		observer := t.session()
+		t.current(observer)
+		t.reads(observer, t.key("ephemeral"), "1", "its session moved to another node")
+	}
+	p.keepsTrying(s)
+	return sound, "a session leaves a silent or stopped node, and reconnects without backing off"
+}
+
+func (p *proxied) open() {
+	setup := p.claims.setup
+	setup.Endpoints, setup.Timeout = nil, failoverTimeout
+	for _, endpoint := range p.claims.setup.Endpoints {
+		proxy, err := newProxy(p.ctx, endpoint)
+		p.must("start a proxy", err)
+		p.proxies, setup.Endpoints = append(p.proxies, proxy), append(setup.Endpoints, proxy.endpoint)
+	}
+	var err error
+	p.store, err = p.plugin.Open(p.ctx, setup)
+	p.must("open the store through proxies", err)
+	p.store.Observe(p.history.add)
+}
+
+func (p *proxied) close() {
+	p.setAll(forwarding)
+	if p.store != nil {
+		p.store.HangUp()
+	}
+	for _, proxy := range p.proxies {
+		proxy.close()
+	}
+}
+
+func (p *proxied) setAll(state proxyState) {
+	for _, proxy := range p.proxies {
+		proxy.set(state)
+	}
+}
+
+// write writes until it succeeds, and returns the number of timeouts. It gives up as soon
+// as there are more than the given number.
+func (p *proxied) write(s *client.Session, most int, after string) (timeouts int) {
+	for deadline := time.Now().Add(failoverWithin); timeouts <= most; time.Sleep(pauseLeast) {
+		err := s.Set(p.ctx, p.key("a"), p.value)
+		switch {
+		case err == nil:
+			return timeouts
+		case time.Now().After(deadline) || p.ctx.Err() != nil:
+			p.failf("the session still fails %v after %s: %v", failoverWithin, after, err)
+		case driver.Classify(err) == driver.Timeout:
+			timeouts++
+		}
+	}
+	return timeouts
+}
+
+// anyTimeouts is more than fit into failoverWithin.
+const anyTimeouts = int(failoverWithin/failoverTimeout) + 1
+
+// nodeOf returns the proxy that carries a session's writes, or nil if none does.
+func (p *proxied) nodeOf(s *client.Session) *proxy {
+	p.write(s, anyTimeouts, "it connected") // the first write may be redirected
+	before := make([]int64, len(p.proxies))
+	for i, proxy := range p.proxies {
+		before[i] = proxy.received.Load()
+	}
+	p.write(s, anyTimeouts, "it connected")
+	var node *proxy
+	most := int64(len(p.value)) - 1
+	for i, proxy := range p.proxies {
+		if n := proxy.received.Load() - before[i]; n > most {
+			node, most = proxy, n
+		}
+	}
+	return node
+}
+
+// leaves fails unless a session moves to another node when its own enters a state.
+func (p *proxied) leaves(s *client.Session, state proxyState, what string) {
+	node := p.nodeOf(s)
+	if node == nil {
+		return // it has found the nodes' own addresses
+	}
+	before := node.received.Load()
+	node.set(state)
+	defer node.set(forwarding)
+	timeouts := p.write(s, failoverTimeouts, "its node "+what)
+	if sent := node.received.Load() - before; timeouts > failoverTimeouts || timeouts > 1 && sent >= int64(2*len(p.value)) {
+		p.failf("%d operations timed out after the session's node %s: after one timeout a session must move to the next endpoint", timeouts, what)
+	}
+}
+
+// keepsTrying fails if a session backs off while no node accepts it.
+func (p *proxied) keepsTrying(s *client.Session) {
+	attempts := func() (n int) {
+		for _, proxy := range p.proxies {
+			n += int(proxy.accepted.Load())
+		}
+		return n
+	}
+	before, want := attempts(), attemptsPerEndpoint*len(p.proxies)
+	p.setAll(closing)
+	for deadline := time.Now().Add(attemptsWithin); attempts()-before < want; time.Sleep(pauseLeast) {
+		if s.Set(p.ctx, p.key("a"), p.value) == nil {
+			return // it has found the nodes' own addresses
+		}
+		if made := attempts() - before; made < want && time.Now().After(deadline) {
+			p.failf("only %d connection attempts in %v while all nodes were down: a session must not pause for longer than %v between attempts",
+				made, attemptsWithin, driver.ReconnectPause)
+		}
+	}
+	p.setAll(forwarding)
+	p.write(s, anyTimeouts, "all nodes came back")
+}
