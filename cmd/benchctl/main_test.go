@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/plugin"
+	"github.com/benchctl/benchctl/internal/planted"
 	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
@@ -55,6 +56,7 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-repeating": func() { plugin.Serve(newFaulty("repeating", repeating)) },
 		"benchctl-plugin-deaf":      func() { plugin.Serve(newFaulty("deaf", deaf)) },
 		"benchctl-plugin-aging":     func() { plugin.Serve(newAging()) },
+		"benchctl-plugin-planted":   func() { plugin.Serve(planted.Driver()) },
 
 		"benchctl-plugin-misbehaving": serveMisbehaving,
 

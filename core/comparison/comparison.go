@@ -149,6 +149,7 @@ type Setup struct {
 type Measured struct {
 	Runs         []record.Run // the selected ones
 	Verified     map[int64]record.Result
+	Sampled      map[int64]record.Coverage       // runs in which read-back checked only a sample
 	Summaries    []record.Summary                // those of one run need not stand together
 	Failures     []record.Failure                // of these runs
 	Environments map[int64]record.Environment    // all that there are
@@ -176,6 +177,9 @@ func Of(m Measured) (*Comparison, error) {
 			return nil, err
 		}
 		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
+		if coverage, ok := m.Sampled[r.ID]; ok {
+			run.sample = &coverage
+		}
 		if r.Fsync > 0 {
 			run.filesystem = m.Environments[r.Environment].Filesystem
 		}

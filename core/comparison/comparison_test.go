@@ -262,7 +262,7 @@ func TestVerifiedCountsRuns(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 	records[0].Verified, records[1].Verified = record.Held, record.Undecided
-	want := []string{"what the stores acknowledged was checked and held in 1 of 3 runs; in 1 it could not be decided; in 1 nothing was checked"}
+	want := []string{"verification passed in 1 of 3 runs; in 1 it was undecided; in 1 it was skipped or interrupted"}
 	if diff := cmp.Diff(want, comparisontest.Compare(t, records).Verified); diff != "" {
 		t.Error(diff)
 	}

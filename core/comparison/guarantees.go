@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -131,24 +129,4 @@ func nodes(numbers []string) string {
 		return "1 node"
 	}
 	return strings.Join(numbers, " or ") + " nodes"
-}
-
-// verified says of how many runs the store was found to have done what it
-// acknowledged, or nothing if none was checked.
-func verified(runs []*Run) []string {
-	counts := map[record.Result]int{}
-	for _, r := range runs {
-		counts[r.Verified]++
-	}
-	if len(runs) == counts[""] {
-		return nil
-	}
-	line := fmt.Sprintf("what the stores acknowledged was checked and held in %s of %s", format.Integer(counts[record.Held]), format.Count(len(runs), "run"))
-	if n := counts[record.Undecided]; n > 0 {
-		line += fmt.Sprintf("; in %s it could not be decided", format.Integer(n))
-	}
-	if n := counts[""]; n > 0 {
-		line += fmt.Sprintf("; in %s nothing was checked", format.Integer(n))
-	}
-	return []string{line}
 }

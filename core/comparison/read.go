@@ -186,7 +186,7 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 	group, reading := errgroup.WithContext(ctx)
 	group.Go(func() (err error) {
 		if m.Runs, err = from.Compared(reading, ids...); err == nil {
-			m.Verified, err = from.Verified(reading, ids...)
+			err = m.readVerified(reading, from, ids)
 		}
 		return err
 	})
@@ -233,7 +233,7 @@ func Experiment(ctx context.Context, from Source, id int64, needs Needs) (*Compa
 	}
 	whole := func(r record.Run) bool { return r.State == record.Complete && r.LostNodes == 0 }
 	of := Measured{Runs: runs, Latency: needs.Latency, Lost: needs.Lost && !slices.ContainsFunc(runs, whole)}
-	if of.Verified, err = from.Verified(ctx, ids...); err != nil {
+	if err := of.readVerified(ctx, from, ids); err != nil {
 		return nil, err
 	}
 	if err := of.figures(ctx, from, ids); err != nil {

@@ -32,6 +32,7 @@ type Run struct {
 	machine    int64                  // its number: the least of the environments that are the same but for the filesystem
 	filesystem string                 // of the nodes' data; empty: no node keeps any
 	group      int                    // of the runs that are told apart at the moment
+	sample     *record.Coverage       // nil unless read-back checked only a sample
 	costs      map[string]record.Cost // by phase
 	offered    map[string]record.Offered
 	timedOut   []string // the phases in which operations timed out

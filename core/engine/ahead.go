@@ -160,10 +160,11 @@ func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed)
 	case sample.OpGet:
 		w.noteRead(x.Data, x.Err)
 	case sample.OpCreateSequential:
-		w.tally.numbered = string(x.Data)
+		w.numbered = string(x.Data)
 	}
 	end = start + x.Latency
 	status, _ = w.record(ctx, op, intended, start, end, x.Err)
+	w.account(op, status, start, end)
 	w.note(op, status, start, end)
 	return end, status
 }

@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,8 +26,9 @@ import (
 // it is sent, and notes it by thread.
 type distant struct {
 	driver.Driver
-	ahead int // operations that it is sent at once
-	after int // of a thread, after which it fails; 0: it never does
+	ahead  int         // operations that it is sent at once
+	after  int         // of a thread, after which it fails; 0: it never does
+	verify load.Verify // empty: linearizable
 
 	mu       sync.Mutex
 	executed map[int][]string
@@ -107,11 +109,14 @@ func (s *distantSession) Execute(ctx context.Context, _ time.Time) (done []engin
 // sent runs a load by two threads on a store that is elsewhere.
 func sent(t *testing.T, d *distant, w *load.Load) (*sink, error) {
 	t.Helper()
-	d.Driver, d.executed = memory.Driver(), map[int][]string{}
+	d.executed = map[int][]string{}
+	if d.Driver == nil {
+		d.Driver = memory.Driver()
+	}
 	s := &sink{}
 	err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
 		Setup: driver.Setup{Nodes: 1}, Load: w, Threads: 2, Seed: 1, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute,
-		Verify: load.VerifyLinearizable,
+		Verify: cmp.Or(d.verify, load.VerifyLinearizable),
 	}, s)
 	return s, err
 }
@@ -136,8 +141,12 @@ func TestOperationsThatAreSentAhead(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n := int64(len(d.executed[0]) + len(d.executed[1])); s.samples != n {
-			t.Errorf("%d samples of %d operations", s.samples, n)
+		var readBack int64 // its reads are pipelined too
+		for _, verdicts := range s.verdicts {
+			readBack += verdicts["read-back"].Checked
+		}
+		if n := int64(len(d.executed[0]) + len(d.executed[1])); s.samples+readBack != n {
+			t.Errorf("%d samples and %d keys read back, of %d operations", s.samples, readBack, n)
 		}
 		for phase := range w.Phases {
 			for _, property := range []string{"read-back", "linearizable"} {
@@ -150,6 +159,10 @@ func TestOperationsThatAreSentAhead(t *testing.T) {
 			return strings.HasPrefix(w, "create, set, get, delete: the hop to the driver's process takes more than 5 % of")
 		}) || s.finished.Client.Hop != time.Minute {
 			t.Errorf("%+v", s.finished)
+		}
+		d = &distant{ahead: ahead, verify: load.VerifyNone}
+		if _, err := sent(t, d, w); err != nil {
+			t.Fatal(err)
 		}
 		// The last phase ends when a thread has no key left, and so for both at any time.
 		for thread, executed := range d.executed {

@@ -218,7 +218,7 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 		operations: load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix),
 		samples:    newRing(e.own.Threads + e.Load.Watchers()),
 	}
-	w.memory = memory{thread: thread, folder: string(w.operations.Folder())}
+	w.memory = memory{thread: thread}
 	if a, ok := session.(Ahead); ok && a.Ahead() > 1 {
 		w.ahead, w.coming = a, load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix)
 	}
@@ -292,6 +292,9 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		loops[i] = l
 		go func() {
 			w.operations.StartPhase(stage.Of)
+			if w.journal != nil {
+				w.journal.Begin(index)
+			}
 			w.failed, w.worked = w.failed[:0], 0
 			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of])
 			ready.Done()

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/engine/internal/history"
-	"github.com/benchctl/benchctl/core/engine/internal/ledger"
+	"github.com/benchctl/benchctl/core/engine/internal/journal"
 	"github.com/benchctl/benchctl/core/load"
 )
 
@@ -22,16 +22,9 @@ type recollection struct {
 
 type recalled struct {
 	Thread   int
-	Folder   string
-	Written  *ledger.Ledger
-	Numbers  *ledger.Ledger
+	Journal  *journal.Journal
 	History  *history.Recorder
-	Created  int64
-	Deleted  int64
 	Unfilled int64
-	Doubtful int64
-
-	Twice, Backwards string
 }
 
 // recollect returns what the threads remember, for the load generator of thread 0. That one
@@ -42,10 +35,7 @@ func (e *engine) recollect() ([]byte, error) {
 	}
 	r := recollection{Expired: e.incidents.expired(), Heard: e.heard}
 	for _, w := range e.workers {
-		t := &w.tally
-		r.Memories = append(r.Memories, recalled{
-			w.thread, w.folder, w.written, t.numbers, w.history, t.created, t.deleted, t.unfilled, t.doubtful, t.twice, t.backwards,
-		})
+		r.Memories = append(r.Memories, recalled{w.thread, w.journal, w.history, w.unfilled})
 	}
 	var data bytes.Buffer
 	if err := gob.NewEncoder(&data).Encode(r); err != nil {
@@ -75,6 +65,9 @@ func (v *verifier) gather(ctx context.Context, stage int) error {
 			v.heard.add(*r.Heard)
 		}
 		for _, t := range r.Memories {
+			if t.Journal == nil && v.Verify != load.VerifyNone {
+				return fmt.Errorf("the load generator of thread %d sent no journal: all load generators need the same build of the plugin", t.Thread)
+			}
 			v.others = append(v.others, t.memory(m.Unsure))
 		}
 	}
@@ -82,14 +75,13 @@ func (v *verifier) gather(ctx context.Context, stage int) error {
 }
 
 func (r recalled) memory(unsure time.Duration) *memory {
-	r.Written.Widen(unsure)
+	if r.Journal != nil {
+		r.Journal.Timings.Widen(unsure)
+	}
 	if r.History != nil {
 		r.History.Widen(unsure)
 	}
-	return &memory{thread: r.Thread, folder: r.Folder, written: r.Written, history: r.History, tally: tally{
-		created: r.Created, deleted: r.Deleted, unfilled: r.Unfilled, doubtful: r.Doubtful,
-		numbers: r.Numbers, twice: r.Twice, backwards: r.Backwards,
-	}}
+	return &memory{thread: r.Thread, journal: r.Journal, history: r.History, unfilled: r.Unfilled}
 }
 
 // memories returns what all threads of the run remember, by their numbers.

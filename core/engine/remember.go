@@ -1,71 +1,99 @@
 package engine
 
 import (
-	"strconv"
 	"time"
 
 	"github.com/benchctl/benchctl/core/engine/internal/history"
+	"github.com/benchctl/benchctl/core/engine/internal/journal"
 	"github.com/benchctl/benchctl/core/engine/internal/ledger"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// memory is what a thread remembers of its operations, for the time after the phase.
+// Bounds of the ledgers, which hold the sample of keys whose last change watchers must receive.
+const (
+	ledgerRoom      = 8 << 10 // keys of all threads together
+	ledgerRoomLeast = 64      // keys of one thread
+	keyRoom         = 96      // bytes of a key in a ledger or a history
+)
+
+// memory is a thread's verification state.
 type memory struct {
-	thread  int    // its number in the run
-	folder  string // of its keys
-	written *ledger.Ledger
-	tally   tally
-	history *history.Recorder // nil: operations are not checked as a history
+	thread   int               // its number in the run
+	journal  *journal.Journal  // nil: the store is not read back
+	written  *ledger.Ledger    // nil: the run has no watchers
+	history  *history.Recorder // nil: operations are not checked as a history
+	unfilled int64             // shared keys that it should have created, and that may be missing
+	numbered string            // the key that create-sequential returned last
 }
 
-// tally counts what a thread has written outside of warm-up, for the time when
-// the store is asked for it.
-type tally struct {
-	created  int64 // keys of its own that it has created
-	deleted  int64 // of which it has deleted
-	unfilled int64 // keys that all threads share which it should have created, and of which it is not known that they are there
-	doubtful int64 // creations and deletions of which it is not known whether they took effect
-
-	numbered   string // the key that create-sequential returned last
-	lastNumber int64
-	numbers    *ledger.Ledger // keys that the store has numbered
-	twice      string         // one that it gave a second time
-	backwards  string         // one whose number is not above that of the one before
+// journaled describes the run to the journals.
+func (e *engine) journaled() journal.Run {
+	return journal.Run{Load: e.Load, Seed: e.Seed, Threads: e.Threads, Prefix: e.KeyPrefix, Limits: journal.DefaultLimits}
 }
 
-// remember notes what an operation has done to the thread's keys.
-func (w *worker) remember(op sample.Op, status sample.Status, start, end time.Duration) {
-	effect, key := op.Effect(), w.operations.Key()
-	switch {
-	case effect == sample.EffectNone:
-	case op.Several():
-		w.rememberTransaction(status, start, end)
-	case status == sample.OK && op.Numbered():
-		w.rememberNumber()
-		w.tally.created++
-	case status == sample.OK && effect == sample.EffectDelete:
-		w.tally.deleted++
-		w.written.Deleted(key)
-	case status == sample.OK:
-		if w.operations.Adds() {
-			w.tally.created++
+// remembering gives every thread its verification state.
+func (e *engine) remembering() {
+	for _, w := range e.workers {
+		if e.Verify != load.VerifyNone {
+			w.journal = journal.New(e.journaled())
 		}
-		w.written.Wrote(key, ledger.Write{Number: w.operations.LastWrite(), From: start, To: end})
-	case op == sample.OpCreate && !w.operations.Adds() && status != sample.Exists:
-		w.tally.unfilled++
-		w.written.Doubt(key)
-	case uncertain(status):
-		if effect == sample.EffectDelete || op.Numbered() || w.operations.Adds() {
-			w.tally.doubtful++
+		if e.Load.Watchers() > 0 {
+			w.written = ledger.New(e.Seed, max(ledgerRoom/e.Threads, ledgerRoomLeast), keyRoom)
 		}
-		w.written.Doubt(key)
+		if e.recordsHistories() {
+			w.history = history.New(e.Seed, max(historyRoom/e.Threads, historyRoomLeast), keyRoom)
+			w.history.WritesOnly = e.readsLate()
+		}
 	}
+}
+
+// remembers reports whether what threads write in a phase is remembered. A
+// warm-up on keys of the threads' own leaves nothing for later phases.
+func (e *engine) remembers(phase load.Phase) bool {
+	return (e.Verify != load.VerifyNone || phase.Watchers > 0) && (!phase.Warmup || e.Load.Keys.Space == load.SpaceShared)
+}
+
+// account adds the operation that the generator chose last to the journal. Unlike note it is
+// called exactly once for each, also for a recipe.
+func (w *worker) account(op sample.Op, status sample.Status, start, end time.Duration) {
+	if w.journal == nil {
+		return
+	}
+	outcome := journal.Rejected
+	switch {
+	case status == sample.OK:
+		outcome = journal.Acknowledged
+	case uncertain(status):
+		outcome = journal.Uncertain
+	}
+	w.journal.Record(w.operations, op, outcome, start, end, w.numbered)
 }
 
 // uncertain reports whether an operation that ended so may have taken effect,
 // or may still do so.
 func uncertain(status sample.Status) bool {
 	return status == sample.Timeout || status == sample.Unavailable || status == sample.Other
+}
+
+// remember counts a shared key that could not be created, and notes a write in the ledger.
+func (w *worker) remember(op sample.Op, status sample.Status, start, end time.Duration) {
+	unfilled := op == sample.OpCreate && !w.operations.Adds() && status != sample.OK && status != sample.Exists
+	if unfilled {
+		w.unfilled++
+	}
+	effect, key := op.Effect(), w.operations.Key()
+	switch {
+	case w.written == nil || effect == sample.EffectNone || op.Numbered():
+	case op.Several():
+		w.rememberTransaction(status, start, end)
+	case status == sample.OK && effect == sample.EffectDelete:
+		w.written.Deleted(key)
+	case status == sample.OK:
+		w.written.Wrote(key, ledger.Write{Number: w.operations.LastWrite(), From: start, To: end})
+	case unfilled || uncertain(status):
+		w.written.Doubt(key)
+	}
 }
 
 func (w *worker) rememberTransaction(status sample.Status, start, end time.Duration) {
@@ -80,22 +108,3 @@ func (w *worker) rememberTransaction(status sample.Status, start, end time.Durat
 		}
 	}
 }
-
-// rememberNumber notes a key that the store has numbered: no number may be
-// given twice, and a session's numbers grow.
-func (w *worker) rememberNumber() {
-	t := &w.tally
-	key := t.numbered
-	prefix := len(w.operations.Key())
-	if n, err := strconv.ParseInt(key[min(prefix, len(key)):], 10, 64); err != nil || n <= t.lastNumber && t.lastNumber != none {
-		t.backwards = key
-	} else {
-		t.lastNumber = n
-	}
-	if !t.numbers.Add(key) {
-		t.twice = key
-	}
-}
-
-// none is no number: the store may begin with any from 0 on.
-const none = -1

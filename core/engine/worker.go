@@ -149,11 +149,14 @@ func (w *worker) next(b bounds) (sample.Op, bool) {
 // was cut short because the run is being stopped.
 func (w *worker) execute(ctx context.Context, op sample.Op, intended, start time.Duration) (end time.Duration, status sample.Status, ok bool) {
 	if recipes[op] != nil {
-		return w.compose(ctx, op, intended, start)
+		end, status, ok = w.compose(ctx, op, intended, start)
+		w.account(op, status, start, end)
+		return end, status, ok
 	}
 	err := w.call(ctx, op)
 	end = time.Since(w.zero)
 	status, ok = w.record(ctx, op, intended, start, end, err)
+	w.account(op, status, start, end)
 	w.note(op, status, start, end)
 	return end, status, ok
 }
@@ -224,7 +227,7 @@ var requests = [sample.OpCount]func(w *worker, ctx context.Context, key []byte) 
 		return w.able.ephemeral.CreateEphemeral(ctx, key, w.operations.Value())
 	},
 	sample.OpCreateSequential: func(w *worker, ctx context.Context, key []byte) (err error) {
-		w.tally.numbered, err = w.able.sequential.CreateSequential(ctx, key, w.operations.Value())
+		w.numbered, err = w.able.sequential.CreateSequential(ctx, key, w.operations.Value())
 		return err
 	},
 	sample.OpReadModifyWrite: (*worker).readModifyWrite,

@@ -70,6 +70,15 @@ func grouped(text string) string {
 	return sign + text
 }
 
+// Coverage writes how many values of a total were checked: 1,000 of 210,000 values. A total of
+// 0 is unknown and omitted.
+func Coverage(checked, total int64) string {
+	if total == 0 {
+		return Count(int(checked), "value")
+	}
+	return Integer(checked) + " of " + Count(int(total), "value")
+}
+
 // Count writes a number of things: 1 node, 3 nodes.
 func Count(n int, noun string) string {
 	if n == 1 {

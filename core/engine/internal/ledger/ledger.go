@@ -1,5 +1,5 @@
 // Package ledger remembers what each thread has written under a choice of its
-// keys, so that the store can be asked for it when a phase is over. It bounds
+// keys, so that watchers can be checked when a phase is over. It bounds
 // its memory and allocates nothing while a run goes on. It is pure: it asks no
 // store.
 package ledger
@@ -23,8 +23,6 @@ type Ledger struct {
 	keys   []byte
 	spare  []slot // for when the choice is narrowed
 	saved  []byte
-
-	scratch []byte
 }
 
 type slot struct {
@@ -68,21 +66,6 @@ func (l *Ledger) Deleted(key []byte) { l.note(key, deleted, Write{}) }
 // Doubt notes that it is not known whether a write or deletion took effect, or
 // when it will. Nothing can be said of the key from then on.
 func (l *Ledger) Doubt(key []byte) { l.note(key, doubtful, Write{}) }
-
-// Add notes a key that nobody should write again. It returns false if it was
-// there already.
-func (l *Ledger) Add(key string) bool {
-	l.scratch = append(l.scratch[:0], key...)
-	hash := l.choice.Hash(l.scratch)
-	if !l.choice.Has(hash) || len(key) > l.stride {
-		return true
-	}
-	if i := l.find(hash, l.scratch); l.slots[i].used {
-		return false
-	}
-	l.note(l.scratch, wrote, Write{})
-	return true
-}
 
 func (l *Ledger) note(key []byte, now state, w Write) {
 	hash := l.choice.Hash(key)
@@ -221,9 +204,6 @@ func Latest(ledgers []*Ledger) map[string]Write {
 	maps.DeleteFunc(latest, func(key string, _ Write) bool { return gone[key] })
 	return latest
 }
-
-// Share returns which share of all keys the ledgers' choice covers.
-func Share(ledgers []*Ledger) float64 { return common(ledgers).Share() }
 
 func common(ledgers []*Ledger) choice.Choice {
 	chosen := ledgers[0].choice

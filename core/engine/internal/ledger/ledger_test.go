@@ -97,18 +97,8 @@ func TestTheChoiceIsTheSameForAllThreads(t *testing.T) {
 	if late < len(expected)/3 || late > len(expected)*2/3 {
 		t.Errorf("%d of %d keys are of the run's second half", late, len(expected))
 	}
-	if share, kept := Share([]*Ledger{busy, idle}), float64(busy.kept)/many; share < kept/2 || share > kept*2 {
+	if share, kept := common([]*Ledger{busy, idle}).Share(), float64(busy.kept)/many; share < kept/2 || share > kept*2 {
 		t.Errorf("share %v, and %v of the keys are kept", share, kept)
-	}
-}
-
-func TestAKeyIsAddedOnce(t *testing.T) {
-	a, b := New(1, 100, 32), New(1, 100, 32)
-	if !a.Add("/s-1") || !a.Add("/s-2") || a.Add("/s-1") || !b.Add("/s-2") {
-		t.Error("a key is new the first time only")
-	}
-	if n := len(Expect([]*Ledger{a, b})["/s-2"].Writes); n != 2 {
-		t.Errorf("a key of two threads has %d writes", n)
 	}
 }
 

@@ -1,0 +1,64 @@
+package comparison
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// SampleSource is a Source that knows in which runs verification read only a sample of the values.
+type SampleSource interface {
+	Sampled(ctx context.Context, ids ...int64) (map[int64]record.Coverage, error)
+}
+
+// readVerified reads the verification results of the runs with these ids, or of all.
+func (m *Measured) readVerified(ctx context.Context, from Source, ids []int64) (err error) {
+	if m.Verified, err = from.Verified(ctx, ids...); err != nil {
+		return err
+	}
+	if s, ok := from.(SampleSource); ok {
+		m.Sampled, err = s.Sampled(ctx, ids...)
+	}
+	return err
+}
+
+// verified returns the line that says in how many runs verification passed, or nothing if no
+// run was verified. A sample does not count as a pass.
+func verified(runs []*Run) []string {
+	counts := map[record.Result]int{}
+	var sampled int
+	var coverage record.Coverage
+	totalKnown := true
+	for _, r := range runs {
+		if r.sample == nil || r.Verified != record.Held && r.Verified != record.Undecided {
+			counts[r.Verified]++
+			continue
+		}
+		sampled++
+		coverage.Checked += r.sample.Checked
+		coverage.Of += r.sample.Of
+		totalKnown = totalKnown && r.sample.Of > 0
+	}
+	if len(runs) == counts[""] {
+		return nil
+	}
+	line := fmt.Sprintf("verification passed in %s of %s", format.Integer(counts[record.Held]), format.Count(len(runs), "run"))
+	if n := counts[record.Violated]; n > 0 {
+		line += fmt.Sprintf("; in %s it failed", format.Integer(n))
+	}
+	if sampled > 0 {
+		if !totalKnown {
+			coverage.Of = 0
+		}
+		line += fmt.Sprintf("; in %s only a sample was checked (%s)", format.Integer(sampled), format.Coverage(coverage.Checked, coverage.Of))
+	}
+	if n := counts[record.Undecided]; n > 0 {
+		line += fmt.Sprintf("; in %s it was undecided", format.Integer(n))
+	}
+	if n := counts[""]; n > 0 {
+		line += fmt.Sprintf("; in %s it was skipped or interrupted", format.Integer(n))
+	}
+	return []string{line}
+}

@@ -1,0 +1,150 @@
+package journal
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// Write identifies a value, which load.Generator.ValueOf can make again.
+type Write struct {
+	Thread int
+	Number int64
+}
+
+// Key is the state that a key with an acknowledged write or deletion must have.
+type Key struct {
+	Name  []byte
+	Stage int // of the last acknowledged change
+
+	// Values are those that the key may have. The first Acknowledged of them are the last
+	// acknowledged writes, several if they were concurrent, and none if the key was deleted.
+	// The others are uncertain writes.
+	Values       []Write
+	Acknowledged int
+	MayBeAbsent  bool
+
+	// Inexact is set if a limit was reached, so that the state may allow more than the
+	// store's answers do. AnyValue is set, in addition, if Values is incomplete.
+	Inexact, AnyValue bool
+}
+
+// Directory bounds the number of keys below a prefix.
+type Directory struct {
+	Prefix      string
+	Least, Most int64
+}
+
+// Totals describes the keys of a run as a whole.
+type Totals struct {
+	Directories []Directory
+	Unknown     int64 // keys that may have been acknowledged, and were not visited because a limit was reached
+}
+
+// walk is one pass over the keys of a run.
+type walk struct {
+	Run
+	stages   []load.Stage
+	journals []*Journal // by thread
+	visit    func(Key)
+	proceed  func() bool
+	steps    int
+	stopped  bool
+
+	Totals
+	directory *Directory // of the keys that are being visited
+	page      page
+}
+
+// Expect calls visit for every key of which a write or deletion was acknowledged. journals
+// has one journal for each thread, in order. proceed is called every few milliseconds of
+// work, and ends the walk early by returning false.
+func (r Run) Expect(journals []*Journal, visit func(Key), proceed func() bool) Totals {
+	w := &walk{Run: r, stages: r.Load.Stages(), journals: journals, visit: visit, proceed: proceed}
+	sequential := slices.ContainsFunc(r.Load.Ops(), sample.Op.Numbered)
+	shared, stride := int64(r.Load.Keys.Count), int64(1)
+	if shared > 0 {
+		w.enter(0)
+		w.keys(space{threads: len(journals), stride: 1, end: shared})
+		stride = int64(r.Threads) // the threads' own keys follow the shared ones, interleaved
+	}
+	for thread, j := range journals {
+		first := shared + int64(thread)
+		if shared == 0 {
+			w.enter(thread)
+			first = 0
+		}
+		if j.Adds {
+			w.keys(space{thread: thread, threads: 1, first: first, stride: stride, end: endless})
+		}
+		if sequential {
+			w.sequentialKeys(thread)
+		}
+	}
+	return w.Totals
+}
+
+// enter begins the directory of a thread's keys.
+func (w *walk) enter(thread int) {
+	w.Directories = append(w.Directories, Directory{Prefix: string(w.generator(thread).Folder())})
+	w.directory = &w.Directories[len(w.Directories)-1]
+}
+
+// step counts a unit of work and reports whether to go on.
+func (w *walk) step() bool {
+	const between = 1 << 12
+	if w.steps++; w.steps%between == 0 && !w.proceed() {
+		w.stopped = true
+	}
+	return !w.stopped
+}
+
+// keys visits the keys of a space, a page at a time.
+func (w *walk) keys(s space) {
+	names := w.generator(s.thread)
+	for offset, more := int64(0), true; more && !w.stopped; offset += int64(w.Limits.Page) {
+		more = w.page.load(w, s, offset)
+		for i, c := range w.page.cells {
+			if c.flags == 0 || !w.step() {
+				continue
+			}
+			key := w.page.key(i)
+			switch {
+			case c.flags&acknowledged == 0:
+				w.directory.Most++
+				if c.flags&unrecorded != 0 {
+					w.Unknown++
+				}
+				continue
+			case !key.MayBeAbsent:
+				w.directory.Least++
+				w.directory.Most++
+			case len(key.Values) > 0 || key.AnyValue:
+				w.directory.Most++
+			}
+			key.Name = names.AppendKey(nil, w.page.number(i))
+			w.visit(key)
+		}
+	}
+}
+
+// sequentialKeys visits the keys that the store has numbered for a thread.
+func (w *walk) sequentialKeys(thread int) {
+	s := &w.journals[thread].Sequence
+	numbers := cursor{deltas: s.Deltas}
+	for c := range w.replay(thread) {
+		if !c.op.Numbered() || c.outcome == Rejected {
+			continue
+		}
+		w.directory.Most++
+		switch {
+		case c.outcome == Uncertain:
+		case c.outcome == Acknowledged && numbers.next():
+			w.directory.Least++
+			w.visit(Key{Name: s.name(c.key, numbers.number), Stage: c.stage, Values: []Write{{thread, c.write}}, Acknowledged: 1})
+		default:
+			w.Unknown++
+		}
+	}
+}

@@ -1,0 +1,177 @@
+// Package journal records the outcome of every write of a thread, and derives from the
+// journals of all threads the state that each key must have in the store.
+//
+// A thread's operations follow from the seed alone, so a journal holds no keys or values:
+// it has the number of operations and the run lengths of their outcomes, and the generator
+// is replayed to get the rest. Recording allocates nothing. The package is pure.
+package journal
+
+import (
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// Outcome is what a client knows about a write.
+type Outcome uint8
+
+// The outcomes.
+const (
+	Acknowledged Outcome = iota
+	Rejected             // it had no effect
+	Uncertain            // it may have taken effect, or may still do so
+	forgotten            // the journal was full
+
+	outcomeBits = 2
+)
+
+// Limits bound the journals of all threads of a run together. Their sum has to fit into one
+// message of the protocol, which passes journals between load generators.
+type Limits struct {
+	Outcomes int // bytes; about two for each change between success and failure
+	Numbers  int // bytes; about one for each sequential key
+	Timings  int // pairs of a thread and a shared key that it has overwritten
+	Page     int // keys whose state is derived at a time
+}
+
+// DefaultLimits are the limits of a run.
+var DefaultLimits = Limits{Outcomes: 8 << 20, Numbers: 8 << 20, Timings: 1 << 20, Page: 1 << 19}
+
+// Run is what the operations of a run follow from.
+type Run struct {
+	Load    *load.Load
+	Seed    uint64
+	Threads int
+	Prefix  string
+	Limits  Limits
+}
+
+// tracks reports whether the writes of a stage are verified. A warm-up in a key space of
+// threads has keys of its own, which no later phase touches.
+func (r Run) tracks(stage load.Stage) bool {
+	return !r.Load.Phases[stage.Of].Warmup || r.Load.Keys.Space == load.SpaceShared
+}
+
+// Journal is the record of one thread. It is not safe for concurrent use. Its fields are
+// exported for encoding/gob.
+type Journal struct {
+	Ops []int64 // executed, by stage
+
+	// Outcomes has a varint for each finished run of writes with the same outcome. Last and
+	// Length are the open run. Once Full is set, further outcomes are forgotten.
+	Outcomes []byte
+	Last     Outcome
+	Length   uint64
+	Full     bool
+
+	Adds     bool // the thread has keys that no other thread writes
+	Timings  Timings
+	Sequence Sequence
+
+	stage   int
+	tracked bool
+	tracks  []bool // by stage
+	shared  int64  // number of shared keys
+}
+
+// New returns an empty journal for one thread of a run.
+func New(r Run) *Journal {
+	const least = 64 // bytes or entries, however many threads there are
+	share := func(limit int) int { return max(limit/r.Threads, least) }
+	j := &Journal{Outcomes: make([]byte, 0, share(r.Limits.Outcomes)), shared: int64(r.Load.Keys.Count)}
+	for _, stage := range r.Load.Stages() {
+		j.Ops, j.tracks = append(j.Ops, 0), append(j.tracks, r.tracks(stage))
+	}
+	ops := r.Load.Ops()
+	if slices.ContainsFunc(ops, sample.Op.Numbered) {
+		j.Sequence.Deltas = make([]byte, 0, share(r.Limits.Numbers))
+	}
+	if r.Threads > 1 && j.shared > 0 && slices.ContainsFunc(ops, overwrites) {
+		j.Timings = newTimings(min(r.Load.Keys.Count, share(r.Limits.Timings)))
+	}
+	return j
+}
+
+func overwrites(op sample.Op) bool { return op.Effect() == sample.EffectWrite }
+
+// Begin starts a stage.
+func (j *Journal) Begin(stage int) { j.stage, j.tracked = stage, j.tracks[stage] }
+
+// Record notes the operation that g chose last. It must be called once for each of them.
+// created is the key that the store returned, if the operation creates a sequential key.
+func (j *Journal) Record(g *load.Generator, op sample.Op, outcome Outcome, start, end time.Duration, created string) {
+	j.Ops[j.stage]++
+	if !j.tracked || op.Effect() == sample.EffectNone {
+		return
+	}
+	j.Adds = j.Adds || g.Adds()
+	j.extend(outcome)
+	switch {
+	case outcome != Acknowledged || j.Full:
+	case op.Numbered():
+		j.Sequence.add(g.Key(), created)
+	case j.Timings.Slots == nil || !overwrites(op):
+	case op.Several():
+		for _, key := range g.Keys() {
+			j.time(key, start, end)
+		}
+	default:
+		j.time(g.Key(), start, end)
+	}
+}
+
+func (j *Journal) time(key []byte, start, end time.Duration) {
+	if number := numberOf(key); number < j.shared {
+		j.Timings.put(number, start, end)
+	}
+}
+
+// extend appends an outcome.
+func (j *Journal) extend(outcome Outcome) {
+	switch {
+	case j.Full:
+	case outcome == j.Last:
+		j.Length++
+	case !hasRoom(j.Outcomes):
+		j.Full = true
+	default:
+		j.Outcomes = binary.AppendUvarint(j.Outcomes, j.Length<<outcomeBits|uint64(j.Last))
+		j.Last, j.Length = outcome, 1
+	}
+}
+
+// hasRoom reports whether a varint can be appended without allocating.
+func hasRoom(log []byte) bool { return cap(log)-len(log) >= binary.MaxVarintLen64 }
+
+// outcomes returns a function that yields the outcome of each write in turn.
+func (j *Journal) outcomes() (next func() Outcome) {
+	log, open := j.Outcomes, j.Length
+	var run, left uint64
+	return func() Outcome {
+		for left == 0 && len(log) > 0 {
+			var size int
+			run, size = binary.Uvarint(log)
+			log, left = log[size:], run>>outcomeBits
+		}
+		switch {
+		case left > 0:
+			left--
+			return Outcome(run & (1<<outcomeBits - 1))
+		case open > 0:
+			open--
+			return j.Last
+		}
+		return forgotten
+	}
+}
+
+// numberOf returns the number that a key's name ends with.
+func numberOf(key []byte) (number int64) {
+	for i, unit := len(key)-1, int64(1); key[i] != '/'; i, unit = i-1, unit*10 {
+		number += int64(key[i]-'0') * unit
+	}
+	return number
+}

@@ -1,0 +1,204 @@
+package journal
+
+import (
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// space is the keys with the numbers first, first+stride, … below end, which a range of
+// threads writes.
+type space struct {
+	thread, threads    int
+	first, stride, end int64
+}
+
+const endless = math.MaxInt64
+
+// cell is the last acknowledged change of a key.
+type cell struct {
+	write         int64
+	thread, stage int32
+	flags         flags // of all changes of the key
+}
+
+type flags uint8
+
+const (
+	attempted    flags = 1 << iota
+	acknowledged       // the cell's other fields are set
+	deleted            // the acknowledged change is a deletion
+	maybeDeleted       // a deletion is uncertain
+	put                // a put was sent, which may create the key at any time
+	unrecorded         // the outcome of a change was forgotten
+	overflowed         // the page had no room for a value that the key may have
+)
+
+// doubt is an uncertain write.
+type doubt struct {
+	Write
+	create bool
+}
+
+// page holds the state of consecutive keys of a space. Its memory is reused.
+type page struct {
+	*walk
+	space
+	offset int64 // of the first cell in the space
+
+	cells  []cell
+	rivals map[int][]cell // acknowledged writes of other threads that may have been last, too
+	doubts map[int][]doubt
+	extras int // entries of both
+
+	own     []cell // the changes of one thread, before they are merged into cells
+	touched []int  // indexes of own
+}
+
+func (p *page) number(i int) int64 { return p.first + (p.offset+int64(i))*p.stride }
+
+// load replays the threads of a space for the keys from an offset on, and reports whether the
+// space has keys beyond the page.
+func (p *page) load(w *walk, s space, offset int64) (more bool) {
+	*p = page{walk: w, space: s, offset: offset, cells: p.cells[:0], own: p.own, touched: p.touched, rivals: map[int][]cell{}, doubts: map[int][]doubt{}}
+	cells := &p.cells
+	if s.threads > 1 {
+		cells = &p.own
+	}
+	for thread := s.thread; thread < s.thread+s.threads; thread++ {
+		for c := range w.replay(thread) {
+			if c.op.Numbered() {
+				continue
+			}
+			number := numberOf(c.key)
+			switch i := (number-s.first)/s.stride - offset; {
+			case number < s.first || number >= s.end || i < 0:
+			case i >= int64(w.Limits.Page):
+				more = true
+			default:
+				at := reach(cells, int(i))
+				if s.threads > 1 && at.flags == 0 {
+					p.touched = append(p.touched, int(i))
+				}
+				p.apply(at, int(i), thread, c)
+			}
+		}
+		for _, i := range p.touched {
+			p.merge(i, p.own[i])
+			p.own[i] = cell{}
+		}
+		p.touched = p.touched[:0]
+	}
+	return more
+}
+
+// reach returns a cell, and extends the slice with empty ones as far as needed.
+func reach(cells *[]cell, i int) *cell {
+	if missing := i + 1 - len(*cells); missing > 0 {
+		*cells = append(*cells, make([]cell, missing)...)
+	}
+	return &(*cells)[i]
+}
+
+// apply adds a thread's next change of a key.
+func (p *page) apply(at *cell, i, thread int, c change) {
+	at.flags |= attempted
+	if c.op == sample.OpPut {
+		at.flags |= put
+	}
+	if c.outcome == forgotten {
+		at.flags |= unrecorded
+	}
+	deletes := c.op.Effect() == sample.EffectDelete
+	switch {
+	case c.outcome == Rejected:
+	case c.outcome == Acknowledged:
+		*at = cell{c.write, int32(thread), int32(c.stage), at.flags&^deleted | acknowledged}
+		if deletes {
+			at.flags |= deleted
+		}
+	case deletes:
+		at.flags |= maybeDeleted
+	case p.extras >= p.Limits.Page:
+		at.flags |= overflowed
+	default:
+		p.extras++
+		p.doubts[i] = append(p.doubts[i], doubt{Write{thread, c.write}, c.op.Effect() == sample.EffectCreate})
+	}
+}
+
+// merge adds a thread's last change of a shared key to those of the threads before it. Shared
+// keys are never deleted.
+func (p *page) merge(i int, c cell) {
+	at := reach(&p.cells, i)
+	all, rivals := at.flags|c.flags, p.rivals[i]
+	precedes := func(other cell) bool { return p.before(i, c, other) }
+	follows := func(other cell) bool { return p.before(i, other, c) }
+	switch {
+	case c.flags&acknowledged == 0:
+	case at.flags&acknowledged == 0:
+		*at = c
+	case precedes(*at) || slices.ContainsFunc(rivals, precedes):
+	default:
+		p.extras -= len(rivals)
+		rivals = slices.DeleteFunc(rivals, follows)
+		switch {
+		case follows(*at):
+			*at = c
+		case p.extras+len(rivals) >= p.Limits.Page:
+			all |= overflowed
+		default:
+			rivals = append(rivals, c)
+		}
+		p.extras += len(rivals)
+		if p.rivals[i] = rivals; len(rivals) == 0 {
+			delete(p.rivals, i)
+		}
+	}
+	at.flags = all
+}
+
+// before reports whether a write of a key is known to have ended before another began.
+func (p *page) before(i int, a, b cell) bool {
+	if a.stage != b.stage {
+		return a.stage < b.stage
+	}
+	first, timed := p.timing(i, a)
+	second, timedToo := p.timing(i, b)
+	return timed && timedToo && first.End < second.Start
+}
+
+func (p *page) timing(i int, c cell) (Timing, bool) {
+	return p.journals[c.thread].Timings.get(p.number(i))
+}
+
+// key returns the state of a key, without its name.
+func (p *page) key(i int) Key {
+	c, rivals := p.cells[i], p.rivals[i]
+	k := Key{
+		Stage:       int(c.stage),
+		MayBeAbsent: c.flags&(deleted|maybeDeleted) != 0,
+		Inexact:     c.flags&(unrecorded|overflowed) != 0,
+		AnyValue:    c.flags&overflowed != 0,
+	}
+	if c.flags&deleted == 0 {
+		k.Values = append(k.Values, Write{int(c.thread), c.write})
+	}
+	for _, rival := range rivals {
+		k.Values = append(k.Values, Write{int(rival.thread), rival.write})
+		_, timed := p.timing(i, c)
+		_, timedToo := p.timing(i, rival)
+		k.Inexact = k.Inexact || !timed || !timedToo
+	}
+	k.Acknowledged = len(k.Values)
+	// An uncertain write may take effect at any later time, with two exceptions unless the key
+	// was put. An acknowledged change found the key present, so its only create has already
+	// happened; and after a deletion every other write fails.
+	for _, d := range p.doubts[i] {
+		if c.flags&put != 0 || !d.create && c.flags&deleted == 0 {
+			k.Values = append(k.Values, d.Write)
+		}
+	}
+	return k
+}

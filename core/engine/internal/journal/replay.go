@@ -1,0 +1,65 @@
+package journal
+
+import (
+	"iter"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// change is a write of one key. A transaction is one change for each of its keys.
+type change struct {
+	op      sample.Op
+	outcome Outcome
+	stage   int
+	key     []byte // valid until the next change
+	write   int64  // number of the value among the thread's
+}
+
+// generator returns a thread's generator, with empty values: they are costly to make and do
+// not affect the choice of operations and keys.
+func (r Run) generator(thread int) *load.Generator {
+	keysOnly := *r.Load
+	keysOnly.Values = load.Values{}
+	return load.NewGenerator(&keysOnly, r.Seed, thread, r.Threads, r.Prefix)
+}
+
+// replay yields the changes of a thread in the order in which it made them.
+func (w *walk) replay(thread int) iter.Seq[change] {
+	return func(yield func(change) bool) {
+		j, g := w.journals[thread], w.generator(thread)
+		outcome := j.outcomes()
+		for index, stage := range w.stages {
+			if j.Ops[index] == 0 || !slices.ContainsFunc(stage.Mix, movesGenerator) {
+				continue
+			}
+			g.StartPhase(stage.Of)
+			tracked := w.tracks(stage)
+			for range j.Ops[index] {
+				if !w.step() {
+					return
+				}
+				op, _ := g.Next()
+				if !tracked || op.Effect() == sample.EffectNone {
+					continue
+				}
+				keys := [][]byte{g.Key()}
+				if op.Several() {
+					keys = g.Keys()
+				}
+				c := change{op: op, outcome: outcome(), stage: index, write: g.LastWrite() - int64(len(keys))}
+				for _, c.key = range keys {
+					if c.write++; !yield(c) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// movesGenerator reports whether an operation affects the keys or values of later phases.
+func movesGenerator(s load.Share) bool {
+	return s.Op.TakesValue() || s.Op.Effect() != sample.EffectNone
+}

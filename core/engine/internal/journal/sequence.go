@@ -1,0 +1,92 @@
+package journal
+
+import (
+	"encoding/binary"
+	"fmt"
+	"math"
+	"strconv"
+)
+
+// Sequence has the numbers that the store gave to a thread's sequential keys.
+type Sequence struct {
+	Created int64 // keys that were acknowledged
+	Last    int64 // the greatest number
+	Digits  int   // of the first number
+
+	// Deltas has a varint for each number, its difference from the one before. It ends, and
+	// Closed is set, when it is full or a key cannot be spelled again from its number.
+	Deltas []byte
+	Closed bool
+
+	Twice     string // a key that the thread was given twice in a row
+	Backwards string // a key whose number is lower than an earlier one, or is no number
+}
+
+func (s *Sequence) add(prefix []byte, key string) {
+	digits := key[min(len(prefix), len(key)):]
+	parsed, err := strconv.ParseUint(digits, 10, 63)
+	number, first := int64(parsed), s.Created == 0
+	s.Created++
+	switch {
+	case err != nil || number < s.Last:
+		s.Backwards, s.Closed = key, true
+		return
+	case first:
+		s.Digits = len(digits)
+	case number == s.Last:
+		s.Twice, s.Closed = key, true
+	}
+	padded := len(digits) == s.Digits || len(digits) > s.Digits && digits[0] != '0'
+	if s.Closed = s.Closed || !padded || key[:len(prefix)] != string(prefix) || !hasRoom(s.Deltas); !s.Closed {
+		s.Deltas = binary.AppendUvarint(s.Deltas, uint64(number-s.Last))
+	}
+	s.Last = number
+}
+
+func (s *Sequence) name(prefix []byte, number int64) []byte {
+	return fmt.Appendf(nil, "%s%0*d", prefix, s.Digits, number)
+}
+
+// cursor reads the numbers of a sequence in ascending order.
+type cursor struct {
+	deltas []byte
+	number int64
+	valid  bool
+}
+
+func (c *cursor) next() bool {
+	delta, size := binary.Uvarint(c.deltas)
+	c.deltas, c.number, c.valid = c.deltas[size:], c.number+int64(delta), size > 0
+	return c.valid
+}
+
+// Duplicate looks for a number that two of the threads were given. It returns -1 if there is
+// none, and how many numbers it has compared.
+func Duplicate(journals []*Journal) (number, compared int64) {
+	const window = 1 << 14 // numbers
+	cursors := make([]cursor, len(journals))
+	for i, j := range journals {
+		cursors[i].deltas = j.Sequence.Deltas
+		cursors[i].next()
+	}
+	for {
+		base, left := int64(math.MaxInt64), false
+		for _, c := range cursors {
+			if c.valid {
+				base, left = min(base, c.number), true
+			}
+		}
+		if !left {
+			return -1, compared
+		}
+		var seen [window]bool
+		for i := range cursors {
+			for c := &cursors[i]; c.valid && c.number-base < window; c.next() {
+				if compared++; seen[c.number-base] {
+					return c.number, compared
+				}
+				seen[c.number-base] = true
+			}
+		}
+	}
+}

@@ -1,0 +1,67 @@
+package journal
+
+import (
+	"math/bits"
+	"time"
+)
+
+// Timings is a hash table of when a thread last overwrote each shared key. The times order
+// the writes of different threads. A full table updates its keys and takes no new ones.
+type Timings struct {
+	Slots []Timing
+	Free  int // keys that it still takes
+}
+
+// Timing is the interval of an acknowledged write, from the start of the run.
+type Timing struct {
+	Key        int64 // its number + 1; 0: the slot is empty
+	Start, End time.Duration
+}
+
+func newTimings(keys int) Timings {
+	t := Timings{Slots: make([]Timing, keys+keys/4+1), Free: keys}
+	for i := range t.Slots { // takes the page faults now, and not between two operations
+		t.Slots[i].End = -1
+	}
+	return t
+}
+
+// slot returns the slot of a key, or the empty one where it belongs.
+func (t *Timings) slot(number int64) *Timing {
+	const golden = 0x9e3779b97f4a7c15 // Fibonacci hashing
+	i, _ := bits.Mul64(uint64(number)*golden, uint64(len(t.Slots)))
+	for {
+		if s := &t.Slots[i]; s.Key == 0 || s.Key == number+1 {
+			return s
+		}
+		if i++; i == uint64(len(t.Slots)) {
+			i = 0
+		}
+	}
+}
+
+func (t *Timings) put(number int64, start, end time.Duration) {
+	s := t.slot(number)
+	if s.Key == 0 {
+		if t.Free == 0 {
+			return
+		}
+		t.Free--
+	}
+	*s = Timing{number + 1, start, end}
+}
+
+func (t *Timings) get(number int64) (timing Timing, ok bool) {
+	if len(t.Slots) > 0 {
+		timing = *t.slot(number)
+	}
+	return timing, timing.Key != 0
+}
+
+// Widen extends every interval at both ends by the uncertainty of the thread's clock.
+func (t *Timings) Widen(by time.Duration) {
+	for i := range t.Slots {
+		t.Slots[i].Start -= by
+		t.Slots[i].End += by
+	}
+}

@@ -1,0 +1,213 @@
+package engine
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/engine/internal/journal"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+const (
+	readBackAway  = 10 * time.Second      // for a session to find a node that answers
+	readBackLate  = 2 * time.Second       // for a session whose reads may be stale to catch up
+	readBackPause = 20 * time.Millisecond // before a request is repeated
+)
+
+// reader is a thread's session during one read-back.
+type reader struct {
+	verifier *verifier
+	worker   *worker
+	found    findings
+
+	away       atomic.Bool // no node has answered for readBackAway, and it asks no more
+	late       bool        // it has left keys unread at the deadline
+	staleUntil time.Time   // until when it repeats a read with a wrong answer
+}
+
+// readAll checks keys until a deadline, if there is one.
+func (r *reader) readAll(ctx context.Context, keys []journal.Key, deadline time.Time) {
+	for pipeline := r.worker.ahead != nil; len(keys) > 0 && ctx.Err() == nil && !r.away.Load(); {
+		if !deadline.IsZero() && time.Now().After(deadline) {
+			r.late = true
+			return
+		}
+		if !pipeline {
+			r.read(ctx, keys[0])
+			keys = keys[1:]
+			continue
+		}
+		var again []journal.Key
+		if keys, again = r.readPipelined(ctx, keys); len(again) > 0 {
+			keys, pipeline = append(again, keys...), false
+		}
+	}
+}
+
+// readPipelined sends the first keys to a driver in another process together. It returns the
+// keys that were not executed, and those that read has to repeat.
+func (r *reader) readPipelined(ctx context.Context, keys []journal.Key) (rest, again []journal.Key) {
+	for _, key := range keys {
+		if !r.worker.ahead.Add(sample.OpGet, time.Time{}, key.Name, nil) {
+			break
+		}
+	}
+	executed, err := r.worker.ahead.Execute(ctx, time.Now().Add(aheadLasts))
+	if err != nil { // the run is being stopped
+		r.found.failure = cmp.Or(r.found.failure, fmt.Sprintf("%s could not be read: %v", keys[0].Name, err))
+		return nil, nil
+	}
+	r.verifier.work.Add(1)
+	for i, x := range executed {
+		wrong, answered := r.judge(keys[i], x.Data, x.Err)
+		if !answered || wrong != "" && r.verifier.readsLate() {
+			again = append(again, keys[i])
+			continue
+		}
+		r.count(keys[i], wrong)
+	}
+	return keys[len(executed):], again
+}
+
+// read checks one key.
+func (r *reader) read(ctx context.Context, key journal.Key) {
+	for {
+		var value []byte
+		err := r.answered(ctx, func() (err error) {
+			value, err = r.worker.session.Get(ctx, key.Name)
+			return err
+		})
+		wrong, answered := r.judge(key, value, err)
+		switch {
+		case !answered:
+			r.found.failure = cmp.Or(r.found.failure, fmt.Sprintf("%s could not be read: %v", key.Name, err))
+			r.away.Store(unanswered(err))
+			return
+		case wrong == "" || !r.awaitFresh():
+			r.count(key, wrong)
+			return
+		case ctx.Err() != nil:
+			return
+		}
+	}
+}
+
+func (r *reader) count(key journal.Key, wrong string) {
+	if wrong != "" {
+		r.found.violate(wrong)
+	}
+	if wrong != "" || !key.Inexact {
+		r.found.checked++
+	}
+}
+
+// judge compares the answer to a Get with the state that the key must have. wrong is empty if
+// they agree.
+func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, answered bool) {
+	switch class := driver.Classify(err); {
+	case class == sample.NotFound && key.MayBeAbsent, class == sample.OK && key.AnyValue:
+		return "", true
+	case class == sample.NotFound:
+		return fmt.Sprintf("%s is missing, though %s was acknowledged", key.Name, nameWrites(key)), true
+	case class != sample.OK:
+		return "", false
+	}
+	for _, w := range key.Values {
+		if bytes.Equal(value, r.worker.operations.ValueOf(w.Thread, w.Number)) {
+			return "", true
+		}
+	}
+	if key.Acknowledged == 0 {
+		return fmt.Sprintf("%s is present, though its deletion was acknowledged", key.Name), true
+	}
+	return fmt.Sprintf("%s has %s, though %s was acknowledged after it", key.Name, nameValue(value), nameWrites(key)), true
+}
+
+// list compares the number of keys in a directory with its bounds, and reports whether it could.
+func (r *reader) list(ctx context.Context, d journal.Directory) bool {
+	for ctx.Err() == nil && !r.away.Load() {
+		var keys []string
+		err := r.answered(ctx, func() (err error) {
+			keys, err = r.worker.session.List(ctx, []byte(d.Prefix))
+			return err
+		})
+		if err != nil {
+			r.away.Store(unanswered(err))
+			break
+		}
+		n := int64(len(keys))
+		if n >= d.Least && n <= d.Most {
+			return true
+		}
+		if !r.awaitFresh() {
+			want := fmt.Sprint(d.Least)
+			if d.Most > d.Least {
+				want = fmt.Sprintf("%d to %d", d.Least, d.Most)
+			}
+			r.found.violate(fmt.Sprintf("%s lists %d keys instead of %s", d.Prefix, n, want))
+			return true
+		}
+	}
+	return false
+}
+
+// answered repeats a request while no node answers. After a fault a session may still be
+// reconnecting though all nodes are ready, and giving up then would let a loss pass.
+func (r *reader) answered(ctx context.Context, ask func() error) error {
+	for giveUp := time.Now().Add(readBackAway); ; time.Sleep(readBackPause) {
+		err := ask()
+		r.verifier.work.Add(1)
+		if !unanswered(err) || ctx.Err() != nil || time.Now().After(giveUp) {
+			return err
+		}
+	}
+}
+
+func unanswered(err error) bool {
+	class := driver.Classify(err)
+	return class == driver.Unavailable || class == driver.Timeout
+}
+
+// awaitFresh pauses after a wrong answer that may only be stale, and reports whether to ask
+// again. All writes have ended, so a session has to catch up only once.
+func (r *reader) awaitFresh() bool {
+	if !r.verifier.readsLate() {
+		return false
+	}
+	if r.staleUntil.IsZero() {
+		r.staleUntil = time.Now().Add(readBackLate)
+	}
+	if time.Now().After(r.staleUntil) {
+		return false
+	}
+	time.Sleep(readBackPause)
+	return true
+}
+
+func nameValue(value []byte) string {
+	thread, write, ok := load.ReadStamp(value)
+	if !ok {
+		return fmt.Sprintf("a value of %d bytes that was not written last", len(value))
+	}
+	return fmt.Sprintf("the value of thread %d's write %d", thread, write)
+}
+
+// nameWrites names the last acknowledged writes of a key.
+func nameWrites(key journal.Key) string {
+	const most = 4
+	var names []string
+	for _, w := range key.Values[:min(key.Acknowledged, most)] {
+		names = append(names, fmt.Sprintf("thread %d's write %d", w.Thread, w.Number))
+	}
+	if key.Acknowledged > most {
+		names = append(names, "another concurrent write")
+	}
+	return strings.Join(names, " or ")
+}

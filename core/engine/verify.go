@@ -1,0 +1,163 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/engine/internal/journal"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// The properties that are checked after a phase.
+const (
+	propertyReadBack     = "read-back"    // what was acknowledged is there
+	propertySequence     = "sequence"     // numbers are unique and growing
+	propertyLinearizable = "linearizable" // an order of the operations explains all answers
+)
+
+// verifier checks, between the phases, that the store has done what it acknowledged.
+type verifier struct {
+	*engine
+	others           []*memory // of the threads of other load generators
+	expiredElsewhere bool      // sessions of theirs
+
+	// The last read-back that passed covered the stages below passedUntil, with so many keys.
+	passedUntil int
+	passedKeys  int64
+
+	work atomic.Int64 // grows while a read-back advances
+}
+
+// readsBack reports whether the store is read back after a phase.
+func readsBack(phase load.Phase) bool { return !phase.Warmup || phase.Fill }
+
+// verified checks the store after a phase.
+func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) error {
+	if v.own.First > 0 {
+		return nil // the load generator of thread 0 does it for all
+	}
+	if err := v.gather(ctx, index); err != nil {
+		return err
+	}
+	if v.heard != nil && ctx.Err() == nil {
+		if err := v.outbox.Put(protocol.Verdict(index, v.heard.verdict())); err != nil {
+			return err
+		}
+	}
+	if n := v.unfilled(); phase.Fill && n > 0 {
+		v.doubts = append(v.doubts, fmt.Sprintf("%s: of %d keys that all threads share %d could not be created, so operations on them may find nothing", phase.Name, v.Load.Keys.Count, n))
+	}
+	if v.Verify == load.VerifyNone || ctx.Err() != nil || len(v.hung) > 0 || !readsBack(phase) {
+		return nil
+	}
+	stop := v.heartbeat(index)
+	verdict := v.readBack(ctx, index)
+	stop()
+	if ctx.Err() != nil && verdict.Result != record.Violated {
+		return nil // an interrupted read-back has verified nothing
+	}
+	if verdict.Checked > 0 || verdict.Result != record.Held {
+		if err := v.outbox.Put(protocol.Verdict(index, verdict)); err != nil {
+			return err
+		}
+	}
+	if !phase.Fill && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Numbered() }) {
+		if err := v.outbox.Put(protocol.Verdict(index, v.sequence())); err != nil {
+			return err
+		}
+	}
+	if v.Verify != load.VerifyLinearizable || phase.Warmup {
+		return nil
+	}
+	verdict = v.linearizable(ctx)
+	if ctx.Err() != nil {
+		return nil
+	}
+	return v.outbox.Put(protocol.Verdict(index, verdict))
+}
+
+// heartbeat sends Progress for as long as the read-back advances, because benchctl takes a
+// silent plugin for hung. A driver that does hang leaves the plugin silent.
+func (v *verifier) heartbeat(phase int) (stop func()) {
+	done, ended := make(chan struct{}), make(chan struct{})
+	go func() {
+		defer close(ended)
+		tick := time.NewTicker(progressEvery)
+		defer tick.Stop()
+		for seen := v.work.Load(); ; {
+			select {
+			case <-done:
+				return
+			case <-tick.C:
+			}
+			if now := v.work.Load(); now != seen && v.outbox.idle() {
+				seen = now
+				_ = v.outbox.Put(protocol.Progress(phase, time.Since(v.zero), 0, 0)) // the verdict meets the same error
+			}
+		}
+	}()
+	return func() { close(done); <-ended }
+}
+
+// unfilled counts the shared keys that are not known to have been created.
+func (v *verifier) unfilled() (n int64) {
+	for _, m := range v.memories() {
+		n += m.unfilled
+	}
+	return n
+}
+
+// journals returns the journals of all threads of the run, by their numbers.
+func (v *verifier) journals() []*journal.Journal {
+	var all []*journal.Journal
+	for _, m := range v.memories() {
+		all = append(all, m.journal)
+	}
+	return all
+}
+
+const keysHaveExpired = "sessions have expired, and ephemeral keys with them"
+
+// keysExpired reports whether the store may have deleted keys of its own accord.
+func (v *verifier) keysExpired() bool {
+	return (v.incidents.expired() || v.expiredElsewhere) && slices.ContainsFunc(v.Load.Ops(), sample.Op.Ephemeral)
+}
+
+// sequence looks for numbers that were given twice, or not in order.
+func (v *verifier) sequence() record.Verdict {
+	verdict := record.Verdict{Property: propertySequence, Result: record.Held}
+	journals := v.journals()
+	var created int64
+	for thread, j := range journals {
+		created += j.Sequence.Created
+		switch {
+		case j.Sequence.Twice != "":
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("%s was given to thread %d twice", j.Sequence.Twice, thread)
+		case j.Sequence.Backwards != "" && verdict.Result == record.Held:
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("thread %d was given %s after one with a greater number", thread, j.Sequence.Backwards)
+		}
+	}
+	verdict.Checked = created
+	if verdict.Result == record.Violated {
+		return verdict
+	}
+	if v.Load.Keys.Space == load.SpaceShared && len(journals) > 1 { // else each thread has a sequence of its own
+		var number int64
+		if number, verdict.Checked = journal.Duplicate(journals); number >= 0 {
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("the number %d was given to two threads", number)
+			return verdict
+		}
+	}
+	verdict.Detail = "checked " + format.Coverage(verdict.Checked, created) + ": no number was given twice, and each session's numbers grow"
+	if verdict.Checked < created || slices.ContainsFunc(journals, func(j *journal.Journal) bool { return j.Full }) {
+		verdict.Result, verdict.Detail = record.Undecided, verdict.Detail+"; "+limitReached
+	}
+	return verdict
+}
