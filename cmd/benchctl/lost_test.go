@@ -68,27 +68,27 @@ func TestANodeThatHangsIsLost(t *testing.T) {
 	s.noneLeft()
 }
 
-// smallQuota is etcd with a database that a few values fill.
+// smallQuota is etcd with a quota of 1 MiB.
 func smallQuota(d driver.Driver) driver.Driver {
 	return drivertest.Provisioned{Driver: d, By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
 		for _, n := range nodes {
-			n.Command[slices.Index(n.Command, "--quota-backend-bytes")+1] = "2097152"
+			n.Command[slices.Index(n.Command, "--quota-backend-bytes")+1] = "1048576"
 		}
 		return nodes, err
 	}}
 }
 
-// filling has a warm-up that fills such a database, however slow the machine is.
+// filling has values that each exceed that quota. Smaller ones would fill the database
+// gradually, and benchctl would stop the run first.
 const filling = `name: filling
 version: 1
 summary: creates more than there is room for
 source: made up
 keys: {space: thread, choose: sequential}
-values: {size: 100000}
+values: {size: 1100000}
 phases:
-  - {name: warm-up, warmup: true, mix: {create: 1}, ops: 40}
-  - {name: create, mix: {create: 1}, for: 300ms}
+  - {name: create, mix: {create: 1}, ops: 2}
 `
 
 func TestADatabaseThatIsFull(t *testing.T) {

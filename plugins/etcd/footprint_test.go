@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd/etcdtest"
@@ -159,8 +160,29 @@ func TestExternalServers(t *testing.T) {
 	t.Run("space is that of the fullest member that answers", func(t *testing.T) {
 		opened := must(Driver().Open(t.Context(), at(both.Endpoints[0], "127.0.0.1:1", both.Endpoints[1])))(t)
 		defer opened.Close()
-		if space := must(opened.(driver.SpaceReporter).Space(t.Context()))(t); space.Limit != 32<<20 {
+		// A poll skips a member that is slow to connect.
+		var space driver.Space
+		for deadline := time.Now().Add(endless); space.Limit != 32<<20 && time.Now().Before(deadline); {
+			space = must(opened.(driver.SpaceReporter).Space(t.Context()))(t)
+		}
+		if space.Limit != 32<<20 {
 			t.Errorf("%+v", space)
+		}
+	})
+	t.Run("a run stops before the quota", func(t *testing.T) {
+		filling := load.Phase{Name: "put", Mix: only(sample.OpPut), For: time.Minute, Think: 20 * time.Millisecond} // up to 13 MB/s
+		err := drivertest.Serve(t, Driver()).Run(t.Context(), protocol.RunRequest{
+			Setup: at(small.Endpoints()...), Threads: 4, Seed: 1, KeyPrefix: "/benchctl/1", SpillDir: t.TempDir(), StartTimeout: time.Minute,
+			Load: &load.Load{
+				Name: "test", Version: 1, Values: load.Values{Size: 64 << 10}, Phases: []load.Phase{filling},
+				Keys: load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 20},
+			},
+		}, &outcome{})
+		if err == nil || !strings.Contains(err.Error(), "before it could fill the cluster") || !strings.Contains(err.Error(), "etcdctl compact") {
+			t.Errorf("run: %v", err)
+		}
+		if err := openAll(t, small.Setup, 1)[0].Put(t.Context(), []byte("/foreign"), nil); err != nil {
+			t.Errorf("another client's put: %v", err)
 		}
 	})
 	t.Run("a list above 4 MiB", func(t *testing.T) {

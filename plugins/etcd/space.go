@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -12,9 +13,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// memberTimeout bounds a question to a single member, so that a silent member does not
-// delay the answers of the others for long.
-const memberTimeout = 3 * time.Second
+const (
+	// memberTimeout bounds a question to a single member.
+	memberTimeout = 3 * time.Second
+	// stragglerWait is how long Space waits for more answers after the first. The database
+	// keeps growing while a silent member is waited for.
+	stragglerWait = 250 * time.Millisecond
+)
 
 // connectTo opens a connection that stays with one endpoint.
 func (s *store) connectTo(ctx context.Context, endpoint string) (*clientv3.Client, error) {
@@ -29,20 +34,39 @@ func (s *store) connectTo(ctx context.Context, endpoint string) (*clientv3.Clien
 func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	ctx, cancel := context.WithTimeout(ctx, memberTimeout)
 	defer cancel()
-	spaces, errs := make([]driver.Space, len(s.gauges)), make([]error, len(s.gauges))
-	var asking sync.WaitGroup
-	for i := range s.gauges {
-		asking.Go(func() { spaces[i], errs[i] = s.gauges[i].read(ctx, s, s.endpoints[i]) })
+	type reading struct {
+		driver.Space
+		err error
 	}
-	asking.Wait()
-	var fullest *driver.Space
-	for i := range spaces {
-		if errs[i] == nil && (fullest == nil || fuller(spaces[i], *fullest)) {
-			fullest = &spaces[i]
+	readings := make(chan reading, len(s.gauges))
+	for i := range s.gauges {
+		go func() {
+			space, err := s.gauges[i].read(ctx, s, s.endpoints[i])
+			readings <- reading{space, err}
+		}()
+	}
+	var (
+		fullest *driver.Space
+		failure error
+		enough  <-chan time.Time
+	)
+	for pending := len(s.gauges); pending > 0; pending-- {
+		select {
+		case <-enough:
+			pending = 0
+		case r := <-readings:
+			switch {
+			case r.err != nil:
+				failure = r.err
+			case fullest == nil:
+				fullest, enough = &r.Space, time.After(stragglerWait)
+			case fuller(r.Space, *fullest):
+				fullest = &r.Space
+			}
 		}
 	}
 	if fullest == nil {
-		return driver.Space{}, fmt.Errorf("ask %s for its database size: %w", s.setup.Endpoints[0], errs[0])
+		return driver.Space{}, fmt.Errorf("ask for the database size: %w", failure)
 	}
 	fullest.Setting = "quota-backend-bytes"
 	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION` and `etcdctl defrag --cluster`"
@@ -64,8 +88,13 @@ type gauge struct {
 // read returns the size of the database file, free pages included, because etcd compares
 // that with the quota.
 func (g *gauge) read(ctx context.Context, s *store, endpoint string) (driver.Space, error) {
-	g.mu.Lock()
+	if !g.mu.TryLock() {
+		return driver.Space{}, errors.New("the member has not answered the previous question")
+	}
 	defer g.mu.Unlock()
+	if err := ctx.Err(); err != nil { // Space has returned, and the store may be closed
+		return driver.Space{}, err
+	}
 	if g.client == nil {
 		client, err := s.connectTo(ctx, endpoint)
 		if err != nil {
