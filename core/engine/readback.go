@@ -29,8 +29,6 @@ const (
 	// listedMost is the size of the largest directory that is listed to find keys which
 	// nobody has written. List has no paging, and stores limit the size of a reply.
 	listedMost = 50_000
-
-	limitReached = "the verification state reached its memory limit"
 )
 
 // readBackBudget is how long a read-back may take in a run without faults that has lasted so
@@ -102,7 +100,7 @@ func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 	case b.late:
 		verdict.Detail += ": the store's reads are too slow to check the rest in time"
 	case found.checked < total:
-		verdict.Detail += ": " + limitReached
+		verdict.Detail += ": " + v.whyIncomplete()
 	default:
 		verdict.Result = record.Held
 		verdict.Detail += fmt.Sprintf(", and %d of %d prefixes for extra keys", listed, len(totals.Directories))

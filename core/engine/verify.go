@@ -57,6 +57,12 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 	if v.Verify == load.VerifyNone || ctx.Err() != nil || len(v.hung) > 0 || !readsBack(phase) {
 		return nil
 	}
+	// A number that was given twice also loses a value. The cause is reported first.
+	if !phase.Fill && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Numbered() }) {
+		if err := v.outbox.Put(protocol.Verdict(index, v.sequence())); err != nil {
+			return err
+		}
+	}
 	stop := v.heartbeat(index)
 	verdict := v.readBack(ctx, index)
 	stop()
@@ -65,11 +71,6 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 	}
 	if verdict.Checked > 0 || verdict.Result != record.Held {
 		if err := v.outbox.Put(protocol.Verdict(index, verdict)); err != nil {
-			return err
-		}
-	}
-	if !phase.Fill && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Numbered() }) {
-		if err := v.outbox.Put(protocol.Verdict(index, v.sequence())); err != nil {
 			return err
 		}
 	}
@@ -123,6 +124,16 @@ func (v *verifier) journals() []*journal.Journal {
 	return all
 }
 
+// whyIncomplete returns why the journals do not describe every key.
+func (v *verifier) whyIncomplete() string {
+	for _, j := range v.journals() {
+		if j.Sequence.Malformed != "" {
+			return fmt.Sprintf("the sequential key %.200q is not its prefix followed by a number of fixed width", j.Sequence.Malformed)
+		}
+	}
+	return "the verification state reached its memory limit"
+}
+
 const keysHaveExpired = "sessions have expired, and ephemeral keys with them"
 
 // keysExpired reports whether the store may have deleted keys of its own accord.
@@ -157,7 +168,7 @@ func (v *verifier) sequence() record.Verdict {
 	}
 	verdict.Detail = "checked " + format.Coverage(verdict.Checked, created) + ": no number was given twice, and each session's numbers grow"
 	if verdict.Checked < created || slices.ContainsFunc(journals, func(j *journal.Journal) bool { return j.Full }) {
-		verdict.Result, verdict.Detail = record.Undecided, verdict.Detail+"; "+limitReached
+		verdict.Result, verdict.Detail = record.Undecided, verdict.Detail+"; "+v.whyIncomplete()
 	}
 	return verdict
 }

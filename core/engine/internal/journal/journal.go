@@ -32,7 +32,7 @@ const (
 // message of the protocol, which passes journals between load generators.
 type Limits struct {
 	Outcomes int // bytes; about two for each change between success and failure
-	Numbers  int // bytes; about one for each sequential key
+	Numbers  int // bytes; one or two for each sequential key
 	Timings  int // pairs of a thread and a shared key that it has overwritten
 	Page     int // keys whose state is derived at a time
 }

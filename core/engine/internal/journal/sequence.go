@@ -10,16 +10,17 @@ import (
 // Sequence has the numbers that the store gave to a thread's sequential keys.
 type Sequence struct {
 	Created int64 // keys that were acknowledged
-	Last    int64 // the greatest number
+	Last    int64 // the number of the last one
 	Digits  int   // of the first number
 
 	// Deltas has a varint for each number, its difference from the one before. It ends, and
-	// Closed is set, when it is full or a key cannot be spelled again from its number.
+	// Closed is set, when it is full or a key is malformed.
 	Deltas []byte
 	Closed bool
 
+	Malformed string // a key that is not its prefix and a number of the same width as the first
 	Twice     string // a key that the thread was given twice in a row
-	Backwards string // a key whose number is lower than an earlier one, or is no number
+	Backwards string // a key whose number is lower than the one before, or is no number
 }
 
 func (s *Sequence) add(prefix []byte, key string) {
@@ -29,16 +30,18 @@ func (s *Sequence) add(prefix []byte, key string) {
 	s.Created++
 	switch {
 	case err != nil || number < s.Last:
-		s.Backwards, s.Closed = key, true
-		return
+		s.Backwards = key
 	case first:
 		s.Digits = len(digits)
 	case number == s.Last:
-		s.Twice, s.Closed = key, true
+		s.Twice = key
 	}
 	padded := len(digits) == s.Digits || len(digits) > s.Digits && digits[0] != '0'
-	if s.Closed = s.Closed || !padded || key[:len(prefix)] != string(prefix) || !hasRoom(s.Deltas); !s.Closed {
-		s.Deltas = binary.AppendUvarint(s.Deltas, uint64(number-s.Last))
+	if err != nil || !padded || key[:len(prefix)] != string(prefix) {
+		s.Malformed = key
+	}
+	if s.Closed = s.Closed || s.Malformed != "" || !hasRoom(s.Deltas); !s.Closed {
+		s.Deltas = binary.AppendVarint(s.Deltas, number-s.Last)
 	}
 	s.Last = number
 }
@@ -47,7 +50,7 @@ func (s *Sequence) name(prefix []byte, number int64) []byte {
 	return fmt.Appendf(nil, "%s%0*d", prefix, s.Digits, number)
 }
 
-// cursor reads the numbers of a sequence in ascending order.
+// cursor reads the numbers of a sequence in turn.
 type cursor struct {
 	deltas []byte
 	number int64
@@ -55,13 +58,13 @@ type cursor struct {
 }
 
 func (c *cursor) next() bool {
-	delta, size := binary.Uvarint(c.deltas)
-	c.deltas, c.number, c.valid = c.deltas[size:], c.number+int64(delta), size > 0
+	delta, size := binary.Varint(c.deltas)
+	c.deltas, c.number, c.valid = c.deltas[size:], c.number+delta, size > 0
 	return c.valid
 }
 
 // Duplicate looks for a number that two of the threads were given. It returns -1 if there is
-// none, and how many numbers it has compared.
+// none, and how many numbers it has compared. Each thread's numbers must grow.
 func Duplicate(journals []*Journal) (number, compared int64) {
 	const window = 1 << 14 // numbers
 	cursors := make([]cursor, len(journals))
