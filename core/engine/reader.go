@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -46,7 +47,7 @@ func (r *reader) readAll(ctx context.Context, keys []journal.Key, deadline time.
 		}
 		var again []journal.Key
 		if keys, again = r.readPipelined(ctx, keys); len(again) > 0 {
-			keys, pipeline = append(again, keys...), false
+			keys, pipeline = slices.Concat(again, keys), false
 		}
 	}
 }
