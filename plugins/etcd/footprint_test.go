@@ -209,6 +209,12 @@ func TestExternalServers(t *testing.T) {
 			t.Error(err)
 		}
 	})
+	t.Run("TLS to a plain port", func(t *testing.T) {
+		endpoint := "https://" + strings.TrimPrefix(deployed.Endpoints()[0], "http://")
+		if _, err := Driver().Open(t.Context(), at(endpoint)); !driver.IsRefused(err) || !strings.Contains(err.Error(), "TLS handshake") {
+			t.Error(err)
+		}
+	})
 	t.Run("a learner", func(t *testing.T) {
 		admin := openAll(t, deployed.Setup, 1)[0].client
 		join := drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {

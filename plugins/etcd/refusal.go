@@ -41,12 +41,19 @@ func plain(err error) error {
 		return driver.Refused(errors.New("it is a learner, which serves no writes: name only voting members"))
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "):
 		return driver.Refused(fmt.Errorf("%s: see the options etcd.tls-ca, etcd.tls-cert and etcd.tls-key", text))
+	case strings.Contains(text, "authentication handshake failed") && hungUp(text):
+		return driver.Refused(errors.New("it closes the connection in the TLS handshake: if it does not use TLS, name it with http:// and omit the etcd.tls-* options"))
 	case status.Code(err) == codes.Unimplemented, strings.Contains(text, "http2: frame too large"), strings.Contains(text, "unexpected HTTP status code"):
 		return driver.Refused(fmt.Errorf("it does not speak etcd's gRPC API (%s): name the client port of an etcd server", text))
-	case text == "EOF", strings.HasSuffix(text, "connection reset by peer"), strings.HasSuffix(text, "broken pipe"):
+	case hungUp(text):
 		return errHangsUp
 	}
 	return errors.New(text)
+}
+
+func hungUp(text string) bool {
+	return text == "EOF" || strings.HasSuffix(text, "handshake failed: EOF") ||
+		strings.HasSuffix(text, "connection reset by peer") || strings.HasSuffix(text, "broken pipe")
 }
 
 // explain is plain for requests about keys, which a user may lack the permission for.
