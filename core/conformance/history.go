@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -157,6 +158,9 @@ func shown(value []byte) string {
 	return strconv.Quote(string(value))
 }
 
+// caseDirectory matches the beginning that all keys of a case share.
+var caseDirectory = regexp.MustCompile(`^.*/check-[a-z0-9]+-[a-z-]+/`)
+
 // Table shows steps, a line each, with keys as they are below the case's folder.
 func Table(history []Step) string {
 	if len(history) == 0 {
@@ -164,8 +168,8 @@ func Table(history []Step) string {
 	}
 	folder := ""
 	for _, s := range history {
-		if parts := strings.SplitAfterN(s.Key, "/", 3); len(parts) == 3 {
-			folder = parts[0] + parts[1]
+		if found := caseDirectory.FindString(s.Key); found != "" {
+			folder = found
 		}
 	}
 	var text strings.Builder
