@@ -62,11 +62,12 @@ stress:
 	exec .ci/stress $(ROUNDS) $(MAKE) test-all RACE=1 PACKAGES='$(PACKAGES)'
 
 # The long forms of tests: more kills, corruptions, power losses and simulated trials, and
-# the model of power loss compared with real filesystems.
+# checks of power loss against real filesystems and of outages against an independent client.
 endure:
 	ARCHIVE_TEST_LONG=1 go test -v -timeout 30m -run 'Killed|AllAtOnce|LockedArchive|NothingDamaged' ./core/archive
 	POWER_TEST_LONG=1 go test -v -timeout 60m -tags endure -run 'TestPowerLoss|TestRealFilesystems' ./core/disk ./plugins/...
 	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./cmd/benchctl
+	go test -v -tags endure -run TestOutagesAgainst ./cmd/benchctl
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
 
 # Format, lint with the import rules, go.mod tidy, the Go API compatible, generated code fresh.

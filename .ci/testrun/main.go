@@ -25,7 +25,7 @@ func main() {
 	race := flag.String("race", "", "`packages` to test with the race detector")
 	strict := flag.Bool("strict", false, "fail if the rest tier skips any test but those that need Doozer's server")
 	flag.StringVar(&r.cover, "cover", "", "write coverage data to this `directory`")
-	flag.IntVar(&r.atOnce, "p", 4, "`number` of packages to test concurrently")
+	flag.IntVar(&r.atOnce, "p", 6, "`number` of packages to test concurrently")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	err := r.tier(ctx, flag.Args(), strings.Fields(*race), *strict)
