@@ -18,7 +18,7 @@ func (t token) end() int { return t.begin + len(t.text) }
 func (t token) is(words ...string) bool { return slices.Contains(words, strings.ToLower(t.text)) }
 
 func (t token) isOperator() bool {
-	return len(t.text) == 1 && strings.Contains("+-*/%<>=|&~", t.text)
+	return len(t.text) == 1 && strings.ContainsAny(t.text, "+-*/%<>=|&~")
 }
 
 func isWordByte(b byte) bool {

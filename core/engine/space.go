@@ -19,9 +19,9 @@ const (
 	spaceTimeout    = 2 * time.Second        // of one poll
 
 	// Polls are as rare as the free space allows, because they add to the measured load.
-	spacePollMin  = 25 * time.Millisecond
-	spacePollMax  = time.Second
-	spacePollStep = 2e9 // bytes of free space for each second between two polls
+	spacePollShortest = 25 * time.Millisecond
+	spacePollLongest  = time.Second
+	spacePollStep     = 2e9 // bytes of free space for each second between two polls
 )
 
 // spaceGuard keeps a run from filling an external cluster. A poll that fails is ignored:
@@ -97,14 +97,14 @@ func (g *spaceGuard) watch(ctx context.Context) error {
 
 func (g *spaceGuard) interval() time.Duration {
 	if len(g.readings) == 0 {
-		return spacePollMax
+		return spacePollLongest
 	}
 	last := g.readings[len(g.readings)-1]
 	if last.Limit <= 0 {
-		return spacePollMax
+		return spacePollLongest
 	}
-	seconds := min(float64(last.Limit-last.Used)/spacePollStep, spacePollMax.Seconds())
-	return max(time.Duration(seconds*float64(time.Second)), spacePollMin)
+	seconds := min(float64(last.Limit-last.Used)/spacePollStep, spacePollLongest.Seconds())
+	return max(time.Duration(seconds*float64(time.Second)), spacePollShortest)
 }
 
 // add records a reading and reports whether the run must stop. It keeps room for the

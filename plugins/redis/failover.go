@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/redis/rueidis"
 	"golang.org/x/sync/singleflight"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -78,7 +77,7 @@ func (s *store) findPrimary() error {
 
 func (s *store) isPrimary(ctx context.Context, endpoint string) bool {
 	var n node
-	return s.visit(ctx, endpoint, func(client rueidis.Client) error { return n.hello(client) }) == nil && n.primary
+	return s.visit(ctx, endpoint, n.hello) == nil && n.primary
 }
 
 // follow directs new connections to a primary, and closes the shared ones to its predecessor.

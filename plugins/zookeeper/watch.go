@@ -116,14 +116,6 @@ func (w *watch) touched(e zk.Event) {
 	w.signal()
 }
 
-// touchAll has everything read again.
-func (w *watch) touchAll() {
-	w.mu.Lock()
-	w.all = true
-	w.mu.Unlock()
-	w.signal()
-}
-
 func (w *watch) signal() {
 	select {
 	case w.wake <- struct{}{}:
