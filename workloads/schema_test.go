@@ -127,6 +127,7 @@ func TestSchemaRefuses(t *testing.T) {
 		"transactions of what":    {"transaction: 5, ", ""},
 		"some fill":               {"fill: true", "fill: true, active: 2"},
 		"fill of other":           {"{create: 1}", "{put: 1}"},
+		"auto when measured":      {"for: 1m30s", "for: auto"},
 		"only warm-up":            {measured, ""},
 		"no such fault":           {"do: kill", "do: burn"},
 		"a fault of the whole":    {"{do: stop, to: 3, every: 4s}", "{do: compact, to: 3, every: 4s}"},

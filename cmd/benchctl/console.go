@@ -142,7 +142,10 @@ func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64
 	defer p.mu.Unlock()
 	elapsed := time.Since(p.at)
 	of := ""
-	if phase.For > 0 {
+	switch {
+	case phase.Auto != nil:
+		of = " of at most " + format.ExactDuration(phase.For)
+	case phase.For > 0:
 		of = " of " + format.ExactDuration(phase.For)
 	}
 	apart := ""

@@ -22,14 +22,14 @@ import (
 // the load, for the expected duration of a plan.
 const perRun = time.Second
 
-// expected is how long runs will take, as far as their phases say.
-func expected(runs []experiment.Run) time.Duration {
-	var total time.Duration
+// expected is how long runs will take, as far as their phases say, if every automatic warm-up
+// ends at its minimum, and at its maximum.
+func expected(runs []experiment.Run) (least, most time.Duration) {
 	for _, run := range runs {
 		timed, _ := run.Load().Duration()
-		total += timed + perRun
+		least, most = least+run.Load().Shortest()+perRun, most+timed+perRun
 	}
-	return total.Round(time.Second)
+	return least.Round(time.Second), most.Round(time.Second)
 }
 
 // lasting says how long runs of a plan will take. How long a phase does that ends by a count
@@ -39,7 +39,11 @@ func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 	if atMost(plan) == "" && slices.ContainsFunc(runs, func(run experiment.Run) bool { _, others := run.Load().Duration(); return others }) {
 		word = "at least"
 	}
-	return word + " " + format.ExactDuration(expected(runs))
+	least, most := expected(runs)
+	if least < most {
+		return fmt.Sprintf("%s %s (%s if no warm-up settles)", word, format.ExactDuration(least), format.ExactDuration(most))
+	}
+	return word + " " + format.ExactDuration(least)
 }
 
 // printPlan prints the runs of a plan that are to be executed. resumed is the
@@ -53,9 +57,13 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	if asJSON {
+		least, most := expected(runs)
 		document := report.Plan{
 			Version: report.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
-			Seed: plan.Seed, ExpectedSeconds: expected(runs).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
+			Seed: plan.Seed, ExpectedSeconds: least.Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
+		}
+		if least < most {
+			document.LongestSeconds = most.Seconds()
 		}
 		if known {
 			document.Foresight = &foreseen

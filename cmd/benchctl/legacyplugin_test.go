@@ -98,7 +98,7 @@ func (legacyServer) Proceed(context.Context, *driverpb.ProceedRequest) (*driverp
 // Describe has watch_coalesces, which the guarantees do not.
 func (s legacyServer) Describe(context.Context, *driverpb.DescribeRequest) (*driverpb.DescribeReply, error) {
 	description := protocol.Describe(s.driver)
-	description.WatchCoalesces = true
+	description.WatchCoalesces, description.AutoWarmUp = true, false
 	document, err := json.Marshal(description)
 	return &driverpb.DescribeReply{DescriptionJson: document}, err
 }

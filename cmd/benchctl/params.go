@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/workload"
@@ -21,9 +20,9 @@ type param struct {
 // applyParams sets the values of parameters in all workloads.
 func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string) bool) error {
 	f.given = map[string]param{}
-	for name, d := range map[string]time.Duration{"duration": f.duration, "warmup": f.warmup} {
+	for name, value := range map[string]string{"duration": f.duration.String(), "warmup": f.warmup} {
 		if given(name) {
-			f.given[name] = param{"--" + name, []string{d.String()}}
+			f.given[name] = param{"--" + name, []string{value}}
 		}
 	}
 	if given("fault") {

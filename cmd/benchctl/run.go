@@ -36,7 +36,7 @@ type runFlags struct {
 	seed         uint64
 	reads        string
 	duration     time.Duration
-	warmup       time.Duration
+	warmup       string
 	timeout      time.Duration
 	ready        time.Duration
 	verify       string
@@ -166,7 +166,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringVar(&f.reads, "reads", string(setup.Reads[0]), "`CONSISTENCY` of reads: linearizable, sequential or stale")
 	flags.StringArrayVar(&f.labels, "label", nil, "a label of the runs, `key=value`; may be repeated")
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`D`")
-	flags.DurationVar(&f.warmup, "warmup", 0, "short for --param warmup=`D`")
+	flags.StringVar(&f.warmup, "warmup", "", "short for --param warmup=`D`; auto or auto:MIN-MAX warms up until performance is steady")
 	flags.DurationVar(&f.timeout, "timeout", defaults.Timeout, "`D` after which an operation counts as failed")
 	flags.DurationVar(&f.ready, "ready-timeout", defaults.ReadyTimeout, "`D` after which a node that does not serve fails the run")
 	flags.StringVar(&f.verify, "verify", string(defaults.Verify), "`HOW` much of what stores acknowledge is checked: none, read-back or linearizable")

@@ -228,6 +228,7 @@ func (i *inspector) begin(e *driverpb.PhaseStarted) error {
 // its mix, what they are made of, and the create of a thread that has no key left
 // where others of the mix make some.
 func executed(stage load.Stage) (ops [256]bool) {
+	ops[sample.OpDelete] = stage.Auto != nil // see load.Generator
 	for _, share := range stage.Mix {
 		ops[share.Op] = true
 		ops[sample.OpCreate] = ops[sample.OpCreate] || share.Op.Target() == sample.TargetNewKey
@@ -321,7 +322,7 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 }
 
 // kinds are those that an incident may have. Events of nodes are benchctl's own.
-var kinds = regexp.MustCompile(`^(session|search|space)-[a-z-]{1,40}$`)
+var kinds = regexp.MustCompile(`^(session|search|space|warm-up)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
 	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+1) {

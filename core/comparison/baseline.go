@@ -99,6 +99,7 @@ func (m Measured) moved(by int64) Measured {
 	}
 	m.Verified, m.Offered, m.Costs = renumbered(m.Verified, by), renumbered(m.Offered, by), renumbered(m.Costs, by)
 	m.Environments, m.Sampled = renumbered(m.Environments, by), renumbered(m.Sampled, by)
+	m.Unsettled = renumbered(m.Unsettled, by)
 	for id, e := range m.Environments {
 		e.ID = id
 		m.Environments[id] = e
@@ -119,7 +120,7 @@ func (m Measured) with(more Measured) Measured {
 	m.Runs, m.Summaries, m.Failures = append(m.Runs, more.Runs...), append(m.Summaries, more.Summaries...), append(m.Failures, more.Failures...)
 	m.Faults, m.Damaged = append(m.Faults, more.Faults...), append(m.Damaged, more.Damaged...)
 	m.Verified, m.Offered, m.Costs = joined(m.Verified, more.Verified), joined(m.Offered, more.Offered), joined(m.Costs, more.Costs)
-	m.Sampled = joined(m.Sampled, more.Sampled)
+	m.Sampled, m.Unsettled = joined(m.Sampled, more.Sampled), joined(m.Unsettled, more.Unsettled)
 	m.Environments, m.Definitions = joined(m.Environments, more.Environments), joined(m.Definitions, more.Definitions)
 	return m
 }

@@ -150,6 +150,7 @@ type Measured struct {
 	Runs         []record.Run // the selected ones
 	Verified     map[int64]record.Result
 	Sampled      map[int64]record.Coverage       // runs in which read-back checked only a sample
+	Unsettled    map[int64]bool                  // runs that were not measured at steady state
 	Summaries    []record.Summary                // those of one run need not stand together
 	Failures     []record.Failure                // of these runs
 	Environments map[int64]record.Environment    // all that there are
@@ -177,6 +178,7 @@ func Of(m Measured) (*Comparison, error) {
 			return nil, err
 		}
 		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
+		run.unsettled = m.Unsettled[r.ID]
 		if coverage, ok := m.Sampled[r.ID]; ok {
 			run.sample = &coverage
 		}
@@ -235,7 +237,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		load := loads[i]
 		load.selected = g.Rows
-		load.LeftOut, load.Warnings = left, append(load.Warnings, left...)
+		load.LeftOut, load.Warnings = left, slices.Concat(unsettled(load), load.Warnings, left)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true

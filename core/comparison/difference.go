@@ -30,7 +30,9 @@ type Side struct {
 	Name   string `json:"side"`
 	Runs   int    `json:"runs"`
 	Blocks int    `json:"blocks,omitempty"` // that it has in common with the first side
-	runs   []*Run
+	// Unsettled counts the runs that were not measured at steady state.
+	Unsettled int `json:"unsettled_runs,omitempty"`
+	runs      []*Run
 }
 
 // Table is one metric of all sides.
@@ -113,7 +115,7 @@ func tabulate(l *Workload, sides []*Side, asked []string) *Differences {
 		for _, r := range s.runs {
 			at[r] = i
 		}
-		s.Runs = len(s.runs)
+		s.Runs, s.Unsettled = len(s.runs), countUnsettled(s.runs)
 	}
 	var rows []sided
 	for _, r := range l.Rows {

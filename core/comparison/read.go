@@ -319,6 +319,9 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	if m.Faults, err = from.Faults(ctx, ids...); err != nil {
 		return err
 	}
+	if err := m.readUnsettled(ctx, from, ids); err != nil {
+		return err
+	}
 	if needs.Costs {
 		if m.Costs, err = costs(ctx, from, ids); err != nil {
 			return err

@@ -35,6 +35,7 @@ type Run struct {
 	sample     *record.Coverage       // nil unless read-back checked only a sample
 	costs      map[string]record.Cost // by phase
 	offered    map[string]record.Offered
+	unsettled  bool     // it was not measured at steady state
 	timedOut   []string // the phases in which operations timed out
 }
 

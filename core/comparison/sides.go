@@ -94,9 +94,11 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 			c.lacks(l.Ref(), l.LeftOut)
 		}
 	}
+	pins := c.versionsToPin(side)
 	if len(all) == 0 {
-		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, c.workloadsOf(side))
+		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(append([]string{c.workloadsOf(side)}, pins...), "; "))
 	}
+	c.Absent = append(c.Absent, pins...)
 	c.noteAbsent(all, sidesOf, nil)
 	return all, nil
 }

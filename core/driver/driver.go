@@ -187,6 +187,16 @@ type Info struct {
 	// WatchCoalesces declares Guarantees.WatchCoalesces for every setup. It is part
 	// of the plugin's description, which is available without a setup.
 	WatchCoalesces bool
+	// MinWarmUp is for servers that are compiled just in time.
+	MinWarmUp WarmUp
+}
+
+// WarmUp is the least load after which a freshly deployed cluster can be at its full speed.
+// An automatic warm-up does not end before both minimums are reached, however steady
+// performance looks.
+type WarmUp struct {
+	Time time.Duration `json:"time_ns,omitempty"`
+	Ops  int64         `json:"ops,omitempty"` // successful operations of all threads together
 }
 
 // A Versioner is a store that knows what its servers run.

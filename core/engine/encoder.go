@@ -27,6 +27,7 @@ type encoder struct {
 	outbox  *Outbox
 	phase   int
 	observe func([]sample.Sample) // sees all samples of a phase, and keeps none; nil: nobody does
+	looked  func(now time.Time)   // is called after each pass over the rings; may be nil
 	still   *standstills          // looks when nothing goes on; nil: it does not matter in this phase
 	sent    []int64               // by thread, samples of this phase
 	flushed []time.Time           // by thread, when its last chunk was sent
@@ -69,6 +70,9 @@ func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 			if err := e.encode(thread, ring, due, now); err != nil {
 				return 0, err
 			}
+		}
+		if e.looked != nil {
+			e.looked(now)
 		}
 	}
 	var total int64

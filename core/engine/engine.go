@@ -322,6 +322,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 			e.hops.begin(encoder)
 		}
 	}
+	warming := e.watchWarmUp(phase, encoder, func() { meeting.end(phase, &stop) })
 	stopProgress := e.progress(index)
 	defer stopProgress()
 	tell := e.onTheMoment(ctx, index, &stop)
@@ -353,6 +354,11 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	if len(e.hung) == 0 {
 		for _, l := range loops {
 			ended.unstarted += l.unstarted
+		}
+	}
+	if ctx.Err() == nil {
+		if err := warming.report(e.outbox, ended.at); err != nil {
+			return ending{}, err
 		}
 	}
 	if ended.failed, err = e.failed(index, stage.Name); err != nil {

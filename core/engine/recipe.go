@@ -21,6 +21,7 @@ type meeting struct {
 	threads   int          // that take part
 	resigned  atomic.Int64 // when the last leader began to resign, in nanoseconds from the run's zero
 	lastRound atomic.Int64 // of the barrier, after which all threads end the phase; 0: not known
+	ending    atomic.Bool  // the phase is to end before its time
 
 	nativeLock, nativeElection bool       // use the driver's, if it has one
 	exclusion                  *exclusion // nil: it is not verified
@@ -52,11 +53,21 @@ func (e *engine) verifyExclusion(index int) error {
 // whether it was the last. A thread that comes late cannot end the phase at
 // once: others may wait for it in the next round, though in none beyond.
 func (m *meeting) lastRoundDone(round int64, over bool) bool {
-	if over {
+	if over || m.ending.Load() {
 		m.lastRound.CompareAndSwap(0, round+1)
 	}
 	last := m.lastRound.Load()
 	return last != 0 && round >= last
+}
+
+// end ends a phase before its time. At a barrier all threads first agree on a last round,
+// because one that stopped at once would leave the others waiting.
+func (m *meeting) end(p load.Phase, stop *atomic.Bool) {
+	if meets(p) {
+		m.ending.Store(true)
+		return
+	}
+	stop.Store(true)
 }
 
 // meets reports whether the threads of a phase wait for each other in every

@@ -47,7 +47,7 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			}
 		}
 		ended, err := e.phase(ctx, i, stage, phase, encoder)
-		encoder.observe = nil
+		encoder.observe, encoder.looked = nil, nil
 		if err != nil {
 			return total, err
 		}

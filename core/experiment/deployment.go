@@ -21,6 +21,8 @@ type deployment struct {
 	generators []loadGenerator
 	cluster    Cluster // nil: nothing is deployed
 	links      *links  // of the network that all of it lives on; nil: there is none
+	// warmed has the workloads whose automatic warm-up the cluster has been through.
+	warmed map[string]bool
 
 	mu      sync.Mutex
 	report  func(node.Event) // of the run that is served; nil: none is

@@ -19,7 +19,7 @@ type Observer interface {
 // RunObserver is told how the run that is under way goes.
 type RunObserver interface {
 	Doing(what string)
-	Left(what string) // in a cluster that is not ours, and could not be removed
+	Left(what string) // a line that stays: data left in an external cluster, or the outcome of a warm-up
 	PhaseStarted(phase load.Phase)
 	Progress(phase load.Phase, at time.Duration, ops, failures int64)
 }

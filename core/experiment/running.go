@@ -72,6 +72,7 @@ func (r *running) begin(ctx context.Context, experiment int64) (p prepared, fail
 		d.serve(r.nodeEvent)
 		p, err = r.execution.prepare(ctx, r.run, d)
 		p.warn(replaced)
+		r.run = p.run // with its warm-up fitted
 	}
 	var fault *runFault
 	if errors.As(err, &fault) && ctx.Err() == nil {

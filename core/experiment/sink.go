@@ -103,6 +103,9 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	closed := p.Rate == 0 && p.Active == 0 && !p.Faulty // else something other than time has decided how fast it is
 	if !p.Warmup && closed && s.trend.rising(at, samples) {
 		s.warnf("%s on %s, %s: still getting faster while it was measured; a longer warm-up shows what it comes to", p.Name, s.run.Store, count(s.run.Nodes, "node"))
+		if err := s.writer.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + p.Name}); err != nil {
+			return err
+		}
 	}
 	return s.writer.PhaseEnded(phase, at, samples, unstarted)
 }
@@ -157,6 +160,7 @@ func (s *sink) Incident(at time.Duration, i driver.Incident) error {
 	if i.Kind == protocol.SpaceLeft {
 		s.observer.Left(fmt.Sprintf("%s: %s", s.run, i.Detail))
 	}
+	s.warmedUp(i)
 	return s.writer.Event(record.Event{At: at, Kind: string(i.Kind), Node: i.Node, Detail: i.Detail})
 }
 

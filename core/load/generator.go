@@ -2,6 +2,7 @@ package load
 
 import (
 	"fmt"
+	"math"
 	"math/rand/v2"
 
 	"github.com/benchctl/benchctl/core/sample"
@@ -25,6 +26,7 @@ type Generator struct {
 	creates    bool
 	fill       bool
 	filled     int64
+	mostKeys   int64 // of its own that the thread may have
 
 	keys           *keySpace
 	warmup, steady keySpace
@@ -85,6 +87,10 @@ func (g *Generator) StartPhase(index int) {
 		g.keys = &g.warmup
 	}
 	g.keys.rewind()
+	g.mostKeys = math.MaxInt64
+	if phase.Auto != nil {
+		g.mostKeys = g.keys.next - g.keys.head + int64(max(warmUpKeys, 2*phase.KeysPerTransaction))
+	}
 	g.phase, g.rounds = index, 0
 	g.transaction.keys = g.transaction.keys[:phase.KeysPerTransaction]
 }
@@ -96,6 +102,7 @@ func (g *Generator) Follow(other *Generator) {
 	g.steady.head, g.steady.next, g.steady.cursor = other.steady.head, other.steady.next, other.steady.cursor
 	g.warmup.head, g.warmup.next, g.warmup.cursor = other.warmup.head, other.warmup.next, other.warmup.cursor
 	g.filled, g.expires, g.rounds, g.writes = other.filled, other.expires, other.rounds, other.writes
+	g.mostKeys = other.mostKeys
 }
 
 // Next chooses the next operation. It returns false when the phase has no key
@@ -135,14 +142,14 @@ func (g *Generator) next() (sample.Op, bool) {
 	found := true
 	switch op.Target() {
 	case sample.TargetNewKey:
-		g.add()
+		op = g.addOrDelete(op)
 	case sample.TargetKey:
 		found = g.pick()
 	case sample.TargetAnyKey:
 		if g.keys.shared > 0 {
 			found = g.pick()
 		} else {
-			g.add()
+			op = g.addOrDelete(op)
 		}
 	case sample.TargetOldestKey:
 		found = g.remove()
@@ -180,6 +187,16 @@ func (g *Generator) name(number int64) { g.key = g.keys.appendName(g.key[:0], nu
 func (g *Generator) add() {
 	g.adds = true
 	g.name(g.keys.add())
+}
+
+// addOrDelete chooses a new key for op, or a delete if the thread may have no more keys.
+func (g *Generator) addOrDelete(op sample.Op) sample.Op {
+	if g.keys.next-g.keys.head >= g.mostKeys {
+		g.remove()
+		return sample.OpDelete
+	}
+	g.add()
+	return op
 }
 
 func (g *Generator) pick() bool {

@@ -51,7 +51,7 @@ func (l *Load) Watchers() int {
 
 // Duration returns how long the phases that are bounded by time last together,
 // and whether there are others. A search lasts as long as all the rates that
-// it tries.
+// it tries, and an automatic warm-up as its maximum.
 func (l *Load) Duration() (total time.Duration, others bool) {
 	for _, phase := range l.Phases {
 		total += phase.Duration()

@@ -16,6 +16,9 @@ type Phase struct {
 	Ops    int64         `json:"ops,omitempty"`    // ends after so many operations of each thread
 	Fill   bool          `json:"fill,omitempty"`   // ends when every key of the shared space was created
 
+	// Auto ends a warm-up before For once performance is steady; nil: it does not.
+	Auto *Auto `json:"auto,omitempty"`
+
 	// A closed loop pauses for Think between two operations of a thread. With a
 	// Rate the loop is open: operations start when they arrive.
 	Think    time.Duration `json:"think_ns,omitempty"`
@@ -58,6 +61,7 @@ func (p Phase) Breach(l *Load) *Breach {
 		rule(ends == 1 && p.For >= 0 && p.Ops >= 0, "", "exactly one of for, ops and fill must end it"),
 		breachOfMix(p.Mix),
 		p.breachOfPace(),
+		p.breachOfAuto(),
 		rule(!p.Fill || shared, "", "fill creates the keys of a shared space, and this workload's space is %s", space),
 		rule(!p.Fill || len(p.Mix) == 1 && p.Mix[0].Op == sample.OpCreate, "mix", "fill only creates keys: its mix can only be {create: 1}"),
 		p.breachOfOps(space),

@@ -155,7 +155,9 @@ func durations(run record.Run, archived []record.Workload) map[string]time.Durat
 	}
 	lasts := map[string]time.Duration{}
 	for _, p := range bound.Phases {
-		lasts[p.Name] = p.Duration()
+		if p.Auto == nil {
+			lasts[p.Name] = p.Duration()
+		}
 	}
 	return lasts
 }

@@ -28,6 +28,10 @@ type Description struct {
 	// KeyChoices lists the key distributions that the plugin's engine implements. Plugins
 	// of earlier releases omit it, and lack load.ChooseScrambledZipfian.
 	KeyChoices []load.Choice `json:"key_choices,omitempty"`
+	// AutoWarmUp says that the plugin's engine implements load.Auto. Plugins of earlier
+	// releases omit it.
+	AutoWarmUp bool          `json:"auto_warm_up,omitempty"`
+	MinWarmUp  driver.WarmUp `json:"min_warm_up,omitzero"`
 	// Unsupported lists the features that the plugin does not implement. A plugin
 	// does not send it: client.Describe finds them.
 	Unsupported []Feature `json:"unsupported,omitempty"`
@@ -65,6 +69,8 @@ func Describe(d driver.Driver) Description {
 		Options:         append([]driver.Option{}, info.Options...),
 		WatchCoalesces:  info.WatchCoalesces,
 		KeyChoices:      load.Choices,
+		AutoWarmUp:      true,
+		MinWarmUp:       info.MinWarmUp,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

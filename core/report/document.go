@@ -56,8 +56,9 @@ type Plan struct {
 	Experiment      int64   `json:"experiment,omitempty"` // that is resumed
 	Workload        string  `json:"workload"`             // or several, with ", " between them
 	Seed            uint64  `json:"seed"`
-	ExpectedSeconds float64 `json:"expected_seconds"` // of phases that time ends, and a second a run for the rest
-	Runs            any     `json:"runs"`             // in their order
+	ExpectedSeconds float64 `json:"expected_seconds"`          // of phases that time ends, and a second a run for the rest
+	LongestSeconds  float64 `json:"longest_seconds,omitempty"` // the same if every automatic warm-up runs to its maximum
+	Runs            any     `json:"runs"`                      // in their order
 
 	// Faults are what their stores are to suffer, in words: a line for each phase that differs.
 	Faults []string `json:"faults,omitempty"`

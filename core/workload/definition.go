@@ -190,6 +190,10 @@ func (t ParamType) canonical(text string) (string, error) {
 		}
 		return strconv.FormatFloat(x, 'g', -1, 64), nil
 	case ParamDuration:
+		if isAuto(text) { // binding rejects it anywhere but in the for of a warm-up
+			bounds, err := parseAuto(text)
+			return bounds.String(), err
+		}
 		d, err := time.ParseDuration(text)
 		if err != nil {
 			return "", fmt.Errorf("%q is no duration such as 500ms, 10s or 2m", text)

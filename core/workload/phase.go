@@ -114,7 +114,7 @@ func (p *reading) oneEnd(phase phaseDefinition) {
 func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	phase := load.Phase{Name: p.name, Warmup: p.warmup, Fill: p.fill, Mix: b.mix(p)}
 	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return contends(s.Op) })
-	phase.For = b.duration(p.fields, "for")
+	b.length(p.fields, &phase)
 	if f := p.fields["for"]; f.given && phase.For <= 0 {
 		b.fail(f.place, "%s: a phase of %v can never be measured: give it a duration above 0", b.what("for", f), phase.For)
 	}

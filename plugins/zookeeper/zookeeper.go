@@ -44,6 +44,9 @@ func (zookeeper) Info() driver.Info {
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
 		WatchCoalesces: true, // see Guarantees
+		// HotSpot optimises a method after about 15,000 calls, and each kind of request has
+		// methods of its own. The compiler then needs time too, as it runs in the background.
+		MinWarmUp: driver.WarmUp{Time: 15 * time.Second, Ops: 50_000},
 	}
 }
 

@@ -1,0 +1,63 @@
+package comparison
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// SteadySource is a Source that knows which runs were not measured at steady state.
+type SteadySource interface {
+	Unsettled(ctx context.Context, ids ...int64) (map[int64]bool, error)
+}
+
+func (m *Measured) readUnsettled(ctx context.Context, from Source, ids []int64) (err error) {
+	if s, ok := from.(SteadySource); ok {
+		m.Unsettled, err = s.Unsettled(ctx, ids...)
+	}
+	return err
+}
+
+func countUnsettled(runs []*Run) (n int) {
+	for _, r := range runs {
+		if r.unsettled {
+			n++
+		}
+	}
+	return n
+}
+
+// unsettled warns of the series of a workload that have runs which had not reached steady state.
+func unsettled(l *Workload) []string {
+	if countUnsettled(l.Runs) == 0 {
+		return nil
+	}
+	var series []string
+	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
+		if n := countUnsettled(g.Rows); n > 0 {
+			series = append(series, fmt.Sprintf("%s (%s of %s)", selection.Name(l.Keys, g.Values), format.Integer(n), format.Count(len(g.Rows), "run")))
+		}
+	}
+	return []string{"not at steady state, so results and verdicts may change with a longer warm-up: " + few(series, "; ")}
+}
+
+// versionsToPin says which versions to run where the baseline has only other versions of a
+// workload than the second side.
+func (c *Comparison) versionsToPin(side func(run int64) int) (hints []string) {
+	has := func(l *Workload, of int) bool {
+		return slices.ContainsFunc(l.Runs, func(r *Run) bool { return side(r.ID) == of })
+	}
+	for _, old := range c.Workloads {
+		other := slices.IndexFunc(c.Workloads, func(l *Workload) bool {
+			return l.Name == old.Name && l.Version != old.Version && !has(l, 0)
+		})
+		if other >= 0 && !has(old, 1) {
+			hints = append(hints, fmt.Sprintf("the baseline ran version %d of %s, not %d: pin it with `benchctl run %s@%d`",
+				old.Version, old.Name, c.Workloads[other].Version, old.Name, old.Version))
+		}
+	}
+	return hints
+}

@@ -1,0 +1,52 @@
+package engine
+
+import (
+	"math"
+	"time"
+)
+
+// The steady-state test fits a line to the latest speeds. It is an equivalence test: the
+// absence of a significant slope is not enough, because noise would then hide a slow climb.
+const (
+	steadyGain   = 0.03 // the most that the line may rise, as a fraction of the mean
+	steadyBound  = 0.10 // the same, with one standard error added
+	steadyDrop   = 0.20 // a significant fall beyond this is a disturbance, which could mask a climb
+	steadyPoints = 8    // the fewest windows that a line is fitted to
+
+	steadyWindow  = 250 * time.Millisecond
+	steadyShort   = 16 // windows that are examined early in a warm-up
+	steadyLong    = 60 // and at most, so that an early climb is forgotten
+	finestWindow  = 10 * time.Millisecond
+	steadyForgets = 3 // the first third of the windows is left out in between
+)
+
+// slope is a line fitted to the speeds of consecutive windows.
+type slope struct {
+	gain    float64 // from the first window to the last, as a fraction of the mean
+	err     float64 // standard error of gain; infinite if too few windows have a speed
+	windows int
+}
+
+// latestSlope fits a line to the end of a series. A window without operations has the speed 0,
+// and is left out.
+func latestSlope(speeds []float64) slope {
+	n := min(max(len(speeds)-len(speeds)/steadyForgets, steadyShort), steadyLong, len(speeds))
+	var count, sumX, sumY, sumXX, sumXY, sumYY float64
+	for i, y := range speeds[len(speeds)-n:] {
+		if x := float64(i) / float64(n); y > 0 {
+			count, sumX, sumY = count+1, sumX+x, sumY+y
+			sumXX, sumXY, sumYY = sumXX+x*x, sumXY+x*y, sumYY+y*y
+		}
+	}
+	if count < steadyPoints {
+		return slope{err: math.Inf(1), windows: n}
+	}
+	xx, xy, yy := sumXX-sumX*sumX/count, sumXY-sumX*sumY/count, sumYY-sumY*sumY/count
+	residual, mean := max(yy-xy*xy/xx, 0)/(count-2), sumY/count
+	return slope{gain: xy / xx / mean, err: math.Sqrt(residual/xx) / mean, windows: n}
+}
+
+// steady reports whether the series has stopped improving.
+func (s slope) steady() bool {
+	return s.gain <= steadyGain && s.gain+s.err <= steadyBound && s.gain >= -max(steadyDrop, 2*s.err)
+}

@@ -1,0 +1,118 @@
+package engine
+
+import (
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// simulate feeds a warm-up with one sample a window, whose speed follows a curve over seconds
+// with noise. Each value of the noise keeps a part of the last one. It returns when the warm-up
+// ended.
+func simulate(seed uint64, auto load.Auto, curve func(float64) float64, noise, keeps float64) (*warmUp, time.Duration) {
+	random := rand.New(rand.NewPCG(seed, 30))
+	ended := false
+	w := &warmUp{Auto: auto, width: steadyWindow, weight: 1, end: func() { ended = true }}
+	off := random.NormFloat64()
+	var at time.Duration
+	for ; !ended && at < load.WarmUpMost; at += steadyWindow {
+		off = keeps*off + math.Sqrt(1-keeps*keeps)*random.NormFloat64()
+		latency := int64(1e9 / (curve(at.Seconds()) * math.Exp(noise*off)))
+		w.observe([]sample.Sample{{Start: int64(at), Latency: latency, Op: sample.OpSet}})
+		w.advance(at + steadyWindow)
+	}
+	return w, at
+}
+
+func TestSteadyStateDetection(t *testing.T) {
+	const trials, s = 300, time.Second
+	flat := func(float64) float64 { return 2000 }
+	// ZooKeeper on two cores went from 1,190 to 3,840 operations a second in 24 s.
+	zooKeeper := func(at float64) float64 { return 1190 + (3840-1190)*min(at, 24)/24 }
+	usual, compiled := load.Auto{Least: load.WarmUpLeast}, load.Auto{Least: 15 * s}
+	for _, c := range []struct {
+		name         string
+		auto         load.Auto
+		curve        func(float64) float64
+		noise, keeps float64
+		early, late  time.Duration // all but a fraction of the warm-ups end between these
+		fraction     float64
+	}{
+		{"flat and quiet", usual, flat, 0.02, 0, 4 * s, 5 * s, 0.02},
+		{"flat with 10 % noise", usual, flat, 0.1, 0, 4 * s, 8 * s, 0.1},
+		{"flat with correlated noise", usual, flat, 0.1, 0.7, 4 * s, 9 * s, 0.1},
+		{"a slow first second", usual, func(at float64) float64 { return 1000 + 1000*min(at, 1) }, 0.05, 0, 4 * s, 8 * s, 0.05},
+		{"ZooKeeper with 10 % noise", usual, zooKeeper, 0.1, 0, 24 * s, 50 * s, 0.04},
+		{"ZooKeeper with correlated noise and its minimum", compiled, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.02},
+		{"a climb of 2 % a second", usual, func(at float64) float64 { return 1000 * math.Pow(1.02, min(at, 30)) }, 0.01, 0, 30 * s, 50 * s, 0.01},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			var ends []time.Duration
+			outside := 0
+			for seed := range uint64(trials) {
+				_, at := simulate(seed, c.auto, c.curve, c.noise, c.keeps)
+				if ends = append(ends, at); at < c.early || at > c.late {
+					outside++
+				}
+			}
+			slices.Sort(ends)
+			t.Logf("median %v, 90th percentile %v, %d of %d outside", ends[trials/2], ends[trials*9/10], outside, trials)
+			if float64(outside) > c.fraction*trials {
+				t.Errorf("%d of %d warm-ups ended outside %v to %v", outside, trials, c.early, c.late)
+			}
+		})
+	}
+}
+
+func TestTheOutcomeOfAWarmUp(t *testing.T) {
+	flat := func(float64) float64 { return 2000 }
+	for _, c := range []struct {
+		auto         load.Auto
+		curve        func(float64) float64
+		kind, detail string
+		ends         time.Duration
+	}{
+		{load.Auto{Least: 4 * time.Second, Ops: 40}, flat, record.WarmUpSteady, "speed changed by", 10 * time.Second},
+		{load.Auto{Least: 4 * time.Second, Ops: 1000}, flat, record.WarmUpNotSteady, "needs 1,000 operations to warm up, and got 360", load.WarmUpMost},
+		{load.Auto{Least: time.Hour}, flat, record.WarmUpNotSteady, "the minimum is", load.WarmUpMost},
+		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "speed changed by +29 %", load.WarmUpMost},
+	} {
+		w, at := simulate(1, c.auto, c.curve, 0, 0)
+		if got := w.outcome(at); at != c.ends || string(got.Kind) != c.kind || !strings.Contains(got.Detail, c.detail) {
+			t.Errorf("%+v ended at %v with %+v, want %v, %s and %q", c.auto, at, got, c.ends, c.kind, c.detail)
+		}
+	}
+}
+
+func TestAWarmUpDoesNotWaitForOperationsThatCannotArrive(t *testing.T) {
+	e := &engine{}
+	e.Threads, e.own.Threads = 2, 2
+	for rate, wantEnded := range map[float64]bool{4: true, 400: false} {
+		ended := false
+		phase := load.Phase{For: time.Minute, Rate: rate, Auto: &load.Auto{Least: 4 * time.Second, Ops: 1000}}
+		w := e.watchWarmUp(phase, &encoder{}, func() { ended = true })
+		for at := time.Duration(0); at < phase.Auto.Least; at += steadyWindow {
+			w.observe([]sample.Sample{{Start: int64(at), Latency: 1000, Op: sample.OpSet}})
+		}
+		if got := w.outcome(phase.Auto.Least); ended != wantEnded || got.Kind != record.WarmUpNotSteady {
+			t.Errorf("at %g a second: ended %t with %+v", rate, ended, got)
+		}
+	}
+}
+
+func TestAWarmUpThatOnlyFailsEndsAtItsMinimum(t *testing.T) {
+	ended := false
+	w := &warmUp{Auto: load.Auto{Least: time.Second}, width: steadyWindow, weight: 1, end: func() { ended = true }}
+	w.observe([]sample.Sample{{Latency: 1, Op: sample.OpSet, Status: sample.Timeout}})
+	w.advance(time.Second)
+	if got := w.outcome(time.Second); !ended || got.Kind != record.WarmUpNotSteady || !strings.HasSuffix(got.Detail, "no operation succeeded") {
+		t.Errorf("ended: %t, %+v", ended, got)
+	}
+}

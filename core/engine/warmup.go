@@ -1,0 +1,135 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// observedWithin is how long after its end an operation has reached the encoder's observer.
+const observedWithin = chunkAge + 2*aheadLasts
+
+// warmUp decides when an automatic warm-up ends. It sees the samples in the encoder's
+// goroutine, so the threads do no work for it.
+//
+// The speed of a window is the reciprocal of its mean service time. In a closed loop that is
+// proportional to throughput, and in an open loop, whose throughput is fixed, it still shows
+// the store getting faster.
+type warmUp struct {
+	load.Auto
+	began  time.Duration // from the run's zero
+	width  time.Duration // of a window
+	weight float64       // active threads of the run, for each active one of this load generator
+	end    func()        // ends the phase
+	slow   bool          // the rate is too low to reach Ops within the maximum
+
+	windows   []window
+	speeds    []float64 // of the windows that are complete
+	succeeded int64
+	failed    int64
+	slope     slope
+	steady    bool
+}
+
+// window sums up the operations that ended in one interval.
+type window struct{ ops, latency int64 }
+
+// watchWarmUp has the encoder end an automatic warm-up that has just begun, by calling end. Among
+// several load generators the first decides, and the coordinator passes the end on to the
+// others. It returns nil if there is nothing to decide.
+func (e *engine) watchWarmUp(phase load.Phase, encoder *encoder, end func()) *warmUp {
+	if phase.Auto == nil || e.own.First > 0 {
+		return nil
+	}
+	active := min(cmp.Or(phase.Active, e.Threads), e.Threads)
+	w := &warmUp{
+		Auto: *phase.Auto, began: e.began, end: end,
+		width:  min(max(phase.Auto.Least/steadyShort, finestWindow), steadyWindow),
+		weight: float64(active) / float64(min(active, e.own.Threads)),
+		slow:   phase.Rate > 0 && phase.Offered(e.Threads)*phase.For.Seconds() < float64(phase.Auto.Ops),
+		slope:  latestSlope(nil),
+	}
+	encoder.observe = w.observe
+	encoder.looked = func(now time.Time) { w.advance(now.Sub(e.zero) - observedWithin) }
+	return w
+}
+
+func (w *warmUp) observe(samples []sample.Sample) {
+	for i := range samples {
+		s := &samples[i]
+		switch {
+		case s.Op == sample.OpWatch:
+		case s.Status == sample.OK:
+			w.succeeded++
+		default:
+			w.failed++
+		}
+		at := int(max(time.Duration(s.End())-w.began, 0) / w.width)
+		for at >= len(w.windows) {
+			w.windows = append(w.windows, window{})
+		}
+		w.windows[at].ops++
+		w.windows[at].latency += s.Latency
+	}
+}
+
+// advance judges each window that is complete at a time of the run.
+func (w *warmUp) advance(until time.Duration) {
+	for !w.steady && w.judged()+w.width <= until-w.began {
+		speed := 0.0
+		if at := len(w.speeds); at < len(w.windows) {
+			speed = float64(w.windows[at].ops) / float64(max(w.windows[at].latency, 1))
+		}
+		w.speeds = append(w.speeds, speed)
+		w.slope = latestSlope(w.speeds)
+		if w.judged() < w.Least {
+			continue
+		}
+		w.steady = w.succeeded > 0 && w.ops() >= w.Ops && w.slope.steady()
+		hopeless := w.succeeded == 0 && w.failed > 0 || w.slow && w.slope.steady()
+		if w.steady || hopeless {
+			w.end()
+		}
+	}
+}
+
+func (w *warmUp) judged() time.Duration { return time.Duration(len(w.speeds)) * w.width }
+
+// ops estimates the successful operations of all load generators.
+func (w *warmUp) ops() int64 { return int64(float64(w.succeeded) * w.weight) }
+
+// outcome returns the event of a warm-up that ended at a time of the run.
+func (w *warmUp) outcome(at time.Duration) driver.Incident {
+	w.advance(at)
+	why := fmt.Sprintf("speed changed by %+.0f %% ± %.0f over the last %s", 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))
+	kind := driver.IncidentKind(record.WarmUpNotSteady)
+	switch {
+	case w.steady:
+		kind = record.WarmUpSteady
+	case w.succeeded == 0:
+		why = "no operation succeeded"
+	case w.ops() < w.Ops:
+		why = fmt.Sprintf("the server needs %s to warm up, and got %s", format.Count(int(w.Ops), "operation"), format.Integer(w.ops()))
+	case w.judged() < w.Least:
+		why = "the minimum is " + format.ExactDuration(w.Least)
+	case math.IsInf(w.slope.err, 0):
+		why = "too few operations to detect a trend"
+	}
+	return driver.Incident{Kind: kind, Detail: fmt.Sprintf("after %s: %s", format.Duration(at-w.began), why)}
+}
+
+// report sends the outcome of a warm-up, if there was one to decide.
+func (w *warmUp) report(outbox *Outbox, at time.Duration) error {
+	if w == nil {
+		return nil
+	}
+	return outbox.Put(protocol.Incident(at, w.outcome(at)))
+}

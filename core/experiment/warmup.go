@@ -1,0 +1,55 @@
+package experiment
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// fitWarmUp adapts the automatic warm-up of a prepared run to its plugin and its cluster.
+func (p *prepared) fitWarmUp(d *deployment) {
+	l := p.run.load
+	if !l.WarmsUpUntilSteady() {
+		return
+	}
+	// An external cluster is taken to be warm, and so is a reused one for a workload that
+	// it has warmed up with.
+	if least := p.description.MinWarmUp; p.deployed() && !d.warmed[p.run.Workload] {
+		l = l.WithMinimumWarmUp(least.Time, least.Ops)
+	}
+	if d.warmed == nil {
+		d.warmed = map[string]bool{}
+	}
+	d.warmed[p.run.Workload] = true
+	if !p.description.AutoWarmUp {
+		l = l.WithFixedWarmUp()
+		p.warn(fmt.Sprintf("plugin %s cannot detect steady state, so it warmed up for a fixed %s: rebuild it with the current SDK",
+			p.run.Store, format.ExactDuration(fixedFor(p.run.load, l))))
+	}
+	p.run.load = l
+}
+
+// fixedFor returns how long the phases last that are automatic in one load and fixed in the other.
+func fixedFor(auto, fixed *load.Load) (total time.Duration) {
+	for i, phase := range auto.Phases {
+		if phase.Auto != nil {
+			total += fixed.Phases[i].For
+		}
+	}
+	return total
+}
+
+// warmedUp shows the outcome of an automatic warm-up, and warns of one that had not settled.
+func (s *sink) warmedUp(i driver.Incident) {
+	switch i.Kind {
+	case record.WarmUpSteady:
+		s.observer.Left(fmt.Sprintf("%s: steady %s", s.run, i.Detail))
+	case record.WarmUpNotSteady:
+		s.observer.Left(fmt.Sprintf("%s: not steady %s", s.run, i.Detail))
+		s.warnf("%s: the warm-up was not steady %s", s.run, i.Detail)
+	}
+}

@@ -1,0 +1,74 @@
+package load
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// The bounds of an automatic warm-up that names none.
+const (
+	WarmUpLeast = 4 * time.Second
+	WarmUpMost  = 90 * time.Second
+)
+
+// warmUpKeys is how many keys a thread may add during an automatic warm-up. Beyond that it
+// deletes its oldest key instead, so that the amount of data does not depend on the duration.
+const warmUpKeys = 4
+
+// Auto makes a warm-up end as soon as performance is steady and both minimums are reached.
+// The phase's For is the maximum.
+type Auto struct {
+	Least time.Duration `json:"least_ns"`
+	Ops   int64         `json:"ops,omitempty"` // successful operations of all threads together
+}
+
+func (p Phase) breachOfAuto() *Breach {
+	if p.Auto == nil {
+		return nil
+	}
+	numbered := slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Numbered() })
+	return cmp.Or(
+		rule(p.Warmup, "for", "auto needs a phase with `warmup: true`: give a measured phase a duration"),
+		rule(p.For > 0 && p.Auto.Least > 0 && p.Auto.Ops >= 0, "for", "an automatic warm-up needs a minimum and a maximum above 0"),
+		rule(p.RateTo == 0 && p.ActiveTo == 0, "for", "a ramp or a search never becomes steady: give it a duration instead of auto"),
+		rule(!numbered, "for", "an automatic warm-up cannot delete sequential keys, so stores would start with different amounts of data: give it a duration"),
+	)
+}
+
+// Shortest is like Duration if every automatic warm-up ends at its minimum.
+func (l *Load) Shortest() time.Duration {
+	total, _ := l.Duration()
+	for _, p := range l.Phases {
+		if p.Auto != nil {
+			total -= max(p.For-p.Auto.Least, 0)
+		}
+	}
+	return total
+}
+
+// WarmsUpUntilSteady reports whether the load has an automatic warm-up.
+func (l *Load) WarmsUpUntilSteady() bool {
+	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.Auto != nil })
+}
+
+// WithMinimumWarmUp returns a copy whose automatic warm-ups have at least these minimums.
+func (l *Load) WithMinimumWarmUp(least time.Duration, ops int64) *Load {
+	return l.withWarmUps(func(p *Phase) { p.Auto = &Auto{max(p.Auto.Least, least), max(p.Auto.Ops, ops)} })
+}
+
+// WithFixedWarmUp returns a copy whose automatic warm-ups last exactly their minimum.
+func (l *Load) WithFixedWarmUp() *Load {
+	return l.withWarmUps(func(p *Phase) { p.For, p.Auto = min(p.Auto.Least, p.For), nil })
+}
+
+func (l *Load) withWarmUps(change func(*Phase)) *Load {
+	changed := *l
+	changed.Phases = slices.Clone(l.Phases)
+	for i := range changed.Phases {
+		if changed.Phases[i].Auto != nil {
+			change(&changed.Phases[i])
+		}
+	}
+	return &changed
+}
