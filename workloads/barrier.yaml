@@ -1,5 +1,5 @@
 name: barrier
-version: 1
+version: 2
 summary: All threads meet at double barriers, one after the other
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, table 3, which measures double barriers with growing numbers of clients'
 description: |
@@ -13,7 +13,7 @@ params:
     default: 5s
     help: how long barriers are passed; the one under way then is passed to its end
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: thread

@@ -1,5 +1,5 @@
 name: compaction
-version: 1
+version: 2
 summary: The history is compacted and nodes are defragmented, under a load of writes
 source: 'etcd, "Maintenance" (etcd.io/docs/v3.5/op-guide/maintenance), sections history compaction and defragmentation'
 description: |
@@ -21,7 +21,7 @@ params:
     default: 30s
     help: how long the mix is measured; something is done after each quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: config-push
-version: 1
+version: 2
 summary: One writer changes a configuration now and then, and many readers are told
 source: configuration services, in which a change has to reach every process
 description: |
@@ -23,7 +23,7 @@ params:
     default: 10s
     help: how long changes are pushed
   warmup:
-    default: 1s
+    default: auto
     help: how long changes are pushed before the measurement
 keys:
   space: shared

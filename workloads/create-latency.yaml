@@ -1,5 +1,5 @@
 name: create-latency
-version: 1
+version: 2
 summary: Every thread creates one key after the other, with values of 1 KiB
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, table 2, which has 1, 10 and 20 workers create on 3 to 9 servers'
 description: |
@@ -14,7 +14,7 @@ params:
     default: 5s
     help: how long creation is measured
   warmup:
-    default: 1s
+    default: auto
     help: how long keys are created before the measurement
 keys:
   space: thread

@@ -1,5 +1,5 @@
 name: create-set-delete
-version: 1
+version: 2
 summary: Every thread creates keys, sets them and deletes them
 source: the comparison "Zookeeper vs Etcd" (about 2014), which gives 10 threads and operations per second per thread
 description: |
@@ -13,7 +13,7 @@ params:
     default: 2s
     help: the longest that each of the three measured phases lasts; delete ends earlier once a thread has deleted all its keys
   warmup:
-    default: 1s
+    default: auto
     help: how long all three operations are executed before the measurement, on other keys
   size:
     default: 100

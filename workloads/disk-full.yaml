@@ -1,5 +1,5 @@
 name: disk-full
-version: 1
+version: 2
 summary: The disk of the leader has no room left for a while
 source: 'Ganesan, Alagappan, Arpaci-Dusseau, Arpaci-Dusseau, "Redundancy Does Not Imply Fault Tolerance", FAST 2017, which lets writes of single nodes fail'
 description: |
@@ -23,7 +23,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

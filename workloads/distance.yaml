@@ -1,5 +1,5 @@
 name: distance
-version: 1
+version: 2
 summary: All threads read and set the same keys, on nodes that are near or far from each other
 source: 'etcd, "Tuning" (etcd.io/docs/v3.5/tuning), section time parameters, by which the round trip between members decides on heartbeats and elections'
 description: |
@@ -22,7 +22,7 @@ params:
     default: 5s
     help: how long the mix is measured
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

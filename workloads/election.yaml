@@ -14,7 +14,7 @@ params:
     default: 5s
     help: how long leadership goes round
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: ephemeral
-version: 1
+version: 2
 summary: Every thread creates keys that are bound to its session, and deletes them
 source: the comparison "Zookeeper vs Etcd" (about 2014), which names ephemeral nodes as what distinguishes the stores
 description: |
@@ -15,7 +15,7 @@ params:
     default: 2s
     help: the longest that each of the two measured phases lasts; delete ends earlier once a thread has deleted all its keys
   warmup:
-    default: 1s
+    default: auto
     help: how long both operations are executed before the measurement, on other keys
 keys:
   space: thread

@@ -1,5 +1,5 @@
 name: find-max-rate
-version: 1
+version: 2
 summary: Search for the highest rate of reads and sets at which latency keeps a bound
 source: the throughput at a latency objective that capacity planning asks for, as in SPECjbb2015's critical-jOPS
 description: |
@@ -35,8 +35,8 @@ params:
     default: 3s
     help: how long each rate is tried, and the one that is found measured
   warmup:
-    default: 1s
-    help: how long the first rate runs before the search
+    default: auto
+    help: how long the mix runs in a closed loop before the search
 keys:
   space: shared
   choose: uniform
@@ -51,7 +51,6 @@ phases:
   - name: warm-up
     warmup: true
     mix: {get: $reads, set: rest}
-    rate: $from
     for: $warmup
   - name: search
     mix: {get: $reads, set: rest}

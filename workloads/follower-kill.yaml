@@ -1,5 +1,5 @@
 name: follower-kill
-version: 1
+version: 2
 summary: A node that does not lead is killed while all threads read and set the same keys
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper", USENIX ATC 2010, figure 8, whose first two events are the failure and recovery of a follower'
 description: |
@@ -23,7 +23,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

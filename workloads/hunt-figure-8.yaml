@@ -1,5 +1,5 @@
 name: hunt-figure-8
-version: 1
+version: 2
 summary: Followers and leaders fail one after the other, under reads and some writes
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, figure 8'
 description: |
@@ -23,7 +23,7 @@ params:
     default: 100s
     help: how long the mix is measured; the events are spread over it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: latency-at-rate
-version: 1
+version: 2
 summary: All threads read and set the same keys, at a rate that does not wait for the store
 source: 'Schroeder, Wierman, Harchol-Balter, "Open Versus Closed: A Cautionary Tale", NSDI 2006, on why a load that waits for answers hides how long they take'
 description: |
@@ -26,7 +26,7 @@ params:
     default: 10s
     help: how long the rate is kept up
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

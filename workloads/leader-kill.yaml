@@ -1,5 +1,5 @@
 name: leader-kill
-version: 1
+version: 2
 summary: The node that leads is killed while all threads read and set the same keys
 source: 'Ongaro, Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)", 2014, section 9.3 and figure 16, which crash the leader of five servers'
 description: |
@@ -25,7 +25,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

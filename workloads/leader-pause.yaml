@@ -1,5 +1,5 @@
 name: leader-pause
-version: 1
+version: 2
 summary: The node that leads hangs for a while, and goes on as if nothing had been
 source: 'Jepsen (github.com/jepsen-io/jepsen), whose nemesis hammer-time stops processes by SIGSTOP and lets them go on'
 description: |
@@ -26,7 +26,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: list-depth
-version: 1
+version: 2
 summary: All threads list folders of a tree whose shape parameters set
 source: configuration trees and registries, which are read a folder at a time
 description: |
@@ -25,7 +25,7 @@ params:
     default: 5s
     help: how long lists are measured
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: majority-lost
-version: 1
+version: 2
 summary: A majority of the nodes is killed at once, and comes back
 source: 'etcd, "Failure modes" (etcd.io/docs/v3.5/op-guide/failures), section majority failure'
 description: |
@@ -24,7 +24,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: partition-leader
-version: 1
+version: 2
 summary: The node that leads is cut off from the others and from clients for a while, and comes back
 source: 'Alquraan, Takruri, Alfatafta, Al-Kiswany, "An Analysis of Network-Partitioning Failures in Cloud Systems", OSDI 2018, which found that most of 136 failures take no more than one node that is isolated'
 description: |
@@ -25,7 +25,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

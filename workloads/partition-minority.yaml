@@ -1,5 +1,5 @@
 name: partition-minority
-version: 1
+version: 2
 summary: As many nodes as can be spared are cut off from the other nodes, and clients reach all
 source: 'Jepsen (github.com/jepsen-io/jepsen), whose nemesis partition-random-halves cuts the links between two halves of the nodes'
 description: |
@@ -24,7 +24,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

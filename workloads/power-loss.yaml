@@ -1,5 +1,5 @@
 name: power-loss
-version: 1
+version: 2
 summary: All nodes lose power at once while every thread creates keys
 source: 'Alagappan, Ganesan, Patel, Pillai, Arpaci-Dusseau, Arpaci-Dusseau, "Correlated Crash Vulnerabilities", OSDI 2016, in which all replicas crash together'
 description: |
@@ -18,7 +18,7 @@ params:
     default: 20s
     help: how long keys are created while it is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long keys are created before the measurement
 keys:
   space: thread

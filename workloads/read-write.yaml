@@ -1,5 +1,5 @@
 name: read-write
-version: 1
+version: 2
 summary: All threads read and set the same keys, in shares that a parameter sets
 source: Hunt, Konar, Junqueira, Reed, "ZooKeeper", USENIX ATC 2010, figure 5, which sweeps the share of reads
 description: |
@@ -21,7 +21,7 @@ params:
     default: 5s
     help: how long the mix is measured
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

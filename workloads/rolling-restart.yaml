@@ -1,5 +1,5 @@
 name: rolling-restart
-version: 1
+version: 2
 summary: One node after the other is stopped and started again, as for an upgrade
 source: 'etcd, "Upgrade etcd from 3.4 to 3.5" (etcd.io/docs/v3.5/upgrades/upgrade_3_5), which stops and replaces the servers one by one'
 description: |
@@ -23,7 +23,7 @@ params:
     default: 60s
     help: how long the mix is measured; a node is stopped after each 15 % of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: sequence
-version: 1
+version: 2
 summary: All threads create keys that the store numbers, in one folder
 source: the comparison "Zookeeper vs Etcd" (about 2014), which names the sequence flag as what distinguishes the stores
 description: |
@@ -16,8 +16,8 @@ params:
     default: 5s
     help: how long the mix is measured
   warmup:
-    default: 1s
-    help: how long the mix runs before the measurement
+    default: auto
+    help: how long plain keys are created before the measurement; ten sequential keys per thread follow
 keys:
   space: shared
   count: 1
@@ -26,8 +26,12 @@ values:
 phases:
   - name: warm-up
     warmup: true
-    mix: {create-sequential: 1}
+    mix: {create: 1}
     for: $warmup
+  - name: warm-up-sequence
+    warmup: true
+    mix: {create-sequential: 1}
+    ops: 10
   - name: create
     mix: {create-sequential: 1}
     for: $duration

@@ -1,5 +1,5 @@
 name: service-discovery
-version: 1
+version: 2
 summary: Instances come and go, clients look them up, and some watch
 source: registries of services, in which every instance is an ephemeral key and clients watch what they depend on
 description: |
@@ -24,7 +24,7 @@ params:
     default: 10s
     help: how long the mix is measured
   warmup:
-    default: 2s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: session-churn
-version: 1
+version: 2
 summary: Every thread opens sessions and closes them
 source: restarts of large fleets of clients, at which all of them connect at once
 description: |
@@ -12,7 +12,7 @@ params:
     default: 5s
     help: how long sessions are opened and closed
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: thread

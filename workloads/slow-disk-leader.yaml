@@ -1,5 +1,5 @@
 name: slow-disk-leader
-version: 1
+version: 2
 summary: The disk of the leader is slow for a while
 source: 'Do, Hao, Leesatapornwongsa, Patana-anake, Gunawi, "Limplock: Understanding the Impact of Limpware on Scale-Out Cloud Systems", SoCC 2013, which slows disks and links of ZooKeeper among others'
 description: |
@@ -26,7 +26,7 @@ params:
     default: 20s
     help: how long the mix is measured; the fault comes after a quarter of it
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: watch-fanout
-version: 1
+version: 2
 summary: Threads set few keys at a rate, and many sessions watch all of them
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, section 2.1, which has watches take the place of polling'
 description: |
@@ -27,7 +27,7 @@ params:
     default: 5s
     help: how long the mix is measured
   warmup:
-    default: 1s
+    default: auto
     help: how long changes are made and watched before the measurement
 keys:
   space: shared

@@ -1,5 +1,6 @@
 // Package workloads holds the definitions that benchctl ships. The current version of a
-// workload is in NAME.yaml, and each superseded version in NAME@VERSION.yaml.
+// workload is in NAME.yaml, and each superseded version in NAME@VERSION.yaml. A version 1
+// that differs from version 2 only in its fixed warm-up has no file: see withFixedWarmUp.
 package workloads
 
 import (
@@ -46,9 +47,15 @@ func Find(ref string) (*workload.Definition, error) {
 		return d, err
 	} else if _, err := fs.Stat(files, ref+".yaml"); err == nil {
 		return parse(ref)
+	} else if ref == name+"@1" && d.Version == 2 {
+		return workload.Parse(ref+".yaml", []byte(withFixedWarmUp.Replace(string(d.Text()))))
 	}
 	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
 }
+
+// withFixedWarmUp turns the text of a version 2 into that of its version 1. A test holds the hash of
+// every version, so a change to version 2 that would alter version 1 does not go unnoticed.
+var withFixedWarmUp = strings.NewReplacer("\nversion: 2\n", "\nversion: 1\n", "warmup:\n    default: auto\n", "warmup:\n    default: 1s\n")
 
 // names returns the names of the shipped workloads.
 func names() []string {

@@ -1,7 +1,7 @@
 package workloads
 
 import (
-	"io/fs"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -27,6 +27,9 @@ func TestShippedDefinitions(t *testing.T) {
 				if params[name] == "" && timed > 0 {
 					t.Errorf("no parameter %s, which the flag --%s sets", name, name)
 				}
+			}
+			if timed > 0 && !w.WarmsUpUntilSteady() {
+				t.Error("its warm-up is not automatic")
 			}
 			if d.Description == "" || d.Source == "" {
 				t.Error("description or source is missing")
@@ -95,12 +98,13 @@ func TestReleasedDefinitionsStayAsTheyAre(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	superseded, err := fs.Glob(files, "*@*.yaml")
-	if err != nil {
-		t.Fatal(err)
+	var superseded []string
+	for _, d := range definitions {
+		for version := 1; version < d.Version; version++ {
+			superseded = append(superseded, fmt.Sprintf("%s@%d", d.Name, version))
+		}
 	}
-	for _, file := range superseded {
-		ref := strings.TrimSuffix(file, ".yaml")
+	for _, ref := range superseded {
 		d, err := Find(ref)
 		if err != nil || d.Ref() != ref {
 			t.Fatalf("Find(%q) did not return that version: %v", ref, err)

@@ -16,7 +16,7 @@ params:
     default: 5s
     help: how long the mix is measured
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -1,5 +1,5 @@
 name: ycsb-d
-version: 1
+version: 2
 summary: Mostly reads of the newest keys, some new keys
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload D
 description: |
@@ -19,7 +19,7 @@ params:
     default: 5s
     help: how long the mix is measured
   warmup:
-    default: 1s
+    default: auto
     help: how long the mix runs before the measurement
 keys:
   space: shared

@@ -23,7 +23,7 @@ func BenchmarkLongRun(b *testing.B) {
 	for b.Loop() {
 		file := filepath.Join(b.TempDir(), "long.db")
 		cmd := exec.Command(benchctl, "run", "read-write", "--store", "memory", "--nodes", "1", "--threads", "2",
-			"--duration", "60s", "--verify", "none", "--archive", file)
+			"--duration", "60s", "--warmup", "1s", "--verify", "none", "--archive", file)
 		var said strings.Builder
 		cmd.Stdout, cmd.Stderr = &said, &said
 		if err := cmd.Start(); err != nil {

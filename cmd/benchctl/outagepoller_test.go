@@ -45,7 +45,7 @@ func TestOutagesAgainstAnIndependentClient(t *testing.T) {
 			t.Run(fmt.Sprintf("%s/%d", p.store.name(), nodes), func(t *testing.T) {
 				drivertest.Needs(t, p.store.driver)
 				s := start(t, filepath.Join(t.TempDir(), "a.db"), append([]string{"run", "leader-kill", "--store", p.store.name(),
-					"--nodes", strconv.Itoa(nodes), "--threads", "10", "--duration", "12s"}, p.flags...)...)
+					"--nodes", strconv.Itoa(nodes), "--threads", "10", "--duration", "12s", "--warmup", "1s"}, p.flags...)...)
 				s.measuring()
 				var addresses []string
 				for pid, name := range s.processes() {

@@ -57,6 +57,7 @@ func newWorld(t *testing.T) *world {
 		description: protocol.Description{
 			Ops:          []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete},
 			Capabilities: []driver.Capability{driver.CapabilityProvision},
+			AutoWarmUp:   true,
 		},
 	}
 	w.Executor = Executor{

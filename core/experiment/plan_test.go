@@ -16,7 +16,7 @@ import (
 
 func spec(t *testing.T) Spec {
 	t.Helper()
-	d, err := workloads.Find("create-set-delete")
+	d, err := workloads.Find("create-set-delete@1")
 	if err != nil {
 		t.Fatal(err)
 	}

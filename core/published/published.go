@@ -65,7 +65,7 @@ var Sets = []Set{
 		Source: `"Zookeeper vs Etcd" (about 2014)`,
 		Lacks:  "the machine, the versions and the size of a value are not given",
 		Year:   time.Date(2014, 1, 1, 0, 0, 0, 0, time.UTC),
-		Load:   "create-set-delete@1",
+		Load:   "create-set-delete@2",
 		Results: []Result{
 			{Store: "etcd", Label: "etcd", Threads: 10, Figures: perThread(10, 0.9, 1.9, 1.9)},
 			{Store: "zookeeper", Label: "ZooKeeper, 1 node", Nodes: 1, Threads: 10, Figures: perThread(10, 50, 110, 125)},

@@ -9,4 +9,4 @@ setups:
   - {nodes: 1}
   - {nodes: 1, options: {pymap.ahead: 1}}
 workloads:
-  - {workload: read-write@1, params: {reads: 50}}
+  - {workload: read-write@2, params: {reads: 50}}
