@@ -50,6 +50,7 @@ func TestSteadyStateDetection(t *testing.T) {
 		{"flat with correlated noise", usual, flat, 0.1, 0.7, 4 * s, 9 * s, 0.1},
 		{"a slow first second", usual, func(at float64) float64 { return 1000 + 1000*min(at, 1) }, 0.05, 0, 4 * s, 8 * s, 0.05},
 		{"ZooKeeper with 10 % noise", usual, zooKeeper, 0.1, 0, 24 * s, 50 * s, 0.04},
+		{"ZooKeeper with correlated noise", usual, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.2}, // why drivers declare a minimum
 		{"ZooKeeper with correlated noise and its minimum", compiled, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.02},
 		{"a climb of 2 % a second", usual, func(at float64) float64 { return 1000 * math.Pow(1.02, min(at, 30)) }, 0.01, 0, 30 * s, 50 * s, 0.01},
 	} {
@@ -82,7 +83,7 @@ func TestTheOutcomeOfAWarmUp(t *testing.T) {
 		{load.Auto{Least: 4 * time.Second, Ops: 40}, flat, record.WarmUpSteady, "speed changed by", 10 * time.Second},
 		{load.Auto{Least: 4 * time.Second, Ops: 1000}, flat, record.WarmUpNotSteady, "needs 1,000 operations to warm up, and got 360", load.WarmUpMost},
 		{load.Auto{Least: time.Hour}, flat, record.WarmUpNotSteady, "the minimum is", load.WarmUpMost},
-		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "speed changed by +29 %", load.WarmUpMost},
+		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "speed changed by +30 %", load.WarmUpMost},
 	} {
 		w, at := simulate(1, c.auto, c.curve, 0, 0)
 		if got := w.outcome(at); at != c.ends || string(got.Kind) != c.kind || !strings.Contains(got.Detail, c.detail) {

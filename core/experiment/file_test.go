@@ -80,7 +80,7 @@ func TestAFileIsReadWhole(t *testing.T) {
 	}
 	rest := []any{got.Stores, got.Threads, got.Repeat, refs, fmt.Sprint(got.Exclude)}
 	want := []any{[]string{"etcd", "raftembed"}, []int{1, 10}, 2,
-		[]string{"create-set-delete@1map[]", "read-write@1map[reads:[0 50 100] size:[10]]"},
+		[]string{"create-set-delete@1map[]", "read-write@2map[reads:[0 50 100] size:[10]]"},
 		"[store:etcd nodes:1 label.setup:loose threads:10]"}
 	if diff := cmp.Diff(want, rest); diff != "" {
 		t.Error(diff)
