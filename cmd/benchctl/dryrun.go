@@ -41,7 +41,7 @@ func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 	}
 	least, most := expected(runs)
 	if least < most {
-		return fmt.Sprintf("%s %s (%s if no warm-up settles)", word, format.ExactDuration(least), format.ExactDuration(most))
+		return fmt.Sprintf("%s %s to %s, depending on the warm-up", word, format.ExactDuration(least), format.ExactDuration(most))
 	}
 	return word + " " + format.ExactDuration(least)
 }

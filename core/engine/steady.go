@@ -10,6 +10,7 @@ import (
 const (
 	steadyGain   = 0.03 // the most that the line may rise, as a fraction of the mean
 	steadyBound  = 0.10 // the same, with one standard error added
+	steadyErr    = 0.20 // the largest standard error: with more, chance alone would soon pass a climb
 	steadyDrop   = 0.20 // a significant fall beyond this is a disturbance, which could mask a climb
 	steadyPoints = 8    // the fewest windows that a line is fitted to
 
@@ -48,5 +49,5 @@ func latestSlope(speeds []float64) slope {
 
 // steady reports whether the series has stopped improving.
 func (s slope) steady() bool {
-	return s.gain <= steadyGain && s.gain+s.err <= steadyBound && s.gain >= -max(steadyDrop, 2*s.err)
+	return s.err <= steadyErr && s.gain <= steadyGain && s.gain+s.err <= steadyBound && s.gain >= -max(steadyDrop, 2*s.err)
 }

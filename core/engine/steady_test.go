@@ -50,6 +50,8 @@ func TestSteadyStateDetection(t *testing.T) {
 		{"flat with correlated noise", usual, flat, 0.1, 0.7, 4 * s, 9 * s, 0.1},
 		{"a slow first second", usual, func(at float64) float64 { return 1000 + 1000*min(at, 1) }, 0.05, 0, 4 * s, 8 * s, 0.05},
 		{"ZooKeeper with 10 % noise", usual, zooKeeper, 0.1, 0, 24 * s, 50 * s, 0.04},
+		{"flat with 30 % noise", usual, flat, 0.3, 0, 4 * s, 30 * s, 0.1},
+		{"ZooKeeper with 30 % noise", usual, zooKeeper, 0.3, 0, 24 * s, 60 * s, 0.15},
 		{"ZooKeeper with correlated noise", usual, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.2}, // why drivers declare a minimum
 		{"ZooKeeper with correlated noise and its minimum", compiled, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.02},
 		{"a climb of 2 % a second", usual, func(at float64) float64 { return 1000 * math.Pow(1.02, min(at, 30)) }, 0.01, 0, 30 * s, 50 * s, 0.01},
