@@ -122,6 +122,14 @@ func (p *progress) RunStarted(run experiment.Run) {
 	p.status("%s%s", p.head, p.left())
 }
 
+func (p *progress) RoundStarted(runs []experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.run = time.Now()
+	p.head = fmt.Sprintf("runs %d-%d of %s%d", runs[0].Position+1, runs[len(runs)-1].Position+1, atMost(p.plan), len(p.plan.Runs))
+	p.status("%s%s", p.head, p.left())
+}
+
 func (p *progress) Doing(what string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

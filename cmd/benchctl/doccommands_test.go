@@ -131,6 +131,7 @@ func documentedShell(t *testing.T) shell {
 	example := regexp.MustCompile("(?s)```yaml\n(.*?)```")
 	experiment := example.FindStringSubmatch(page(t, "experiments.md"))
 	pipeline := example.FindAllStringSubmatch(page(t, "pipeline.md"), -1)
+	paired := example.FindAllStringSubmatch(page(t, "paired.md"), -1)
 	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // a program that is there
 	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(pipeline[1][1], server)
 	for _, name := range []string{"doozerd", "old/consul", "new/consul"} { // which nothing here starts
@@ -144,6 +145,7 @@ func documentedShell(t *testing.T) shell {
 		t.Fatal(err)
 	}
 	for name, content := range map[string]string{
+		"puts.yaml": paired[0][1], "twins.yaml": paired[1][1], "slowdown.yaml": paired[2][1],
 		"locks.yaml": experiment[1], "mine.yaml": string(mine), "results.csv": "store,op,throughput\netcd,set,100\n", "secret.txt": "user:password\n", "experiment.yaml": pipeline[0][1], "builds.yaml": builds,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {

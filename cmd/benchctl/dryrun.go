@@ -24,12 +24,30 @@ const perRun = time.Second
 
 // expected is how long runs will take, as far as their phases say, if every automatic warm-up
 // ends at its minimum, and at its maximum.
-func expected(runs []experiment.Run) (least, most time.Duration) {
+func expected(plan *experiment.Plan, runs []experiment.Run) (least, most time.Duration) {
+	least = slicingOverhead(plan, runs)
+	most = least
 	for _, run := range runs {
 		timed, _ := run.Load().Duration()
 		least, most = least+run.Load().Shortest()+perRun, most+timed+perRun
 	}
 	return least.Round(time.Second), most.Round(time.Second)
+}
+
+// slicingOverhead estimates the time that paired runs spend draining slices and switching
+// sides: a tenth of their measured phases.
+func slicingOverhead(plan *experiment.Plan, runs []experiment.Run) (total time.Duration) {
+	if !plan.Paired {
+		return 0
+	}
+	for _, run := range runs {
+		for _, phase := range run.Load().Phases {
+			if !phase.Warmup {
+				total += phase.For / 10
+			}
+		}
+	}
+	return total
 }
 
 // lasting says how long runs of a plan will take. How long a phase does that ends by a count
@@ -39,7 +57,7 @@ func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 	if atMost(plan) == "" && slices.ContainsFunc(runs, func(run experiment.Run) bool { _, others := run.Load().Duration(); return others }) {
 		word = "at least"
 	}
-	least, most := expected(runs)
+	least, most := expected(plan, runs)
 	if least < most {
 		return fmt.Sprintf("%s %s to %s, depending on the warm-up", word, format.ExactDuration(least), format.ExactDuration(most))
 	}
@@ -57,7 +75,7 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	if asJSON {
-		least, most := expected(runs)
+		least, most := expected(plan, runs)
 		document := report.Plan{
 			Version: report.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
 			Seed: plan.Seed, ExpectedSeconds: least.Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
@@ -80,6 +98,9 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
 	fmt.Fprintf(a.stdout, "\n%s: %s%s, %s\n", plan.Title(), atMost(plan), part(len(runs), len(plan.Runs)), lasting(plan, runs))
+	if plan.Paired && len(runs) > 0 {
+		fmt.Fprintf(a.stdout, "paired: %s%s; the runs of a round are deployed together and measured in alternating slices\n", atMost(plan), format.Count(len(plan.Rounds(runs)), "round"))
+	}
 	if decisions != nil {
 		decisions.Foretell(a.stdout)
 	}
@@ -172,7 +193,7 @@ func (a *app) foresee(ctx context.Context, plan *experiment.Plan, repeats int) (
 		return comparison.Foresight{}, false
 	}
 	return c.Foresee(func(r *comparison.Run) bool {
-		return slices.ContainsFunc(plan.Runs, func(p experiment.Run) bool { return alike(p, r) })
+		return r.Setup.Paired == plan.Paired && slices.ContainsFunc(plan.Runs, func(p experiment.Run) bool { return alike(p, r) })
 	}, repeats)
 }
 

@@ -33,6 +33,7 @@ type runFlags struct {
 	keyPrefix    string
 	repeat       int
 	untilDecided string
+	paired       bool
 	seed         uint64
 	reads        string
 	duration     time.Duration
@@ -156,6 +157,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringArrayVar(&f.faults, "fault", nil, "what nodes are to suffer in each measured phase, `ACTION:WHOM@MOMENT`, such as kill:leader@5s, pause:any@5s+2s for one that lasts, or delay=50ms:any@5s+2s for one with an amount; may be repeated")
 	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "how often each combination is run, `N`; an interval needs 6")
 	flags.StringVar(&f.untilDecided, "until-decided", "", "run repeats until each two stores or setups are shown to differ, or to be equal within `MARGIN`, such as 5%; --repeat is the most of them")
+	flags.BoolVar(&f.paired, "paired", false, "deploy the stores or setups of a comparison together and measure them in short alternating slices, which cancels most of a machine's noise (docs/paired.md)")
 	flags.Uint64Var(&f.seed, "seed", 0, "`N` for the order of runs and the operations (default: the workload's)")
 	flags.StringArrayVar(&f.options, "option", nil, "an option of a store's driver, `store.key=value,…`; several values are swept; may be repeated")
 	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "`URL`s of a store that runs already, one for each node; none is deployed then")

@@ -38,6 +38,9 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 		}
 		spec.DecideWithin(margin)
 	}
+	if given("paired") {
+		spec.Paired = f.paired
+	}
 	if given("repeat") {
 		spec.Repeat = f.repeat
 	}

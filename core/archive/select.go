@@ -28,6 +28,7 @@ var keyColumns = map[string]string{
 	"hosts":      "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
 	"endpoints":  "(select group_concat(value, ',' order by value) from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external')",
 	"distance":   "r.setup ->> '$.distance'",
+	"paired":     "iif(r.setup ->> '$.paired', 'true', 'false')",
 	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
 	"plugin":     "substr(r.plugin_sha256, 1, 12)",
 	"machine": `(select min(same.id) from environments e join environments same

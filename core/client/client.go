@@ -32,6 +32,7 @@ type Client struct {
 	grace time.Duration
 
 	described atomic.Pointer[protocol.Description] // nil before Describe
+	turns     protocol.Stopwatch                   // advances while a paired run has a turn
 }
 
 // New returns a client of the plugin of a store. ended says why the plugin's

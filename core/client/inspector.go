@@ -40,6 +40,7 @@ type inspector struct {
 	now     func() time.Duration // the latest time that the run can have come to
 	stopped func() bool          // the run is being ended before its time
 	legacy  bool                 // see protocol.Description.Legacy
+	paired  bool
 
 	started, finished bool
 	next              int   // the phase that comes next, or is on
@@ -94,7 +95,7 @@ func (c *Client) newInspector(r protocol.RunRequest, sink protocol.Sink, stopped
 	watcher, watchers := r.Watchers()
 	return &inspector{
 		client: c, sink: sink, stages: r.Load.Stages(), threads: r.Threads, own: r.Own(), watcher: watcher, timeout: r.Setup.Timeout, opening: r.StartTimeout,
-		now: func() time.Duration { return time.Since(asked) + tolerance }, stopped: stopped, legacy: c.description().Legacy(),
+		now: func() time.Duration { return time.Since(asked) + tolerance }, stopped: stopped, legacy: c.description().Legacy(), paired: r.Setup.Paired,
 		phase: inspected{threads: make([]track, r.Own().Threads+watchers), decoder: sample.NewDecoder()},
 	}
 }

@@ -18,19 +18,22 @@ import (
 var errNoClean = errors.New("the plugin was built with an older SDK and cannot remove keys")
 
 // unsupported finds the features whose calls the plugin does not implement. Clock
-// has no side effect. Proceed has one during a run, so it is tried only on a plugin
-// without Clock, which was added later. Any other error is left to the call that
-// needs the feature.
+// has no side effect, nor has a probe of Turn, the latest call. Proceed has one
+// during a run, so it is tried only on a plugin without Clock, which was added later.
+// Any other error is left to the call that needs the feature.
 func (c *Client) unsupported(ctx context.Context) []protocol.Feature {
 	ctx, cancel := context.WithTimeout(ctx, c.grace)
 	defer cancel()
 	if _, err := c.rpc.Clock(ctx, &driverpb.ClockRequest{}); status.Code(err) != codes.Unimplemented {
+		if _, err := c.rpc.Turn(ctx, &driverpb.TurnRequest{Probe: true}); status.Code(err) == codes.Unimplemented {
+			return []protocol.Feature{protocol.FeaturePaired}
+		}
 		return nil
 	}
 	if _, err := c.rpc.Proceed(ctx, &driverpb.ProceedRequest{}); status.Code(err) != codes.Unimplemented {
-		return []protocol.Feature{protocol.FeatureHosts}
+		return []protocol.Feature{protocol.FeatureHosts, protocol.FeaturePaired}
 	}
-	return []protocol.Feature{protocol.FeatureFaults, protocol.FeatureHosts}
+	return []protocol.Feature{protocol.FeatureFaults, protocol.FeatureHosts, protocol.FeaturePaired}
 }
 
 // description returns the result of the last Describe, or the zero value.

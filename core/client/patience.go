@@ -61,7 +61,8 @@ func (i *inspector) overdue(waited time.Duration) string {
 	p, stage := &i.phase, i.stages[i.next]
 	p.waited += waited
 	late := longest(stage.Phase, i.timeout) + i.client.grace
-	if stage.For > 0 {
+	// Every slice lasts until its operations have ended, so slices add up to more than was planned.
+	if sliced := i.paired && !stage.Warmup; stage.For > 0 && !sliced {
 		if p.waited > stage.For+late {
 			return fmt.Sprintf("phase %s was to last %v and has not ended %v later", stage.Name, stage.For, late)
 		}

@@ -40,8 +40,10 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	defer context.AfterFunc(wanted, func() { c.stop(running, cancel) })()
 
 	i := c.newInspector(r, sink, func() bool { return wanted.Err() != nil })
-	silence := time.AfterFunc(i.patience(), func() { giveUp(errSilent) })
-	defer silence.Stop()
+	clock := c.runClock(r)
+	silence := &watchdog{clock: clock, expire: func() { giveUp(errSilent) }}
+	silence.reset(i.patience())
+	defer silence.stop()
 	ended := func(err error) error {
 		switch cause := context.Cause(wanted); {
 		case ctx.Err() != nil:
@@ -62,14 +64,14 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 		return ended(err)
 	}
 	for {
-		silence.Reset(i.patience())
-		began := time.Now()
+		silence.reset(i.patience())
+		began := clock()
 		event, err := stream.Recv()
 		if err != nil {
 			return ended(err)
 		}
-		silence.Stop() // the time that the sink takes is not the plugin's
-		waited := time.Since(began)
+		silence.stop() // the time that the sink takes is not the plugin's
+		waited := clock() - began
 		if err := i.take(event); err != nil {
 			return c.blame(err)
 		}

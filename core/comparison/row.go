@@ -86,6 +86,8 @@ func (r *Run) Value(key string) string {
 		return strings.Join(slices.Sorted(slices.Values(r.Setup.Endpoints)), ",")
 	case selection.Distance:
 		return r.Setup.Distance
+	case selection.Paired:
+		return strconv.FormatBool(r.Setup.Paired)
 	case "promised":
 		return string(r.reads())
 	case "plugin":

@@ -161,6 +161,9 @@ type Setup struct {
 	// Distance is how long it takes from node to node and back, such as 2ms, beside what the
 	// network takes by itself; empty: nothing was asked for.
 	Distance string `json:"distance,omitempty"`
+	// Paired says that the run alternates with other runs in short slices. Its sessions are
+	// idle in between, for minutes while another run warms up. A driver need not act on it.
+	Paired bool `json:"paired,omitempty"`
 	// Secret is a random text of letters and digits that is made anew for every
 	// cluster that is deployed, for the passwords and keys of its nodes. Provision,
 	// Initiate and Open are given the same. It is never archived. It belongs into

@@ -152,6 +152,7 @@ func (w *worker) send(due *dues, most int, until time.Duration) (n int) {
 // closed loop.
 func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed) (end time.Duration, status sample.Status) {
 	op, _ := w.operations.Next()
+	w.executed++
 	start := x.Start.Sub(w.zero)
 	if intended == 0 {
 		intended = start

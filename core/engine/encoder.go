@@ -61,7 +61,7 @@ func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 		}
 		now = time.Now()
 		if e.still != nil {
-			e.still.look(now.Sub(e.still.zero), pause)
+			e.still.look(e.still.at(now), pause)
 		}
 		pause = e.pause(pause)
 		timer.Reset(pause)

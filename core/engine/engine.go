@@ -37,7 +37,8 @@ const (
 type Plan struct {
 	protocol.RunRequest
 	Driver driver.Driver
-	Lead   *Lead // nil: the load generator is the only one of its run
+	Lead   *Lead  // nil: the load generator is the only one of its run
+	Turns  *Turns // nil: the run is not paired
 	// Proceed is told that the store is whole again after a phase in which it has suffered
 	// faults. nil: it always is.
 	Proceed <-chan struct{}
@@ -77,8 +78,15 @@ func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	e := &engine{Plan: p, outbox: outbox, cancel: cancel, own: p.Own()}
+	e.incidents.clock = p.Turns.stopwatch()
 	if p.Lead != nil {
 		defer close(p.Lead.over)
+	}
+	if p.Turns != nil {
+		defer close(p.Turns.over)
+	}
+	if !e.yield(ctx, false) {
+		return ctx.Err()
 	}
 	store, err := e.open(ctx)
 	if err != nil {
@@ -110,6 +118,9 @@ func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 // start begins the run at its zero.
 func (e *engine) start(zero time.Time) error {
 	e.countFrom(zero)
+	if e.Turns != nil {
+		e.Turns.clock.Start()
+	}
 	e.busy = cpuTime()
 	if err := e.outbox.Put(protocol.Started(zero, e.version)); err != nil {
 		return err
@@ -277,7 +288,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	watching := e.startWatching(phase)
 	defer watching.cancel()
 	var stop atomic.Bool
-	meeting := e.newMeeting(phase)
+	meeting, slicer := e.newMeeting(phase), e.newSlicer(phase)
 	ready, release := new(sync.WaitGroup), make(chan struct{})
 	returned := make(chan int, len(e.workers))
 	loops := make([]*phaseLoop, len(e.workers))
@@ -299,7 +310,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of])
 			ready.Done()
 			<-release
-			w.through(ctx, l)
+			slicer.through(ctx, i, w, l)
 			returned <- i
 		}()
 	}
@@ -317,7 +328,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	encoder.still = nil
 	if !phase.Warmup && stage.Try == 0 {
 		encoder.still = newStandstills(e.zero, e.began)
-		encoder.still.suffers = phase.Faulty
+		encoder.still.suffers, encoder.still.clock = phase.Faulty, e.Turns.stopwatch()
 		if e.hops.store != nil {
 			e.hops.begin(encoder)
 		}
@@ -332,7 +343,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	var ended ending
 	go func() {
 		defer close(over)
-		e.hung = await(ctx, len(e.workers), returned, &stop)
+		e.hung = slicer.await(ctx, len(e.workers), returned, &stop)
 		ended.at = time.Since(e.zero)
 		tell(ended.at)
 		if phase.Watchers > 0 {
@@ -422,7 +433,7 @@ func (e *engine) progress(phase int) (stop func()) {
 			}
 			nowOps, nowFailed := e.counts()
 			// When it cannot be sent the encoder meets the same error.
-			_ = e.outbox.Put(protocol.Progress(phase, time.Since(e.zero), nowOps-ops, nowFailed-failed))
+			_ = e.outbox.Put(protocol.Progress(phase, e.now(), nowOps-ops, nowFailed-failed))
 		}
 	}()
 	return func() { close(done); <-ended }

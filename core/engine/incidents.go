@@ -23,7 +23,8 @@ const endpointsKept = 100
 type incidents struct {
 	mu     sync.Mutex
 	zero   time.Time
-	outbox *Outbox // nil until the run has begun
+	clock  *protocol.Stopwatch // replaces zero in a paired run; else nil
+	outbox *Outbox             // nil until the run has begun
 	counts map[driver.IncidentKind]int
 	lost   map[string]int // connections, by the endpoint that they were to
 	total  int
@@ -56,8 +57,12 @@ func (i *incidents) tell(incident driver.Incident) {
 	if i.total++; i.total > incidentsKept {
 		return
 	}
+	at := time.Since(i.zero)
+	if i.clock != nil {
+		at = i.clock.Elapsed()
+	}
 	// When it cannot be sent the encoder meets the same error.
-	_ = i.outbox.Put(protocol.Incident(time.Since(i.zero), incident))
+	_ = i.outbox.Put(protocol.Incident(at, incident))
 }
 
 // expired reports whether a session has expired.

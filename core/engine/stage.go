@@ -28,6 +28,9 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 		if started, err := e.meet(ctx, i); !started {
 			return total, err
 		}
+		if !e.yield(ctx, false) {
+			return total, nil
+		}
 		phase := stage.Phase
 		if phase.Until != nil {
 			if stage.Try == 1 {
@@ -52,7 +55,7 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			return total, err
 		}
 		total += ended.samples
-		if ctx.Err() != nil {
+		if ctx.Err() != nil || !e.yield(ctx, false) {
 			return total, nil
 		}
 		if stage.Until != nil {
@@ -67,6 +70,7 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			return total, err
 		}
 	}
+	e.yield(ctx, false)               // a paired run closes its sessions in a turn of its own
 	_, err = e.meet(ctx, len(stages)) // none closes its sessions before the store was checked
 	return total, err
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
@@ -31,6 +32,16 @@ type standstills struct {
 	looked    time.Duration // when the encoder last did
 	late      []gap         // times in which it was not woken
 	suffers   bool          // the store does, on purpose: that it stands still is no news
+
+	clock *protocol.Stopwatch // replaces zero in a paired run; else nil
+}
+
+// at returns the current time on the run's clock.
+func (s *standstills) at(now time.Time) time.Duration {
+	if s.clock != nil {
+		return s.clock.Elapsed()
+	}
+	return now.Sub(s.zero)
 }
 
 // gap is a time from the run's zero.

@@ -34,6 +34,8 @@ type worker struct {
 	ahead  Ahead           // the session, if operations are sent to it ahead of their turn; else nil
 	coming *load.Generator // makes these
 
+	executed int64 // operations so far; a recipe counts once
+
 	acks *acks // what watchers are told; nil: there are none
 
 	// Of the phase under way.
@@ -148,6 +150,7 @@ func (w *worker) next(b bounds) (sample.Op, bool) {
 // execute does one operation and records it. It returns false if the operation
 // was cut short because the run is being stopped.
 func (w *worker) execute(ctx context.Context, op sample.Op, intended, start time.Duration) (end time.Duration, status sample.Status, ok bool) {
+	w.executed++
 	if recipes[op] != nil {
 		end, status, ok = w.compose(ctx, op, intended, start)
 		w.account(op, status, start, end)

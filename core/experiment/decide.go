@@ -115,7 +115,7 @@ func (p *Plan) compared() (groups [][]planned, keys []string) {
 	for _, named := range selection.GroupBy(first, keys...) {
 		slices.SortFunc(named.Rows, func(a, b planned) int { return cmp.Compare(a.combination(), b.combination()) })
 		for _, row := range named.Rows {
-			alike := fmt.Sprintf("%q %q %d %d", row.Workload, row.Params, row.Threads, row.Nodes)
+			alike := row.comparison()
 			i, known := at[alike]
 			if !known {
 				i = len(groups)
@@ -184,19 +184,14 @@ func (p planned) nameAmong(keys, values []string) string {
 	return "default"
 }
 
-// Needed returns those of some runs that a pair needs.
+// Needed returns those of some runs that a pair needs. A paired round keeps all its
+// sides, so that all rounds of a comparison are measured under the same conditions.
 func (p *Plan) Needed(runs []Run, pairs []Pair) []Run {
 	wanted := map[string]bool{}
 	for _, pair := range pairs {
 		wanted[pair.A.combination()], wanted[pair.B.combination()] = true, true
 	}
-	var needed []Run
-	for _, run := range runs {
-		if wanted[run.combination()] {
-			needed = append(needed, run)
-		}
-	}
-	return needed
+	return p.wholeRounds(runs, func(run Run) bool { return wanted[run.combination()] })
 }
 
 // remaining are the runs of an experiment that are not complete.

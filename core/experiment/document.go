@@ -73,6 +73,9 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		return nil, fault.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	plan.name()
+	if err := plan.checkPaired(); err != nil {
+		return nil, fault.Errorf(ErrPlan, "read the plan: %w", err)
+	}
 	if err := plan.checkPairs(); err != nil {
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}

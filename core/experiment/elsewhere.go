@@ -18,8 +18,11 @@ const lookWithin = 2 * time.Second
 // generators and nodes are on.
 type elsewhere struct {
 	machines []*otherMachine
-	groups   []string // control groups that nodes work in
-	external bool     // as in around
+	cgroups  func() []string // that nodes work in
+	groups   []string        // the same, when the phase began
+	paired   bool
+	wall     time.Time // when the phase began
+	external bool      // as in around
 	began    time.Duration
 }
 
@@ -32,10 +35,7 @@ type otherMachine struct {
 // elsewhere returns the other machines of the run, each once. A host that has this machine's
 // processors is none.
 func (r *running) elsewhere(ctx context.Context, p prepared) (*elsewhere, error) {
-	e := &elsewhere{external: p.setup.External}
-	if r.deployment.cluster != nil {
-		e.groups = r.deployment.cluster.Cgroups()
-	}
+	e := &elsewhere{external: p.setup.External, cgroups: r.cgroups, paired: r.side != nil}
 	known := map[host.Host]bool{}
 	add := func(name string, on host.Host) error {
 		if on.About().Here || known[on] {
@@ -61,13 +61,14 @@ func (r *running) elsewhere(ctx context.Context, p prepared) (*elsewhere, error)
 
 // start looks at the machines when a phase begins, which does not wait for them.
 func (e *elsewhere) start(at time.Duration) {
-	e.began = at
+	groups := e.cgroups()
+	e.began, e.wall, e.groups = at, time.Now(), groups
 	for _, m := range e.machines {
 		before := make(chan machine.Activity, 1)
 		m.before = before
 		go func() {
 			defer close(before)
-			if a, err := m.look(e.groups); err == nil {
+			if a, err := m.look(groups); err == nil {
 				before <- a
 			}
 		}()
@@ -101,6 +102,9 @@ func (e *elsewhere) end(at time.Duration) (did map[string]record.Surroundings, w
 	for i, m := range e.machines {
 		if found[i] == nil {
 			continue
+		}
+		if e.paired {
+			prorate(found[i], at-e.began, e.wall)
 		}
 		if did == nil {
 			did = map[string]record.Surroundings{}

@@ -84,28 +84,22 @@ func (x *Executor) execute(ctx context.Context, plan *Plan, earlier Earlier) (ou
 		if ctx.Err() != nil {
 			return outcome, ctx.Err()
 		}
-		planned := left.runs[0]
-		left.runs = left.runs[1:]
-		ended, err := e.executeRun(ctx, outcome.Experiment, planned)
+		runs := plan.firstRound(left.runs)
+		left.runs = left.runs[len(runs):]
+		ends, err := e.executeTogether(ctx, outcome.Experiment, runs)
 		if err != nil {
 			return outcome, err
 		}
-		switch ended.state {
-		case record.Complete:
-			outcome.Complete++
-		case record.Failed:
-			outcome.Failed++
-			if errors.Is(ended.failure, ErrViolated) {
-				outcome.Violated++
+		for i, end := range ends {
+			outcome.count(end)
+			if end.state != record.Complete {
+				left.failed = append(left.failed, runs[i])
 			}
-			left.failed = append(left.failed, planned)
-			if outcome.Failure == nil {
-				outcome.Failure = ended.failure
-			}
-		case record.Interrupted:
+		}
+		if ends[0].state == record.Interrupted && ctx.Err() != nil {
 			return outcome, ctx.Err()
 		}
-		if blockEnds := len(left.runs) == 0 || left.runs[0].Repeat != planned.Repeat; blockEnds && plan.UntilDecided > 0 {
+		if blockEnds := len(left.runs) == 0 || left.runs[0].Repeat != runs[0].Repeat; blockEnds && plan.UntilDecided > 0 {
 			if err := e.look(ctx, &outcome, &left); err != nil {
 				return outcome, err
 			}
@@ -113,6 +107,30 @@ func (x *Executor) execute(ctx context.Context, plan *Plan, earlier Earlier) (ou
 		}
 	}
 	return outcome, nil
+}
+
+// executeTogether executes a round of a paired plan, or the one run of any other.
+func (e *execution) executeTogether(ctx context.Context, experiment int64, runs []Run) ([]ended, error) {
+	if e.plan.Paired {
+		return e.executeRound(ctx, experiment, runs)
+	}
+	end, err := e.executeRun(ctx, experiment, runs[0])
+	return []ended{end}, err
+}
+
+func (o *Outcome) count(end ended) {
+	switch end.state {
+	case record.Complete:
+		o.Complete++
+	case record.Failed:
+		o.Failed++
+		if errors.Is(end.failure, ErrViolated) {
+			o.Violated++
+		}
+		if o.Failure == nil {
+			o.Failure = end.failure
+		}
+	}
 }
 
 // execution is an experiment on its way.

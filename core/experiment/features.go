@@ -25,6 +25,8 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 		return refuse("fault injection")
 	case r.load.Keys.Choose == load.ChooseScrambledZipfian && !slices.Contains(plugin.KeyChoices, load.ChooseScrambledZipfian):
 		return refuse(fmt.Sprintf("the key distribution %s of workload %s", load.ChooseScrambledZipfian, r.Workload))
+	case p.Paired && !plugin.Supports(protocol.FeaturePaired):
+		return refuse("paired runs")
 	case p.led() && !plugin.Supports(protocol.FeatureHosts):
 		return refuse("several or remote load generators")
 	case len(r.NodeHosts) == 0 || !plugin.Legacy() || setup.External || !plugin.Has(driver.CapabilityProvision):

@@ -21,7 +21,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
 // What the mappings of a file can have.
 var (
-	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "labels", "timeout", "verify",
+	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude"}
 	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance"}
 	workloadFields = []string{"workload", "params"}
@@ -100,6 +100,9 @@ func (p *reading) experiment(root ast.Node) {
 			p.Fail(p.At(e.Value), "until_decided: %v", err)
 		}
 		p.DecideWithin(margin)
+	}
+	if e, ok := top["paired"]; ok {
+		p.Paired = p.Boolean(e)
 	}
 	if e, ok := top["repeat"]; ok {
 		p.Repeat = p.number(e)

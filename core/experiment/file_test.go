@@ -128,7 +128,7 @@ func TestAFileIsKnownByItsWorkloads(t *testing.T) {
 // mistakes gives for each spoiled file the message, place included.
 var mistakes = map[string]struct{ old, new, want string }{
 	"no YAML":               {"name: choice", "name: [", "x.yaml:1:7: sequence end token ']' not found"},
-	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude`},
+	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude`},
 	"missing field":         {"name: choice\n", "", "x.yaml:1:1: the experiment lacks name"},
 	"bad name":              {"name: choice", "name: Choice", `x.yaml:1:7: name: "Choice" should be lower-case letters, digits and hyphens, a letter first`},
 	"two lines":             {"summary: Which", "summary: |\n  x\n  Which", "x.yaml:2:10: summary should be one line"},
@@ -165,7 +165,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"parameter twice":       {"[0, 50, 100]", "[0, 50, 050]", "x.yaml:24:22: reads has 50 twice"},
 	"parameter that is out": {"[0, 50, 100]", "[0, 50, 101]", "x.yaml:23:5: phase warm-up: nothing is left for set: the others already have 101 of 100"},
 	"no selection":          {"nodes:1\n", "nodes:(1\n", `x.yaml:27:5: selection "store:etcd nodes:(1": nodes: values in parentheses are separated by OR and end with a parenthesis, such as (10 OR 50); without parentheses by commas, such as 10,50`},
-	"unknown key":           {"nodes:1\n", "node:1\n", `x.yaml:27:5: selection "store:etcd node:1": there is no key "node" (did you mean nodes?); the keys are store, nodes, threads, workload, workload-version, reads, node-hosts, distance, durability, held-by, promised, store-version, plugin-version, plugin, machine, filesystem, generators, hosts, endpoints, origin, phase, op, state, lost, fault, run, experiment, started, param.NAME, option.NAME, env.NAME and label.NAME`},
+	"unknown key":           {"nodes:1\n", "node:1\n", `x.yaml:27:5: selection "store:etcd node:1": there is no key "node" (did you mean nodes?); the keys are store, nodes, threads, workload, workload-version, reads, node-hosts, distance, durability, held-by, promised, store-version, plugin-version, plugin, machine, filesystem, generators, hosts, endpoints, paired, origin, phase, op, state, lost, fault, run, experiment, started, param.NAME, option.NAME, env.NAME and label.NAME`},
 	"key of a result":       {"nodes:1\n", "op:set\n", `x.yaml:27:5: selection "store:etcd op:set": op is not known before a run is executed; what is known are store, nodes, threads, workload, workload-version, reads, node-hosts, distance, param.NAME, option.NAME, env.NAME and label.NAME`},
 	"excludes nothing":      {"nodes:1\n", "nodes:5\n", `x.yaml:27:5: "store:etcd nodes:5" excludes nothing: no run of this experiment is selected by it`},
 	"excludes all":          {"  - store:etcd nodes:1\n", "  - store:(etcd OR raftembed)\n", "x.yaml:26:1: every run is excluded: nothing is left to run"},

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/generators"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 )
@@ -139,6 +140,9 @@ func (d *deployment) closeGenerators() error {
 // execute executes the load of a run on its load generator, or on all of them as on one.
 func (r *running) execute(ctx context.Context, request protocol.RunRequest, into protocol.Sink) error {
 	d := r.deployment
+	if r.side != nil {
+		close(r.side.waiting)
+	}
 	if !r.execution.plan.led() {
 		return d.plugin.Loads.Run(ctx, request, into)
 	}
@@ -188,6 +192,12 @@ func (r *running) away() map[string]float64 {
 // sample reports every second what the nodes and the load generators use.
 func (r *running) sample(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
 	x, d := r.execution.executor, r.deployment
+	if r.side != nil {
+		r.side.zero.Store(&zero)
+		cluster, _ := d.cluster.(*node.Cluster)
+		node.SampleBy(ctx, r.side.clock.Elapsed, cluster, d.pluginHost(), d.plugin.Identity.PIDs, report)
+		return
+	}
 	if !r.execution.plan.led() {
 		x.Sample(ctx, zero, d.cluster, d.pluginHost(), d.plugin.Identity.PIDs, report)
 		return

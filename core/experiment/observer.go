@@ -16,6 +16,12 @@ type Observer interface {
 	RunObserver
 }
 
+// RoundObserver is an Observer that shows the runs of a paired round together. Its
+// RoundStarted is called instead of RunStarted.
+type RoundObserver interface {
+	RoundStarted(runs []Run)
+}
+
 // RunObserver is told how the run that is under way goes.
 type RunObserver interface {
 	Doing(what string)

@@ -52,6 +52,9 @@ type Terms struct {
 	// equal: combinations are run until each pair of them is decided. 0: all runs
 	// are executed.
 	UntilDecided float64 `json:"until_decided,omitempty"`
+	// Paired deploys the sides of each comparison together, and alternates their measured
+	// phases in short slices.
+	Paired bool `json:"paired,omitempty"`
 }
 
 // Spec is what was asked for. Every list is swept; the runs are its product,
@@ -138,6 +141,9 @@ func NewPlan(spec Spec) (*Plan, error) {
 	for repeat := range spec.Repeat {
 		block := slices.Clone(left)
 		order.Shuffle(len(block), func(i, j int) { block[i], block[j] = block[j], block[i] })
+		if spec.Paired {
+			block = gather(block)
+		}
 		for _, run := range block {
 			run.Position = len(plan.Runs)
 			run.Repeat = repeat
@@ -146,6 +152,9 @@ func NewPlan(spec Spec) (*Plan, error) {
 		}
 	}
 	plan.name()
+	if err := plan.checkPaired(); err != nil {
+		return nil, err
+	}
 	if err := plan.checkPairs(); err != nil {
 		return nil, err
 	}

@@ -51,6 +51,12 @@ type Provisioner interface {
 	Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error
 }
 
+// TurnTaker is a Loader that can execute paired runs.
+type TurnTaker interface {
+	// Turn lets the paired run in progress take its next step, and waits until it has.
+	Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error)
+}
+
 // Loader executes the load of a run, alone or as one of several load generators, and
 // hands what happens to the sink. When ctx ends it returns ctx's error, after what was
 // measured until then.

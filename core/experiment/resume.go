@@ -29,19 +29,14 @@ type Completed struct {
 	Environment record.Environment
 }
 
-// Missing returns the runs of a plan that are not complete, in their order.
+// Missing returns the runs of a plan that are not complete, in their order. Of a paired
+// plan it returns every round with such a run in full.
 func (e Earlier) Missing(plan *Plan) []Run {
 	complete := map[int]bool{}
 	for _, c := range e.Complete {
 		complete[c.Position] = true
 	}
-	var missing []Run
-	for _, run := range plan.Runs {
-		if !complete[run.Position] {
-			missing = append(missing, run)
-		}
-	}
-	return missing
+	return plan.wholeRounds(plan.Runs, func(run Run) bool { return !complete[run.Position] })
 }
 
 // ErrChangedPlugin is the kind of error of a plugin that is not the binary that

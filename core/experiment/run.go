@@ -236,6 +236,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		NodeHosts: run.NodeHosts,
 		Hosts:     hosts,
 		Distance:  run.Distance,
+		Paired:    p.Paired,
 		Timeout:   p.Timeout,
 	}, nil
 }

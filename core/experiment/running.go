@@ -36,6 +36,7 @@ type running struct {
 	keys       string // that the run's keys begin with
 	journal    journal
 	losses     losses
+	side       *side // nil: the run is not paired
 
 	mu     sync.Mutex
 	stop   context.CancelFunc // ends the load; nil: it has not begun
@@ -127,6 +128,9 @@ func (r *running) load(ctx context.Context, p prepared) error {
 			r.sample(ctx, zero, p.site.known(report))
 		},
 	}
+	if r.side != nil {
+		s.observer, s.around.paired = sideObserver{x.Observer, r.side.name}, true
+	}
 	if err := r.archiveHosts(ctx, p); err != nil {
 		return err
 	}
@@ -172,11 +176,7 @@ func (r *running) compareDisks() error {
 
 // watch looks at what the machine does beside the run.
 func (r *running) watch() func() *record.Surroundings {
-	var groups []string
-	if r.deployment.cluster != nil {
-		groups = r.deployment.cluster.Cgroups()
-	}
-	return r.execution.executor.Watch(groups...)
+	return r.execution.executor.Watch(r.cgroups()...)
 }
 
 // nodesLost archives, and warns of, nodes that were lost while the load was on.
@@ -210,14 +210,19 @@ func (r *running) request(p prepared) protocol.RunRequest {
 // at a moment.
 func (r *running) end(ctx context.Context, began time.Time, failure error) (ended, error) {
 	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || ctx.Err() != nil)
+	return r.finish(ctx, began, cmp.Or(failure, released), ctx.Err() != nil)
+}
+
+// finish archives how a run has ended whose deployment has been released.
+func (r *running) finish(ctx context.Context, began time.Time, failure error, interrupted bool) (ended, error) {
 	r.journal.begin(began, r.writer) // unless the load has begun
 	end := ended{state: record.Complete}
 	text := ""
 	switch {
-	case ctx.Err() != nil:
+	case interrupted:
 		end.state = record.Interrupted
-	case failure != nil || released != nil:
-		end = ended{record.Failed, cmp.Or(failure, released)}
+	case failure != nil:
+		end = ended{record.Failed, failure}
 		text = r.hide(end.failure.Error())
 		r.keepLogs()
 	}
@@ -259,7 +264,7 @@ func (r *running) keepLogs() {
 		return
 	}
 	for name, log := range r.deployment.cluster.Logs() {
-		r.journal.add(logKept(name, log))
+		r.journal.add(r.side.onClock(logKept(name, log)))
 	}
 }
 
@@ -269,6 +274,7 @@ const lastFailures = time.Second
 
 // nodeEvent hears of the nodes.
 func (r *running) nodeEvent(e node.Event) {
+	e = r.side.onClock(e)
 	r.journal.add(e)
 	if e.Kind == node.Exited && !r.suffers(e.Node) {
 		if n, counts := r.losses.add(e); counts {

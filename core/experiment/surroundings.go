@@ -30,12 +30,14 @@ type around struct {
 	environment record.Environment
 	watch       func() func() *record.Surroundings
 	external    bool // the store's nodes are not ours, and may run here
+	paired      bool
 
 	began time.Duration
+	wall  time.Time
 	since func() *record.Surroundings
 }
 
-func (a *around) start(at time.Duration) { a.began, a.since = at, a.watch() }
+func (a *around) start(at time.Duration) { a.began, a.wall, a.since = at, time.Now(), a.watch() }
 
 // end returns what the machine did in the phase, nil where that is not known,
 // and what of it weakens the figures.
@@ -44,6 +46,9 @@ func (a *around) end(p load.Phase, at time.Duration) (s *record.Surroundings, wa
 		return nil, nil
 	}
 	s, took := a.since(), at-a.began
+	if a.paired {
+		prorate(s, took, a.wall)
+	}
 	if over := took - p.For; p.For > 0 && over > longerLeast && float64(over) > longerShare*float64(p.For) {
 		warnings = append(warnings, fmt.Sprintf("it took %s where %s were planned: something held operations up, and the throughput counts all of that time",
 			format.Duration(took), format.Duration(p.For)))

@@ -28,14 +28,18 @@ type usage struct {
 func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	// The wall clock may be set while the run lasts; it is looked at once.
 	late, began := time.Since(zero), time.Now()
-	elapsed := func() time.Duration { return late + time.Since(began) }
+	SampleBy(ctx, func() time.Duration { return late + time.Since(began) }, cluster, on, client, report)
+}
+
+// stoppedClockPoll is how often SampleBy checks a clock that has stopped just before a full second.
+const stoppedClockPoll = 10 * time.Millisecond
+
+// SampleBy is Sample with the run's clock, which may stop, as that of a paired run does.
+// Usage while the clock is stopped counts towards the second in which it stopped.
+func SampleBy(ctx context.Context, elapsed func() time.Duration, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	last := map[string]usage{}
 	look := func(second int) {
-		nodes := map[string]started{}
-		if cluster != nil {
-			nodes = cluster.processes()
-		}
-		nodes[record.ClientNode] = started{host: on, pid: client[0], processes: client}
+		nodes := withClient(cluster, on, client)
 		used := ask(ctx, nodes)
 		for name, n := range nodes {
 			now, lives := n.usage(used[n.host])
@@ -52,7 +56,7 @@ func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host,
 				before.group = nothing()
 			}
 			if before.pid != n.pid { // it was started in this second
-				before = usage{at: late + n.at.Sub(began), Usage: before.group, sent: before.sent, received: before.received}
+				before = usage{at: now.at - time.Since(n.at), Usage: before.group, sent: before.sent, received: before.received}
 			}
 			report(record.NodeSecond{
 				Node: name, Second: second, Seconds: (now.at - before.at).Seconds(), RSSBytes: now.RSSBytes,
@@ -65,16 +69,57 @@ func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host,
 	look(-1)
 	for {
 		second := max(0, int(elapsed()/time.Second))
-		timer := time.NewTimer(time.Duration(second+1)*time.Second - elapsed())
-		select {
-		case <-timer.C:
-			look(second)
-		case <-ctx.Done():
-			timer.Stop()
-			look(second)
+		reached := sleepUntil(ctx, elapsed, time.Duration(second+1)*time.Second)
+		look(second)
+		if !reached {
 			return
 		}
 	}
+}
+
+// sleepUntil waits until a clock shows a time. It returns false if ctx ends first.
+func sleepUntil(ctx context.Context, elapsed func() time.Duration, at time.Duration) bool {
+	timer := time.NewTimer(at - elapsed())
+	defer timer.Stop()
+	for {
+		select {
+		case <-timer.C:
+		case <-ctx.Done():
+			return false
+		}
+		left := at - elapsed()
+		if left <= 0 {
+			return true
+		}
+		timer.Reset(max(left, stoppedClockPoll))
+	}
+}
+
+// withClient returns the processes of a cluster (nil: none) and those of the client.
+func withClient(cluster *Cluster, on host.Host, client []int) map[string]started {
+	nodes := map[string]started{}
+	if cluster != nil {
+		nodes = cluster.processes()
+	}
+	if len(client) > 0 {
+		nodes[record.ClientNode] = started{host: on, pid: client[0], processes: client}
+	}
+	return nodes
+}
+
+// CPUSeconds returns the CPU time that a cluster (nil: none) and the client have used so far.
+// It reports false if that of any process cannot be read.
+func CPUSeconds(ctx context.Context, cluster *Cluster, on host.Host, client []int) (seconds float64, known bool) {
+	nodes := withClient(cluster, on, client)
+	used := ask(ctx, nodes)
+	for _, n := range nodes {
+		u, lives := n.usage(used[n.host])
+		if !lives {
+			return 0, false
+		}
+		seconds += u.CPUSeconds
+	}
+	return seconds, len(nodes) > 0
 }
 
 // askWithin bounds how long a host may take to say what processes use.

@@ -21,7 +21,7 @@ import (
 // NewServer returns the service that a plugin offers for a driver. Serve is
 // the way to run it; tests may register it on a server of their own.
 func NewServer(d driver.Driver) driverpb.DriverServer {
-	return &server{driver: d, led: make(chan *engine.Lead, 1)}
+	return &server{driver: d, led: make(chan *engine.Lead, 1), paired: make(chan *engine.Turns, 1)}
 }
 
 type server struct {
@@ -32,6 +32,7 @@ type server struct {
 	stop    context.CancelFunc // of the run that is under way
 	proceed chan struct{}      // which it waits for after a phase with faults
 	led     chan *engine.Lead  // has that of a run under way which benchctl leads
+	paired  chan *engine.Turns // has those of a paired run in progress
 }
 
 // failure tells an error under a code, unless it is a fault of a driver in another
@@ -177,6 +178,11 @@ func (s *server) Run(request *driverpb.RunRequest, stream driverpb.Driver_RunSer
 		s.led <- p.Lead
 		defer func() { <-s.led }()
 	}
+	if p.Setup.Paired {
+		p.Turns = engine.NewTurns()
+		s.paired <- p.Turns
+		defer func() { <-s.paired }()
+	}
 
 	dir := request.SpillDir
 	if dir == "" {
@@ -294,6 +300,9 @@ func (s *server) plan(message *driverpb.RunRequest) (engine.Plan, error) {
 	}
 	if why := r.Load.Undivided(); why != "" && !r.Alone() {
 		return refuse("workload: %s", why)
+	}
+	if setup.Paired && !r.Alone() {
+		return refuse("a paired run has only one load generator")
 	}
 	if r.Verify == "" {
 		r.Verify = load.VerifyNone

@@ -14,6 +14,8 @@ const (
 	// FeatureHosts is Clock and the other calls that coordinate several load
 	// generators, or a remote one.
 	FeatureHosts Feature = "hosts"
+	// FeaturePaired is the call Turn, which a paired run needs.
+	FeaturePaired Feature = "paired"
 )
 
 // Supports reports whether the plugin implements a feature.

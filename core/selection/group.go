@@ -217,6 +217,12 @@ func Name(keys, values []string) string {
 		switch key {
 		case "store", "workload", Origin:
 			parts = append(parts, values[i])
+		case Paired:
+			if values[i] == "true" {
+				parts = append(parts, "paired")
+			} else {
+				parts = append(parts, "unpaired")
+			}
 		case "nodes", "threads":
 			n, _ := strconv.Atoi(values[i])
 			parts = append(parts, format.Count(n, strings.TrimSuffix(key, "s")))

@@ -66,6 +66,7 @@ var Keys = []Key{
 	{"generators", Runs, false, Decides, "load generators that its threads were divided among"},
 	{"hosts", Runs, false, Decides, "the machines that its load came from, such as ssh:load1, where that was not benchctl's alone"},
 	{"endpoints", Runs, false, Decides, "where a store that ran already was reached, in the order of the alphabet"},
+	{Paired, Runs, false, Choice, "whether it was measured in slices that alternated with other runs: true or false"},
 	{Origin, Runs, false, Choice, "where its figures come from: measured, external (another tool) or published"},
 	{"phase", Operations, false, Single, "a phase of the workload"},
 	{"op", Operations, false, Single, "an operation: create, set, get and so on"},
@@ -100,6 +101,10 @@ const (
 
 // Distance is the key of how far nodes are from each other.
 const Distance = "distance"
+
+// Paired is the key of whether a run was paired. Slices lower throughput, so paired and
+// unpaired runs never share a series.
+const Paired = "paired"
 
 // Started is the key of when a run began.
 const Started = "started"

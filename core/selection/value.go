@@ -29,6 +29,8 @@ func ValuesOfKey(key string) []string {
 		return []string{"all", "majority", "primary", "one", "not-known"}
 	case "promised":
 		return []string{"linearizable", "sequential", "stale", "not-known"}
+	case Paired:
+		return []string{"true", "false"}
 	case Origin:
 		return []string{Measured, "external", "published"}
 	case "op":

@@ -2759,6 +2759,134 @@ func (x *AcknowledgedReply) GetMemory() []byte {
 	return nil
 }
 
+type TurnRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	SliceNs       int64                  `protobuf:"varint,1,opt,name=slice_ns,json=sliceNs,proto3" json:"slice_ns,omitempty"` // in a measured phase: how long threads start operations
+	Last          bool                   `protobuf:"varint,2,opt,name=last,proto3" json:"last,omitempty"`                      // the phase ends after this slice, which may be empty
+	Probe         bool                   `protobuf:"varint,3,opt,name=probe,proto3" json:"probe,omitempty"`                    // do nothing: benchctl only checks that the call exists
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TurnRequest) Reset() {
+	*x = TurnRequest{}
+	mi := &file_driver_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TurnRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TurnRequest) ProtoMessage() {}
+
+func (x *TurnRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TurnRequest.ProtoReflect.Descriptor instead.
+func (*TurnRequest) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *TurnRequest) GetSliceNs() int64 {
+	if x != nil {
+		return x.SliceNs
+	}
+	return 0
+}
+
+func (x *TurnRequest) GetLast() bool {
+	if x != nil {
+		return x.Last
+	}
+	return false
+}
+
+func (x *TurnRequest) GetProbe() bool {
+	if x != nil {
+		return x.Probe
+	}
+	return false
+}
+
+type TurnReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	AtNs          int64                  `protobuf:"varint,1,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // the run's clock, which stands still until the next turn
+	Ops           int64                  `protobuf:"varint,2,opt,name=ops,proto3" json:"ops,omitempty"`               // executed in this turn
+	More          bool                   `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`             // the next turn is another slice of the same phase
+	Finished      bool                   `protobuf:"varint,4,opt,name=finished,proto3" json:"finished,omitempty"`     // the run is over
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TurnReply) Reset() {
+	*x = TurnReply{}
+	mi := &file_driver_proto_msgTypes[43]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TurnReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TurnReply) ProtoMessage() {}
+
+func (x *TurnReply) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[43]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TurnReply.ProtoReflect.Descriptor instead.
+func (*TurnReply) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{43}
+}
+
+func (x *TurnReply) GetAtNs() int64 {
+	if x != nil {
+		return x.AtNs
+	}
+	return 0
+}
+
+func (x *TurnReply) GetOps() int64 {
+	if x != nil {
+		return x.Ops
+	}
+	return 0
+}
+
+func (x *TurnReply) GetMore() bool {
+	if x != nil {
+		return x.More
+	}
+	return false
+}
+
+func (x *TurnReply) GetFinished() bool {
+	if x != nil {
+		return x.Finished
+	}
+	return false
+}
+
 var File_driver_proto protoreflect.FileDescriptor
 
 const file_driver_proto_rawDesc = "" +
@@ -2979,7 +3107,17 @@ const file_driver_proto_rawDesc = "" +
 	"\bmemories\x18\x02 \x03(\v2\x1a.benchctl.driver.v1.MemoryR\bmemories\x12\x12\n" +
 	"\x04over\x18\x03 \x01(\bR\x04over\"+\n" +
 	"\x11AcknowledgedReply\x12\x16\n" +
-	"\x06memory\x18\x01 \x01(\fR\x06memory2\xba\t\n" +
+	"\x06memory\x18\x01 \x01(\fR\x06memory\"R\n" +
+	"\vTurnRequest\x12\x19\n" +
+	"\bslice_ns\x18\x01 \x01(\x03R\asliceNs\x12\x12\n" +
+	"\x04last\x18\x02 \x01(\bR\x04last\x12\x14\n" +
+	"\x05probe\x18\x03 \x01(\bR\x05probe\"b\n" +
+	"\tTurnReply\x12\x13\n" +
+	"\x05at_ns\x18\x01 \x01(\x03R\x04atNs\x12\x10\n" +
+	"\x03ops\x18\x02 \x01(\x03R\x03ops\x12\x12\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\x12\x1a\n" +
+	"\bfinished\x18\x04 \x01(\bR\bfinished2\x82\n" +
+	"\n" +
 	"\x06Driver\x12R\n" +
 	"\bDescribe\x12#.benchctl.driver.v1.DescribeRequest\x1a!.benchctl.driver.v1.DescribeReply\x12O\n" +
 	"\aPrepare\x12\".benchctl.driver.v1.PrepareRequest\x1a .benchctl.driver.v1.PrepareReply\x12U\n" +
@@ -2995,7 +3133,8 @@ const file_driver_proto_rawDesc = "" +
 	"\x05Ready\x12 .benchctl.driver.v1.ReadyRequest\x1a\x1e.benchctl.driver.v1.ReadyReply\x12I\n" +
 	"\x05Begin\x12 .benchctl.driver.v1.BeginRequest\x1a\x1e.benchctl.driver.v1.BeginReply\x12C\n" +
 	"\x03End\x12\x1e.benchctl.driver.v1.EndRequest\x1a\x1c.benchctl.driver.v1.EndReply\x12^\n" +
-	"\fAcknowledged\x12'.benchctl.driver.v1.AcknowledgedRequest\x1a%.benchctl.driver.v1.AcknowledgedReplyB5Z3github.com/benchctl/benchctl/core/protocol/driverpbb\x06proto3"
+	"\fAcknowledged\x12'.benchctl.driver.v1.AcknowledgedRequest\x1a%.benchctl.driver.v1.AcknowledgedReply\x12F\n" +
+	"\x04Turn\x12\x1f.benchctl.driver.v1.TurnRequest\x1a\x1d.benchctl.driver.v1.TurnReplyB5Z3github.com/benchctl/benchctl/core/protocol/driverpbb\x06proto3"
 
 var (
 	file_driver_proto_rawDescOnce sync.Once
@@ -3010,7 +3149,7 @@ func file_driver_proto_rawDescGZIP() []byte {
 }
 
 var file_driver_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 42)
+var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 44)
 var file_driver_proto_goTypes = []any{
 	(ControlNodeRequest_Action)(0), // 0: benchctl.driver.v1.ControlNodeRequest.Action
 	(Instruction_Verb)(0),          // 1: benchctl.driver.v1.Instruction.Verb
@@ -3056,6 +3195,8 @@ var file_driver_proto_goTypes = []any{
 	(*EndReply)(nil),               // 41: benchctl.driver.v1.EndReply
 	(*AcknowledgedRequest)(nil),    // 42: benchctl.driver.v1.AcknowledgedRequest
 	(*AcknowledgedReply)(nil),      // 43: benchctl.driver.v1.AcknowledgedReply
+	(*TurnRequest)(nil),            // 44: benchctl.driver.v1.TurnRequest
+	(*TurnReply)(nil),              // 45: benchctl.driver.v1.TurnReply
 }
 var file_driver_proto_depIdxs = []int32{
 	0,  // 0: benchctl.driver.v1.ControlNodeRequest.action:type_name -> benchctl.driver.v1.ControlNodeRequest.Action
@@ -3088,23 +3229,25 @@ var file_driver_proto_depIdxs = []int32{
 	38, // 27: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
 	40, // 28: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
 	42, // 29: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
-	3,  // 30: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
-	5,  // 31: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
-	7,  // 32: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
-	9,  // 33: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
-	11, // 34: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
-	13, // 35: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
-	15, // 36: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
-	27, // 37: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
-	29, // 38: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
-	31, // 39: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
-	34, // 40: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
-	36, // 41: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
-	39, // 42: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
-	41, // 43: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
-	43, // 44: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
-	30, // [30:45] is the sub-list for method output_type
-	15, // [15:30] is the sub-list for method input_type
+	44, // 30: benchctl.driver.v1.Driver.Turn:input_type -> benchctl.driver.v1.TurnRequest
+	3,  // 31: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
+	5,  // 32: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
+	7,  // 33: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
+	9,  // 34: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
+	11, // 35: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
+	13, // 36: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
+	15, // 37: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
+	27, // 38: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
+	29, // 39: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
+	31, // 40: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
+	34, // 41: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
+	36, // 42: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
+	39, // 43: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
+	41, // 44: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
+	43, // 45: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
+	45, // 46: benchctl.driver.v1.Driver.Turn:output_type -> benchctl.driver.v1.TurnReply
+	31, // [31:47] is the sub-list for method output_type
+	15, // [15:31] is the sub-list for method input_type
 	15, // [15:15] is the sub-list for extension type_name
 	15, // [15:15] is the sub-list for extension extendee
 	0,  // [0:15] is the sub-list for field type_name
@@ -3133,7 +3276,7 @@ func file_driver_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_driver_proto_rawDesc), len(file_driver_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   42,
+			NumMessages:   44,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

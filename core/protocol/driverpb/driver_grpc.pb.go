@@ -39,6 +39,7 @@ const (
 	Driver_Begin_FullMethodName        = "/benchctl.driver.v1.Driver/Begin"
 	Driver_End_FullMethodName          = "/benchctl.driver.v1.Driver/End"
 	Driver_Acknowledged_FullMethodName = "/benchctl.driver.v1.Driver/Acknowledged"
+	Driver_Turn_FullMethodName         = "/benchctl.driver.v1.Driver/Turn"
 )
 
 // DriverClient is the client API for Driver service.
@@ -80,6 +81,8 @@ type DriverClient interface {
 	End(ctx context.Context, in *EndRequest, opts ...grpc.CallOption) (*EndReply, error)
 	// Acknowledged passes on, while a phase with watchers is on, when writes were acknowledged.
 	Acknowledged(ctx context.Context, in *AcknowledgedRequest, opts ...grpc.CallOption) (*AcknowledgedReply, error)
+	// Turn lets a paired run take its next step, and answers when the run waits again.
+	Turn(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error)
 }
 
 type driverClient struct {
@@ -252,6 +255,16 @@ func (c *driverClient) Acknowledged(ctx context.Context, in *AcknowledgedRequest
 	return out, nil
 }
 
+func (c *driverClient) Turn(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(TurnReply)
+	err := c.cc.Invoke(ctx, Driver_Turn_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // DriverServer is the server API for Driver service.
 // All implementations must embed UnimplementedDriverServer
 // for forward compatibility.
@@ -291,6 +304,8 @@ type DriverServer interface {
 	End(context.Context, *EndRequest) (*EndReply, error)
 	// Acknowledged passes on, while a phase with watchers is on, when writes were acknowledged.
 	Acknowledged(context.Context, *AcknowledgedRequest) (*AcknowledgedReply, error)
+	// Turn lets a paired run take its next step, and answers when the run waits again.
+	Turn(context.Context, *TurnRequest) (*TurnReply, error)
 	mustEmbedUnimplementedDriverServer()
 }
 
@@ -345,6 +360,9 @@ func (UnimplementedDriverServer) End(context.Context, *EndRequest) (*EndReply, e
 }
 func (UnimplementedDriverServer) Acknowledged(context.Context, *AcknowledgedRequest) (*AcknowledgedReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Acknowledged not implemented")
+}
+func (UnimplementedDriverServer) Turn(context.Context, *TurnRequest) (*TurnReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Turn not implemented")
 }
 func (UnimplementedDriverServer) mustEmbedUnimplementedDriverServer() {}
 func (UnimplementedDriverServer) testEmbeddedByValue()                {}
@@ -619,6 +637,24 @@ func _Driver_Acknowledged_Handler(srv interface{}, ctx context.Context, dec func
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Driver_Turn_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(TurnRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(DriverServer).Turn(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Driver_Turn_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(DriverServer).Turn(ctx, req.(*TurnRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // Driver_ServiceDesc is the grpc.ServiceDesc for Driver service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -677,6 +713,10 @@ var Driver_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "Acknowledged",
 			Handler:    _Driver_Acknowledged_Handler,
+		},
+		{
+			MethodName: "Turn",
+			Handler:    _Driver_Turn_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{

@@ -1,0 +1,136 @@
+package experiment
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// maxSides limits the clusters of a round. Idle clusters use memory and CPU, and every
+// further side moves the slices of two sides further apart.
+const maxSides = 8
+
+// comparison is the same for runs that are compared with each other.
+func (r Run) comparison() string {
+	return fmt.Sprintf("%q %q %d %d", r.Workload, r.Params, r.Threads, r.Nodes)
+}
+
+// gather moves the sides of each comparison next to each other, and keeps their order.
+func gather(block []Run) []Run {
+	at := map[string]int{}
+	var groups [][]Run
+	for _, run := range block {
+		id := run.comparison()
+		if _, known := at[id]; !known {
+			at[id], groups = len(groups), append(groups, nil)
+		}
+		groups[at[id]] = append(groups[at[id]], run)
+	}
+	return slices.Concat(groups...)
+}
+
+// firstRound returns the leading runs that are executed together: one, unless the plan is paired.
+func (p *Plan) firstRound(runs []Run) []Run {
+	n := 1
+	for p.Paired && n < len(runs) && runs[n].Repeat == runs[0].Repeat && runs[n].comparison() == runs[0].comparison() {
+		n++
+	}
+	return runs[:n]
+}
+
+// Rounds divides runs of the plan into those that are executed together. Unless the plan
+// is paired, every round has one run.
+func (p *Plan) Rounds(runs []Run) (rounds [][]Run) {
+	for len(runs) > 0 {
+		round := p.firstRound(runs)
+		rounds, runs = append(rounds, round), runs[len(round):]
+	}
+	return rounds
+}
+
+// wholeRounds returns the runs of all rounds in which at least one run is wanted.
+func (p *Plan) wholeRounds(runs []Run, wanted func(Run) bool) (kept []Run) {
+	for _, round := range p.Rounds(runs) {
+		if slices.ContainsFunc(round, wanted) {
+			kept = append(kept, round...)
+		}
+	}
+	return kept
+}
+
+// checkPaired refuses a paired plan whose results slicing would distort.
+func (p *Plan) checkPaired() error {
+	if !p.Paired {
+		return nil
+	}
+	refuse := func(format string, args ...any) error {
+		return &Refused{"cannot run paired: " + fmt.Sprintf(format, args...)}
+	}
+	switch {
+	case p.ReuseClusters:
+		return refuse("clusters cannot be reused, because rounds are independent repeats only on fresh clusters")
+	case p.led():
+		return refuse("the load must come from one load generator on this machine, because slices are too short to coordinate others")
+	}
+	for _, round := range p.Rounds(p.Runs) {
+		for _, phase := range round[0].load.Phases {
+			if why := unsliceable(phase); why != "" {
+				return refuse("phase %s of workload %s %s", phase.Name, round[0].Workload, why)
+			}
+		}
+		switch n := len(round); {
+		case n == 1:
+			return refuse("%s has no other side with the same workload, parameters, threads and nodes: name two stores or two setups", round[0])
+		case n > maxSides:
+			return refuse("%d sides would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
+		}
+		if endpoint := sharedEndpoint(round); endpoint != "" {
+			return refuse("two sides use the cluster at %s, so the work that it defers for one would slow the other down", endpoint)
+		}
+	}
+	return nil
+}
+
+// unsliceable returns why a phase cannot be part of a paired run, or "".
+func unsliceable(p load.Phase) string {
+	has := func(is func(sample.Op) bool) bool {
+		return slices.ContainsFunc(p.Mix, func(s load.Share) bool { return is(s.Op) })
+	}
+	switch {
+	case len(p.Faults) > 0:
+		return "injects faults, and the store would recover during the other sides' slices"
+	case p.Until != nil:
+		return "searches for a rate, and pauses would let the store sustain a rate that it cannot"
+	case p.Warmup:
+		return "" // it is not sliced
+	case p.Rate > 0:
+		return "is an open loop, and pauses would hide the queueing that it measures"
+	case p.Think > 0:
+		return "has think time, and every slice would start all threads at the same moment"
+	case p.Active > 0:
+		return "limits or ramps its active threads, and every slice starts all threads"
+	case p.Watchers > 0:
+		return "has watchers, whose events would arrive during the other sides' slices"
+	case has(func(op sample.Op) bool { return op.Target() == sample.TargetBarrier }):
+		return "has a barrier, at which threads would wait for those whose slice has ended"
+	case has(func(op sample.Op) bool { return op == sample.OpExpire }):
+		return "waits for sessions to expire, which takes longer than a slice"
+	}
+	return ""
+}
+
+// sharedEndpoint returns an endpoint that two of the runs use, or "".
+func sharedEndpoint(runs []Run) string {
+	seen := map[string]bool{}
+	for _, run := range runs {
+		for _, endpoint := range run.Endpoints {
+			if seen[address(endpoint)] {
+				return endpoint
+			}
+			seen[address(endpoint)] = true
+		}
+	}
+	return ""
+}

@@ -1,0 +1,266 @@
+package experiment
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// round is one repeat of a paired comparison: its sides are deployed together and take turns.
+// Either all of its runs are complete or none is, so a complete run was always paired.
+type round struct {
+	execution *execution
+	sides     []*side
+	abort     context.CancelFunc // stops the load of all sides
+}
+
+// side is one run of a round. Its load runs in a goroutine of its own, which idles unless
+// the round has given it a turn.
+type side struct {
+	*running
+	round    *round
+	name     string // by what differs from the other sides
+	prepared prepared
+
+	clock   protocol.Stopwatch        // follows the clock of the load generator
+	zero    atomic.Pointer[time.Time] // nil until the run has started
+	closing atomic.Bool               // it has been given its last turn
+
+	waiting chan struct{}   // closed when the load is about to wait for its first turn
+	alive   context.Context // ends when the load has returned; nil: it was not started
+	failure error           // its own; set before alive ends
+}
+
+// executeRound takes the runs of a round from launch to archive, and returns how they ended.
+// Its error is one after which no other run can succeed.
+func (e *execution) executeRound(ctx context.Context, experiment int64, runs []Run) ([]ended, error) {
+	observer := e.executor.Observer
+	if o, ok := observer.(RoundObserver); ok {
+		o.RoundStarted(runs)
+	} else {
+		for _, run := range runs {
+			observer.RunStarted(run)
+		}
+	}
+	began := time.Now()
+	loading, abort := context.WithCancel(ctx)
+	defer abort()
+	r := &round{execution: e, abort: abort}
+	err := r.begin(ctx, experiment, runs)
+	measured := err == nil && r.failed() == nil && r.load(loading)
+	for _, s := range r.sides {
+		s.clean(ctx, s.prepared, s.failure)
+	}
+	for _, s := range r.sides {
+		s.failure = cmp.Or(s.failure, e.deployments.release(s.deployment, s.run, true))
+	}
+	interrupted, failed := ctx.Err() != nil, r.failed()
+	var ends []ended
+	for _, s := range r.sides {
+		stopped := interrupted || s.failure == nil && (failed != nil || !measured)
+		if stopped && !interrupted && failed != nil {
+			_ = s.writer.Warn(fmt.Sprintf("%s: its round was abandoned because run %d (%s) failed", s.run, failed.writer.ID(), failed.name)) // see RunWriter
+		}
+		end, archiving := s.finish(ctx, began, s.failure, stopped)
+		observer.RunEnded(s.run, s.writer.ID(), end.state, time.Since(began), end.failure)
+		ends, err = append(ends, end), cmp.Or(err, archiving)
+	}
+	return ends, err
+}
+
+// begin launches the plugins and archives that the runs start.
+func (r *round) begin(ctx context.Context, experiment int64, runs []Run) (err error) {
+	for i, name := range r.execution.plan.sideNames(runs) {
+		s := &side{running: &running{execution: r.execution, run: runs[i]}, round: r, name: name, waiting: make(chan struct{})}
+		s.side = s
+		if s.prepared, s.failure, err = s.begin(ctx, experiment); err != nil {
+			return err
+		}
+		if _, ok := s.deployment.plugin.Loads.(TurnTaker); !ok && s.failure == nil {
+			s.failure = fmt.Errorf("plugin %s does not support paired runs", s.run.Store)
+		}
+		r.sides = append(r.sides, s)
+	}
+	return nil
+}
+
+// failed returns the first side that has failed, or nil. No load may be running.
+func (r *round) failed() *side {
+	if i := slices.IndexFunc(r.sides, func(s *side) bool { return s.failure != nil }); i >= 0 {
+		return r.sides[i]
+	}
+	return nil
+}
+
+// load deploys the sides one after the other and lets them take turns. It returns when all
+// loads have, and reports whether all sides took all their turns.
+func (r *round) load(ctx context.Context) bool {
+	for _, s := range r.sides {
+		if ctx.Err() == nil {
+			s.start(ctx)
+		}
+	}
+	err := ctx.Err()
+	if err == nil {
+		err = newSchedule(r).run(ctx)
+	}
+	r.abort()
+	for _, s := range r.sides {
+		if s.alive != nil {
+			<-s.alive.Done()
+		}
+	}
+	if turn, ok := errors.AsType[*turnError](err); ok {
+		turn.side.failure = cmp.Or(turn.side.failure, turn.error)
+	}
+	return err == nil
+}
+
+// start deploys the side, and returns when it waits for its first turn or has failed.
+func (s *side) start(ctx context.Context) {
+	alive, returned := context.WithCancel(context.Background())
+	s.alive = alive
+	go func() {
+		defer returned()
+		err := s.load(ctx, s.prepared)
+		if err == nil || ctx.Err() != nil {
+			return
+		}
+		s.failure = err
+		if !s.closing.Load() { // else the others only have to close, and may have violations to report
+			s.round.abort()
+		}
+	}()
+	select {
+	case <-s.waiting:
+	case <-alive.Done():
+	}
+}
+
+// turnError is a failure of a side that its turn has revealed.
+type turnError struct {
+	error
+	side *side
+}
+
+// failureGrace is how long a load may take to report why a turn has failed.
+const failureGrace = 5 * time.Second
+
+// take gives the side a turn. ctx is that of the round.
+func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
+	if err := ctx.Err(); err != nil {
+		return protocol.TurnResult{}, err
+	}
+	s.clock.Start()
+	result, err := s.deployment.plugin.Loads.(TurnTaker).Turn(s.alive, turn)
+	switch {
+	case err == nil && !result.Finished && !s.closing.Load():
+		s.clock.StopAt(result.At)
+		return result, nil
+	case err == nil && result.Finished:
+		<-s.alive.Done()
+	case err == nil:
+		return result, &turnError{fmt.Errorf("plugin %s did not end the run in its last turn", s.run.Store), s}
+	default:
+		select {
+		case <-s.alive.Done():
+		case <-time.After(failureGrace):
+		}
+	}
+	switch {
+	case s.closing.Load() && s.alive.Err() != nil:
+		return result, ctx.Err() // the end of the load may overtake the reply
+	case ctx.Err() != nil:
+		return result, ctx.Err()
+	}
+	return result, &turnError{cmp.Or(err, fmt.Errorf("plugin %s ended the run before its last turn", s.run.Store)), s}
+}
+
+// onClock moves an event that happens now to the run's clock. s may be nil.
+func (s *side) onClock(e node.Event) node.Event {
+	if s == nil {
+		return e
+	}
+	if zero := s.zero.Load(); zero != nil {
+		e.At = zero.Add(s.clock.Elapsed())
+	}
+	return e
+}
+
+// cgroups returns the control groups of the run's nodes, and in a round those of all sides:
+// none of them is background load.
+func (r *running) cgroups() (groups []string) {
+	runs := []*running{r}
+	if r.side != nil {
+		runs = nil
+		for _, s := range r.side.round.sides {
+			runs = append(runs, s.running)
+		}
+	}
+	for _, run := range runs {
+		if cluster := run.deployment.cluster; cluster != nil {
+			groups = append(groups, cluster.Cgroups()...)
+		}
+	}
+	return groups
+}
+
+// prorate scales what a machine did during a whole phase of a paired run, which began at
+// a wall time, to the run's own slices.
+func prorate(s *record.Surroundings, own time.Duration, began time.Time) {
+	if s == nil {
+		return
+	}
+	share := min(1, own.Seconds()/time.Since(began).Seconds())
+	s.ForeignCPUSeconds *= share
+	s.StolenCPUSeconds *= share
+	s.Throttled = time.Duration(share * float64(s.Throttled))
+	s.Pressure = time.Duration(share * float64(s.Pressure))
+}
+
+// sideNames names the runs of a round by the keys in which they differ.
+func (p *Plan) sideNames(runs []Run) []string {
+	rows := make([]planned, len(runs))
+	for i, run := range runs {
+		rows[i] = run.planned(p.Labels)
+	}
+	keys := slices.DeleteFunc(selection.Series(rows), func(key string) bool { return !selection.Varies(rows, key) })
+	names := make([]string, len(rows))
+	for i, row := range rows {
+		values := make([]string, len(keys))
+		for k, key := range keys {
+			values[k] = row.Value(key)
+		}
+		names[i] = row.nameAmong(keys, values)
+	}
+	return names
+}
+
+// sideObserver shows the warm-up of a side. The schedule shows measured phases, of all sides together.
+type sideObserver struct {
+	RunObserver
+	name string
+}
+
+func (o sideObserver) PhaseStarted(phase load.Phase) {
+	if phase.Warmup {
+		o.Doing(phase.Name + " of " + o.name)
+	}
+}
+
+func (o sideObserver) Progress(phase load.Phase, _ time.Duration, ops, _ int64) {
+	if phase.Warmup {
+		o.Doing(fmt.Sprintf("%s of %s, %s ops", phase.Name, o.name, format.Integer(ops)))
+	}
+}

@@ -1,0 +1,259 @@
+package experiment
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// Shorter slices cancel more of a machine's noise. But a slice starts and ends with fewer
+// operations in flight for about one latency, so it has to last many latencies.
+const (
+	shortestSlice    = 50 * time.Millisecond
+	longestSlice     = time.Second
+	latenciesInSlice = 20
+)
+
+const (
+	// deferredWarnRatio is the fraction of the cores that a side may use outside its slices
+	// without a warning.
+	deferredWarnRatio = 0.05
+	statusEvery       = 250 * time.Millisecond
+)
+
+// SlicesEvent is the kind of event that describes the slices of a phase of a paired run.
+const SlicesEvent = "slices"
+
+// schedule gives the sides of a round their turns, one side at a time. All sides finish
+// a step before any starts the next, and the order is shuffled for every step and slice.
+type schedule struct {
+	*round
+	order *rand.Rand
+	shown time.Time // when the status was last updated
+}
+
+func newSchedule(r *round) *schedule {
+	first := r.sides[0].run
+	return &schedule{round: r, order: rand.New(rand.NewPCG(first.Seed, uint64(first.Position)+1))}
+}
+
+func (c *schedule) run(ctx context.Context) error {
+	if err := c.step(ctx, "opening sessions"); err != nil {
+		return err
+	}
+	for _, stage := range c.sides[0].run.load.Stages() {
+		var err error
+		if stage.Warmup {
+			err = c.step(ctx, stage.Name)
+		} else {
+			err = c.measure(ctx, stage.Phase)
+		}
+		if err != nil {
+			return err
+		}
+		if err := c.step(ctx, "verifying "+stage.Name); err != nil {
+			return err
+		}
+	}
+	for _, s := range c.sides {
+		s.closing.Store(true)
+	}
+	return c.step(ctx, "closing sessions")
+}
+
+// step gives every side one turn that is not a slice.
+func (c *schedule) step(ctx context.Context, what string) error {
+	for _, i := range c.order.Perm(len(c.sides)) {
+		c.execution.executor.Observer.Doing(what + " of " + c.sides[i].name)
+		if _, err := c.sides[i].take(ctx, protocol.Turn{}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// tally sums up the slices of one side in one phase.
+type tally struct {
+	*side
+	over   bool
+	slices int
+	ops    int64
+	took   time.Duration
+
+	// Between two of its slices, while other sides had theirs:
+	idle     time.Duration
+	deferred float64 // CPU seconds
+	// At the end of its last slice:
+	paused   time.Time // zero: the CPU time is not known
+	cpuSoFar float64
+}
+
+// measure executes a phase in cycles, in each of which every side has one slice of the same length.
+func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
+	tallies := make([]*tally, len(c.sides))
+	for i, s := range c.sides {
+		tallies[i] = &tally{side: s}
+	}
+	over := func(t *tally) bool { return t.over }
+	var granted time.Duration
+	var previous *tally
+	for slices.ContainsFunc(tallies, func(t *tally) bool { return !t.over }) {
+		turn := nextSlice(slowest(tallies), phase.For, granted)
+		if phase.For > 0 && slices.ContainsFunc(tallies, over) {
+			// A side has run out of keys. Further slices of the others would not be paired.
+			turn = protocol.Turn{Last: true}
+		}
+		granted += turn.Slice
+		for _, i := range c.order.Perm(len(tallies)) {
+			t := tallies[i]
+			if t.over {
+				continue
+			}
+			if t != previous && turn.Slice > 0 {
+				previous.pause(ctx)
+				t.resume(ctx)
+				previous = t
+			}
+			if err := t.slice(ctx, turn); err != nil {
+				return err
+			}
+		}
+		c.show(phase, granted, tallies)
+	}
+	for _, t := range tallies {
+		t.archive(phase)
+	}
+	return nil
+}
+
+// nextSlice chooses a slice for the slowest side's mean latency, in a phase of a length
+// (0: no time ends it) of which some has been granted.
+func nextSlice(latency, length, granted time.Duration) protocol.Turn {
+	slice := min(max(latenciesInSlice*latency, shortestSlice), longestSlice)
+	if left := length - granted; length > 0 && left < slice*3/2 { // which avoids a very short last slice
+		return protocol.Turn{Slice: left, Last: true}
+	}
+	return protocol.Turn{Slice: slice}
+}
+
+func slowest(tallies []*tally) (latency time.Duration) {
+	for _, t := range tallies {
+		latency = max(latency, t.latency())
+	}
+	return latency
+}
+
+// latency is the mean so far, by Little's law.
+func (t *tally) latency() time.Duration {
+	return time.Duration(float64(t.took) * float64(t.run.Threads) / float64(max(t.ops, 1)))
+}
+
+func (t *tally) slice(ctx context.Context, turn protocol.Turn) error {
+	before := t.clock.Elapsed()
+	result, err := t.take(ctx, turn)
+	if err != nil {
+		return err
+	}
+	t.over = !result.More
+	if turn.Slice > 0 {
+		t.slices, t.ops, t.took = t.slices+1, t.ops+result.Ops, t.took+result.At-before
+	}
+	return nil
+}
+
+// pause notes the CPU time of a side when another side takes over. t may be nil.
+func (t *tally) pause(ctx context.Context) {
+	if t == nil || t.over {
+		return
+	}
+	if used, known := t.cpuSeconds(ctx); known {
+		t.cpuSoFar, t.paused = used, time.Now()
+	}
+}
+
+// resume adds the CPU time that the side has used since pause.
+func (t *tally) resume(ctx context.Context) {
+	paused := t.paused
+	if paused.IsZero() {
+		return
+	}
+	t.paused = time.Time{}
+	if used, known := t.cpuSeconds(ctx); known {
+		t.deferred += max(0, used-t.cpuSoFar)
+		t.idle += time.Since(paused)
+	}
+}
+
+// cpuSeconds is the CPU time of the side's nodes and of its plugin, which may contain nodes.
+func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
+	d := s.deployment
+	cluster, _ := d.cluster.(*node.Cluster)
+	return node.CPUSeconds(ctx, cluster, d.pluginHost(), d.plugin.Identity.PIDs)
+}
+
+// cores is how many cores the side's nodes may use.
+func (s *side) cores() (cores float64) {
+	if s.run.Here() {
+		return usable(s.execution.environment)
+	}
+	for _, name := range s.prepared.site.names {
+		cores += usable(s.execution.machines[name])
+	}
+	return cores
+}
+
+// archive records the slices of a phase, and warns if they may have distorted the result.
+func (t *tally) archive(phase load.Phase) {
+	detail := fmt.Sprintf("%s: %s of %s on average", phase.Name, count(t.slices, "slice"), format.Duration(t.meanSlice()))
+	if t.idle > 0 {
+		detail += fmt.Sprintf("; %.2f s of CPU time in the %.2f s between them", t.deferred, t.idle.Seconds())
+		if t.prepared.setup.External {
+			detail += ", not counting the external cluster"
+		}
+	}
+	_ = t.writer.Event(record.Event{At: t.clock.Elapsed(), Kind: SlicesEvent, Detail: detail}) // see RunWriter
+	for _, warning := range t.warnings(t.cores()) {
+		_ = t.writer.Warn(fmt.Sprintf("%s on %s: %s", phase.Name, t.run, warning))
+	}
+}
+
+func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }
+
+func (t *tally) warnings(cores float64) (warnings []string) {
+	// CPU time is counted in ticks of 10 ms, which makes short periods meaningless.
+	if used := t.deferred / t.idle.Seconds(); t.idle >= disturbedLeast && cores > 0 && used > deferredWarnRatio*cores {
+		warnings = append(warnings, fmt.Sprintf("it used %s of %s during the other sides' slices, so pairing may favour it; check with an unpaired run",
+			format.Number(used), format.Cores(cores)))
+	}
+	if t.took >= disturbedLeast && t.meanSlice() < latenciesInSlice/2*t.latency() {
+		warnings = append(warnings, fmt.Sprintf("a mean latency of %s is long for slices of %s, so throughput is understated; check with an unpaired run",
+			format.Duration(t.latency()), format.Duration(t.meanSlice())))
+	}
+	return warnings
+}
+
+// show updates the status with the throughput of all sides.
+func (c *schedule) show(phase load.Phase, granted time.Duration, tallies []*tally) {
+	if time.Since(c.shown) < statusEvery {
+		return
+	}
+	c.shown = time.Now()
+	status := phase.Name + " " + format.Duration(granted)
+	if phase.For > 0 {
+		status += " of " + format.ExactDuration(phase.For)
+	}
+	rates := make([]string, len(tallies))
+	for i, t := range tallies {
+		rates[i] = fmt.Sprintf("%s %s/s", t.name, format.Number(float64(t.ops)/max(t.took, 1).Seconds()))
+	}
+	c.execution.executor.Observer.Doing(status + ": " + strings.Join(rates, "; "))
+}

@@ -1,0 +1,25 @@
+package plugin
+
+import (
+	"context"
+
+	"google.golang.org/grpc/status"
+
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/protocol/driverpb"
+)
+
+// Turn lets a paired run take its next step. The call may overtake its run, and waits for it.
+func (s *server) Turn(ctx context.Context, request *driverpb.TurnRequest) (*driverpb.TurnReply, error) {
+	if request.Probe {
+		return &driverpb.TurnReply{}, nil
+	}
+	select {
+	case turns := <-s.paired:
+		s.paired <- turns
+		result, err := turns.Take(ctx, protocol.ReadTurn(request))
+		return result.Message(), misled(err)
+	case <-ctx.Done():
+		return nil, status.FromContextError(ctx.Err()).Err()
+	}
+}
