@@ -101,7 +101,8 @@ func TestSidesTakeEqualTurns(t *testing.T) {
 		want   []string // slices of each side
 	}{
 		"fast operations":       {func(*pairedWorld) {}, []string{"50ms", "50ms", "50ms", "50ms", "60ms"}},
-		"the slowest side sets": {func(w *pairedWorld) { w.latency["b"] = 5 * time.Millisecond }, []string{"50ms", "100ms", "110ms"}},
+		"at most doubling":      {func(w *pairedWorld) { w.latency["a"] = 25 * time.Millisecond }, []string{"50ms", "100ms", "110ms"}},
+		"the slowest side sets": {func(w *pairedWorld) { w.latency["b"] = 3125 * time.Microsecond }, []string{"50ms", "62.5ms", "62.5ms", "85ms"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newPairedWorld(t)

@@ -106,8 +106,9 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	over := func(t *tally) bool { return t.over }
 	var granted time.Duration
 	var previous *tally
+	var turn protocol.Turn
 	for slices.ContainsFunc(tallies, func(t *tally) bool { return !t.over }) {
-		turn := nextSlice(slowest(tallies), phase.For, granted)
+		turn = nextSlice(slowest(tallies), turn.Slice, phase.For, granted)
 		if phase.For > 0 && slices.ContainsFunc(tallies, over) {
 			// A side has run out of keys. Further slices of the others would not be paired.
 			turn = protocol.Turn{Last: true}
@@ -136,9 +137,10 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 }
 
 // nextSlice chooses a slice for the slowest side's mean latency, in a phase of a length
-// (0: no time ends it) of which some has been granted.
-func nextSlice(latency, length, granted time.Duration) protocol.Turn {
-	slice := min(max(latenciesInSlice*latency, shortestSlice), longestSlice)
+// (0: no time ends it) of which some has been granted. Slices at most double, so that one
+// stall early in a phase does not turn the rest of it into a few long slices.
+func nextSlice(latency, previous, length, granted time.Duration) protocol.Turn {
+	slice := max(min(latenciesInSlice*latency, 2*previous, longestSlice), shortestSlice)
 	if left := length - granted; length > 0 && left < slice*3/2 { // which avoids a very short last slice
 		return protocol.Turn{Slice: left, Last: true}
 	}
