@@ -26,10 +26,11 @@ import (
 // Client speaks to a plugin over a connection, however that came about. What a
 // plugin answers is told apart from how it fails: see ErrPlugin and Refused.
 type Client struct {
-	store string // that the plugin is for
-	rpc   driverpb.DriverClient
-	ended func(when string) error
-	grace time.Duration
+	store   string // that the plugin is for
+	rpc     driverpb.DriverClient
+	pairing driverpb.PairingClient
+	ended   func(when string) error
+	grace   time.Duration
 
 	described atomic.Pointer[protocol.Description] // nil before Describe
 	turns     protocol.Stopwatch                   // advances while a paired run has a turn
@@ -39,7 +40,7 @@ type Client struct {
 // process has gone, with the moment in words, and nil if it lives; nil: nothing
 // is known of its process.
 func New(store string, conn grpc.ClientConnInterface, ended func(when string) error) *Client {
-	return &Client{store: store, rpc: driverpb.NewDriverClient(conn), ended: ended, grace: Grace}
+	return &Client{store: store, rpc: driverpb.NewDriverClient(conn), pairing: driverpb.NewPairingClient(conn), ended: ended, grace: Grace}
 }
 
 // DialOptions are those of the connection to a plugin.

@@ -25,7 +25,7 @@ func (c *Client) unsupported(ctx context.Context) []protocol.Feature {
 	ctx, cancel := context.WithTimeout(ctx, c.grace)
 	defer cancel()
 	if _, err := c.rpc.Clock(ctx, &driverpb.ClockRequest{}); status.Code(err) != codes.Unimplemented {
-		if _, err := c.rpc.Turn(ctx, &driverpb.TurnRequest{Probe: true}); status.Code(err) == codes.Unimplemented {
+		if _, err := c.pairing.Turn(ctx, &driverpb.TurnRequest{Probe: true}); status.Code(err) == codes.Unimplemented {
 			return []protocol.Feature{protocol.FeaturePaired}
 		}
 		return nil

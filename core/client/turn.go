@@ -13,7 +13,7 @@ import (
 // count all time again, so that Run ends even if the plugin hangs.
 func (c *Client) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	c.turns.Start()
-	reply, err := c.rpc.Turn(ctx, turn.Message())
+	reply, err := c.pairing.Turn(ctx, turn.Message())
 	if err != nil {
 		return protocol.TurnResult{}, c.astray(ctx, "take a turn", err)
 	}

@@ -20,7 +20,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
 // gcPercent makes collections rare: a load generator has a small heap, which
@@ -111,14 +110,14 @@ func ServerOptions() []grpc.ServerOption {
 	}
 }
 
-// grpcPlugin registers the driver's service where go-plugin asks for it.
+// grpcPlugin registers the driver's services where go-plugin asks for it.
 type grpcPlugin struct {
 	plugin.NetRPCUnsupportedPlugin
 	driver driver.Driver
 }
 
 func (p *grpcPlugin) GRPCServer(_ *plugin.GRPCBroker, s *grpc.Server) error {
-	driverpb.RegisterDriverServer(s, NewServer(p.driver))
+	Register(s, p.driver)
 	return nil
 }
 

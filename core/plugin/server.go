@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
@@ -18,14 +19,24 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// NewServer returns the service that a plugin offers for a driver. Serve is
-// the way to run it; tests may register it on a server of their own.
-func NewServer(d driver.Driver) driverpb.DriverServer {
+// Register registers all services that a plugin offers for a driver. Serve is the way
+// to run them; tests may register them on a server of their own.
+func Register(on grpc.ServiceRegistrar, d driver.Driver) {
+	s := newServer(d)
+	driverpb.RegisterDriverServer(on, s)
+	driverpb.RegisterPairingServer(on, s)
+}
+
+// NewServer returns the service Driver alone, which suffices for all but paired runs.
+func NewServer(d driver.Driver) driverpb.DriverServer { return newServer(d) }
+
+func newServer(d driver.Driver) *server {
 	return &server{driver: d, led: make(chan *engine.Lead, 1), paired: make(chan *engine.Turns, 1)}
 }
 
 type server struct {
 	driverpb.UnimplementedDriverServer
+	driverpb.UnimplementedPairingServer
 	driver driver.Driver
 
 	mu      sync.Mutex

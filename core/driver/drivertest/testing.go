@@ -20,7 +20,6 @@ import (
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/plugin"
-	"github.com/benchctl/benchctl/core/protocol/driverpb"
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
@@ -151,7 +150,7 @@ func Serve(t testing.TB, d driver.Driver) *client.Client {
 	t.Helper()
 	listener := bufconn.Listen(1 << 20)
 	server := grpc.NewServer(plugin.ServerOptions()...)
-	driverpb.RegisterDriverServer(server, plugin.NewServer(d))
+	plugin.Register(server, d)
 	served := make(chan struct{})
 	go func() {
 		defer close(served)

@@ -3116,8 +3116,7 @@ const file_driver_proto_rawDesc = "" +
 	"\x05at_ns\x18\x01 \x01(\x03R\x04atNs\x12\x10\n" +
 	"\x03ops\x18\x02 \x01(\x03R\x03ops\x12\x12\n" +
 	"\x04more\x18\x03 \x01(\bR\x04more\x12\x1a\n" +
-	"\bfinished\x18\x04 \x01(\bR\bfinished2\x82\n" +
-	"\n" +
+	"\bfinished\x18\x04 \x01(\bR\bfinished2\xba\t\n" +
 	"\x06Driver\x12R\n" +
 	"\bDescribe\x12#.benchctl.driver.v1.DescribeRequest\x1a!.benchctl.driver.v1.DescribeReply\x12O\n" +
 	"\aPrepare\x12\".benchctl.driver.v1.PrepareRequest\x1a .benchctl.driver.v1.PrepareReply\x12U\n" +
@@ -3133,7 +3132,8 @@ const file_driver_proto_rawDesc = "" +
 	"\x05Ready\x12 .benchctl.driver.v1.ReadyRequest\x1a\x1e.benchctl.driver.v1.ReadyReply\x12I\n" +
 	"\x05Begin\x12 .benchctl.driver.v1.BeginRequest\x1a\x1e.benchctl.driver.v1.BeginReply\x12C\n" +
 	"\x03End\x12\x1e.benchctl.driver.v1.EndRequest\x1a\x1c.benchctl.driver.v1.EndReply\x12^\n" +
-	"\fAcknowledged\x12'.benchctl.driver.v1.AcknowledgedRequest\x1a%.benchctl.driver.v1.AcknowledgedReply\x12F\n" +
+	"\fAcknowledged\x12'.benchctl.driver.v1.AcknowledgedRequest\x1a%.benchctl.driver.v1.AcknowledgedReply2Q\n" +
+	"\aPairing\x12F\n" +
 	"\x04Turn\x12\x1f.benchctl.driver.v1.TurnRequest\x1a\x1d.benchctl.driver.v1.TurnReplyB5Z3github.com/benchctl/benchctl/core/protocol/driverpbb\x06proto3"
 
 var (
@@ -3229,7 +3229,7 @@ var file_driver_proto_depIdxs = []int32{
 	38, // 27: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
 	40, // 28: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
 	42, // 29: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
-	44, // 30: benchctl.driver.v1.Driver.Turn:input_type -> benchctl.driver.v1.TurnRequest
+	44, // 30: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
 	3,  // 31: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
 	5,  // 32: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
 	7,  // 33: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
@@ -3245,7 +3245,7 @@ var file_driver_proto_depIdxs = []int32{
 	39, // 43: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
 	41, // 44: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
 	43, // 45: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
-	45, // 46: benchctl.driver.v1.Driver.Turn:output_type -> benchctl.driver.v1.TurnReply
+	45, // 46: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
 	31, // [31:47] is the sub-list for method output_type
 	15, // [15:31] is the sub-list for method input_type
 	15, // [15:15] is the sub-list for extension type_name
@@ -3278,7 +3278,7 @@ func file_driver_proto_init() {
 			NumEnums:      2,
 			NumMessages:   44,
 			NumExtensions: 0,
-			NumServices:   1,
+			NumServices:   2,
 		},
 		GoTypes:           file_driver_proto_goTypes,
 		DependencyIndexes: file_driver_proto_depIdxs,

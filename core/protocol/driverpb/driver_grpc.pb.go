@@ -39,7 +39,6 @@ const (
 	Driver_Begin_FullMethodName        = "/benchctl.driver.v1.Driver/Begin"
 	Driver_End_FullMethodName          = "/benchctl.driver.v1.Driver/End"
 	Driver_Acknowledged_FullMethodName = "/benchctl.driver.v1.Driver/Acknowledged"
-	Driver_Turn_FullMethodName         = "/benchctl.driver.v1.Driver/Turn"
 )
 
 // DriverClient is the client API for Driver service.
@@ -81,8 +80,6 @@ type DriverClient interface {
 	End(ctx context.Context, in *EndRequest, opts ...grpc.CallOption) (*EndReply, error)
 	// Acknowledged passes on, while a phase with watchers is on, when writes were acknowledged.
 	Acknowledged(ctx context.Context, in *AcknowledgedRequest, opts ...grpc.CallOption) (*AcknowledgedReply, error)
-	// Turn lets a paired run take its next step, and answers when the run waits again.
-	Turn(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error)
 }
 
 type driverClient struct {
@@ -255,16 +252,6 @@ func (c *driverClient) Acknowledged(ctx context.Context, in *AcknowledgedRequest
 	return out, nil
 }
 
-func (c *driverClient) Turn(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error) {
-	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
-	out := new(TurnReply)
-	err := c.cc.Invoke(ctx, Driver_Turn_FullMethodName, in, out, cOpts...)
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
-}
-
 // DriverServer is the server API for Driver service.
 // All implementations must embed UnimplementedDriverServer
 // for forward compatibility.
@@ -304,8 +291,6 @@ type DriverServer interface {
 	End(context.Context, *EndRequest) (*EndReply, error)
 	// Acknowledged passes on, while a phase with watchers is on, when writes were acknowledged.
 	Acknowledged(context.Context, *AcknowledgedRequest) (*AcknowledgedReply, error)
-	// Turn lets a paired run take its next step, and answers when the run waits again.
-	Turn(context.Context, *TurnRequest) (*TurnReply, error)
 	mustEmbedUnimplementedDriverServer()
 }
 
@@ -360,9 +345,6 @@ func (UnimplementedDriverServer) End(context.Context, *EndRequest) (*EndReply, e
 }
 func (UnimplementedDriverServer) Acknowledged(context.Context, *AcknowledgedRequest) (*AcknowledgedReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Acknowledged not implemented")
-}
-func (UnimplementedDriverServer) Turn(context.Context, *TurnRequest) (*TurnReply, error) {
-	return nil, status.Error(codes.Unimplemented, "method Turn not implemented")
 }
 func (UnimplementedDriverServer) mustEmbedUnimplementedDriverServer() {}
 func (UnimplementedDriverServer) testEmbeddedByValue()                {}
@@ -637,24 +619,6 @@ func _Driver_Acknowledged_Handler(srv interface{}, ctx context.Context, dec func
 	return interceptor(ctx, in, info, handler)
 }
 
-func _Driver_Turn_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
-	in := new(TurnRequest)
-	if err := dec(in); err != nil {
-		return nil, err
-	}
-	if interceptor == nil {
-		return srv.(DriverServer).Turn(ctx, in)
-	}
-	info := &grpc.UnaryServerInfo{
-		Server:     srv,
-		FullMethod: Driver_Turn_FullMethodName,
-	}
-	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
-		return srv.(DriverServer).Turn(ctx, req.(*TurnRequest))
-	}
-	return interceptor(ctx, in, info, handler)
-}
-
 // Driver_ServiceDesc is the grpc.ServiceDesc for Driver service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -714,10 +678,6 @@ var Driver_ServiceDesc = grpc.ServiceDesc{
 			MethodName: "Acknowledged",
 			Handler:    _Driver_Acknowledged_Handler,
 		},
-		{
-			MethodName: "Turn",
-			Handler:    _Driver_Turn_Handler,
-		},
 	},
 	Streams: []grpc.StreamDesc{
 		{
@@ -732,5 +692,115 @@ var Driver_ServiceDesc = grpc.ServiceDesc{
 			ClientStreams: true,
 		},
 	},
+	Metadata: "driver.proto",
+}
+
+const (
+	Pairing_Turn_FullMethodName = "/benchctl.driver.v1.Pairing/Turn"
+)
+
+// PairingClient is the client API for Pairing service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// Pairing is served beside Driver by plugins that support paired runs. It is a service of
+// its own because a new call would change the released Go interfaces of Driver.
+type PairingClient interface {
+	// Turn lets a paired run take its next step, and answers when the run waits again.
+	Turn(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error)
+}
+
+type pairingClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewPairingClient(cc grpc.ClientConnInterface) PairingClient {
+	return &pairingClient{cc}
+}
+
+func (c *pairingClient) Turn(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(TurnReply)
+	err := c.cc.Invoke(ctx, Pairing_Turn_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// PairingServer is the server API for Pairing service.
+// All implementations must embed UnimplementedPairingServer
+// for forward compatibility.
+//
+// Pairing is served beside Driver by plugins that support paired runs. It is a service of
+// its own because a new call would change the released Go interfaces of Driver.
+type PairingServer interface {
+	// Turn lets a paired run take its next step, and answers when the run waits again.
+	Turn(context.Context, *TurnRequest) (*TurnReply, error)
+	mustEmbedUnimplementedPairingServer()
+}
+
+// UnimplementedPairingServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedPairingServer struct{}
+
+func (UnimplementedPairingServer) Turn(context.Context, *TurnRequest) (*TurnReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Turn not implemented")
+}
+func (UnimplementedPairingServer) mustEmbedUnimplementedPairingServer() {}
+func (UnimplementedPairingServer) testEmbeddedByValue()                 {}
+
+// UnsafePairingServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to PairingServer will
+// result in compilation errors.
+type UnsafePairingServer interface {
+	mustEmbedUnimplementedPairingServer()
+}
+
+func RegisterPairingServer(s grpc.ServiceRegistrar, srv PairingServer) {
+	// If the following call panics, it indicates UnimplementedPairingServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&Pairing_ServiceDesc, srv)
+}
+
+func _Pairing_Turn_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(TurnRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PairingServer).Turn(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Pairing_Turn_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PairingServer).Turn(ctx, req.(*TurnRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// Pairing_ServiceDesc is the grpc.ServiceDesc for Pairing service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var Pairing_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "benchctl.driver.v1.Pairing",
+	HandlerType: (*PairingServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Turn",
+			Handler:    _Pairing_Turn_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
 	Metadata: "driver.proto",
 }
