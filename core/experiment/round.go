@@ -255,12 +255,12 @@ type sideObserver struct {
 
 func (o sideObserver) PhaseStarted(phase load.Phase) {
 	if phase.Warmup {
-		o.Doing(phase.Name + " of " + o.name)
+		o.Doing(phase.Name + " (" + o.name + ")")
 	}
 }
 
 func (o sideObserver) Progress(phase load.Phase, _ time.Duration, ops, _ int64) {
 	if phase.Warmup {
-		o.Doing(fmt.Sprintf("%s of %s, %s ops", phase.Name, o.name, format.Integer(ops)))
+		o.Doing(fmt.Sprintf("%s (%s), %s ops", phase.Name, o.name, format.Integer(ops)))
 	}
 }

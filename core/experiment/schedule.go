@@ -73,7 +73,7 @@ func (c *schedule) run(ctx context.Context) error {
 // step gives every side one turn that is not a slice.
 func (c *schedule) step(ctx context.Context, what string) error {
 	for _, i := range c.order.Perm(len(c.sides)) {
-		c.execution.executor.Observer.Doing(what + " of " + c.sides[i].name)
+		c.execution.executor.Observer.Doing(what + " (" + c.sides[i].name + ")")
 		if _, err := c.sides[i].take(ctx, protocol.Turn{}); err != nil {
 			return err
 		}
