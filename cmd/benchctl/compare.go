@@ -35,7 +35,7 @@ func (e *noBaseline) Error() string {
 func (e *noBaseline) Unwrap() error { return e.error }
 
 func (a *app) compareCommand() *cobra.Command {
-	var by, versus, baseline, layout string
+	var by, versus, baseline, layout, margin string
 	var failOn []string
 	var self, asJSON bool
 	cmd := &cobra.Command{
@@ -44,9 +44,11 @@ func (a *app) compareCommand() *cobra.Command {
 		Long: `Say what differs between runs: between those that two selections choose, or
 between those of a selection that differ in a key. For each metric there is a
 table with the median of each side, the difference from the first side with its
-95 % interval, p, and what it was computed of. Repeats of one experiment are
-compared within their blocks, so that what changes on the machine meanwhile is
-the same for both sides. Neither side is called better if they differ in a
+confidence interval, p, and a verdict: better or worse if the interval excludes
+zero, equivalent if it lies within --margin, and otherwise inconclusive, with the
+repeats needed. The workload's primary metric is tested separately from the
+others. Repeats of one experiment are paired by block, so that drift of the
+machine cancels. Neither side is called better if they differ in a
 guarantee that the workload uses, or if only one is called in-process.
 
 A and B are selections as in ` + "`benchctl runs`" + `, each one word of the shell:
@@ -64,7 +66,7 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
-			case self && (by != "" || baseline != "" || versus != "" || len(failOn) > 0 || layout != ""):
+			case self && (by != "" || baseline != "" || versus != "" || len(failOn) > 0 || layout != "" || margin != ""):
 				return usagef("--self goes with --json alone")
 			case self:
 				return a.compareSelf(cmd.Context(), args, asJSON)
@@ -81,13 +83,16 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 			case layout != "" && layout != "text" && layout != "markdown":
 				return usagef("--format %q is neither text nor markdown", layout)
 			}
-			var thresholds []comparison.Threshold
+			criteria, err := criteriaOf(margin)
+			if err != nil {
+				return err
+			}
 			for _, text := range failOn {
 				threshold, err := comparison.ParseThreshold(text)
 				if err != nil {
 					return &usageError{err}
 				}
-				thresholds = append(thresholds, threshold)
+				criteria.Thresholds = append(criteria.Thresholds, threshold)
 			}
 			from, err := a.readArchive(cmd.Context())
 			if err != nil {
@@ -99,8 +104,8 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 				return a.explained(cmd.Context(), from, err)
 			}
 			a.warnOf(cmd.Context(), from, c.Missing)
-			comparison.Judge(all)
-			checked, unjudged := comparison.Check(all, thresholds)
+			criteria.Judge(all)
+			checked, unjudged := comparison.Check(all, criteria.Thresholds)
 			if err := a.printDifferences(all, c, checked, layout, asJSON); err != nil {
 				return err
 			}
@@ -116,8 +121,22 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with 6 where a difference is surely beyond `THRESHOLD`; may be repeated")
 	cmd.Flags().BoolVar(&self, "self", false, "split runs of the same thing, and say how often they are reported to differ")
 	cmd.Flags().StringVar(&layout, "format", "", "text or markdown")
+	marginFlag(cmd, &margin)
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+func marginFlag(cmd *cobra.Command, margin *string) {
+	cmd.Flags().StringVar(margin, "margin", "", "call two sides equivalent if the interval of their difference lies within `PERCENT` (default 5%)")
+}
+
+// criteriaOf parses --margin.
+func criteriaOf(margin string) (comparison.Criteria, error) {
+	criteria, err := comparison.WithMargin(margin)
+	if err != nil {
+		return criteria, &usageError{err}
+	}
+	return criteria, nil
 }
 
 // sidesOf is what flags say of the sides.

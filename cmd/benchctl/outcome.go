@@ -30,10 +30,16 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *
 	if err != nil {
 		return err
 	}
-	if err := report.Print(a.stdout, c); err != nil || decisions == nil {
+	if err := report.Print(a.stdout, c); err != nil {
 		return err
 	}
-	return decisions.Print(a.stdout)
+	if decisions == nil {
+		return report.PrintVerdicts(a.stdout, c.BetweenSetups(), c)
+	}
+	if err := decisions.Print(a.stdout); err != nil {
+		return err
+	}
+	return decisions.PrintVerdicts(a.stdout)
 }
 
 // writeExperiment prints all runs of an experiment as JSON.

@@ -129,6 +129,7 @@ what other flags change, into FILE or in its own place.`,
 	cmd.Flags().StringVar(&options.Over, "over", "", "the parameter `NAME`, threads or nodes that a sweep or a tradeoff is drawn over, where several vary; the label or key that a history is drawn over, in the place of time")
 	cmd.Flags().StringVar(&options.By, "by", "", "the `KEY` that a verdict compares by, or several with commas between (default: what varies first)")
 	cmd.Flags().StringVar(&options.Versus, "vs", "", "the `VALUE` of --by that a verdict compares the others with")
+	marginFlag(cmd, &options.Margin)
 	cmd.Flags().BoolVar(&options.Published, "published", false, "with what others have published of the same load")
 	cmd.Flags().BoolVar(&options.Floor, "floor", false, "with the time that an fsync takes, and medians as multiples of it")
 	look.flags(cmd.Flags())

@@ -17,7 +17,7 @@ import (
 )
 
 func (a *app) reportCommand() *cobra.Command {
-	var output, title, versus string
+	var output, title, versus, margin string
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
@@ -50,6 +50,9 @@ SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used
 			if versus != "" && output == "" {
 				return usagef("--vs goes with -o: at the terminal `benchctl compare --by store --vs %s` compares", versus)
 			}
+			if margin != "" && output == "" {
+				return usagef("--margin needs -o: for verdicts in the terminal, use `benchctl compare`")
+			}
 			var needs comparison.Needs
 			if output != "" || asJSON {
 				needs = kinds.NeedsOf(kinds.All...)
@@ -71,7 +74,7 @@ SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used
 			if output == "" {
 				return report.Print(a.stdout, c)
 			}
-			return a.writeReport(cmd.Context(), from, output, title, versus, c)
+			return a.writeReport(cmd.Context(), from, output, title, versus, margin, c)
 		},
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
@@ -79,19 +82,25 @@ SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used
 	cmd.Flags().StringVarP(&output, "output", "o", "", "the `DIR` to write the page and its charts into")
 	cmd.Flags().StringVar(&title, "title", "", "a `TITLE` of your own")
 	cmd.Flags().StringVar(&versus, "vs", "", "the `VALUE`, such as a store, that the page compares the others with (default: the first in order)")
+	marginFlag(cmd, &margin)
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
 
 // writeReport writes the page and its charts into a folder.
-func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, versus string, c *comparison.Comparison) error {
+func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, versus, margin string, c *comparison.Comparison) error {
+	criteria, err := criteriaOf(margin)
+	if err != nil {
+		return err
+	}
 	differences, err := c.Contrasts(versus)
 	if err != nil {
 		return err
 	}
-	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Say: hinted}
+	criteria.Judge(differences)
+	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Margin: margin, Say: hinted}
 	page, err := review.Page(ctx, from, c, differences,
-		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, c.Selection)},
+		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, c.Selection)},
 		drawing)
 	if err != nil {
 		return err
@@ -119,7 +128,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 }
 
 // reportAgain is the command that writes a page again.
-func (a *app) reportAgain(dir, title, versus, selection string) string {
+func (a *app) reportAgain(dir, title, versus, margin, selection string) string {
 	words := []string{"benchctl", "report"}
 	if selection != "" {
 		words = append(words, quote(selection))
@@ -130,6 +139,9 @@ func (a *app) reportAgain(dir, title, versus, selection string) string {
 	}
 	if versus != "" {
 		words = append(words, "--vs", quote(versus))
+	}
+	if margin != "" {
+		words = append(words, "--margin", quote(margin))
 	}
 	return strings.Join(append(words, "--archive", quote(a.archivePath)), " ")
 }

@@ -216,7 +216,7 @@ func (c commands) Report(selection, versus string) string {
 
 func (c commands) Plot(kind, selection string, o kinds.Options) string {
 	words := []string{"plot", kind, selection}
-	for _, flag := range []struct{ name, value string }{{"--over", o.Over}, {"--by", o.By}, {"--vs", o.Versus}} {
+	for _, flag := range []struct{ name, value string }{{"--over", o.Over}, {"--by", o.By}, {"--vs", o.Versus}, {"--margin", o.Margin}} {
 		if flag.value != "" {
 			words = append(words, flag.name, flag.value)
 		}

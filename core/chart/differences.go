@@ -17,6 +17,8 @@ type Differences struct {
 	Zero  float64 // where nothing differs
 	Shown Flags
 	Worse Flags // in a ring
+	// Margin is the distance from Zero of two dashed lines that bound equivalence; 0 draws none.
+	Margin float64
 }
 
 func (d Differences) span() span {
@@ -24,18 +26,23 @@ func (d Differences) span() span {
 	if s.empty {
 		return s
 	}
-	return s.with(d.Zero, d.Zero, d.Zero)
+	return s.with(d.Zero, d.Zero-d.Margin, d.Zero).with(d.Zero, d.Zero+d.Margin, d.Zero)
 }
 
 func (Differences) layer() layer { return over }
 
 func (d Differences) only(series []int) Mark {
-	return Differences{d.Estimates.only(series), d.Zero, chosen(d.Shown, series), chosen(d.Worse, series)}
+	return Differences{d.Estimates.only(series), d.Zero, chosen(d.Shown, series), chosen(d.Worse, series), d.Margin}
 }
 
 func (d Differences) draw(a area) {
 	zero := a.height(d.Zero)
 	a.StrokeLine2(draw.LineStyle{Color: a.theme.Axis, Width: 1.4}, a.Min.X, zero, a.Max.X, zero)
+	if d.Margin > 0 {
+		for _, y := range []vg.Length{a.height(d.Zero - d.Margin), a.height(d.Zero + d.Margin)} {
+			a.StrokeLine2(draw.LineStyle{Color: a.theme.Axis, Width: 0.8, Dashes: []vg.Length{4, 3}}, a.Min.X, y, a.Max.X, y)
+		}
+	}
 	width := min(a.slot*0.86/vg.Length(max(len(a.looks), 1)), 90)
 	begin := -width * vg.Length(len(a.looks)) / 2
 	style, valued := d.values(a, width)

@@ -214,6 +214,7 @@ func Of(m Measured) (*Comparison, error) {
 			continue
 		}
 		used[run.group] |= ops.of(s.Op) // selected or not: operations affect each other
+		run.noteThroughput(s)
 		all = append(all, Row{run, s})
 		if row := &all[len(all)-1]; m.Keep == nil || m.Keep(row) {
 			rows[run.group] = append(rows[run.group], row)

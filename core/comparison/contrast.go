@@ -12,28 +12,63 @@ import (
 // of the workload: the store, else the nodes, else what else of a setup, else a
 // parameter, else the threads. It is empty if nothing varies.
 func (l *Workload) Contrast() string {
-	var of [5][]string // keys that vary, by rank
-	for _, key := range l.Keys {
-		if !selection.Differs(l.Runs, key) {
-			continue
-		}
-		rank := 2
-		switch {
-		case key == "store":
-			rank = 0
-		case key == "nodes":
-			rank = 1
-		case strings.HasPrefix(key, selection.ParamPrefix):
-			rank = 3
-		case key == "threads":
-			rank = 4
-		}
-		of[rank] = append(of[rank], key)
-	}
+	of := l.varying()
 	if all := slices.Concat(of[:]...); len(all) > 0 {
 		return all[0]
 	}
 	return ""
+}
+
+// The kinds of keys, in the order in which a reader compares by them.
+const (
+	byStore = iota
+	byNodes
+	bySetup
+	byParam
+	byThreads
+)
+
+// varying returns the keys that vary between the runs, by their kind.
+func (l *Workload) varying() (of [byThreads + 1][]string) {
+	for _, key := range l.Keys {
+		if !selection.Differs(l.Runs, key) {
+			continue
+		}
+		rank := bySetup
+		switch {
+		case key == "store":
+			rank = byStore
+		case key == "nodes":
+			rank = byNodes
+		case strings.HasPrefix(key, selection.ParamPrefix):
+			rank = byParam
+		case key == "threads":
+			rank = byThreads
+		}
+		of[rank] = append(of[rank], key)
+	}
+	return of
+}
+
+// BetweenSetups compares the stores of each workload or, if there is only one, its setups, and
+// judges the differences. Nodes, threads and parameters become rows, never sides. Runs that
+// lost a node get no verdict.
+func (c *Comparison) BetweenSetups() []*Differences {
+	var all []*Differences
+	for _, l := range c.Workloads {
+		if slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 }) {
+			continue
+		}
+		of := l.varying()
+		if name := selection.LabelPrefix + selection.SetupLabel; slices.Contains(of[bySetup], name) {
+			of[bySetup] = []string{name}
+		}
+		if keys := slices.Concat(of[byStore], of[bySetup]); len(keys) > 0 {
+			all = append(all, differ(l, sidesBy(l, keys[:1]), keys[:1]))
+		}
+	}
+	Judge(all)
+	return all
 }
 
 // Contrasts compares the sides of each workload by its contrast, and judges the

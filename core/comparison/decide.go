@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/core/workload"
 )
 
 // Deciding is what an experiment that runs until it is decided compares.
@@ -75,12 +74,9 @@ func (d Deciding) Of(c *Comparison) []Decided {
 	}
 	for _, l := range c.Workloads {
 		d.noteIncomparable(l, decided)
-		m := deciding(l)
+		m := l.Primary()
 		for _, part := range m.Parts(l) {
-			answers := func(p Part) bool {
-				return p.Phase == part.Phase && (m.phase || m.fault || p.Op == part.Op) && l.Answers.Of(p.Phase, p.Op)
-			}
-			if !slices.ContainsFunc(l.Parts, answers) {
+			if !l.asksAbout(m, part) {
 				continue
 			}
 			values, lacking := d.valuesOf(l, m, part)
@@ -192,27 +188,4 @@ func common(a, b []inBlock) [][2]inBlock {
 		return cmp.Compare(max(x[0].run, x[1].run), max(y[0].run, y[1].run))
 	})
 	return both
-}
-
-// deciding is the metric that pairs are decided by: the first figure that answers
-// the question of the workload. Where arrivals are given, what was offered and what
-// became of it are alike on all sides that keep up, so that latency is meant.
-func deciding(l *Workload) Metric {
-	figures := l.Answers.Figures
-	if l.Answers.Has(workload.FigureOffered) {
-		if i := slices.IndexFunc(figures, workload.Figure.OfLatency); i >= 0 {
-			return metricOf(figures[i])
-		}
-		return metricOf(workload.FigureThroughput)
-	}
-	return metricOf(figures[0])
-}
-
-// metricOf is the metric that a figure is compared by. As many threads run on both
-// sides, so that what one does differs by what all do.
-func metricOf(f workload.Figure) Metric {
-	if f == workload.FigurePerThread {
-		f = workload.FigureThroughput
-	}
-	return metrics[slices.IndexFunc(metrics, func(m Metric) bool { return m.Name == string(f) })]
 }

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"encoding/json"
 	"math"
 	"slices"
@@ -21,6 +22,8 @@ type Differences struct {
 	Tables   []Table   `json:"tables"`
 	Gaps     []Gap     `json:"not_compared,omitempty"`
 	Warnings []string  `json:"warnings,omitempty"`
+	Primary  string    `json:"primary_metric"` // see Workload.Primary
+	Margin   float64   `json:"margin"`         // for equivalence, as a fraction; set by Judge
 
 	absent []*Differences // see noteAbsent
 }
@@ -33,7 +36,11 @@ type Side struct {
 	// Unsettled counts the runs that were not measured at steady state.
 	Unsettled int `json:"unsettled_runs,omitempty"`
 	runs      []*Run
+	label     string // see Differences.Label
 }
+
+// Label names a side in a sentence: "3 nodes" where its Name is "3".
+func (d *Differences) Label(side int) string { return cmp.Or(d.Sides[side].label, d.Sides[side].Name) }
 
 // Table is one metric of all sides.
 type Table struct {
@@ -62,7 +69,15 @@ type Cell struct {
 	// OtherTransport is set if one of the two sides is called in-process and the other over sockets.
 	OtherTransport bool `json:"different_transports,omitempty"`
 
-	ran, some bool // the side has runs in this row; some of them have a value
+	Primary       bool    `json:"primary,omitempty"` // it belongs to the workload's primary metric
+	Outcome       Outcome `json:"outcome,omitempty"`
+	Test          string  `json:"test,omitempty"`           // see stats.Difference.Test
+	Confidence    float64 `json:"confidence,omitempty"`     // the level of the difference's interval
+	RepeatsNeeded int     `json:"repeats_needed,omitempty"` // if Inconclusive; see stats.Difference.RepeatsToDecide
+
+	values    *[2][]stats.Value // of the baseline and of this side
+	fixed     bool              // the workload's request rate determines the value on both sides
+	ran, some bool              // the side has runs in this row; some of them have a value
 }
 
 // MarshalJSON writes p where it is known.
@@ -86,7 +101,7 @@ const (
 	Better    Verdict = "better"
 	Worse     Verdict = "worse"
 	Different Verdict = "different"           // and neither is better: see Cell.Incomparable
-	Same      Verdict = "no difference shown" // which is not to say that there is none
+	Same      Verdict = "no difference shown" // Outcome says whether the sides are equivalent
 	TooFew    Verdict = "too few repeats"
 )
 
@@ -109,7 +124,7 @@ func differ(l *Workload, sides []*Side, asked []string) *Differences {
 
 // tabulate computes the tables and the gaps. Only the first side must have runs.
 func tabulate(l *Workload, sides []*Side, asked []string) *Differences {
-	d := &Differences{Workload: l, Ref: l.Ref(), By: asked, Sides: sides}
+	d := &Differences{Workload: l, Ref: l.Ref(), By: asked, Sides: sides, Primary: l.Primary().Name}
 	at := map[*Run]int{}
 	for i, s := range sides {
 		for _, r := range s.runs {
@@ -227,6 +242,9 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 			if c.fill(m, groups[i].Rows, len(d.Sides), blocks) {
 				t.Rows = append(t.Rows, c)
 			}
+			for side := 1; side < len(c.Cells); side++ {
+				c.Cells[side].Primary = m.Name == d.Primary && l.asksAbout(m, part)
+			}
 			d.noteGaps(m, c)
 		}
 	}
@@ -263,7 +281,9 @@ func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) boo
 		cell := Cell{Estimate: stats.Summarize(numbers(values[side])), ran: len(of[side]) > 0, some: some}
 		if side > 0 && len(values[0]) > 0 && len(values[side]) > 0 {
 			difference := stats.Compare(values[0], values[side])
-			cell.Difference = &difference
+			cell.Difference, cell.values = &difference, &[2][]stats.Value{values[0], values[side]}
+			cell.Confidence = stats.Confidence
+			cell.fixed = m.Name == string(workload.FigureThroughput) && keptUp(of[0]) && keptUp(of[side])
 			cell.Unequal, cell.OtherTransport = under[0].differ(under[side])
 		}
 		c.Cells = append(c.Cells, cell)

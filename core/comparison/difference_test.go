@@ -309,15 +309,16 @@ func TestThresholdsAreCorrectedForWhatTheyName(t *testing.T) {
 		if threads == 7 {
 			factor = 0.8
 		}
-		records = append(records, blocks(8, factor, func(r *made) {
-			r.Threads = threads + 1
+		records = append(records, blocks(5, factor, func(r *made) {
+			r.Threads, r.Experiment = threads+1, int64(len(r.Store))
+			r.Throughput *= 1 + 0.1*float64(r.Repeat) // without drift, as the sides share no blocks
 			r.P50, r.P99, r.Cost = 0, 0, record.Cost{}
 		})...)
 	}
 	all := by(t, records, "store")
 	one := slices.IndexFunc(all[0].Tables[0].Rows, func(row *comparison.Cells) bool { return row.Values[0] == "8" })
 	cell := all[0].Tables[0].Rows[one].Cells[1]
-	if cell.Verdict != comparison.TooFew || cell.Difference.Needed <= 8 {
+	if cell.Verdict != comparison.TooFew || cell.Difference.Needed <= 5 {
 		t.Errorf("one of many: %+v, %+v", cell, cell.Difference)
 	}
 	all[0].Tables[0].Rows = all[0].Tables[0].Rows[one : one+1] // as if it were named alone

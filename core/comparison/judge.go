@@ -1,8 +1,10 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -36,47 +38,131 @@ func (c Cell) TooFew() string {
 	return fmt.Sprintf("too few repeats: %d of %d needed", min(c.Difference.A, c.Difference.B), c.Difference.Needed)
 }
 
-// Judge corrects all differences for how many there are, decides what can be said
-// of each, and returns how many were compared.
-func Judge(all []*Differences) int {
-	var cells []Compared
-	for _, d := range all {
-		cells = append(cells, d.Compared()...)
-	}
-	return judge(cells)
+// Outcome is the conclusion that follows from the confidence interval of a difference.
+// Verdict adds which side is better, but does not tell Equivalent from Inconclusive.
+type Outcome string
+
+// The outcomes.
+const (
+	Differs      Outcome = "different"    // the interval excludes zero
+	Equivalent   Outcome = "equivalent"   // it includes zero and lies within the margin
+	Inconclusive Outcome = "inconclusive" // neither, or there are too few repeats for an interval
+	NotTested    Outcome = "not tested"   // the workload fixes the metric, so there is no interval
+)
+
+// Criteria say how differences are judged.
+type Criteria struct {
+	Margin float64 // for equivalence, as a fraction; 0 means stats.DefaultMargin
+	// Thresholds are those that will be passed to Check. The tables then show the same
+	// intervals and verdicts as Check uses.
+	Thresholds []Threshold
 }
 
-// judge judges cells as one family. Those whose p could not come to 0.05 even alone
-// are none of those that are corrected for.
-func judge(cells []Compared) (judged int) {
+// WithMargin returns the criteria for a margin such as "5%". An empty one is the default.
+func WithMargin(text string) (Criteria, error) {
+	if text == "" {
+		return Criteria{}, nil
+	}
+	margin, err := stats.ParseMargin(text)
+	if err != nil {
+		return Criteria{}, fmt.Errorf("invalid margin: %w", err)
+	}
+	return Criteria{Margin: margin}, nil
+}
+
+// Judge judges differences by the default criteria.
+func Judge(all []*Differences) int { return Criteria{}.Judge(all) }
+
+// Judge sets the interval and the verdict of every difference, and returns the number of tests.
+func (k Criteria) Judge(all []*Differences) (tests int) {
+	for _, d := range all {
+		d.Margin = cmp.Or(k.Margin, stats.DefaultMargin)
+		tests += k.judge(d.Compared())
+	}
+	return tests
+}
+
+// names reports whether any threshold applies to the cell.
+func (k Criteria) names(c Compared) bool {
+	return slices.ContainsFunc(k.Thresholds, func(t Threshold) bool { return t.names(c) })
+}
+
+// judge splits cells into families and corrects each family for its own size. Secondary
+// metrics therefore cannot dilute the primary one, nor can other results dilute a threshold.
+func (k Criteria) judge(cells []Compared) (tests int) {
+	type family struct {
+		of             *Differences
+		primary, named bool
+	}
+	families := map[family][]Compared{}
+	for _, c := range cells {
+		named := k.names(c)
+		if c.fixed && !named {
+			c.leaveUntested()
+			continue
+		}
+		of := family{c.Of, c.Primary, named}
+		families[of] = append(families[of], c)
+	}
+	for _, members := range families {
+		tests += judgeFamily(members)
+	}
+	return tests
+}
+
+// leaveUntested keeps the measured effect and drops the inference.
+func (c *Cell) leaveUntested() {
+	c.Difference.Low, c.Difference.High = math.Inf(-1), math.Inf(1)
+	c.Outcome, c.Verdict, c.Adjusted, c.Confidence, c.RepeatsNeeded = NotTested, Same, math.NaN(), 0, 0
+}
+
+// judgeFamily gives all cells an interval at one level, and reads their verdicts from it.
+// Cells with too few repeats even for a single test do not count towards the correction.
+func judgeFamily(cells []Compared) (tests int) {
 	ps := make([]float64, len(cells))
 	for i, c := range cells {
 		ps[i] = math.NaN()
 		if alone := c.Difference.At(Significance); alone.Enough {
 			ps[i] = alone.P
-			judged++
+			tests++
 		}
 	}
-	levels := stats.Levels(ps)
+	shared := stats.FamilyLevel(ps)
 	for i, p := range stats.Adjust(ps) {
-		c, level := cells[i], levels[i]
-		if math.IsNaN(level) {
-			level = Significance / float64(len(cells)) // which is enough whatever the others come to
+		level := shared
+		if math.IsNaN(p) {
+			level = Significance / float64(len(cells)) // so that Needed holds whatever the others show
 		}
-		*c.Difference, c.Adjusted = c.Difference.At(level), p
-		shown := p <= Significance // which NaN is not
-		switch {
-		case !shown && !c.Difference.Enough:
-			c.Verdict = TooFew
-		case !shown:
-			c.Verdict = Same
-		case c.Incomparable() != "":
+		cells[i].Adjusted = p
+		cells[i].conclude(level)
+	}
+	return tests
+}
+
+// conclude computes the interval at a significance level, and the verdict that follows.
+func (c Compared) conclude(level float64) {
+	d, margin := c.Difference, cmp.Or(c.Of.Margin, stats.DefaultMargin)
+	switch {
+	case c.values == nil: // a cell that the caller built keeps its interval
+		*d, c.Confidence = d.At(level), cmp.Or(c.Confidence, stats.Confidence)
+	case c.Confidence != 1-level:
+		*d, c.Confidence = stats.CompareAt(c.values[0], c.values[1], level), 1-level
+	}
+	c.Test, c.RepeatsNeeded = d.Test(), 0
+	switch d.Decide(margin) {
+	case stats.Different:
+		c.Outcome, c.Verdict = Differs, Worse
+		if c.Incomparable() != "" {
 			c.Verdict = Different
-		case c.Difference.Effect > 0 == (c.Table.Better == "higher"):
+		} else if d.Low > 0 == (c.Table.Better == "higher") {
 			c.Verdict = Better
-		default:
-			c.Verdict = Worse
+		}
+	case stats.Equal:
+		c.Outcome, c.Verdict = Equivalent, Same
+	default:
+		c.Outcome, c.Verdict, c.RepeatsNeeded = Inconclusive, Same, d.RepeatsToDecide(margin)
+		if !d.Enough {
+			c.Verdict = TooFew
 		}
 	}
-	return judged
 }

@@ -35,8 +35,9 @@ type Run struct {
 	sample     *record.Coverage       // nil unless read-back checked only a sample
 	costs      map[string]record.Cost // by phase
 	offered    map[string]record.Offered
-	unsettled  bool     // it was not measured at steady state
-	timedOut   []string // the phases in which operations timed out
+	achieved   map[string]float64 // throughput of all operations, by fixed-rate phase
+	unsettled  bool               // it was not measured at steady state
+	timedOut   []string           // the phases in which operations timed out
 }
 
 // Row is one operation of a measured phase of a run.

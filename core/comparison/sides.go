@@ -178,7 +178,7 @@ func lead(sides []*Side, name string) bool {
 func sidesBy(l *Workload, keys []string) []*Side {
 	var sides []*Side
 	for _, g := range selection.GroupBy(l.Runs, keys...) {
-		sides = append(sides, &Side{Name: sideName(g.Values), runs: g.Rows})
+		sides = append(sides, &Side{Name: sideName(g.Values), runs: g.Rows, label: selection.Name(keys, named(g.Values))})
 	}
 	return sides
 }

@@ -96,9 +96,10 @@ func (c Checked) Hidden() string {
 // threshold was judged for everything that it names in the baseline.
 func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err error) {
 	var named []Compared
+	criteria := Criteria{Thresholds: thresholds}
 	for _, d := range all {
 		for _, c := range d.Compared() {
-			if slices.ContainsFunc(thresholds, func(t Threshold) bool { return t.names(c) }) {
+			if criteria.names(c) {
 				cell, difference := *c.Cell, *c.Difference // the tables keep what they say
 				cell.Difference = &difference
 				c.Cell = &cell
@@ -106,7 +107,7 @@ func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err e
 			}
 		}
 	}
-	judge(named)
+	criteria.judge(named)
 	for _, t := range thresholds {
 		one, failed := t.check(slices.DeleteFunc(slices.Clone(named), func(c Compared) bool { return !t.names(c) }), all)
 		checked, err = append(checked, one), errors.Join(err, failed)
@@ -143,7 +144,7 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 			near = d.High
 		}
 		said := fmt.Sprintf("%s of %s: %s %s", c.Table.Name, c.where(), format.Change(d.Effect), format.Changes(d.Low, d.High))
-		if c.Verdict != Same && t.beyond(near) {
+		if c.Outcome == Differs && t.beyond(near) {
 			checked.Exceeded = append(checked.Exceeded, said)
 		} else {
 			checked.Unsure = append(checked.Unsure, said)

@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/fault"
@@ -33,18 +31,9 @@ type Pair struct {
 	Both             string // what they have in common
 }
 
-var marginPattern = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+)?) ?%$`)
-
 // ParseMargin reads the percentage within which two sides count as equal, as a
 // share.
-func ParseMargin(text string) (float64, error) {
-	if m := marginPattern.FindStringSubmatch(text); m != nil {
-		if percent, err := strconv.ParseFloat(m[1], 64); err == nil && isMargin(percent/100) {
-			return percent / 100, nil
-		}
-	}
-	return 0, fmt.Errorf("%q is no percentage above 0 and below 100, such as 5%%", text)
-}
+func ParseMargin(text string) (float64, error) { return stats.ParseMargin(text) }
 
 func isMargin(share float64) bool { return share > 0 && share < 1 }
 

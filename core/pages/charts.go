@@ -23,13 +23,13 @@ import (
 
 // options reads how a kind of chart is to be made.
 func options(r *http.Request) kinds.Options {
-	return kinds.Options{Over: r.FormValue("over"), By: r.FormValue("by"), Versus: r.FormValue("vs"), Published: r.FormValue("published") != "", Floor: r.FormValue("floor") != ""}
+	return kinds.Options{Over: r.FormValue("over"), By: r.FormValue("by"), Versus: r.FormValue("vs"), Margin: r.FormValue("margin"), Published: r.FormValue("published") != "", Floor: r.FormValue("floor") != ""}
 }
 
 // query is the request for a chart.
 func query(selected string, o kinds.Options) url.Values {
 	values := url.Values{}
-	for name, value := range map[string]string{"select": selected, "over": o.Over, "by": o.By, "vs": o.Versus} {
+	for name, value := range map[string]string{"select": selected, "over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin} {
 		if value != "" {
 			values.Set(name, value)
 		}
@@ -57,7 +57,7 @@ func kindOf(name string) (kinds.Kind, error) {
 }
 
 // labels are what the fields of kinds are called.
-var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "published": "with what others have published", "floor": "with the time of an fsync"}
+var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "published": "with what others have published", "floor": "with the time of an fsync"}
 
 // chart shows one kind of chart, of each workload that is selected.
 func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {

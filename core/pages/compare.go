@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 // compared is a comparison as a request asks for it.
@@ -22,15 +24,19 @@ type compared struct {
 	*comparison.Comparison
 	differences        []*comparison.Differences
 	selected, by, base string
+	margin             string // as the request gave it
 }
 
 // read compares the selected runs, as they differ in the keys that a request names, or
 // in what varies first.
 func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (compared, error) {
-	of := compared{selected: e.String(), by: r.FormValue("by"), base: r.FormValue("vs")}
+	of := compared{selected: e.String(), by: r.FormValue("by"), base: r.FormValue("vs"), margin: r.FormValue("margin")}
+	criteria, err := comparison.WithMargin(of.margin)
+	if err != nil {
+		return of, mistakef("%s.", err)
+	}
 	needs := kinds.NeedsOf(kinds.All...)
 	needs.Latency, needs.Costs, needs.Alike = true, true, comparison.SidedBy(strings.Split(of.by, ",")...).Alike
-	var err error
 	if of.Comparison, err = comparison.Again(r.Context(), s.Archive, ids, e, needs); err != nil {
 		return of, explained(err)
 	}
@@ -41,8 +47,8 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 		of.differences, err = of.Contrasts(of.base)
 	} else {
 		of.differences, err = of.By(strings.Split(of.by, ","), of.base)
-		comparison.Judge(of.differences)
 	}
+	criteria.Judge(of.differences)
 	if errors.Is(err, comparison.ErrSides) {
 		return of, &mistake{err.Error()}
 	}
@@ -62,7 +68,7 @@ func checkBy(keys string) error {
 // address is that of the comparison by other keys or against another side.
 func (c compared) address(path, by, base string) string {
 	query := url.Values{}
-	for name, value := range map[string]string{"select": c.selected, "by": by, "vs": base} {
+	for name, value := range map[string]string{"select": c.selected, "by": by, "vs": base, "margin": c.margin} {
 		if value != "" {
 			query.Set(name, value)
 		}
@@ -114,20 +120,28 @@ func (c compared) choices() []choice {
 
 // page makes the page for a design review of it.
 func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Page, error) {
-	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, By: c.by, Versus: c.base, Inline: inline}
+	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, By: c.by, Versus: c.base, Margin: c.margin, Inline: inline}
 	if inline {
 		d.Link = func(k kinds.Chosen, l *comparison.Workload) []report.Link {
 			k.Options.By, k.Options.Versus = "", ""
 			if k.Name == "verdict" {
-				k.Options.By, k.Options.Versus = c.by, c.base
+				k.Options.By, k.Options.Versus, k.Options.Margin = c.by, c.base, c.margin
 			}
 			at := query(c.ofWorkload(l), k.Options)
 			return append(files(k.Name, at), report.Link{Name: "Alone", Address: address("/charts/"+k.Name, at)})
 		}
 	}
 	return review.Page(ctx, s.Archive, c.Comparison, c.differences, review.Asked{
-		Versus: c.base, Archive: s.Archive.Path(), Command: s.Commands.Report(c.selected, c.base),
+		Versus: c.base, Archive: s.Archive.Path(), Command: withMargin(s.Commands.Report(c.selected, c.base), c.margin),
 	}, d)
+}
+
+// withMargin adds a margin to a command line. The margin has been validated, so it needs no quotes.
+func withMargin(command, margin string) string {
+	if margin == "" {
+		return command
+	}
+	return command + " --margin " + strings.ReplaceAll(margin, " ", "")
 }
 
 // ofWorkload is the selection of one of the workloads.
@@ -154,6 +168,10 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	if err := checkBy(r.FormValue("by")); err != nil {
 		return err
 	}
+	margin := r.FormValue("margin")
+	if _, err := comparison.WithMargin(margin); err != nil {
+		return mistakef("%s.", err)
+	}
 	ids, err := s.find(r.Context(), expression)
 	if err != nil {
 		return err
@@ -164,6 +182,8 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 		form.Command = s.Commands.Compare(text, by, base)
 		form.Fields = []field{{Name: "by", Label: "by", Value: by}}
 	}
+	form.Command = withMargin(form.Command, margin)
+	form.Fields = append(form.Fields, field{Name: "margin", Label: "margin", Value: cmp.Or(margin, strings.ReplaceAll(report.Margin(stats.DefaultMargin), " ", ""))})
 	if err := s.begin(w, frame{Title: "Comparison", Here: "Compare"}); err != nil {
 		return err
 	}

@@ -288,3 +288,13 @@ func TestUPlotIsWhatItSaysItIs(t *testing.T) {
 		}
 	}
 }
+
+func TestTheMarginIsPartOfAComparisonsAddress(t *testing.T) {
+	h := served(t, "")
+	if w := get(h, "http://127.0.0.1:7070/compare?margin=2%25"); w.Code != 200 || !strings.Contains(w.Body.String(), "--margin 2%") || !strings.Contains(w.Body.String(), "margin=2%25") {
+		t.Errorf("%d: %.300s", w.Code, w.Body)
+	}
+	if w := get(h, "http://127.0.0.1:7070/compare?margin=wide"); w.Code != 400 || !strings.Contains(w.Body.String(), "invalid margin") {
+		t.Errorf("%d: %.300s", w.Code, w.Body)
+	}
+}

@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/workload"
 )
 
 // questions are what the workloads ask, each once.
@@ -40,7 +39,7 @@ func (r Review) answers() []string {
 			}
 			continue
 		}
-		t := decisive(l, d)
+		t := decisive(d)
 		for side := 1; side < len(d.Sides); side++ {
 			if text := verdict(d, t, side); text != "" {
 				all = append(all, of+text)
@@ -68,27 +67,9 @@ func medians(l *comparison.Workload) []string {
 	return all
 }
 
-// decisive is the table of what answers the question first: what faults cost, a rate that
-// was found, throughput, or a latency.
-func decisive(l *comparison.Workload, d *comparison.Differences) comparison.Table {
-	var names []string
-	if first := l.Answers.Figures[0]; first.OfFaults() {
-		names = append(names, string(first))
-	}
-	for _, f := range []workload.Figure{workload.FigureRate, workload.FigureP99, workload.FigureP999, workload.FigureP90, workload.FigureP50, workload.FigureMax} {
-		if l.Answers.Has(f) {
-			names = append(names, string(f))
-		}
-	}
-	if l.Answers.Has(workload.FigurePerThread) {
-		names = []string{string(workload.FigureThroughput)}
-	}
-	for _, name := range names {
-		if i := slices.IndexFunc(d.Tables, func(t comparison.Table) bool { return t.Name == name }); i >= 0 {
-			return d.Tables[i]
-		}
-	}
-	return d.Tables[0]
+// decisive is the table of the primary metric, or the first one if no side has that metric.
+func decisive(d *comparison.Differences) comparison.Table {
+	return d.Tables[max(0, slices.IndexFunc(d.Tables, func(t comparison.Table) bool { return t.Name == d.Primary }))]
 }
 
 // tally is how often a side differs from the first one in a way, and by how much.
@@ -117,24 +98,29 @@ func (t tally) by(write func(float64) string) string {
 // verdict says what a side does against the first one, or nothing if they have
 // nothing in common.
 func verdict(d *comparison.Differences, t comparison.Table, side int) string {
-	var higher, lower, same, few tally
-	var least comparison.Cell // of those in which none is shown, the one that would have shown least
-	tooFew, all, incomparable := "", 0, ""
-	for _, row := range t.Rows {
+	var higher, lower, same, open, few, fixed tally
+	tooFew, all, needed, incomparable := "", 0, 0, ""
+	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *comparison.Cells) bool { return !row.Cells[side].Primary })
+	if len(rows) == 0 {
+		rows = t.Rows
+	}
+	for _, row := range rows {
 		c := row.Cells[side]
 		if c.Difference == nil {
 			continue
 		}
 		all++
-		switch c.Verdict {
-		case comparison.TooFew:
+		switch {
+		case c.Outcome == comparison.NotTested:
+			fixed.add(c.Difference.Effect)
+		case c.Outcome == comparison.Equivalent:
+			same.add(c.Difference.Effect)
+		case c.Verdict == comparison.TooFew:
 			few.add(c.Difference.Effect)
 			tooFew = c.TooFew()
-		case comparison.Same:
-			same.add(c.Difference.Effect)
-			if least.Difference == nil || c.Difference.Detectable > least.Difference.Detectable {
-				least = c
-			}
+		case c.Outcome == comparison.Inconclusive:
+			open.add(c.Difference.Effect)
+			needed = max(needed, c.RepeatsNeeded)
 		default:
 			of := &lower
 			if c.Difference.Effect > 0 {
@@ -154,21 +140,25 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 		tally
 	}{{"higher", higher}, {"lower", lower}} {
 		if of.cases > 0 {
-			said = append(said, fmt.Sprintf("%s in %s, by %s (p %s in each, corrected for all differences in the tables)",
+			said = append(said, fmt.Sprintf("%s in %s, by %s (p %s in each, corrected for the number of tests)",
 				of.word, cases(of.cases, all), of.by(func(share float64) string { return format.Number(100*share) + " %" }), atMost(of.p)))
 		}
 	}
 	if same.cases > 0 {
-		text := fmt.Sprintf("no difference is shown in %s, with %s measured", cases(same.cases, all), same.by(format.Change))
-		if d := least.Difference; !math.IsNaN(d.Detectable) {
-			more := 2 * min(d.A, d.B)
-			text += fmt.Sprintf("; one of %s would have been shown in 80 %% of such comparisons, with %s one of %s",
-				format.Share(d.Detectable), format.Count(more, "repeat"), format.Share(d.DetectableWith(more)))
+		said = append(said, fmt.Sprintf("equivalent within %s in %s, with %s measured", Margin(d.Margin), cases(same.cases, all), same.by(format.Change)))
+	}
+	if open.cases > 0 {
+		text := fmt.Sprintf("inconclusive in %s, with %s measured", cases(open.cases, all), open.by(format.Change))
+		if needed > 0 {
+			text += ": " + repeatsNeeded(needed)
 		}
 		said = append(said, text)
 	}
+	if fixed.cases > 0 {
+		said = append(said, fmt.Sprintf("not tested in %s, because the workload fixes the rate", cases(fixed.cases, all)))
+	}
 	if few.cases > 0 {
-		said = append(said, fmt.Sprintf("nothing can be said in %s, with %s measured: %s", cases(few.cases, all), few.by(format.Change), tooFew))
+		said = append(said, fmt.Sprintf("inconclusive in %s, with %s measured: %s", cases(few.cases, all), few.by(format.Change), tooFew))
 	}
 	if len(gaps) > 0 {
 		example := ""
@@ -207,8 +197,8 @@ func cases(n, all int) string {
 }
 
 // decided is the section with what differs: a table of what decides, and the others.
-func (r Review) decided(l *comparison.Workload, d *comparison.Differences) Section {
-	first := decisive(l, d)
+func (r Review) decided(d *comparison.Differences) Section {
+	first := decisive(d)
 	text := fmt.Sprintf("Each %s against %s", contrast(d), d.Sides[0].Name)
 	if d.Sides[0].Name != r.Versus {
 		text += ", the first in order"
@@ -230,16 +220,16 @@ func Verdict(d *comparison.Differences, t comparison.Table) Table {
 	for i, key := range d.Keys {
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
 	}
-	table.Columns = append(table.Columns, Column{of(t), false}, Column{contrast(d), false}, Column{"verdict", false}, Column{"difference", true}, Column{"95 % interval", false},
+	table.Columns = append(table.Columns, Column{of(t), false}, Column{contrast(d), false}, Column{"verdict", false}, Column{"difference", true}, Column{"interval", false}, Column{"confidence", true},
 		Column{"median", true}, Column{"of " + d.Sides[0].Name, true}, Column{"p", true}, Column{"repeats", false})
 	for _, row := range t.Rows {
 		for i, cell := range row.Cells {
 			if i == 0 || cell.Estimate.N == 0 && row.Cells[0].Estimate.N == 0 {
 				continue
 			}
-			said := differing(cell, i)
-			table.Rows = append(table.Rows, append(slices.Clone(row.Values), row.Name, d.Sides[i].Name, said[4], said[0], said[1],
-				figure(t.Unit, cell.Estimate)[0], figure(t.Unit, row.Cells[0].Estimate)[0], said[2], said[3]))
+			said := differing(cell, i, d.Margin)
+			table.Rows = append(table.Rows, append(slices.Clone(row.Values), row.Name, d.Sides[i].Name, said[5], said[0], said[1], said[2],
+				figure(t.Unit, cell.Estimate)[0], figure(t.Unit, row.Cells[0].Estimate)[0], said[3], said[4]))
 		}
 	}
 	return table

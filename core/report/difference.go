@@ -22,13 +22,13 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
 	}
 	table.Columns = append(table.Columns, Column{of(t), false})
-	difference := []Column{{"difference", true}, {"", false}, {"p", true}, {"of", false}, {"", false}}
+	difference := []Column{{"difference", true}, {"", false}, {"CI", true}, {"p", true}, {"of", false}, {"", false}}
 	if len(d.Sides) == 2 {
 		table.Columns = append(table.Columns, Column{d.Sides[0].Name, true}, Column{"", false}, Column{d.Sides[1].Name, true}, Column{"", false})
 		table.Columns = append(table.Columns, difference...)
 		for _, row := range t.Rows {
 			first, second := row.Cells[0], row.Cells[1]
-			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, figure(t.Unit, first.Estimate), figure(t.Unit, second.Estimate), differing(second, 1)))
+			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, figure(t.Unit, first.Estimate), figure(t.Unit, second.Estimate), differing(second, 1, d.Margin)))
 		}
 		return table
 	}
@@ -40,7 +40,7 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 			if i > 0 {
 				named = make([]string, len(named)) // as above
 			}
-			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, figure(t.Unit, cell.Estimate), differing(cell, i)))
+			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, figure(t.Unit, cell.Estimate), differing(cell, i, d.Margin)))
 		}
 	}
 	return table
@@ -77,19 +77,23 @@ func figure(u comparison.Unit, e stats.Estimate) []string {
 
 // differing writes how a side differs from the first, how sure that is, of how
 // many repeats, and what can be said of it.
-func differing(c comparison.Cell, side int) []string {
+func differing(c comparison.Cell, side int, margin float64) []string {
 	d := c.Difference
 	switch {
 	case side == 0:
-		return []string{"", "", "", "", ""}
+		return []string{"", "", "", "", "", ""}
 	case d == nil:
-		return []string{"", "", "", "", "not compared"}
+		return []string{"", "", "", "", "", "not compared"}
 	}
 	p := "–"
 	if !math.IsNaN(c.Adjusted) {
 		p = format.Probability(c.Adjusted)
 	}
-	return []string{format.Change(d.Effect), format.Changes(d.Low, d.High), p, repeats(*d), said(c)}
+	level := ""
+	if d.Known() && c.Confidence > 0 {
+		level = format.Confidence(c.Confidence)
+	}
+	return []string{format.Change(d.Effect), format.Changes(d.Low, d.High), level, p, repeats(*d), said(c, margin)}
 }
 
 // repeats says what a difference was computed of.
@@ -103,18 +107,20 @@ func repeats(d stats.Difference) string {
 	return fmt.Sprintf("%s and %s", format.Integer(d.A), format.Count(d.B, "run"))
 }
 
-// said is the verdict in words. Where no difference was shown it says which one
-// would have been, and with twice as many repeats.
-func said(c comparison.Cell) string {
-	switch c.Verdict {
-	case comparison.TooFew:
+// said is the verdict in words.
+func said(c comparison.Cell, margin float64) string {
+	switch {
+	case c.Outcome == comparison.NotTested:
+		return "not tested: fixed rate"
+	case c.Outcome == comparison.Equivalent:
+		return "equivalent within " + Margin(margin)
+	case c.Verdict == comparison.TooFew:
 		return c.TooFew()
-	case comparison.Same:
-		if more := 2 * min(c.Difference.A, c.Difference.B); !math.IsNaN(c.Difference.Detectable) {
-			return fmt.Sprintf("~ (%s would show, %s with %s)", format.Share(c.Difference.Detectable), format.Share(c.Difference.DetectableWith(more)), format.Integer(more))
-		}
-		return "~"
-	case comparison.Different:
+	case c.Outcome == comparison.Inconclusive && c.RepeatsNeeded > 0:
+		return "inconclusive: " + repeatsNeeded(c.RepeatsNeeded)
+	case c.Outcome == comparison.Inconclusive:
+		return string(c.Outcome)
+	case c.Verdict == comparison.Different:
 		return c.Incomparable()
 	}
 	return string(c.Verdict)
@@ -165,6 +171,9 @@ func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparis
 	})
 }
 
+// mostSentences is the number of verdicts above which the table is easier to read than sentences.
+const mostSentences = 12
+
 // differences prints tables in one way or the other.
 func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading, metric string, notes func(sign string, notes []string)) error {
 	var warnings, detection []string
@@ -179,6 +188,10 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 			others = append(others, s.Name)
 		}
 		fmt.Fprintf(w, heading, fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), d.Sides[0].Name))
+		if sentences := Verdicts(d); len(sentences) > 0 && len(sentences) <= mostSentences {
+			notes("·", sentences)
+			fmt.Fprintln(w)
+		}
 		for _, t := range d.Tables {
 			fmt.Fprintf(w, metric, t.Name, t.Help)
 			if err := write(Difference(d, t), w); err != nil {
@@ -197,37 +210,6 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 	notes("·", slices.Concat([]string{Judged(all)}, detection, c.Guarantees, c.Verified, c.Machines))
 	notes("!", slices.Concat(c.Absent, warnings, c.RunWarnings))
 	return nil
-}
-
-// Judged says how differences were judged.
-func Judged(all []*comparison.Differences) string {
-	compared, blocks := 0, 0
-	for _, d := range all {
-		for _, c := range d.Compared() {
-			if math.IsNaN(c.Adjusted) {
-				continue
-			}
-			compared++
-			if c.Difference.Paired {
-				blocks++
-			}
-		}
-	}
-	if compared == 0 {
-		return "nothing could be judged"
-	}
-	how := "within blocks (signed rank)"
-	switch {
-	case blocks == 0:
-		how = "between sides as a whole (rank sum)"
-	case blocks < compared:
-		how = fmt.Sprintf("%s of them within blocks (signed rank), the others between sides as a whole (rank sum)", format.Integer(blocks))
-	}
-	said := fmt.Sprintf("%s, %s; p is corrected for how many there are, and a difference is reported where it is at most %s", format.Count(compared, "difference"), how, format.Exact(comparison.Significance))
-	if blocks > 0 {
-		said += "; within blocks it is the middle one of their ratios, which need not be that of the medians"
-	}
-	return said
 }
 
 // SelfTable is how often comparisons of runs with themselves report a difference.

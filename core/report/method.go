@@ -28,7 +28,7 @@ func (r Review) method() []string {
 		notes = append(notes, "None of these figures was measured by benchctl.")
 	}
 	if len(r.Differences) > 0 {
-		notes = append(notes, sentence(Judged(r.Differences))+". Intervals are at 95 %.")
+		notes = append(notes, sentence(Judged(r.Differences))+". Intervals of medians are at 95 %.")
 	}
 	return notes
 }

@@ -89,7 +89,7 @@ func (r Review) results(page *Page, l *comparison.Workload) error {
 		return err
 	}
 	if d := r.differences(l); d != nil {
-		s := r.decided(l, d)
+		s := r.decided(d)
 		if i := slices.IndexFunc(figures, func(f Figure) bool { return f.Kind == "verdict" }); i >= 0 {
 			s.Figure, figures[i].Values = &figures[i], nil // the tables have them
 		}

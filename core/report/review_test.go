@@ -87,25 +87,25 @@ func TestThePageAnswersFirst(t *testing.T) {
 		want    string
 	}{
 		"higher": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, both}),
-			"- b against a, throughput (higher is better): higher in all 2 cases, by N % to N % (p at most N in each, corrected for all differences in the tables)."},
+			"- b against a, throughput (higher is better): higher in all 2 cases, by N % to N % (p \\< N in each, corrected for the number of tests)."},
 		"lower": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 0.5, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): lower in the one case, by N % (p at most N in each, corrected for all differences in the tables)."},
+			"- b against a, throughput (higher is better): lower in the one case, by N % (p \\< N in each, corrected for the number of tests)."},
 		"of unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
-			"- b against a, throughput (higher is better): higher in the one case, by N % (p at most N in each, corrected for all differences in the tables). Neither is called better: b and a do not promise the same."},
+			"- b against a, throughput (higher is better): higher in the one case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: b and a do not promise the same."},
 		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
 			if r.Store == "a" {
 				r.Connections = 1
 			}
 		}),
-			"- b against a, throughput (higher is better): higher in the one case, by N % (p at most N in each, corrected for all differences in the tables). Neither is called better: one is called in-process and the other over sockets."},
+			"- b against a, throughput (higher is better): higher in the one case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: one is called in-process and the other over sockets."},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): higher in 1 of 2 cases, by N % (p at most N in each, corrected for all differences in the tables); not compared in 1 of 2 cases (3 nodes, set: no complete run of b measured it)."},
+			"- b against a, throughput (higher is better): higher in 1 of 2 cases, by N % (p \\< N in each, corrected for the number of tests); not compared in 1 of 2 cases (3 nodes, set: no complete run of b measured it)."},
 		"none": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 1.001, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): no difference is shown in the one case, with N % measured; one of N % would have been shown in N % of such comparisons, with N repeats one of N %."},
+			"- b against a, throughput (higher is better): equivalent within N % in the one case, with N % measured."},
 		"too few": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): nothing can be said in the one case, with N % measured: too few repeats: N of N needed."},
+			"- b against a, throughput (higher is better): inconclusive in the one case, with N % measured: too few repeats: N of N needed."},
 		"nodes alone": {measured(10, side{"a", 1, driver.DurableFsync, both}),
-			"- 3 against 1, throughput (higher is better): no difference is shown in the one case, with N % measured; one of N % would have been shown in N % of such comparisons, with N repeats one of N %."},
+			"- 3 against 1, throughput (higher is better): equivalent within N % in the one case, with N % measured."},
 		"nothing varies": {measured(10, side{"a", 1, driver.DurableFsync, one}),
 			"- a, 1 node, 10 threads: per thread/s N ± N % of set, the median of N runs. Nothing else was selected to compare it with."},
 	} {

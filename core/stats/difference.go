@@ -18,30 +18,29 @@ type Difference struct {
 	A, B   int  // values of each side that were compared; paired: blocks, both the same
 
 	Effect     float64 // of B over A, as a share: 0.1 is 10 % more; NaN where a side has no value
-	Low, High  float64 // its 95 % interval, with the effect in it; infinite where there are too few
+	Low, High  float64 // its interval (95 % unless CompareAt chose another level), with the effect in it; infinite where there are too few
 	P          float64 // of the two-sided test that nothing differs; NaN where a side has no value
 	Enough     bool    // enough repeats for p to come to the level at which it is judged
 	Needed     int     // how many that takes: blocks, or values of each side
 	Spread     float64 // of the log-ratios of blocks, or of the logarithms of each side; NaN of fewer than two
 	Detectable float64 // the least share that so many repeats show in 80 %; NaN where not known
 
-	level  float64 // at which it is judged
-	noise  float64 // the spread, or more where the interval is wider than that
-	linear bool    // the spread is a share of A's median already, not a logarithm
+	level   float64 // at which it is judged
+	noise   float64 // the spread, or more where the interval is wider than that
+	student bool    // the test is the paired t-test
+	linear  bool    // the spread is a share of A's median already, not a logarithm
 }
 
 // Compare compares two sides of repeats.
 //
-// Where most blocks of the side with fewer are the other's too, and those are eight
-// at least, it compares within these blocks, so that what drifts from block to block cancels: the
-// logarithm of B over A in each, of several values of a side in a block their
-// mean logarithm. P is of the signed-rank test (Wilcoxon 1945), and the effect
-// is the shift of Hodges and Lehmann (1963) with its exact interval. What was
-// measured in other blocks is not looked at then.
+// If the sides share most blocks of the smaller one, and at least four, it compares within
+// these blocks, so that drift between blocks cancels. Each block gives the logarithm of B
+// over A; several values of one side count as their mean logarithm. Other blocks are ignored.
+// Up to 11 blocks get the paired t-test, and the effect is the geometric mean of the ratios.
+// More get the signed-rank test (Wilcoxon 1945), which resists outliers, and the effect is the
+// shift of Hodges and Lehmann (1963) with its exact interval.
 //
-// Otherwise the sides are independent: of fewer blocks no result is rare enough to be
-// told from chance among others, while what the sides have in common only makes this
-// test more careful. P is that of benchstat, of the test of
+// Otherwise the sides are independent. P is that of benchstat, of the test of
 // Mann and Whitney (1947), and the effect as there the ratio of the medians. The
 // interval is that of the shift of Hodges and Lehmann between logarithms, widened
 // to the effect where the ratio of the medians lies outside.
@@ -49,25 +48,38 @@ type Difference struct {
 // Zero and what is below has no logarithm. Where any value is so, all differences
 // are plain ones, and effect and interval are shares of A's median: 0 where
 // nothing differs, and infinite for what there is more of than none.
-func Compare(a, b []Value) Difference { return compare(a, b, fewestCommon, alpha) }
+func Compare(a, b []Value) Difference { return CompareAt(a, b, alpha) }
 
-const (
-	alpha        = 1 - Confidence // how often there is a difference where nothing differs
-	fewestCommon = 8              // blocks within which sides are compared
-)
+const alpha = 1 - Confidence // how often there is a difference where nothing differs
 
-// compare judges at a level, and gives the interval at one minus it.
-func compare(a, b []Value, fewest int, level float64) Difference {
+// CompareAt is Compare at another significance level. The interval is at one minus the level.
+func CompareAt(a, b []Value, level float64) Difference {
 	a, b = measured(a), measured(b)
 	s := scaleOf(a, b)
-	if shifts := s.withinBlocks(a, b); len(shifts) >= fewest {
+	shifts := s.withinBlocks(a, b)
+	switch n := len(shifts); {
+	case n >= fewestRanked:
+		return s.paired(shifts, level)
+	case n >= fewestPaired, n > 0 && n == max(len(a), len(b)): // too few for either test, so Needed counts blocks
+		slices.Sort(shifts)
+		return s.pairedT(shifts, level)
+	}
+	return s.apart(numbers(a), numbers(b), level)
+}
+
+// compareRanks always uses a rank test, whose null distribution does not depend on the noise.
+func compareRanks(a, b []Value, level float64) Difference {
+	a, b = measured(a), measured(b)
+	s := scaleOf(a, b)
+	if shifts := s.withinBlocks(a, b); len(shifts) > 0 {
 		return s.paired(shifts, level)
 	}
 	return s.apart(numbers(a), numbers(b), level)
 }
 
 // At returns the difference as it is judged at another level than 0.05, such as one
-// of many: whether the repeats are enough, how many it takes, and what they show.
+// of many: whether the repeats are enough, how many it takes, and what they show. The
+// interval stays as it is; CompareAt computes it at the other level.
 func (d Difference) At(level float64) Difference {
 	d.level = level
 	m := d.model(d.A, d.B)
@@ -80,7 +92,12 @@ func (d Difference) At(level float64) Difference {
 
 // leastP returns the least p that n blocks can come to, or n values of each side.
 func (d Difference) leastP(n int) float64 {
-	if d.Paired {
+	switch {
+	case d.student && n < fewestPaired:
+		return 1
+	case d.student:
+		return 0
+	case d.Paired:
 		return math.Ldexp(2, -n)
 	}
 	return leastRankSum(n, n)
@@ -175,6 +192,9 @@ func (s scale) spreading(d Difference, m model, groups ...[]float64) Difference 
 }
 
 func (d Difference) model(a, b int) model {
+	if d.student {
+		return pairedModel(a, d.level)
+	}
 	if d.Paired {
 		return blocksModel(a, d.level)
 	}

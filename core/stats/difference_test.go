@@ -77,20 +77,8 @@ func TestCompare(t *testing.T) {
 	}
 }
 
-// byBlocks compares within blocks however few they are.
-func byBlocks(a, b []Value) Difference { return compare(a, b, 1, alpha) }
-
-func TestOfFewBlocksTheSidesAreIndependent(t *testing.T) {
-	a, b := newNoise(13).sides(8, 1.1)
-	for n := 4; n <= 8; n++ {
-		if d := Compare(a[:n], b[:n]); d.Paired != (n == 8) || !d.Enough {
-			t.Errorf("%d blocks: %+v", n, d)
-		}
-	}
-	if d := Compare(a[:7], b[:7]); d != Compare(unblocked(a[:7]), unblocked(b[:7])) {
-		t.Errorf("%+v", d)
-	}
-}
+// byBlocks uses the signed-rank test however few blocks there are.
+func byBlocks(a, b []Value) Difference { return compareRanks(a, b, alpha) }
 
 func TestSeveralValuesOfABlockAreTheirMeanLogarithm(t *testing.T) {
 	one, several := inBlocks(0, 10, 20, 30, 40, 50, 60), []Value{}

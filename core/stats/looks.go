@@ -28,7 +28,7 @@ type Decision int
 // Decisions.
 const (
 	Undecided Decision = iota
-	Different          // p is at most the level
+	Different          // the interval excludes zero
 	Equal              // the interval lies within the margin
 )
 
@@ -56,17 +56,11 @@ func PlanLooks(most int) (Looks, error) {
 // A margin of 0.05 is 5 % more or less. It is undecided where the blocks that both
 // sides have are not as many as at a planned look.
 func (l Looks) Decide(a, b []Value, margin float64) (Difference, Decision) {
-	d := compare(a, b, 1, l.Level)
-	switch {
-	case !d.Paired || !slices.Contains(l.At, d.A):
-		return d, Undecided
-	case d.P <= l.Level:
-		return d, Different
-	case -margin <= d.Low && d.High <= margin:
-		return d, Equal
-	default:
+	d := compareRanks(a, b, l.Level)
+	if !d.Paired || !slices.Contains(l.At, d.A) {
 		return d, Undecided
 	}
+	return d, d.Decide(margin)
 }
 
 // levelOf returns the greatest level at which chance is a difference at any of the

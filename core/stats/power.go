@@ -16,7 +16,7 @@ const Power = 0.8
 // 0.05 where the log-ratios within blocks spread by so much, for a plan that has
 // not run. It is NaN of too few blocks.
 func DetectableInBlocks(spread float64, blocks int) float64 {
-	return math.Expm1(spread * blocksModel(blocks, alpha).shift)
+	return math.Expm1(spread * pairedModel(blocks, alpha).shift)
 }
 
 // DetectableApart is the same for two independent sides of so many values, whose
@@ -28,9 +28,6 @@ func DetectableApart(spread float64, each int) float64 {
 // DetectableIn returns the same for so many repeats of an experiment, where each side
 // spreads by so much: a log-ratio has the noise of both.
 func DetectableIn(spread float64, repeats int) float64 {
-	if repeats < fewestCommon {
-		return DetectableApart(spread, repeats)
-	}
 	return DetectableInBlocks(math.Sqrt2*spread, repeats)
 }
 
@@ -78,16 +75,19 @@ type model struct {
 	cut    int     // shifts outside the interval on each side; negative: p cannot come to the level
 	shift  float64 // that the test shows in 80 %; NaN of too few
 	spread float64 // their median distance, on average
+
+	critical float64 // of the t statistic; only the paired t-test has it
 }
 
 // design is a test of so many blocks, or of so many values of each side.
 type design struct {
-	a, b  int // no b: blocks
-	level float64
+	a, b    int // no b: blocks
+	level   float64
+	student bool // the paired t-test instead of a rank test
 }
 
 // nothing is the model of no values.
-var nothing = model{-1, math.NaN(), math.NaN()}
+var nothing = model{cut: -1, shift: math.NaN(), spread: math.NaN()}
 
 // models holds those that were computed: of a design it is always the same.
 var models sync.Map
@@ -97,7 +97,7 @@ func blocksModel(n int, level float64) model {
 	if n < 1 {
 		return nothing
 	}
-	return design{n, 0, level}.model(func() model {
+	return design{a: n, level: level}.model(func() model {
 		m := model{cut: signedRankCut(n, level/2)}
 		if n > mostSimulated {
 			return m.many(n, 1, level, 1/float64(n))
@@ -111,7 +111,7 @@ func sidesModel(a, b int, level float64) model {
 	if min(a, b) < 1 {
 		return nothing
 	}
-	return design{a, b, level}.model(func() model {
+	return design{a: a, b: b, level: level}.model(func() model {
 		m := model{cut: rankSumCut(a, b, level/2)}
 		if max(a, b) > mostSimulated {
 			return m.many(a+b, 2, level, 1/float64(a)+1/float64(b))

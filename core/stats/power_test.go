@@ -33,7 +33,11 @@ func TestWhatIsDetectableIsShownIn80Percent(t *testing.T) {
 			if odd > 0 {
 				least, most = 0.68, 0.86
 			}
-			for _, share := range []float64{paired, apart} {
+			for i, share := range []float64{paired, apart} {
+				least := least
+				if odd > 0 && i == 0 && repeats < fewestRanked {
+					least = 0.6 // an outlier costs the t-test more power than a rank test
+				}
 				if share < least || share > most {
 					t.Errorf("%d repeats, %s: %.3f, want from %v to %v", repeats, name, share, least, most)
 				}

@@ -7,10 +7,13 @@ import (
 	"testing"
 )
 
+// longForm reports whether simulations have the size behind docs/statistics.md.
+func longForm() bool { return os.Getenv("STATS_TEST_LONG") != "" }
+
 // trialsOf returns how many trials a seeded simulation has: the number behind
 // docs/statistics.md with STATS_TEST_LONG set, as by `make endure`, and else a quarter.
 func trialsOf(long int) int {
-	if os.Getenv("STATS_TEST_LONG") != "" {
+	if longForm() {
 		return long
 	}
 	return long / 4
@@ -70,7 +73,7 @@ func (n *noise) found(trials, blocks int, factor float64) (paired, apart float64
 
 func (n *noise) foundInBlocks(trials, blocks int, factor float64) (share float64) {
 	for range trials {
-		if d := byBlocks(n.sides(blocks, factor)); d.P <= 0.05 {
+		if d := Compare(n.sides(blocks, factor)); d.P <= 0.05 {
 			share += 1 / float64(trials)
 		}
 	}
@@ -150,7 +153,7 @@ func TestIntervalsCoverTheTruth(t *testing.T) {
 		n, covered, coveredApart := newNoise(14), 0, 0
 		for range trials {
 			a, b := n.sides(blocks, 1+truth)
-			if d := byBlocks(a, b); d.Low <= truth && truth <= d.High {
+			if d := Compare(a, b); d.Low <= truth && truth <= d.High {
 				covered++
 			}
 			if d := Compare(unblocked(a), unblocked(b)); d.Low <= truth && truth <= d.High {

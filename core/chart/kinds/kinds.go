@@ -103,13 +103,14 @@ type Options struct {
 	Over      string // what a sweep, a tradeoff or a history is drawn over; empty: what varies, or time
 	By        string // keys that a verdict compares by, with commas between; empty: what varies first
 	Versus    string // their values on the side that the others are compared with; empty: the first
+	Margin    string // within which a verdict calls sides equivalent, such as 5%; empty: the default
 	Published bool   // with what others have published
 	Floor     bool   // with the machine's fsync
 }
 
 // given are the options that were given, by name.
 func (o Options) given() map[string]string {
-	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus}
+	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin}
 	if o.Published {
 		given["published"] = "true"
 	}
@@ -123,7 +124,7 @@ func (o Options) given() map[string]string {
 // OptionsOf are the options of a provenance.
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
-	return Options{Over: o["over"], By: o["by"], Versus: o["vs"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
+	return Options{Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
 }
 
 // All are the kinds, by name.
@@ -152,7 +153,7 @@ var All = []Kind{
 		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50, the others p99", fits: oneRun, make: timeline},
 	{Name: "tradeoff", Help: "latency at throughput, a point for each load", Flags: []string{"over"}, Needs: []Input{Latency}, make: tradeoff},
 	{Name: "verdict", Help: "by how much runs differ from the first of them, with intervals about zero",
-		Flags: []string{"by", "vs"}, Needs: []Input{Latency, Costs}, says: "by what share they differ, with the 95 % interval", make: verdict},
+		Flags: []string{"by", "vs", "margin"}, Needs: []Input{Latency, Costs}, says: "by what share they differ, with confidence intervals", make: verdict},
 }
 
 // ofIntervals are warnings that do not weaken what shows all that runs did.

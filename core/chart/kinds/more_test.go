@@ -319,7 +319,7 @@ func TestVerdictIsTheComparisons(t *testing.T) {
 }
 
 func TestOptionsAreReadFromWhatTheyWereWrittenTo(t *testing.T) {
-	for _, o := range []Options{{}, {Over: "reads"}, {By: "store,nodes", Versus: "etcd,1"}, {Published: true}, {Floor: true}} {
+	for _, o := range []Options{{}, {Over: "reads"}, {By: "store,nodes", Versus: "etcd,1", Margin: "2%"}, {Published: true}, {Floor: true}} {
 		if got := OptionsOf(chart.Provenance{Options: o.given()}); got != o {
 			t.Errorf("%+v became %+v", o, got)
 		}

@@ -34,12 +34,16 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 			return chart.Figure{}, fault.Errorf(ErrBy, "by %s", selection.NoKeyOfRuns(name))
 		}
 	}
+	criteria, err := comparison.WithMargin(o.Margin)
+	if err != nil {
+		return chart.Figure{}, err
+	}
 	all, err := (&comparison.Comparison{Workloads: []*comparison.Workload{l}}).By(keys, o.Versus)
 	if err != nil {
 		return chart.Figure{}, err
 	}
 	d := all[0]
-	judged := comparison.Judge(all)
+	judged := criteria.Judge(all)
 	f := figure("Differences from "+sideOf(keys, d.Sides[0].Name), "of each side's runs from those of the first one", l)
 	s := newSides(l, d, keys)
 	f.Series = s.legend
@@ -53,10 +57,10 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Notes = []string{"hollow: too few repeats to show a difference"}
 	if judged > 0 {
-		f.Notes = []string{judgement(judged)}
+		f.Notes = judgement(d)
 	}
 	var said []string
-	for _, v := range []comparison.Verdict{comparison.Better, comparison.Worse, comparison.Different, comparison.Same, comparison.TooFew} {
+	for _, v := range verdictNames {
 		if n := s.verdicts[v]; n > 0 {
 			said = append(said, fmt.Sprintf("%s %s", format.Integer(n), v))
 		}
@@ -81,10 +85,40 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// judgement says what the markers of so many differences mean.
-func judgement(differences int) string {
-	return fmt.Sprintf("filled: shown, p at most %g after correction for %s; hollow: not shown; in a ring: worse",
-		comparison.Significance, format.Count(differences, "difference"))
+// verdictNames are the results of verdictName, in the order in which a chart counts them.
+var verdictNames = []string{
+	string(comparison.Better), string(comparison.Worse), string(comparison.Different), string(comparison.Equivalent),
+	string(comparison.Inconclusive), string(comparison.TooFew), string(comparison.NotTested),
+}
+
+// verdictName is the more specific of a cell's verdict and its outcome.
+func verdictName(c comparison.Cell) string {
+	if c.Verdict == comparison.Same {
+		return string(c.Outcome)
+	}
+	return string(c.Verdict)
+}
+
+// judgement explains the markers, and gives the confidence levels of the intervals.
+func judgement(d *comparison.Differences) []string {
+	var levels []string
+	for _, c := range d.Compared() {
+		if !c.Difference.Known() {
+			continue
+		}
+		level := format.Confidence(c.Confidence) + " for secondary metrics"
+		if c.Primary {
+			level = format.Confidence(c.Confidence) + " for " + d.Primary
+		}
+		if !slices.Contains(levels, level) {
+			levels = append(levels, level)
+		}
+	}
+	notes := []string{fmt.Sprintf("filled: different; in a ring: worse; hollow: equivalent if the interval is within the dashed lines (±%s %%), otherwise inconclusive", format.Exact(100*d.Margin))}
+	if len(levels) > 0 {
+		notes = append(notes, "confidence, corrected for the number of tests: "+strings.Join(levels, ", "))
+	}
+	return notes
 }
 
 // sideOf names a side as series are named.
@@ -101,14 +135,15 @@ func sideOf(keys []string, name string) string {
 type sides struct {
 	values [][]string // of the keys, in order
 	legend []chart.Series
+	margin float64
 
-	verdicts     map[comparison.Verdict]int
+	verdicts     map[string]int
 	incomparable map[string]bool // the reasons for the verdict Different
 	nothing      int             // differences that have no share: a side's median is nothing
 }
 
 func newSides(l *comparison.Workload, d *comparison.Differences, keys []string) *sides {
-	s := &sides{verdicts: map[comparison.Verdict]int{}, incomparable: map[string]bool{}}
+	s := &sides{margin: d.Margin, verdicts: map[string]int{}, incomparable: map[string]bool{}}
 	for _, table := range d.Tables {
 		for _, row := range table.Rows {
 			if !slices.ContainsFunc(s.values, func(v []string) bool { return slices.Equal(v, row.Values) }) {
@@ -147,7 +182,7 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 			panel.Groups = append(panel.Groups, row.Name)
 		}
 	}
-	mark := chart.Differences{Shown: chart.Flags{}, Worse: chart.Flags{}}
+	mark := chart.Differences{Shown: chart.Flags{}, Worse: chart.Flags{}, Margin: s.margin}
 	for range s.legend {
 		n := len(panel.Groups)
 		mark.Estimates = append(mark.Estimates, make([]stats.Estimate, n))
@@ -161,7 +196,7 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 			if cell.Difference == nil {
 				continue
 			}
-			s.verdicts[cell.Verdict]++
+			s.verdicts[verdictName(cell)]++
 			if cell.Verdict == comparison.Different {
 				s.incomparable[cell.Incomparable()] = true
 			}

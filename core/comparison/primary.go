@@ -1,0 +1,81 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// Primary returns the workload's primary metric, which is the first of its `answers`. If the
+// workload fixes the request rate, that determines throughput, so the first latency is used.
+func (l *Workload) Primary() Metric {
+	figures := l.Answers.Figures
+	if len(figures) == 0 {
+		return metricOf(workload.FigureThroughput)
+	}
+	offered := l.Answers.Has(workload.FigureOffered)
+	if !offered {
+		first := metricOf(figures[0])
+		closedLoop := func(r *Row) bool { return l.Answers.Of(r.Phase, r.Op) && r.fixedRate(r.Phase) == 0 }
+		if first.Name != string(workload.FigureThroughput) || slices.ContainsFunc(l.Rows, closedLoop) {
+			return first
+		}
+	}
+	if i := slices.IndexFunc(figures, workload.Figure.OfLatency); i >= 0 {
+		return metricOf(figures[i])
+	}
+	return metricOf(workload.FigureThroughput)
+}
+
+// metricOf is the metric that a figure is compared by. As many threads run on both
+// sides, so that what one does differs by what all do.
+func metricOf(f workload.Figure) Metric {
+	if f == workload.FigurePerThread {
+		f = workload.FigureThroughput
+	}
+	return metrics[slices.IndexFunc(metrics, func(m Metric) bool { return m.Name == string(f) })]
+}
+
+// asksAbout reports whether the workload's `answers` cover a part of a metric.
+func (l *Workload) asksAbout(m Metric, part Part) bool {
+	return slices.ContainsFunc(l.Parts, func(p Part) bool {
+		return p.Phase == part.Phase && (m.phase || m.fault || p.Op == part.Op) && l.Answers.Of(p.Phase, p.Op)
+	})
+}
+
+// fixedRate returns the request rate that the workload prescribes for a phase, or 0.
+// The result of a rate search is a measurement, and does not count.
+func (r *Run) fixedRate(phase string) float64 {
+	if o := r.offered[phase]; o.Bound == "" {
+		return o.Rate
+	}
+	return 0
+}
+
+// noteThroughput adds up the operations of a fixed-rate phase, whether selected or not.
+func (r *Run) noteThroughput(s *record.Summary) {
+	if r.fixedRate(s.Phase) == 0 || watched(s.Op) {
+		return
+	}
+	if r.achieved == nil {
+		r.achieved = map[string]float64{}
+	}
+	r.achieved[s.Phase] += s.Throughput
+}
+
+// keptUp reports whether the rows ran at a fixed rate, and their median run achieved it.
+// The throughput of a store that falls behind is a result, and must be tested.
+func keptUp(rows []*Row) bool {
+	const enough = 0.95 // random arrivals vary by a few percent
+	fractions := make([]float64, len(rows))
+	for i, r := range rows {
+		rate := r.fixedRate(r.Phase)
+		if rate == 0 {
+			return false
+		}
+		fractions[i] = r.achieved[r.Phase] / rate
+	}
+	return stats.Summarize(fractions).Value >= enough
+}

@@ -1,0 +1,68 @@
+package stats
+
+import (
+	"math"
+
+	moremath "github.com/aclements/go-moremath/stats"
+)
+
+// Blocks are compared with the paired t-test from fewestPaired on, and with the signed-rank
+// test from fewestRanked on. With fewer, the signed-rank test is too coarse: its interval for
+// six blocks is the whole range of the ratios, and its p is never below 0.031.
+const (
+	fewestPaired = 4
+	fewestRanked = 12
+)
+
+// pairedT applies Student's t-test to the sorted shifts of blocks.
+func (s scale) pairedT(shifts []float64, level float64) Difference {
+	n, mean := len(shifts), moremath.Mean(shifts)
+	d := Difference{Paired: true, A: n, B: n, Effect: s.share(mean), Low: math.Inf(-1), High: math.Inf(1), P: 1, student: true}
+	m := studentModel(n, level)
+	if n > 1 {
+		standardError := moremath.StdDev(shifts) / math.Sqrt(float64(n))
+		if mean != 0 {
+			d.P = studentP(mean/standardError, pairedFreedom(n))
+		}
+		if m.cut >= 0 {
+			d.Low, d.High = s.share(mean-m.critical*standardError), s.share(mean+m.critical*standardError)
+		}
+	}
+	return s.spreading(d, m, shifts).At(level)
+}
+
+// pairedFreedom returns the degrees of freedom of n blocks: one fewer than in the textbook.
+// On a drifting machine the ratio depends on which side ran first, so the log-ratios have two
+// modes. With n-1 degrees of freedom, six such blocks give about 6 % false differences.
+func pairedFreedom(n int) int { return max(1, n-2) }
+
+// studentP returns the two-sided p of a t statistic.
+func studentP(t float64, freedom int) float64 {
+	if math.IsInf(t, 0) {
+		return 0
+	}
+	return 2 * moremath.TDist{V: float64(freedom)}.CDF(-math.Abs(t))
+}
+
+// studentModel returns the model of the paired t-test.
+func studentModel(n int, level float64) model {
+	if n < 1 {
+		return nothing
+	}
+	return design{a: n, level: level, student: true}.model(func() model {
+		m := model{cut: -1, spread: blocksModel(n, alpha).spread}
+		if n >= fewestPaired {
+			m.cut, m.critical = 0, student(float64(pairedFreedom(n)), 1-level/2)
+			m.shift = (m.critical + student(float64(pairedFreedom(n)), Power)) / math.Sqrt(float64(n))
+		}
+		return m
+	})
+}
+
+// pairedModel returns the model of the test that Compare uses for n blocks.
+func pairedModel(n int, level float64) model {
+	if n < fewestRanked {
+		return studentModel(n, level)
+	}
+	return blocksModel(n, level)
+}

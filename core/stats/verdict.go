@@ -1,0 +1,100 @@
+package stats
+
+import (
+	"fmt"
+	"math"
+	"regexp"
+	"sort"
+	"strconv"
+)
+
+// DefaultMargin is the fraction within which two sides count as equivalent by default.
+const DefaultMargin = 0.05
+
+var marginPattern = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+)?) ?%$`)
+
+// ParseMargin parses an equivalence margin such as 5%, and returns it as a fraction.
+func ParseMargin(text string) (float64, error) {
+	if m := marginPattern.FindStringSubmatch(text); m != nil {
+		if percent, err := strconv.ParseFloat(m[1], 64); err == nil && percent > 0 && percent < 100 {
+			return percent / 100, nil
+		}
+	}
+	return 0, fmt.Errorf("%q is no percentage above 0 and below 100, such as 5%%", text)
+}
+
+// Decide reads the verdict from the interval alone, so that the two cannot disagree:
+// Different if it excludes zero, otherwise Equal if it lies within the margin.
+func (d Difference) Decide(margin float64) Decision {
+	switch {
+	case d.Low > 0 || d.High < 0:
+		return Different
+	case -margin <= d.Low && d.High <= margin:
+		return Equal
+	}
+	return Undecided
+}
+
+// Test names the statistical test behind the difference.
+func (d Difference) Test() string {
+	switch {
+	case d.student:
+		return "paired t"
+	case d.Paired:
+		return "signed rank"
+	}
+	return "rank sum"
+}
+
+// MostRepeats limits the estimate of RepeatsToDecide.
+const MostRepeats = 1000
+
+// RepeatsToDecide estimates the total number of repeats with which an undecided interval
+// would exclude zero or fit within the margin, if the effect and the noise stay as measured.
+// It returns MostRepeats+1 if that takes more than MostRepeats, and 0 if there is no estimate.
+func (d Difference) RepeatsToDecide(margin float64) int {
+	have := min(d.A, d.B)
+	if !d.Enough {
+		return max(d.Needed, have+1)
+	}
+	if !d.Known() {
+		return 0
+	}
+	scaled := math.Log1p
+	if d.linear {
+		scaled = func(share float64) float64 { return share }
+	}
+	low, high := scaled(d.Low), scaled(d.High)
+	middle := (low + high) / 2
+	room := max(math.Abs(middle), min(scaled(margin)-middle, middle-scaled(-margin)))
+	freedom := func(n int) int {
+		if d.Paired {
+			return pairedFreedom(n)
+		}
+		return max(1, 2*n-2)
+	}
+	deviation := (high - low) / 2 / student(float64(freedom(have)), 1-d.level/2) * math.Sqrt(float64(have))
+	return have + 1 + sort.Search(MostRepeats-have, func(more int) bool {
+		n := have + 1 + more
+		return studentP(room/deviation*math.Sqrt(float64(n)), freedom(n)) <= d.level
+	})
+}
+
+// FamilyLevel returns the significance level for a family of tests: exactly those that Adjust
+// finds significant have a p at or below it. Intervals at one minus this level therefore
+// exclude zero for the same tests (Benjamini and Yekutieli 2005). NaN is not counted.
+func FamilyLevel(p []float64) float64 {
+	tests, significant := 0, 0
+	for _, adjusted := range Adjust(p) {
+		if !math.IsNaN(adjusted) {
+			tests++
+		}
+		if adjusted <= alpha {
+			significant++
+		}
+	}
+	if significant == tests {
+		return alpha
+	}
+	return alpha * float64(max(significant, 1)) / float64(tests)
+}
