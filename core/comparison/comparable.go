@@ -87,7 +87,7 @@ func (r *Run) inProcess() bool {
 // conditions are the used guarantees and the transports of some runs.
 type conditions struct {
 	promises           []string // sorted
-	unknown            bool
+	unknown, unsettled bool
 	inProcess, sockets bool
 }
 
@@ -95,7 +95,7 @@ func (c *conditions) add(r *Run) {
 	if i, found := slices.BinarySearch(c.promises, r.promise); !found {
 		c.promises = slices.Insert(c.promises, i, r.promise)
 	}
-	c.unknown = c.unknown || !r.known
+	c.unknown, c.unsettled = c.unknown || !r.known, c.unsettled || r.unsettled
 	c.inProcess, c.sockets = c.inProcess || r.inProcess(), c.sockets || !r.inProcess()
 }
 

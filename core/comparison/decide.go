@@ -32,6 +32,7 @@ type Decided struct {
 	// Incomparable is UnequalGuarantees or DifferentTransports if a decision does not make
 	// either side the better one.
 	Incomparable string `json:"incomparable,omitempty"`
+	Unsettled    bool   `json:"unsettled,omitempty"` // a run of either side was not at steady state
 }
 
 // Look is what the looks at one operation or phase of a pair have come to.
@@ -120,7 +121,7 @@ func (d Deciding) noteIncomparable(l *Workload, decided []Decided) {
 	}
 	for i, p := range d.Pairs {
 		if a, b := sides[p.A], sides[p.B]; a != nil && b != nil {
-			decided[i].Incomparable = incomparable(a.differ(*b))
+			decided[i].Incomparable, decided[i].Unsettled = incomparable(a.differ(*b)), a.unsettled || b.unsettled
 		}
 	}
 }

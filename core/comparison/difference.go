@@ -74,6 +74,8 @@ type Cell struct {
 	Test          string  `json:"test,omitempty"`           // see stats.Difference.Test
 	Confidence    float64 `json:"confidence,omitempty"`     // the level of the difference's interval
 	RepeatsNeeded int     `json:"repeats_needed,omitempty"` // if Inconclusive; see stats.Difference.RepeatsToDecide
+	// Unsettled is set if a run of this side or of the baseline was not at steady state.
+	Unsettled bool `json:"unsettled,omitempty"`
 
 	values    *[2][]stats.Value // of the baseline and of this side
 	fixed     bool              // the workload's request rate determines the value on both sides
@@ -282,7 +284,7 @@ func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) boo
 		if side > 0 && len(values[0]) > 0 && len(values[side]) > 0 {
 			difference := stats.Compare(values[0], values[side])
 			cell.Difference, cell.values = &difference, &[2][]stats.Value{values[0], values[side]}
-			cell.Confidence = stats.Confidence
+			cell.Confidence, cell.Unsettled = stats.Confidence, under[0].unsettled || under[side].unsettled
 			cell.fixed = m.Name == string(workload.FigureThroughput) && keptUp(of[0]) && keptUp(of[side])
 			cell.Unequal, cell.OtherTransport = under[0].differ(under[side])
 		}

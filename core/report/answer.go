@@ -167,6 +167,9 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 		}
 		said = append(said, fmt.Sprintf("not compared in %s (%s%s: %s)", cases(len(gaps), all), example, gaps[0].Name, gaps[0].Reason))
 	}
+	if slices.ContainsFunc(rows, func(row *comparison.Cells) bool { return row.Cells[side].Unsettled }) {
+		said = append(said, notSteady)
+	}
 	none := ""
 	switch incomparable {
 	case comparison.DifferentTransports:

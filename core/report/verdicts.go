@@ -15,6 +15,9 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
+// notSteady qualifies a verdict that rests on runs whose warm-up had not settled.
+const notSteady = "some runs were not at steady state"
+
 // finding is one comparison of a primary metric, to be put into a sentence.
 type finding struct {
 	subject        string // the operation or phase, with its series
@@ -25,6 +28,7 @@ type finding struct {
 	margin         float64
 	needed         int // repeats; 0 if unknown
 	incomparable   string
+	unsettled      bool
 }
 
 // String returns a sentence such as "set: b is 1.38× as fast as a (95 % CI 1.13 to 1.68)".
@@ -45,6 +49,9 @@ func (f finding) String() string {
 	}
 	if f.incomparable != "" {
 		text += "; " + f.incomparable + ", so neither is called better"
+	}
+	if f.unsettled {
+		text += "; " + notSteady
 	}
 	return f.subject + ": " + text
 }
@@ -101,7 +108,7 @@ func Verdicts(d *comparison.Differences) []string {
 		}
 		sentences = append(sentences, finding{
 			subject: subject, side: d.Label(c.Side), baseline: d.Label(0), metric: c.Table.Metric, difference: *c.Difference,
-			confidence: c.Confidence, margin: d.Margin, needed: c.RepeatsNeeded, incomparable: c.Incomparable(),
+			confidence: c.Confidence, margin: d.Margin, needed: c.RepeatsNeeded, incomparable: c.Incomparable(), unsettled: c.Unsettled,
 		}.String())
 	}
 	return sentences
@@ -134,7 +141,7 @@ func (d *Decisions) PrintVerdicts(w io.Writer) error {
 			}
 			metric, _ := comparison.FindMetric(look.Metric)
 			f := finding{subject: look.Name, side: pair.B, baseline: pair.A, metric: metric, difference: *look.Difference,
-				confidence: 1 - d.Level, margin: d.Margin, incomparable: pair.Incomparable}
+				confidence: 1 - d.Level, margin: d.Margin, incomparable: pair.Incomparable, unsettled: pair.Unsettled}
 			if pair.Both != common {
 				f.subject = pair.Both + ", " + f.subject
 			}
