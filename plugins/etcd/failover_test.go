@@ -4,6 +4,8 @@ import (
 	"errors"
 	"io"
 	"net"
+	"net/http"
+	"net/http/httptest"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -103,6 +105,29 @@ func TestASessionLeavesASilentNode(t *testing.T) {
 	second.silent.Store(true)
 	if err := s.AwaitPresent(t.Context(), []byte("/e")); err != nil || s.at.String() != first.address {
 		t.Errorf("wait: %v, at %s; want success at %s", err, s.at, first.address)
+	}
+}
+
+func TestADialThatIsNotAnsweredDoesNotMoveTheSession(t *testing.T) {
+	server := httptest.NewServer(http.NotFoundHandler())
+	defer server.Close()
+	answering := server.Listener.Addr().String()
+	var at place
+	first, err := at.dial(t.Context(), answering)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer first.Close()
+	second, err := at.dial(t.Context(), newBlackHole(t, answering).address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer second.Close()
+	if _, err := io.WriteString(first, "GET / HTTP/1.0\r\n\r\n"); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := first.Read(make([]byte, 1)); err != nil || at.String() != answering {
+		t.Errorf("%v, at %s; want %s", err, &at, answering)
 	}
 }
 

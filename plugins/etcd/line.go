@@ -86,7 +86,8 @@ func (l *line) move(moves int64) {
 	l.moves.Add(1)
 }
 
-// place dials for gRPC, and remembers the sockets and the last address that it reached.
+// place dials for gRPC, and remembers the sockets and the last address at which a
+// server answered.
 type place struct {
 	mu      sync.Mutex
 	address string
@@ -107,8 +108,29 @@ func (p *place) dial(ctx context.Context, address string) (net.Conn, error) {
 	if p.sockets == nil {
 		p.sockets = map[string]net.Conn{}
 	}
-	p.address, p.sockets[address] = address, conn
-	return conn, nil
+	p.sockets[address] = conn
+	return &dialed{Conn: conn, place: p, address: address}, nil
+}
+
+// dialed is a socket that records its address when the server first answers. A dial alone
+// proves nothing: a paused node still accepts connections, and gRPC dials the next
+// endpoint as well if a handshake takes more than 250 ms.
+type dialed struct {
+	net.Conn
+	place    *place
+	address  string
+	answered bool
+}
+
+func (d *dialed) Read(b []byte) (int, error) {
+	n, err := d.Conn.Read(b)
+	if n > 0 && !d.answered {
+		d.answered = true
+		d.place.mu.Lock()
+		d.place.address = d.address
+		d.place.mu.Unlock()
+	}
+	return n, err
 }
 
 // take returns the sockets and forgets them.
