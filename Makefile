@@ -20,14 +20,12 @@ build:
 dist:
 	.ci/dist
 
-# The question that the project began with, answered on this machine.
+# Compares the two bundled Raft stores over sockets, prints a verdict and writes a report.
 demo: build
 	rm -rf $(DEMO) && mkdir -p $(DEMO)
-	bin/benchctl run create-set-delete --store raftembed --nodes 1,3 --threads 1,10 \
-		--repeat 6 --duration 1s --warmup 500ms --archive $(DEMO)/benchctl.db
-	bin/benchctl plot throughput --archive $(DEMO)/benchctl.db -o $(DEMO)/throughput.svg
-	bin/benchctl plot threads --archive $(DEMO)/benchctl.db -o $(DEMO)/threads.svg
-	bin/benchctl plot latency --archive $(DEMO)/benchctl.db -o $(DEMO)/latency.svg
+	bin/benchctl run create-set-delete --store etcd,raftembed --option raftembed.placement=processes \
+		--nodes 3 --threads 10 --paired --repeat 6 --duration 1s --archive $(DEMO)/benchctl.db
+	bin/benchctl report --archive $(DEMO)/benchctl.db -o $(DEMO)/report
 
 # The tests that need only Go and a C compiler. PACKAGES narrows them, and RACE=1 tests the
 # packages in which goroutines share memory with the race detector.
