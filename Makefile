@@ -49,7 +49,7 @@ test-hosts test-pods: test-all
 
 # Statement coverage of all tests.
 cover:
-	rm -rf $(TOOLS)/cover && mkdir -p $(TOOLS) && mkdir -m 1777 $(TOOLS)/cover
+	rm -rf $(TOOLS)/cover && mkdir -p $(TOOLS) && mkdir -m 777 $(TOOLS)/cover
 	$(MAKE) test-all TESTFLAGS='-cover $(TOOLS)/cover'
 	go tool covdata textfmt -i $(TOOLS)/cover -o $(TOOLS)/cover.out
 	go tool cover -func $(TOOLS)/cover.out | tail -n 1

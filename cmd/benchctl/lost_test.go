@@ -123,13 +123,19 @@ func TestAnEndpointThatGoesAway(t *testing.T) {
 	servers := drivertest.Deploy(t, etcd.Driver(), driver.Setup{Nodes: 3})
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--store", "etcd", "--endpoints", strings.Join(servers.Endpoints(), ","), "--threads", "3", "--duration", "4s")
 	s.measuring()
-	if err := servers.KillNode(t.Context(), servers.Names()[1]); err != nil {
+	// If the leader died, other sessions would time out and change their endpoints too.
+	leader, err := servers.Leader(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	follower := slices.IndexFunc(servers.Names(), func(name string) bool { return name != leader })
+	if err := servers.KillNode(t.Context(), servers.Names()[follower]); err != nil {
 		t.Fatal(err)
 	}
 	if code := s.wait(); code != exitDone {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
-	want := "sessions lost their connection 1 times, to " + servers.Endpoints()[1] + " (1)"
+	want := "sessions lost their connection 1 times, to " + servers.Endpoints()[follower] + " (1)"
 	if !strings.Contains(s.stdout.String(), want) {
 		t.Errorf("standard output:\n%s\nwant %s", s.stdout.String(), want)
 	}

@@ -142,7 +142,7 @@ func TestAPluginThatMisbehavesFailsItsOwnRunAlone(t *testing.T) {
 			s.expect("select state"+run, "complete")
 			continue
 		}
-		s.expect("select state, error glob '"+strings.ReplaceAll(want, "'", "''")+"'"+run, "failed,1")
+		s.expect("select state, iif(error glob '"+strings.ReplaceAll(want, "'", "''")+"', 'as expected', error)"+run, "failed,as expected")
 		if how == "total" || how == "warnings" { // what was sound stays
 			s.expect("select count(*) > 0 from summaries where ops > 0 and run_id = (select id"+run+")", "1")
 		}

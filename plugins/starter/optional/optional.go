@@ -72,6 +72,34 @@ func (s *session) Abandon() error {
 	return errors.ErrUnsupported
 }
 
+// Locker: take a lock as the store's own client library does.
+func (s *session) Lock(ctx context.Context, prefix []byte) (token int64, err error) {
+	return 0, errors.ErrUnsupported
+}
+
+func (s *session) Unlock(ctx context.Context, prefix []byte) error {
+	return errors.ErrUnsupported
+}
+
+// Elector: elect a leader as the store's own client library does.
+func (s *session) Campaign(ctx context.Context, prefix []byte) (token int64, err error) {
+	return 0, errors.ErrUnsupported
+}
+
+func (s *session) Resign(ctx context.Context, prefix []byte) error {
+	return errors.ErrUnsupported
+}
+
+// SpaceReporter: report storage usage, so that a run stops before it fills an external cluster.
+func (s *store) Space(ctx context.Context) (driver.Space, error) {
+	return driver.Space{}, errors.ErrUnsupported
+}
+
+// EndpointChecker: check a node that cannot be opened alone, such as a read-only replica.
+func (mystore) CheckEndpoint(ctx context.Context, setup driver.Setup, endpoint string) error {
+	return errors.ErrUnsupported
+}
+
 // Versioner: say which version the servers run, to be archived with every run.
 func (s *store) Version(ctx context.Context) (string, error) {
 	return "my-store 1.0.0", nil
