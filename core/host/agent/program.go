@@ -91,7 +91,7 @@ func (c *cache) take(p program, from io.Reader) error {
 		return err
 	}
 	owned.Sweep(c.folder)
-	folder, err := owned.Make(c.folder, "program")
+	folder, err := owned.MakeWithoutNote(c.folder, "program")
 	if err != nil {
 		return err
 	}

@@ -65,6 +65,13 @@ func Make(dir, name string) (*Folder, error) {
 	return f, f.Make()
 }
 
+// MakeWithoutNote is Make for a directory that its users sweep themselves, such as a cache.
+// It leaves nothing in the temporary directory if the process is killed.
+func MakeWithoutNote(dir, name string) (*Folder, error) {
+	f := &Folder{Path: unused(dir, name)}
+	return f, f.Make()
+}
+
 // Make makes a folder that was planned. Nothing is left of one that could not be made.
 func (f *Folder) Make() error {
 	if err := f.own(); err != nil || f.note == nil {

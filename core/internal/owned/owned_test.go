@@ -194,3 +194,16 @@ func TestWithoutAFolderOfTemporaryFiles(t *testing.T) {
 		t.Errorf("in a folder that is missing: %v", err)
 	}
 }
+
+func TestMakeWithoutNoteLeavesTheTemporaryDirectoryAlone(t *testing.T) {
+	cache, temporary := t.TempDir(), t.TempDir()
+	t.Setenv("TMPDIR", temporary)
+	f, err := MakeWithoutNote(cache, "program")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Remove()
+	if left, err := os.ReadDir(temporary); err != nil || len(left) > 0 {
+		t.Errorf("the temporary directory has %v, %v", left, err)
+	}
+}
