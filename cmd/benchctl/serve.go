@@ -96,7 +96,7 @@ func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (s
 		return showing{}, err
 	}
 	host, _, _ := net.SplitHostPort(listen) // listenAt has checked it
-	s := &pages.Server{Archive: from, Program: program(), Commands: commands{a}, Names: namesOf(host)}
+	s := &pages.Server{Archive: from, Program: program(), Commands: commands{a}, MarginFlag: "--margin", Names: namesOf(host)}
 	if cache, err := os.UserCacheDir(); err == nil {
 		s.Cache = filepath.Join(cache, "benchctl")
 	}

@@ -132,16 +132,16 @@ func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Pa
 		}
 	}
 	return review.Page(ctx, s.Archive, c.Comparison, c.differences, review.Asked{
-		Versus: c.base, Archive: s.Archive.Path(), Command: withMargin(s.Commands.Report(c.selected, c.base), c.margin),
+		Versus: c.base, Archive: s.Archive.Path(), Command: s.withMargin(s.Commands.Report(c.selected, c.base), c.margin),
 	}, d)
 }
 
-// withMargin adds a margin to a command line. The margin has been validated, so it needs no quotes.
-func withMargin(command, margin string) string {
-	if margin == "" {
+// withMargin adds a margin to a command line.
+func (s *Server) withMargin(command, margin string) string {
+	if margin == "" || s.MarginFlag == "" {
 		return command
 	}
-	return command + " --margin " + strings.ReplaceAll(margin, " ", "")
+	return command + " " + s.MarginFlag + " " + strings.ReplaceAll(margin, " ", "") // a valid margin needs no quotes
 }
 
 // ofWorkload is the selection of one of the workloads.
@@ -182,7 +182,7 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 		form.Command = s.Commands.Compare(text, by, base)
 		form.Fields = []field{{Name: "by", Label: "by", Value: by}}
 	}
-	form.Command = withMargin(form.Command, margin)
+	form.Command = s.withMargin(form.Command, margin)
 	form.Fields = append(form.Fields, field{Name: "margin", Label: "margin", Value: cmp.Or(margin, strings.ReplaceAll(report.Margin(stats.DefaultMargin), " ", ""))})
 	if err := s.begin(w, frame{Title: "Comparison", Here: "Compare"}); err != nil {
 		return err

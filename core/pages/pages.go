@@ -40,9 +40,11 @@ type Server struct {
 	Archive  *archive.Archive
 	Program  string // that charts name
 	Commands Commands
-	Names    []string // of this machine, by which it may be asked beside its addresses
-	Token    string   // that a browser must have; empty: none
-	Cache    string   // folder for pictures that took long; empty: they are drawn again
+	// MarginFlag is the flag that gives the equivalence margin to these commands.
+	MarginFlag string
+	Names      []string // of this machine, by which it may be asked beside its addresses
+	Token      string   // that a browser must have; empty: none
+	Cache      string   // folder for pictures that took long; empty: they are drawn again
 
 	busy chan struct{} // has room for what may be computed at once
 	live *hub

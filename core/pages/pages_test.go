@@ -61,7 +61,7 @@ func shown(t testing.TB, file, token string) http.Handler {
 			t.Error(err)
 		}
 	})
-	s := &pages.Server{Archive: from, Program: "benchctl", Commands: commands{}, Names: []string{"bench.example"}, Token: token}
+	s := &pages.Server{Archive: from, Program: "benchctl", Commands: commands{}, MarginFlag: "--margin", Names: []string{"bench.example"}, Token: token}
 	return s.Handler(t.Context())
 }
 
