@@ -60,16 +60,32 @@ func parse(j job, events []byte, exit error) []result {
 		running[test].Action = "fail"
 		results = append(results, *running[test])
 	}
-	for _, test := range j.tests {
-		if !slices.ContainsFunc(results, func(res result) bool { return res.Test == test }) {
-			results = append(results, result{Package: j.pkg, Test: test, Action: "fail", Output: test + " was selected, but did not run\n"})
-		}
-	}
+	results = ofSelected(j, results)
 	if exit != nil && (len(running) > 0 || !slices.ContainsFunc(results, func(res result) bool { return res.Action == "fail" })) {
 		outside.Output += exit.Error() + "\n"
 		results = append(results, *outside)
 	}
 	return results
+}
+
+// ofSelected gives every test that the job selected a result. If a parent was skipped, its
+// selected subtests take its place, so that their siblings do not run a second time.
+func ofSelected(j job, results []result) []result {
+	skippedParent := func(r result, test string) bool { return r.Action == "skip" && strings.HasPrefix(test, r.Test+"/") }
+	for _, test := range j.tests {
+		if slices.ContainsFunc(results, func(r result) bool { return r.Test == test }) {
+			continue
+		}
+		res := result{Package: j.pkg, Action: "fail", Output: test + " was selected, but did not run\n"}
+		if i := slices.IndexFunc(results, func(r result) bool { return skippedParent(r, test) }); i >= 0 {
+			res = results[i]
+		}
+		res.Test = test
+		results = append(results, res)
+	}
+	return slices.DeleteFunc(results, func(r result) bool {
+		return slices.ContainsFunc(j.tests, func(test string) bool { return skippedParent(r, test) })
+	})
 }
 
 // skipped reports whether another machine or tier could have run the test.

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
@@ -37,6 +39,14 @@ func TestEachTestRunsInOneTier(t *testing.T) {
 		if err != nil || strings.TrimSpace(string(got)) != step.ran || is != step.is || !strings.Contains(out.String(), step.prints) {
 			t.Errorf("%s ran %q (%v), want %q; it returned %q, want %q, and printed:\n%s", step.args[0], got, err, step.ran, is, step.is, &out)
 		}
+	}
+}
+
+func TestSelectedSubtestsInheritTheSkipOfTheirParent(t *testing.T) {
+	got := ofSelected(job{tests: []string{"TestA/b", "TestA/c"}}, []result{{Test: "TestA", Action: "skip", Needs: testenv.NoRace}})
+	want := []result{{Test: "TestA/b", Action: "skip", Needs: testenv.NoRace}, {Test: "TestA/c", Action: "skip", Needs: testenv.NoRace}}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
 	}
 }
 
