@@ -27,7 +27,7 @@ linters:
       rules:
         leaves:
           list-mode: lax
-          files: ["**/core/sample/*.go", "**/core/record/*.go", "**/core/format/*.go", "**/core/published/*.go", "**/core/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/core/internal/fault/*.go", "**/core/engine/internal/choice/*.go", "**/core/clock/*.go", "**/core/disk/*.go", "!$test"]
+          files: ["**/core/sample/*.go", "**/core/record/*.go", "**/core/format/*.go", "**/core/published/*.go", "**/core/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/core/internal/errkind/*.go", "**/core/engine/internal/choice/*.go", "**/core/clock/*.go", "**/core/disk/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/architecture.md"}
         files:
@@ -41,7 +41,7 @@ linters:
           files: ["**/core/network/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/internal/fault$]
+          allow: [github.com/benchctl/benchctl/core/internal/errkind$]
         links:
           list-mode: lax
           files: ["**/*.go", "!**/core/network/*.go", "!$test"]

@@ -25,7 +25,7 @@ import (
 	"gonum.org/v1/plot/vg/vgimg"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -138,7 +138,7 @@ func (f Figure) paint(c vg.CanvasSizer, theme Theme) error {
 func (f Figure) cramped(insides []vg.Rectangle, theme Theme) error {
 	for _, inside := range insides {
 		if size := inside.Size(); size.X < leastWide*theme.scale || size.Y < leastHigh*theme.scale {
-			return fault.Errorf(ErrSmall, "%g by %g points have no room for %s and %s: make the picture larger, or select less",
+			return errkind.Errorf(ErrSmall, "%g by %g points have no room for %s and %s: make the picture larger, or select less",
 				theme.Width, theme.Height, format.Count(len(f.Panels), "panel"), format.Count(len(f.Series), "name"))
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
 // Provenance is what a chart was made of, and how: what it takes to make it again.
@@ -67,7 +67,7 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 		return Provenance{}, err
 	}
 	if len(file) > longest {
-		return Provenance{}, fault.Errorf(ErrProvenance, "it is larger than any chart: name an SVG, PNG or PDF that benchctl has drawn")
+		return Provenance{}, errkind.Errorf(ErrProvenance, "it is larger than any chart: name an SVG, PNG or PDF that benchctl has drawn")
 	}
 	var document []byte
 	found, chart := false, true
@@ -86,13 +86,13 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 	}
 	switch {
 	case !chart:
-		return Provenance{}, fault.Errorf(ErrProvenance, "it is no chart: name an SVG, PNG or PDF that benchctl has drawn")
+		return Provenance{}, errkind.Errorf(ErrProvenance, "it is no chart: name an SVG, PNG or PDF that benchctl has drawn")
 	case !found:
-		return Provenance{}, fault.Errorf(ErrProvenance, "it does not say what it was drawn from: it is none of benchctl's, older than this is, or another program has rewritten it")
+		return Provenance{}, errkind.Errorf(ErrProvenance, "it does not say what it was drawn from: it is none of benchctl's, older than this is, or another program has rewritten it")
 	}
 	var p Provenance
 	if err := json.Unmarshal(document, &p); err != nil {
-		return Provenance{}, fault.Errorf(ErrProvenance, "what it says of its making cannot be read: %w", err)
+		return Provenance{}, errkind.Errorf(ErrProvenance, "what it says of its making cannot be read: %w", err)
 	}
 	return p, p.check()
 }
@@ -100,12 +100,12 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 // check refuses a provenance of which nothing can be drawn.
 func (p Provenance) check() error {
 	if p.Kind == "" || len(p.Runs) == 0 {
-		return fault.Errorf(ErrProvenance, "it names no kind of chart or no runs: it was drawn from an archive whose runs had no identities yet, or was changed")
+		return errkind.Errorf(ErrProvenance, "it names no kind of chart or no runs: it was drawn from an archive whose runs had no identities yet, or was changed")
 	}
 	for _, uid := range p.Runs {
 		plain := func(r rune) bool { return r == '-' || '0' <= r && r <= '9' || 'a' <= r && r <= 'z' }
 		if uid == "" || len(uid) > 64 || strings.ContainsFunc(uid, func(r rune) bool { return !plain(r) }) {
-			return fault.Errorf(ErrProvenance, "it names a run %.70q, which is no run's identity: the file was changed", uid)
+			return errkind.Errorf(ErrProvenance, "it names a run %.70q, which is no run's identity: the file was changed", uid)
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
@@ -80,15 +80,15 @@ func (f Format) Check(of Of) error {
 			return nil
 		}
 		if !slices.Contains([]Of{Summaries, Seconds, Samples}, of) {
-			return fault.Errorf(ErrFormat, "there are no %q of runs: choose among summaries, seconds and samples", of)
+			return errkind.Errorf(ErrFormat, "there are no %q of runs: choose among summaries, seconds and samples", of)
 		}
 		var has []string
 		for _, can := range known.Of {
 			has = append(has, string(can))
 		}
-		return fault.Errorf(ErrFormat, "%s has no %s: it can have %s; csv, jsonl and parquet have all", f, of, strings.Join(has, " and "))
+		return errkind.Errorf(ErrFormat, "%s has no %s: it can have %s; csv, jsonl and parquet have all", f, of, strings.Join(has, " and "))
 	}
-	return fault.Errorf(ErrFormat, "format %q is none of %s%s", f, strings.Join(names, ", "), spelling.Meant(string(f), names))
+	return errkind.Errorf(ErrFormat, "format %q is none of %s%s", f, strings.Join(names, ", "), spelling.Meant(string(f), names))
 }
 
 // Progress is told how many of the runs are done, and how many rows are written.
@@ -168,7 +168,7 @@ func newWriter(format Format, to io.Writer, columns []described) (writer, error)
 	case Parquet:
 		return newParquetWriter(to, columns), nil
 	}
-	return nil, fault.Errorf(ErrFormat, "%s has no rows", format)
+	return nil, errkind.Errorf(ErrFormat, "%s has no rows", format)
 }
 
 // batch is how many runs are read at once.

@@ -17,7 +17,7 @@ import (
 	"golang.org/x/perf/benchfmt"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/published"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
@@ -35,10 +35,10 @@ func Read(name string, from io.Reader, format Format, origin record.Origin, load
 	case CSV:
 		err = g.csv(name, from)
 	default:
-		return nil, nil, fault.Errorf(ErrFormat, "format %q is neither benchfmt nor csv, which can be read", format)
+		return nil, nil, errkind.Errorf(ErrFormat, "format %q is neither benchfmt nor csv, which can be read", format)
 	}
 	if err == nil && len(g.runs) == 0 {
-		err = fault.Errorf(ErrGiven, "%s has no figures in %s: docs/format/export.md says what it looks like", name, format)
+		err = errkind.Errorf(ErrGiven, "%s has no figures in %s: docs/format/export.md says what it looks like", name, format)
 	}
 	if err != nil {
 		return nil, nil, err
@@ -49,7 +49,7 @@ func Read(name string, from io.Reader, format Format, origin record.Origin, load
 
 // at is an error of a line.
 func at(name string, line int, err error) error {
-	return fault.Errorf(ErrGiven, "%s:%d: %w", name, line, err)
+	return errkind.Errorf(ErrGiven, "%s:%d: %w", name, line, err)
 }
 
 // csv reads the columns that summaries are exported with, as far as they are there.
@@ -60,7 +60,7 @@ func (g *giving) csv(name string, from io.Reader) error {
 		return nil
 	}
 	if err != nil {
-		return fault.Errorf(ErrGiven, "%s: %w", name, err)
+		return errkind.Errorf(ErrGiven, "%s: %w", name, err)
 	}
 	var known []string
 	for _, c := range columnsOf(Summaries) {
@@ -84,7 +84,7 @@ func (g *giving) csv(name string, from io.Reader) error {
 			return nil
 		}
 		if err != nil {
-			return fault.Errorf(ErrGiven, "%s: %w", name, err)
+			return errkind.Errorf(ErrGiven, "%s: %w", name, err)
 		}
 		row := cells{}
 		for i, c := range columns {
@@ -105,7 +105,7 @@ func (g *giving) benchfmt(name string, from io.Reader) (left []string, err error
 	for in.Scan() {
 		switch r := in.Result().(type) {
 		case *benchfmt.SyntaxError:
-			return nil, fault.Errorf(ErrGiven, "%w", r)
+			return nil, errkind.Errorf(ErrGiven, "%w", r)
 		case *benchfmt.Result:
 			row, more, err := rowOf(r)
 			if err == nil {
@@ -121,7 +121,7 @@ func (g *giving) benchfmt(name string, from io.Reader) (left []string, err error
 		}
 	}
 	if err := in.Err(); err != nil {
-		return nil, fault.Errorf(ErrGiven, "%w", err)
+		return nil, errkind.Errorf(ErrGiven, "%w", err)
 	}
 	return slices.Sorted(maps.Keys(unplaced)), nil
 }

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -52,7 +52,7 @@ func (s Spec) checkDecided() error {
 		return nil
 	}
 	if _, err := stats.PlanLooks(s.Repeat); err != nil {
-		return fault.Errorf(ErrNumber, "repeat is the most blocks of an experiment that runs until it is decided: %w", err)
+		return errkind.Errorf(ErrNumber, "repeat is the most blocks of an experiment that runs until it is decided: %w", err)
 	}
 	return nil
 }
@@ -74,7 +74,7 @@ func (p *Plan) checkPairs() error {
 	}
 	switch {
 	case n == 0:
-		return fault.Errorf(ErrNoPair, "there is nothing to decide: stores and setups are compared that have the same workload, parameters, threads and nodes, and this experiment has no two of them; name two stores or two setups")
+		return errkind.Errorf(ErrNoPair, "there is nothing to decide: stores and setups are compared that have the same workload, parameters, threads and nodes, and this experiment has no two of them; name two stores or two setups")
 	case n > maxPairs:
 		return fmt.Errorf("these are %d pairs to decide, more than an experiment may have (%d): shorten its lists or make several of it", n, maxPairs)
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -45,17 +45,17 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	}
 	var read planDocument
 	if err := json.Unmarshal(document, &read); err != nil {
-		return nil, fault.Errorf(ErrPlan, "read the plan: %w", err)
+		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	if read.Version != planVersion {
 		return nil, fmt.Errorf("read the plan: it has version %d, this benchctl knows %d: upgrade benchctl", read.Version, planVersion)
 	}
 	plan := &read.Plan
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {
-		return nil, fault.Errorf(ErrPlan, "read the plan: it lacks its runs or their timeout")
+		return nil, errkind.Errorf(ErrPlan, "read the plan: it lacks its runs or their timeout")
 	}
 	if plan.UntilDecided != 0 && !isMargin(plan.UntilDecided) {
-		return nil, fault.Errorf(ErrPlan, "read the plan: it is to run until it is decided within a margin of %v", plan.UntilDecided)
+		return nil, errkind.Errorf(ErrPlan, "read the plan: it is to run until it is decided within a margin of %v", plan.UntilDecided)
 	}
 	known := map[string]*workload.Definition{}
 	find := func(ref string) (_ *workload.Definition, err error) {
@@ -70,11 +70,11 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		}
 	}
 	if err := plan.checkKeyPrefix(plan.Runs); err != nil {
-		return nil, fault.Errorf(ErrPlan, "read the plan: %w", err)
+		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	plan.name()
 	if err := plan.checkPaired(); err != nil {
-		return nil, fault.Errorf(ErrPlan, "read the plan: %w", err)
+		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	if err := plan.checkPairs(); err != nil {
 		return nil, fmt.Errorf("read the plan: %w", err)
@@ -122,13 +122,13 @@ func (p *Plan) Outside() []string {
 func (r *Run) restore(position int, find func(ref string) (*workload.Definition, error)) (err error) {
 	switch {
 	case r.Position != position:
-		return fault.Errorf(ErrPlan, "it is numbered %d", r.Position)
+		return errkind.Errorf(ErrPlan, "it is numbered %d", r.Position)
 	case !storePattern.MatchString(r.Store):
-		return fault.Errorf(ErrPlan, "%.40q is no name of a store", r.Store)
+		return errkind.Errorf(ErrPlan, "%.40q is no name of a store", r.Store)
 	case r.Nodes < 1 || r.Threads < 1 || r.Repeat < 0:
-		return fault.Errorf(ErrPlan, "it lacks its nodes or threads")
+		return errkind.Errorf(ErrPlan, "it lacks its nodes or threads")
 	case !slices.Contains(driver.ReadConsistencies, r.Reads):
-		return fault.Errorf(ErrPlan, "reads are %q", r.Reads)
+		return errkind.Errorf(ErrPlan, "reads are %q", r.Reads)
 	}
 	if r.definition, err = find(r.Workload); err != nil {
 		return err

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/variables"
 	"github.com/benchctl/benchctl/core/protocol"
 )
@@ -28,14 +28,14 @@ func CheckEndpoints(store string, endpoints []string) error {
 		}
 		address := address(endpoint)
 		if address == "" {
-			return fault.Errorf(ErrEndpoints, "an endpoint of %s is empty: give each node's, such as 10.0.0.1:2379", store)
+			return errkind.Errorf(ErrEndpoints, "an endpoint of %s is empty: give each node's, such as 10.0.0.1:2379", store)
 		}
 		if other, twice := first[address]; twice {
 			same := fmt.Sprintf("%s twice", endpoint)
 			if other != endpoint {
 				same = fmt.Sprintf("%s and %s, which are the same", other, endpoint)
 			}
-			return fault.Errorf(ErrEndpoints, "the endpoints of %s have %s: name each node once", store, same)
+			return errkind.Errorf(ErrEndpoints, "the endpoints of %s have %s: name each node once", store, same)
 		}
 		first[address] = endpoint
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/generators"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
@@ -37,7 +37,7 @@ func (t Terms) checkDivided(r Run) error {
 		return nil
 	}
 	if why := r.load.Undivided(); why != "" {
-		return fault.Errorf(ErrHosts, "workload %s: %s: name one host, this machine", r.Workload, why)
+		return errkind.Errorf(ErrHosts, "workload %s: %s: name one host, this machine", r.Workload, why)
 	}
 	return r.CheckGenerators(len(t.Hosts))
 }
@@ -46,7 +46,7 @@ func (t Terms) checkDivided(r Run) error {
 // may be more than the plan has names of hosts: pods have one together.
 func (r Run) CheckGenerators(n int) error {
 	if r.Threads < n {
-		return fault.Errorf(ErrHosts, "%s cannot be divided among %d load generators: use more threads, or fewer hosts", count(r.Threads, "thread"), n)
+		return errkind.Errorf(ErrHosts, "%s cannot be divided among %d load generators: use more threads, or fewer hosts", count(r.Threads, "thread"), n)
 	}
 	return nil
 }
@@ -55,7 +55,7 @@ func (r Run) CheckGenerators(n int) error {
 // inside of another, or on the loopback interface of another machine.
 func (p *Plan) CheckReach(r Run, g driver.Guarantees) error {
 	refuse := func(format string, args ...any) error {
-		return fault.Errorf(ErrHosts, "%w", &Refused{fmt.Sprintf(format, args...)})
+		return errkind.Errorf(ErrHosts, "%w", &Refused{fmt.Sprintf(format, args...)})
 	}
 	switch distant := p.distant(); {
 	case p.led() && g.Connections == 0 && g.SharedConnections == 0:

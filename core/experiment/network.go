@@ -9,7 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/selection"
 )
@@ -48,17 +48,17 @@ func (s Setup) checkNetwork() error {
 	networked := slices.Contains(s.NodeHosts, selection.OnNetwork)
 	switch {
 	case networked && len(s.NodeHosts) > 1:
-		return fault.Errorf(ErrNetwork, "%s gives each node a host of its own: name no others beside it", selection.OnNetwork)
+		return errkind.Errorf(ErrNetwork, "%s gives each node a host of its own: name no others beside it", selection.OnNetwork)
 	case len(s.Distance) > 0 && len(s.NodeHosts) > 0 && !networked:
-		return fault.Errorf(ErrNetwork, "the distance between nodes on %s is what it is: let them live on %s, or take the distance away", s.NodeHosts[0], selection.OnNetwork)
+		return errkind.Errorf(ErrNetwork, "the distance between nodes on %s is what it is: let them live on %s, or take the distance away", s.NodeHosts[0], selection.OnNetwork)
 	case len(s.Distance) > 0 && len(s.Endpoints) > 0:
-		return fault.Errorf(ErrNetwork, "the distance between nodes that run already is what it is: take the endpoints away, or the distance")
+		return errkind.Errorf(ErrNetwork, "the distance between nodes that run already is what it is: take the endpoints away, or the distance")
 	case (networked || len(s.Distance) > 0) && slices.Max(s.Nodes) >= network.Most:
-		return fault.Errorf(ErrNetwork, "a network on this machine has a host for the load and at most %d for nodes, not %d: take fewer nodes, or their hosts away", network.Most-1, slices.Max(s.Nodes))
+		return errkind.Errorf(ErrNetwork, "a network on this machine has a host for the load and at most %d for nodes, not %d: take fewer nodes, or their hosts away", network.Most-1, slices.Max(s.Nodes))
 	}
 	for _, distance := range s.Distance {
 		if distance < 0 {
-			return fault.Errorf(ErrNetwork, "a distance of %v is less than none", distance)
+			return errkind.Errorf(ErrNetwork, "a distance of %v is less than none", distance)
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
@@ -172,7 +172,7 @@ var (
 
 func (s Spec) check() error {
 	if len(s.Stores) == 0 {
-		return fault.Errorf(ErrNoStore, "no store: name at least one")
+		return errkind.Errorf(ErrNoStore, "no store: name at least one")
 	}
 	if err := checkNumber("repeat", s.Repeat, maxRepeat); err != nil {
 		return err
@@ -199,9 +199,9 @@ func (s Spec) check() error {
 func checkNumber(of string, n, most int) error {
 	switch {
 	case n < 1:
-		return fault.Errorf(ErrNumber, "%s %d: there must be at least 1", of, n)
+		return errkind.Errorf(ErrNumber, "%s %d: there must be at least 1", of, n)
 	case n > most:
-		return fault.Errorf(ErrNumber, "%s %d: there may be at most %d", of, n, most)
+		return errkind.Errorf(ErrNumber, "%s %d: there may be at most %d", of, n, most)
 	}
 	return nil
 }
@@ -217,7 +217,7 @@ func (s Spec) checkSetup(setup Setup) error {
 			return err
 		}
 		if len(setup.Nodes) != 1 || setup.Nodes[0] != len(endpoints) {
-			return fault.Errorf(ErrEndpoints, "the endpoints of %s are %s, so the setup's nodes can only be %d", store, count(len(endpoints), "node"), len(endpoints))
+			return errkind.Errorf(ErrEndpoints, "the endpoints of %s are %s, so the setup's nodes can only be %d", store, count(len(endpoints), "node"), len(endpoints))
 		}
 	}
 	if err := setup.checkNetwork(); err != nil {
@@ -225,7 +225,7 @@ func (s Spec) checkSetup(setup Setup) error {
 	}
 	for store := range setup.Options {
 		if !slices.Contains(s.Stores, store) {
-			return fault.Errorf(ErrOption, "option %s.…: store %s is not in this experiment, which has %s", store, store, strings.Join(s.Stores, ", "))
+			return errkind.Errorf(ErrOption, "option %s.…: store %s is not in this experiment, which has %s", store, store, strings.Join(s.Stores, ", "))
 		}
 	}
 	if _, taken := s.Labels[selection.SetupLabel]; taken && setup.Name != "" {

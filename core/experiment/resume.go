@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -63,7 +63,7 @@ func (e Earlier) CheckPlugin(store string, identity Identity) (warning string, e
 	refused := &Refused{fmt.Sprintf(
 		"plugin %s (sha256 %s) is not the binary that complete runs of experiment %d used (%s): put that one back, or allow another, and the runs are marked by a warning",
 		store, short(identity.SHA256), e.Experiment, strings.Join(others, ", "))}
-	return "", fault.Errorf(ErrChangedPlugin, "%w", refused)
+	return "", errkind.Errorf(ErrChangedPlugin, "%w", refused)
 }
 
 func short(sha256 string) string { return fmt.Sprintf("%.12s…", sha256) }

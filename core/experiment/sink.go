@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
@@ -170,7 +170,7 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 	v.Phase = s.stages[phase].Name
 	switch v.Result {
 	case record.Violated:
-		s.violations = append(s.violations, fault.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))
+		s.violations = append(s.violations, errkind.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))
 	case record.Undecided:
 		s.warnf("%s, phase %s: %s could not be decided: %s", s.run, v.Phase, v.Property, v.Detail)
 	}

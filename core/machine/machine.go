@@ -19,7 +19,7 @@ import (
 	"github.com/shirou/gopsutil/v4/host"
 	"github.com/shirou/gopsutil/v4/mem"
 
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -68,7 +68,7 @@ func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 	e.CPULimit, e.MemoryLimitBytes = here.limits(e.MemoryBytes)
 	err := CheckName(dataDir)
 	if err != nil {
-		return e, fault.Errorf(ErrDataFolder, "look at the data folder: %w: name another data folder", err)
+		return e, errkind.Errorf(ErrDataFolder, "look at the data folder: %w: name another data folder", err)
 	}
 	dir, err := filepath.Abs(dataDir)
 	if err == nil {
@@ -78,7 +78,7 @@ func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 		e.Filesystem, err = filesystem(dir)
 	}
 	if err != nil {
-		return e, fault.Errorf(ErrDataFolder, "look at the data folder %s: %w: name another data folder", dataDir, err)
+		return e, errkind.Errorf(ErrDataFolder, "look at the data folder %s: %w: name another data folder", dataDir, err)
 	}
 	return e, nil
 }
@@ -124,7 +124,7 @@ func Fsync(dir, probe string) (time.Duration, error) {
 	for i := range times {
 		start := time.Now()
 		if _, err := file.Write(block); err != nil {
-			return 0, fault.Errorf(ErrDataFolder, "write to the data folder %s: %w: free space there, or name another data folder", dir, err)
+			return 0, errkind.Errorf(ErrDataFolder, "write to the data folder %s: %w: free space there, or name another data folder", dir, err)
 		}
 		if err := file.Sync(); err != nil {
 			return 0, fmt.Errorf("sync in the data folder %s: %w", dir, err)
@@ -137,5 +137,5 @@ func Fsync(dir, probe string) (time.Duration, error) {
 
 // Unwritable is the error of a data folder in which nothing can be made.
 func Unwritable(dir string, err error) error {
-	return fault.Errorf(ErrDataFolder, "write to the data folder %s: %w: name another data folder", filepath.Clean(dir), err)
+	return errkind.Errorf(ErrDataFolder, "write to the data folder %s: %w: name another data folder", filepath.Clean(dir), err)
 }

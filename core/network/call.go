@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
 // What the hub is asked for goes over a socket pair that belongs to the question. Its
@@ -59,7 +59,7 @@ func refusal(err error) answer {
 // err is what refusal was made of.
 func (a answer) err() error {
 	if a.Errno != 0 {
-		return fault.Errorf(a.Errno, "%s", a.Error)
+		return errkind.Errorf(a.Errno, "%s", a.Error)
 	}
 	if a.Error != "" {
 		return errors.New(a.Error)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
 // explain says what to do about an error of making a network, if a right is missing or a
@@ -19,11 +19,11 @@ func explain(err error) error {
 	case !errors.As(err, &errno):
 		return err
 	case errno == syscall.EPERM || errno == syscall.ENOSPC || errno == syscall.EUSERS:
-		return fault.Errorf(ErrImpossible, "%s", permit())
+		return errkind.Errorf(ErrImpossible, "%s", permit())
 	case errors.As(err, &path) && errno != syscall.EINVAL:
 		return err // the program cannot be started
 	}
-	return fault.Errorf(ErrImpossible, "%w: the kernel must have namespaces, veth, bridge, packet sockets and nftables: "+
+	return errkind.Errorf(ErrImpossible, "%w: the kernel must have namespaces, veth, bridge, packet sockets and nftables: "+
 		"have root load the modules veth, bridge, af_packet and nf_tables", err)
 }
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/variables"
 )
 
@@ -104,7 +104,7 @@ func (d Deployment) initiate(ctx context.Context, c *Cluster) error {
 	}
 	err := d.Initiate(ctx, setup, places)
 	if err != nil && ctx.Err() != nil {
-		return fault.Errorf(ErrNotReady, "the nodes serve, but were no store in time (%w; %w): give a slow one longer", context.Cause(ctx), err)
+		return errkind.Errorf(ErrNotReady, "the nodes serve, but were no store in time (%w; %w): give a slow one longer", context.Cause(ctx), err)
 	}
 	return err
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
 // ErrNoDisks is the kind of error of a machine on which nodes cannot have disks that lose power
@@ -29,7 +29,7 @@ func (c *Cluster) layDisks(ctx context.Context) error {
 	disks := map[host.Host][]disk.Options{}
 	for _, m := range c.nodes {
 		if m.host != host.This && !m.host.About().Here {
-			return fault.Errorf(ErrNoDisks, "node %s runs on another host, and only this machine has disks that fail: take the hosts of nodes away", m.Name)
+			return errkind.Errorf(ErrNoDisks, "node %s runs on another host, and only this machine has disks that fail: take the hosts of nodes away", m.Name)
 		}
 		if len(m.Command) > 0 {
 			disks[m.host] = append(disks[m.host], disk.Options{Folder: m.place.Dir})
@@ -39,7 +39,7 @@ func (c *Cluster) layDisks(ctx context.Context) error {
 	for on, of := range disks {
 		served, err := serveDisks(ctx, on, of)
 		if err != nil {
-			return fault.Errorf(ErrNoDisks, "%w", errors.Join(err, c.closeDisks()))
+			return errkind.Errorf(ErrNoDisks, "%w", errors.Join(err, c.closeDisks()))
 		}
 		c.disks[on] = served
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/machine"
 )
 
@@ -53,7 +53,7 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 			}
 			path, err := on.MakeFolder(ctx, f)
 			if err != nil {
-				return fault.Errorf(machine.ErrDataFolder, "make a folder for the nodes: %w: name another data folder", err)
+				return errkind.Errorf(machine.ErrDataFolder, "make a folder for the nodes: %w: name another data folder", err)
 			}
 			folders[first] = folder{on, path}
 			free, err := on.TakePorts(ctx, len(mine)*ports)

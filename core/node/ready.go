@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
 const (
@@ -48,7 +48,7 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready d
 			}
 			return fmt.Errorf("%s ended before it served (%s)%s", who, p.How(), c.logEnd(m, p))
 		case <-ctx.Done():
-			return fault.Errorf(ErrNotReady, "%s did not serve in time (%w; last try: %w): give a slow one longer%s", who, context.Cause(ctx), last, c.logEnd(m, p))
+			return errkind.Errorf(ErrNotReady, "%s did not serve in time (%w; last try: %w): give a slow one longer%s", who, context.Cause(ctx), last, c.logEnd(m, p))
 		case <-tick.C:
 		}
 	}

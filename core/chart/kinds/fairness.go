@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -64,7 +64,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 // severalThreads refuses runs of one thread each.
 func severalThreads(l *comparison.Workload) error {
 	if l, _ := sharing(l); len(l.Series) == 0 {
-		return fault.Errorf(ErrOneThread, "all selected runs have one thread, which shares with none: select runs of several threads, or make them with several")
+		return errkind.Errorf(ErrOneThread, "all selected runs have one thread, which shares with none: select runs of several threads, or make them with several")
 	}
 	return nil
 }

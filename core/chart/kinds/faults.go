@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/published"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
@@ -21,7 +21,7 @@ var ErrNoFaults = errors.New("no faults")
 // withFaults refuses runs without faults that anything is known of.
 func withFaults(l *comparison.Workload) error {
 	if len(l.Faults) == 0 {
-		return fault.Errorf(ErrNoFaults, "no fault was injected into a store of the selected runs: select runs with faults, or make some")
+		return errkind.Errorf(ErrNoFaults, "no fault was injected into a store of the selected runs: select runs with faults, or make some")
 	}
 	return nil
 }
@@ -177,7 +177,7 @@ func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 // that failed.
 func ofOthers(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(l.Faults, killsLeaders) {
-		return f, fault.Errorf(ErrPublished, "no published figure compares with these runs: there are those of leaders that were killed")
+		return f, errkind.Errorf(ErrPublished, "no published figure compares with these runs: there are those of leaders that were killed")
 	}
 	for _, e := range published.Elections {
 		f.Notes = append(f.Notes, fmt.Sprintf("dashed, %s %s: published in %s: %s", e.Label, format.Duration(e.Took), e.Source, e.Lacks))

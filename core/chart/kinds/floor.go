@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -26,7 +26,7 @@ var ErrFloor = errors.New("floor")
 func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) (chart.Figure, error) {
 	fsync := fsyncOf(l.Runs)
 	if fsync == 0 {
-		return f, fault.Errorf(ErrFloor, "no floor was measured: nodes of the selected runs kept no data on this machine, so no fsync was timed")
+		return f, errkind.Errorf(ErrFloor, "no floor was measured: nodes of the selected runs kept no data on this machine, so no fsync was timed")
 	}
 	for i := range f.Panels {
 		f.Panels[i].Marks = append(f.Panels[i].Marks, chart.Rules{Y: []chart.Rule{{At: float64(fsync), Label: "fsync"}}})

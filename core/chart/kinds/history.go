@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -152,11 +152,11 @@ func recalled(runs []*comparison.Run, over string) (string, error) {
 			continue
 		}
 		if !selection.Varies(runs, name) {
-			return "", fault.Errorf(ErrHistory, "over %s: it is %s in all selected runs, and a history needs two values at least", over, runs[0].Value(name))
+			return "", errkind.Errorf(ErrHistory, "over %s: it is %s in all selected runs, and a history needs two values at least", over, runs[0].Value(name))
 		}
 		return name, nil
 	}
-	return "", fault.Errorf(ErrHistory, "over %s: no selected run has such a label or key: leave it out for time, or label the runs", over)
+	return "", errkind.Errorf(ErrHistory, "over %s: no selected run has such a label or key: leave it out for time, or label the runs", over)
 }
 
 // recurring are lines without the labels and versions that only say at which moment

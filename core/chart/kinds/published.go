@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/published"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -46,7 +46,7 @@ func withPublished(f chart.Figure, l *comparison.Workload) (chart.Figure, error)
 		f.Notes = append(f.Notes, fmt.Sprintf("dashed: published in %s: %d threads; %s", set.Source, threads, set.Lacks))
 	}
 	if !drawn {
-		return f, fault.Errorf(ErrPublished, "no published figure compares with these runs: there are %s", strings.Join(known, "; "))
+		return f, errkind.Errorf(ErrPublished, "no published figure compares with these runs: there are %s", strings.Join(known, "; "))
 	}
 	return f, nil
 }

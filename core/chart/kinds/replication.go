@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -20,7 +20,7 @@ var ErrOneNumber = errors.New("one number")
 // for each operation, a line for each setup but for its nodes.
 func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
-		return chart.Figure{}, fault.Errorf(ErrOneNumber, "all selected runs have %s: select runs of several numbers of nodes, or make them with several", format.Count(l.Runs[0].Nodes, "node"))
+		return chart.Figure{}, errkind.Errorf(ErrOneNumber, "all selected runs have %s: select runs of several numbers of nodes, or make them with several", format.Count(l.Runs[0].Nodes, "node"))
 	}
 	f := figure("Throughput and latency over nodes", "throughput of all threads together, and latency "+measuredFrom(l, l.Executed()), l)
 	over := along(l, "nodes")

@@ -10,7 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -161,18 +161,18 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 	keys = append(keys, "nodes")
 	switch {
 	case over == "" && len(varying) == 0:
-		return "", fault.Errorf(ErrNothingSwept, "nothing was swept: each parameter has one value in all selected runs, and so have threads and nodes; make runs with several values of one")
+		return "", errkind.Errorf(ErrNothingSwept, "nothing was swept: each parameter has one value in all selected runs, and so have threads and nodes; make runs with several values of one")
 	case over == "" && len(varying) > 1:
-		return "", fault.Errorf(ErrManySwept, "the selected runs differ in %s: choose what to draw over, such as %s", nameAll(varying), nameOf(varying[0]))
+		return "", errkind.Errorf(ErrManySwept, "the selected runs differ in %s: choose what to draw over, such as %s", nameAll(varying), nameOf(varying[0]))
 	case over == "":
 		return varying[0], nil
 	}
 	i := slices.IndexFunc(keys, func(key string) bool { return over == key || over == nameOf(key) })
 	if i < 0 {
-		return "", fault.Errorf(ErrOver, "over %s: the selected runs have no such parameter; there are %s", over, nameAll(keys))
+		return "", errkind.Errorf(ErrOver, "over %s: the selected runs have no such parameter; there are %s", over, nameAll(keys))
 	}
 	if !vary(keys[i]) {
-		return "", fault.Errorf(ErrOver, "over %s: it is %s in all selected runs, and a sweep needs two values at least", over, runs[0].Value(keys[i]))
+		return "", errkind.Errorf(ErrOver, "over %s: it is %s in all selected runs, and a sweep needs two values at least", over, runs[0].Value(keys[i]))
 	}
 	return keys[i], nil
 }

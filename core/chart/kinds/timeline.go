@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -26,7 +26,7 @@ func oneRun(l *comparison.Workload) error {
 	if l.Compared == 1 {
 		return nil
 	}
-	return fault.Errorf(ErrSeveralRuns, "a timeline is of one run, and %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
+	return errkind.Errorf(ErrSeveralRuns, "a timeline is of one run, and %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
 }
 
 // timeline shows what happened in the seconds of a run: the load above, and below over

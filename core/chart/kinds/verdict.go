@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -27,11 +27,11 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		keys = []string{l.Contrast()}
 	}
 	if keys[0] == "" {
-		return chart.Figure{}, fault.Errorf(ErrBy, "the selected runs differ in nothing but when they ran: there is nothing to compare them by")
+		return chart.Figure{}, errkind.Errorf(ErrBy, "the selected runs differ in nothing but when they ran: there is nothing to compare them by")
 	}
 	for _, name := range keys {
 		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations {
-			return chart.Figure{}, fault.Errorf(ErrBy, "by %s", selection.NoKeyOfRuns(name))
+			return chart.Figure{}, errkind.Errorf(ErrBy, "by %s", selection.NoKeyOfRuns(name))
 		}
 	}
 	criteria, err := comparison.WithMargin(o.Margin)
@@ -53,7 +53,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	if len(f.Panels) == 0 && s.nothing == 0 {
-		return f, fault.Errorf(ErrBy, "nothing was measured on two sides: the runs differ in %s too: compare by that as well, or select runs that have it in common", strings.Join(d.Keys, ", "))
+		return f, errkind.Errorf(ErrBy, "nothing was measured on two sides: the runs differ in %s too: compare by that as well, or select runs that have it in common", strings.Join(d.Keys, ", "))
 	}
 	f.Notes = []string{"hollow: too few repeats to show a difference"}
 	if judged > 0 {

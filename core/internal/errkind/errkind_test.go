@@ -1,4 +1,4 @@
-package fault_test
+package errkind_test
 
 import (
 	"errors"
@@ -6,12 +6,12 @@ import (
 	"io/fs"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/internal/fault"
+	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
-func TestASentenceHasAKind(t *testing.T) {
+func TestErrorfKeepsKindAndCause(t *testing.T) {
 	kind, other := errors.New("data folder"), errors.New("other")
-	err := fmt.Errorf("run 7: %w", fault.Errorf(kind, "look at %s: %w: name another", "/x", fs.ErrNotExist))
+	err := fmt.Errorf("run 7: %w", errkind.Errorf(kind, "look at %s: %w: name another", "/x", fs.ErrNotExist))
 	if got, want := err.Error(), "run 7: look at /x: file does not exist: name another"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}

@@ -1,0 +1,16 @@
+// Package errkind builds errors that have a message for people and a kind, a
+// sentinel error, that programs test with errors.Is.
+package errkind
+
+import "fmt"
+
+// Errorf is like fmt.Errorf, but the error also matches kind. The kind's own
+// text is not part of the message.
+func Errorf(kind error, format string, args ...any) error {
+	return &kindError{err: fmt.Errorf(format, args...), kind: kind}
+}
+
+type kindError struct{ err, kind error }
+
+func (e *kindError) Error() string   { return e.err.Error() }
+func (e *kindError) Unwrap() []error { return []error{e.err, e.kind} }
