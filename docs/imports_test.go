@@ -50,7 +50,7 @@ func imports(t *testing.T) map[string][]string {
 		}
 		mine := []string{}
 		for _, path := range p.Imports {
-			if name, ok := strings.CutPrefix(path, module); ok && name != "internal/testenv" { // which only test helpers import
+			if name, ok := strings.CutPrefix(path, module); ok && !strings.HasPrefix(name, "internal/") { // shared leaves and test helpers
 				mine = append(mine, strings.TrimPrefix(name, "core/"))
 			}
 		}
