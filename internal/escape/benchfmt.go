@@ -1,0 +1,91 @@
+package escape
+
+import (
+	"net/url"
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// BenchfmtName names an operation of a phase, without the prefix "Benchmark": Create for
+// the phase create, and Mix/op=get for one of several operations. Where the first part
+// does not identify the phase, /phase= follows with the exact name, so that different
+// operations never share a name.
+func BenchfmtName(phase, op string) string {
+	name := benchfmtBase(phase)
+	first, size := utf8.DecodeRuneInString(name)
+	if string(unicode.ToLower(first))+name[size:] != phase || op == phase && gomaxprocs.MatchString(name) {
+		name += "/phase=" + benchfmtPart(phase)
+	}
+	if op != phase {
+		name += "/op=" + benchfmtPart(op)
+	}
+	return name
+}
+
+// FromBenchfmtPhase decodes the value of /phase= in a name whose first part is base. It
+// reports false if BenchfmtName did not write the value: then it is a parameter.
+func FromBenchfmtPhase(base, value string) (string, bool) {
+	phase := FromBenchfmtPart(value)
+	return phase, benchfmtBase(phase) == base
+}
+
+// FromBenchfmtPart decodes the value of /op=. A value that BenchfmtName would not have
+// written, such as 50%, is unchanged.
+func FromBenchfmtPart(value string) string {
+	if text, err := url.PathUnescape(value); err == nil && benchfmtPart(text) == value {
+		return text
+	}
+	return value
+}
+
+// benchfmtBase is a readable form of a phase that does not begin with a small letter.
+func benchfmtBase(phase string) string {
+	name := strings.Map(func(r rune) rune {
+		if unicode.IsSpace(r) || r == '/' || r == utf8.RuneError || format.Steers(r) {
+			return '-'
+		}
+		return r
+	}, phase)
+	first, size := utf8.DecodeRuneInString(name)
+	if first = unicode.ToUpper(first); name == "" || unicode.IsLower(first) {
+		return "Of-" + name
+	}
+	return string(first) + name[size:]
+}
+
+// gomaxprocs matches the end of a name that benchstat reads as the value of GOMAXPROCS.
+var gomaxprocs = regexp.MustCompile(`-([0-9]+)$`)
+
+func benchfmtPart(text string) string {
+	text = percent(text, func(r rune) bool { return r == '/' || unicode.IsSpace(r) })
+	return gomaxprocs.ReplaceAllString(text, "%2D$1")
+}
+
+// BenchfmtKey returns a configuration key without capitals, spaces and colons. Different
+// keys may give the same result, which the caller must number.
+func BenchfmtKey(key string) string {
+	return strings.Map(func(r rune) rune {
+		r = unicode.ToLower(r)
+		if unicode.IsSpace(r) || unicode.IsUpper(r) || r == ':' || r == utf8.RuneError || format.Steers(r) {
+			return '-'
+		}
+		return r
+	}, key)
+}
+
+// BenchfmtValue returns a configuration value on one line. Spaces at its ends are
+// escaped, because readers trim them.
+func BenchfmtValue(value string) string {
+	value = strings.ReplaceAll(format.Plain(value), "\n", `\n`)
+	if first, size := utf8.DecodeRuneInString(value); unicode.IsSpace(first) {
+		value = format.Escape(first) + value[size:]
+	}
+	if last, size := utf8.DecodeLastRuneInString(value); unicode.IsSpace(last) {
+		value = value[:len(value)-size] + format.Escape(last)
+	}
+	return value
+}

@@ -1,0 +1,109 @@
+package escape
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// Markdown escapes text within a line, such as a table cell, so that CommonMark and
+// GitHub render it literally. Newlines become <br>.
+func Markdown(text string) string {
+	text = format.Plain(strings.ReplaceAll(text, "\r\n", "\n"))
+	if !strings.ContainsFunc(text, markup) {
+		return text
+	}
+	var b strings.Builder
+	before := ' '
+	for i, r := range text {
+		next, _ := utf8.DecodeRuneInString(text[i+utf8.RuneLen(r):])
+		switch {
+		case r == '\n':
+			b.WriteString("<br>")
+		case r == '_' && alphanumeric(before) && alphanumeric(next):
+			b.WriteRune(r) // an underscore inside a word is not emphasis
+		case markup(r):
+			b.WriteByte('\\')
+			b.WriteRune(r)
+		default:
+			b.WriteRune(r)
+		}
+		before = r
+	}
+	return b.String()
+}
+
+func markup(r rune) bool { return strings.ContainsRune("\\`*_[]<>|&~$\n", r) }
+
+func alphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// blockStart matches the start of a heading, a list or a rule. The character to
+// escape begins the one group that matches.
+var blockStart = regexp.MustCompile(`^(?:(#)|([-+](?:[- \t]|$))|[0-9]+([.)](?:[ \t]|$)))`)
+
+// MarkdownBlock escapes text that fills a paragraph, a heading or a list item, where
+// the first and last characters can be markup too. Surrounding spaces are dropped, as a
+// renderer would drop them.
+func MarkdownBlock(text string) string { return block(Markdown(text)) }
+
+// MarkdownProse is MarkdownBlock for sentences that may suggest a command: the parts that
+// Commands finds become code spans.
+func MarkdownProse(text string) string {
+	parts := Commands(text)
+	for i, part := range parts {
+		if i%2 == 0 {
+			parts[i] = Markdown(part)
+		} else {
+			parts[i] = "`" + format.Plain(part) + "`"
+		}
+	}
+	return block(strings.Join(parts, ""))
+}
+
+func block(line string) string {
+	line = strings.TrimSpace(line)
+	if rest := strings.TrimRight(line, "#"); rest != line { // these would close a heading
+		line = rest + strings.Repeat(`\#`, len(line)-len(rest))
+	}
+	if m := blockStart.FindStringSubmatchIndex(line); m != nil {
+		at := max(m[2], m[4], m[6])
+		line = line[:at] + `\` + line[at:]
+	}
+	return line
+}
+
+var command = regexp.MustCompile("`(benchctl(?: [^`\n]*[^`\n \\\\])?)`")
+
+// Commands splits a sentence at the benchctl commands that it has in backquotes. The
+// parts at odd indexes are the commands, without the backquotes. All other backquotes
+// belong to names, and stay in the parts at even indexes.
+func Commands(text string) []string {
+	var parts []string
+	start := 0
+	for _, m := range command.FindAllStringSubmatchIndex(text, -1) {
+		if strings.HasSuffix(text[:m[0]], "`") || strings.HasPrefix(text[m[1]:], "`") {
+			continue // adjacent backquotes would form a longer delimiter
+		}
+		parts = append(parts, text[start:m[0]], text[m[2]:m[3]])
+		start = m[1]
+	}
+	return append(parts, text[start:])
+}
+
+// MarkdownFence returns text as a fenced code block whose fence is longer than any run
+// of backquotes in the text.
+func MarkdownFence(language, text string) string {
+	longest, run := 2, 0
+	for i := range len(text) {
+		if run++; text[i] != '`' {
+			run = 0
+		}
+		longest = max(longest, run)
+	}
+	fence := strings.Repeat("`", longest+1)
+	return fmt.Sprintf("%s%s\n%s\n%s\n", fence, language, format.Plain(text), fence)
+}
