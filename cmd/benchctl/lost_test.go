@@ -111,7 +111,7 @@ func TestADatabaseThatIsFull(t *testing.T) {
 	}
 	s.expect("select count(*) > 0, min(error like '%database space exceeded%') from failures where op = 'create'", "1,1")
 	s.verify()
-	if lines := run().stderr.String(); !strings.Contains(lines, ": its database is full: ") {
+	if lines := run().stderr.String(); !strings.Contains(lines, ": the server's database is full: ") {
 		t.Errorf("standard error:\n%s", lines)
 	}
 }

@@ -73,8 +73,8 @@ func TestProtectedClusters(t *testing.T) {
 			func(t *testing.T, servers []string, config *tls.Config, password string) {
 				etcdtest.RequirePassword(t, servers, config, password)
 			},
-			"etcd at SERVER: it refuses the user or password: see the option etcd.credentials",
-			"etcd at SERVER: it does not let this user read and write below /benchctl: see the option etcd.credentials",
+			"etcd at SERVER: the server rejected the user or password: see the option etcd.credentials",
+			"etcd at SERVER: the user is not permitted to read and write below /benchctl: see the option etcd.credentials",
 			"etcd at SERVER: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority: see the options etcd.tls-ca, etcd.tls-cert and etcd.tls-key",
 		},
 		{

@@ -9,9 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// lookAgain is how long a wait that has lost its connection pauses between two
-// tries to look.
-const lookAgain = driver.ReconnectPause
+// retryPause is the pause between attempts of a request that is retried.
+const retryPause = driver.ReconnectPause
 
 // AwaitPresent waits until a key is put.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
@@ -23,12 +22,11 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	return s.await(ctx, key, false, clientv3.WithFilterPut())
 }
 
-// await watches the key from now on and then looks at it, so that nothing is
-// missed between the two. A watch that began at the revision of a look would be
-// behind as soon as anything else is written, and etcd serves watches that are
-// behind only every 100 ms.
+// await opens a watch first and then reads the key, so that no change is missed in
+// between. Reading first and watching from that revision would be slower: any other write
+// makes such a watch unsynced, and etcd serves unsynced watches only every 100 ms.
 func (s *session) await(ctx context.Context, key []byte, present bool, filter clientv3.OpOption) error {
-	watching, cancel := s.whileLiving(ctx)
+	watching, cancel := s.sessionContext(ctx)
 	defer cancel()
 	for watching.Err() == nil {
 		seen, err := s.watchOnce(watching, key, present, filter)
@@ -41,7 +39,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool, filter cl
 		}
 		select {
 		case <-watching.Done():
-		case <-time.After(lookAgain):
+		case <-time.After(retryPause):
 		}
 	}
 	if ctx.Err() != nil {
@@ -50,9 +48,8 @@ func (s *session) await(ctx context.Context, key []byte, present bool, filter cl
 	return driver.ErrUnavailable // the session has ended
 }
 
-// watchOnce reports whether the key was seen as it should be, before the watch
-// ended. It goes on at another node by itself; it ends for other reasons, such
-// as a compaction.
+// watchOnce reports whether the key reached the wanted state before the watch ended. The
+// watch survives a failover, but may end for other reasons, such as compaction.
 func (s *session) watchOnce(ctx context.Context, key []byte, present bool, filter clientv3.OpOption) (bool, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -61,11 +58,11 @@ func (s *session) watchOnce(ctx context.Context, key []byte, present bool, filte
 		return false, err
 	}
 	s.get.Key = key
-	answer, err := s.kv.Range(s.begin(ctx), &s.get)
+	resp, err := s.kv.Range(s.begin(ctx), &s.get)
 	if err := s.end(err); err != nil {
 		return false, err
 	}
-	if (len(answer.Kvs) > 0) == present {
+	if (len(resp.Kvs) > 0) == present {
 		return true, nil
 	}
 	for response := range responses {

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// openAll opens a store with some sessions.
+// openAll opens a store and the given number of sessions.
 func openAll(t *testing.T, setup driver.Setup, sessions int) []*session {
 	t.Helper()
 	store, err := Driver().Open(t.Context(), setup)
@@ -31,8 +31,7 @@ func openAll(t *testing.T, setup driver.Setup, sessions int) []*session {
 	return all
 }
 
-// TestAWaitGoesOnAtAnotherNode kills the node of the session that waits.
-func TestAWaitGoesOnAtAnotherNode(t *testing.T) {
+func TestAwaitSurvivesFailover(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: 2 * time.Second, Options: map[string]string{"election": "500ms"}})
 	all := openAll(t, deployed.Setup, 2)
@@ -41,11 +40,11 @@ func TestAWaitGoesOnAtAnotherNode(t *testing.T) {
 	})
 }
 
-// TestAnAbandonedSessionLeavesNothing but its lease; TestMain looks for what it
-// has left running.
-func TestAnAbandonedSessionLeavesNothing(t *testing.T) {
+// An abandoned session leaves only its lease behind. TestMain checks for leaked
+// goroutines.
+func TestAbandonLeavesOnlyTheLease(t *testing.T) {
 	t.Parallel()
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Second, Options: quick})
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Second, Options: shortLease})
 	all := openAll(t, deployed.Setup, 2)
 	dying, observer := all[0], all[1]
 	incidents := make(chan driver.Incident, 10)
@@ -61,11 +60,11 @@ func TestAnAbandonedSessionLeavesNothing(t *testing.T) {
 	if err := errors.Join(dying.Abandon(), dying.Abandon(), dying.Close()); err != nil {
 		t.Fatal(err)
 	}
-	for range events { // it is closed
+	for range events { // abandoning the session closes the channel
 	}
 	left, err := observer.client.TimeToLive(t.Context(), id, clientv3.WithAttachedKeys())
 	if err != nil || left.TTL <= 0 || len(left.Keys) != 1 {
-		t.Errorf("the lease of a session that was abandoned: %+v, %v", left, err)
+		t.Errorf("lease of the abandoned session: %+v, %v; want it alive with one key", left, err)
 	}
 	if err := dying.Create(t.Context(), []byte("/e/b"), nil); err == nil {
 		t.Error("a session that was abandoned still writes")

@@ -6,11 +6,11 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// cleanAtOnce is how many keys are removed by one request: the servers do nothing
-// else meanwhile.
-const cleanAtOnce = 5000
+// cleanBatchSize limits the keys deleted per request, because a delete blocks all other
+// writes on the servers.
+const cleanBatchSize = 5000
 
-// Clean removes the keys, and the counters by which some of them were numbered.
+// Clean deletes the keys below prefix and their sequence counters.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	client, err := s.connect(ctx, 0)
 	if err != nil {
@@ -19,7 +19,7 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	defer client.Close()
 	for _, first := range []string{string(prefix), s.counter(prefix)} {
 		for {
-			found, err := client.Get(ctx, first, clientv3.WithPrefix(), clientv3.WithKeysOnly(), clientv3.WithLimit(cleanAtOnce))
+			found, err := client.Get(ctx, first, clientv3.WithPrefix(), clientv3.WithKeysOnly(), clientv3.WithLimit(cleanBatchSize))
 			if err != nil {
 				return s.explain(err)
 			}

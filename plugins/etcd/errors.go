@@ -11,13 +11,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// lateAnswers are what a server says that has waited for its peers in vain. It
-// may have executed the request all the same.
-var lateAnswers = []error{rpctypes.ErrTimeout, rpctypes.ErrTimeoutDueToLeaderFail, rpctypes.ErrTimeoutDueToConnectionLost}
+// serverTimeouts are the errors of a server that timed out waiting for its peers. The
+// request may still have been applied.
+var serverTimeouts = []error{rpctypes.ErrTimeout, rpctypes.ErrTimeoutDueToLeaderFail, rpctypes.ErrTimeoutDueToConnectionLost}
 
 func classify(err error) error {
 	known := rpctypes.Error(err)
-	for _, late := range lateAnswers {
+	for _, late := range serverTimeouts {
 		if errors.Is(known, late) {
 			return driver.Classed(driver.Timeout, known)
 		}

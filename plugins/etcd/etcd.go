@@ -1,6 +1,5 @@
-// Package etcd is the driver of etcd. The plugin carries a server of its own,
-// so that a bare machine needs nothing else; each node of a deployed cluster is
-// a process.
+// Package etcd is the driver for etcd. The plugin bundles an etcd server, so nothing else
+// has to be installed. Each node of a deployed cluster runs as a separate process.
 package etcd
 
 import (
@@ -21,18 +20,19 @@ import (
 const (
 	name          = "etcd"
 	driverVersion = "0.1.0"
-	mostQuota     = 1 << 20 // GiB, more than any disk and no overflow in bytes
+	maxQuota      = 1 << 20 // in GiB; larger than any disk, yet does not overflow in bytes
 
-	longestElection = 50 * time.Second
+	maxElection = 50 * time.Second
 
-	// roomBeside is what a request has beside its value, in bytes.
-	roomBeside = 1 << 10
+	// requestOverhead is the number of bytes reserved in a request for everything but the
+	// value.
+	requestOverhead = 1 << 10
 
 	optionConnections = "connections"
-	mostConnections   = 10_000
+	maxConnections    = 10_000
 )
 
-// Driver returns the driver.
+// Driver returns the etcd driver.
 func Driver() driver.Driver { return etcd{} }
 
 type etcd struct{}
@@ -42,15 +42,15 @@ func (etcd) Info() driver.Info {
 		Name:         name,
 		Version:      driverVersion,
 		StoreVersion: "etcd " + version.Version,
-		Summary:      "etcd, with a server that the plugin carries or any other",
+		Summary:      "etcd, using the bundled server or another binary",
 		Options: append([]driver.Option{
-			{Name: "binary", Type: driver.Program, Help: "another etcd server to deploy, by its path or its name on PATH; empty: the one carried, " + version.Version},
+			{Name: "binary", Type: driver.Program, Help: "etcd server to deploy, as a path or a name on PATH; empty: the bundled server, " + version.Version},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged; false needs etcd 3.4.10 or later"},
-			{Name: "heartbeat", Type: driver.Duration, Default: "100ms", Help: "between the leader's heartbeats"},
-			{Name: "election", Type: driver.Duration, Default: "1s", Help: "silence of the leader after which a node calls an election"},
-			{Name: "quota", Type: driver.Int, Default: "8", Help: "GiB that a node's database may grow to"},
-			{Name: optionConnections, Type: driver.Int, Default: "0", Help: "network connections that all threads share, as the clients of a service do; 0: each has its own"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "lease of ephemeral keys: silence of a client after which they vanish"},
+			{Name: "heartbeat", Type: driver.Duration, Default: "100ms", Help: "interval between the leader's heartbeats"},
+			{Name: "election", Type: driver.Duration, Default: "1s", Help: "election timeout: how long a node waits for the leader before it starts an election"},
+			{Name: "quota", Type: driver.Int, Default: "8", Help: "maximum size of a node's database, in GiB"},
+			{Name: optionConnections, Type: driver.Int, Default: "0", Help: "number of connections shared by all threads; 0: one connection per thread"},
+			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "lease TTL: ephemeral keys expire this long after their client's last keep-alive"},
 		}, driver.ExternalOptions(name)...),
 		Session: (*session)(nil),
 	}
@@ -66,13 +66,13 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	case setup.Duration("heartbeat") < 10*time.Millisecond || setup.Duration("election") < 5*setup.Duration("heartbeat"):
 		return g, errors.New("etcd.heartbeat should be at least 10ms and etcd.election at least five times it")
 	case setup.Duration("heartbeat")%time.Millisecond != 0 || setup.Duration("election")%time.Millisecond != 0:
-		return g, errors.New("etcd.heartbeat and etcd.election should be whole milliseconds, as servers take them")
-	case setup.Duration("election") > longestElection:
-		return g, fmt.Errorf("etcd.election should be at most %v, or the servers do not start", longestElection)
-	case setup.Int(optionConnections) < 0 || setup.Int(optionConnections) > mostConnections:
-		return g, fmt.Errorf("etcd.connections should be 0, for one a thread, or at most %d", mostConnections)
-	case setup.Int("quota") < 1 || setup.Int("quota") > mostQuota:
-		return g, fmt.Errorf("etcd.quota should be at least 1 and at most %d", mostQuota)
+		return g, errors.New("etcd.heartbeat and etcd.election should be whole milliseconds")
+	case setup.Duration("election") > maxElection:
+		return g, fmt.Errorf("etcd.election should be at most %v, the longest election timeout that etcd accepts", maxElection)
+	case setup.Int(optionConnections) < 0 || setup.Int(optionConnections) > maxConnections:
+		return g, fmt.Errorf("etcd.connections should be between 0 (one per thread) and %d", maxConnections)
+	case setup.Int("quota") < 1 || setup.Int("quota") > maxQuota:
+		return g, fmt.Errorf("etcd.quota should be at least 1 and at most %d", maxQuota)
 	case setup.Duration(driver.OptionSessionTimeout) < 2*time.Second:
 		return g, errors.New("etcd.session-timeout should be at least 2s, the shortest lease that etcd grants")
 	}
@@ -90,15 +90,15 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		if limits, err = inspect(ctx, setup); err != nil {
 			return g, err
 		}
-		g.Durability, note = asked(ctx, setup)
+		g.Durability, note = externalDurability(ctx, setup)
 	} else {
-		g.Durability, note = started(setup)
+		g.Durability, note = deployedDurability(setup)
 		if setup.Nodes > 1 {
 			g.FailureDetection = "election timeout " + setup.Duration("election").String()
 		}
 	}
-	g.LargestValue = max(1, given(setup, "ETCD_MAX_REQUEST_BYTES", 3<<19)-roomBeside)
-	g.LargestTransaction = given(setup, "ETCD_MAX_TXN_OPS", limits.transaction)
+	g.LargestValue = max(1, envInt(setup, "ETCD_MAX_REQUEST_BYTES", 3<<19)-requestOverhead)
+	g.LargestTransaction = envInt(setup, "ETCD_MAX_TXN_OPS", limits.transaction)
 	if limits.lease > leaseSeconds(setup) {
 		g.Notes = append(g.Notes, fmt.Sprintf("the servers grant no lease shorter than %ds, so ephemeral keys outlive etcd.session-timeout", limits.lease))
 	}
@@ -106,13 +106,13 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		g.Notes = append(g.Notes, note)
 	}
 	if setup.Reads == driver.Sequential {
-		g.Notes = append(g.Notes, "a session whose node is lost goes on at another, which may be behind what it has read")
+		g.Notes = append(g.Notes, "after a failover, a session may read older data than it has already seen")
 	}
 	return g, nil
 }
 
-// started says where a write is when servers acknowledge it that benchctl starts.
-func started(setup driver.Setup) (kept driver.Durability, note string) {
+// deployedDurability returns the durability of servers that benchctl deploys.
+func deployedDurability(setup driver.Setup) (durability driver.Durability, note string) {
 	if unsafe, err := strconv.ParseBool(setup.Env["ETCD_UNSAFE_NO_FSYNC"]); !setup.Bool("sync") || err == nil && unsafe {
 		return driver.DurableMemory, ""
 	}
@@ -122,24 +122,24 @@ func started(setup driver.Setup) (kept driver.Durability, note string) {
 	}
 	version, err := versionOf(binary)
 	if err != nil {
-		return driver.NotKnown, fmt.Sprintf("whether a write is synced before it is acknowledged depends on the server's version, which could not be told: %v", err)
+		return driver.NotKnown, fmt.Sprintf("durability depends on the server version, which could not be determined: %v", err)
 	}
-	return ofOneNode(version)
+	return singleNodeDurability(version)
 }
 
-// given is a number that servers take from their environment, if it was added there,
-// or else by default.
-func given(setup driver.Setup, variable string, usual int) int {
+// envInt returns the integer value of a variable in the setup's environment, or fallback
+// if there is none.
+func envInt(setup driver.Setup, variable string, fallback int) int {
 	if n, err := strconv.Atoi(setup.Env[variable]); err == nil {
 		return n
 	}
-	return usual
+	return fallback
 }
 
 func (etcd) Ports(context.Context, driver.Setup) (int, error) { return 2, nil }
 
-// Provision describes each node by the flags of the etcd server, which all its
-// versions share.
+// Provision returns the command line of each node. It uses only flags that all etcd
+// versions accept.
 func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	command, err := setup.Server(name, "binary", commandServer)
 	if err != nil {

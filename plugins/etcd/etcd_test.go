@@ -17,27 +17,27 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain lets the test's own binary be a server, as the plugin's can.
+// TestMain lets the test binary act as a server, like the plugin binary.
 func TestMain(m *testing.M) {
 	drivertest.Commands(Driver())
 	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("google.golang.org/grpc/internal/grpcsync.(*CallbackSerializer).run"))
 }
 
-// endless is what an operation takes at least that nothing ends: more than the
-// timeouts of the tests, also on a busy machine.
-const endless = 20 * time.Second
+// hangThreshold is the duration above which an operation counts as hung. It exceeds the
+// tests' timeouts even on a busy machine.
+const hangThreshold = 20 * time.Second
 
-// quick has the shortest lease that etcd grants, patient one that a busy machine
-// can keep.
+// shortLease sets the shortest lease that etcd grants. longLease sets a lease that does
+// not expire on a busy machine.
 var (
-	quick   = map[string]string{"session-timeout": "2s"}
-	patient = map[string]string{"session-timeout": "6s"}
+	shortLease = map[string]string{"session-timeout": "2s"}
+	longLease  = map[string]string{"session-timeout": "6s"}
 )
 
 func TestConformance(t *testing.T) {
 	testenv.WithoutRace(t)
 	for name, setup := range map[string]driver.Setup{
-		"one node":                        {Options: patient},
+		"one node":                        {Options: longLease},
 		"three nodes, shared connections": {Nodes: 3, Options: map[string]string{"session-timeout": "6s", "connections": "2"}, Reads: driver.Sequential},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -54,10 +54,10 @@ func TestConformanceOfAnotherVersion(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Options: map[string]string{"session-timeout": "6s", "binary": binary}})
 }
 
-func TestTheVersionIsTheServers(t *testing.T) {
+func TestReportsServerVersion(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: map[string]string{"sync": "false"}})
-	promises(t, outside(t, deployed, nil), driver.DurableMemory, "")
+	checkDurability(t, asExternal(t, deployed, nil), driver.DurableMemory, "")
 	store, err := Driver().Open(t.Context(), deployed.Setup)
 	if err != nil {
 		t.Fatal(err)
@@ -68,8 +68,7 @@ func TestTheVersionIsTheServers(t *testing.T) {
 	}
 }
 
-// TestASessionGoesOnAtAnotherNode kills the leader under load.
-func TestASessionGoesOnAtAnotherNode(t *testing.T) {
+func TestSessionSurvivesLeaderFailure(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: 2 * time.Second, Options: map[string]string{"election": "500ms", "session-timeout": "5s"}})
 	store, err := Driver().Open(t.Context(), deployed.Setup)
@@ -78,10 +77,10 @@ func TestASessionGoesOnAtAnotherNode(t *testing.T) {
 	}
 	incidents := make(chan driver.Incident, 100)
 	store.(driver.Notifier).Notify(func(i driver.Incident) { incidents <- i })
-	all := outside(t, deployed, nil)
-	promises(t, all, driver.DurableFsync, "")
+	all := asExternal(t, deployed, nil)
+	checkDurability(t, all, driver.DurableFsync, "")
 	all.Endpoints, all.Nodes = all.Endpoints[:1], 1
-	promises(t, all, driver.NotKnown, " is none of the endpoints")
+	checkDurability(t, all, driver.NotKnown, " is not among the endpoints")
 	leader, err := deployed.Leader(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -120,7 +119,7 @@ func TestASessionGoesOnAtAnotherNode(t *testing.T) {
 			}
 		}
 		if _, err := s.Get(t.Context(), fmt.Appendf(nil, "/e/%d", i)); err != nil {
-			t.Errorf("session %d: its ephemeral key: %v", i, err)
+			t.Errorf("session %d: get ephemeral key: %v", i, err)
 		}
 	}
 	for range sessions {
@@ -130,7 +129,7 @@ func TestASessionGoesOnAtAnotherNode(t *testing.T) {
 				t.Errorf("%+v", e)
 			}
 		case <-time.After(time.Minute):
-			t.Fatal("the watch does not go on")
+			t.Fatal("the watch did not resume")
 		}
 	}
 	select {
@@ -139,11 +138,11 @@ func TestASessionGoesOnAtAnotherNode(t *testing.T) {
 			t.Errorf("incident %+v", i)
 		}
 	default:
-		t.Error("no session tells that its connection was lost")
+		t.Error("no session reported a lost connection")
 	}
 }
 
-func TestWithoutAMajorityOperationsEndInTime(t *testing.T) {
+func TestOperationsTimeOutWithoutMajority(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: time.Second})
 	store, err := Driver().Open(t.Context(), deployed.Setup)
@@ -163,7 +162,7 @@ func TestWithoutAMajorityOperationsEndInTime(t *testing.T) {
 	for range 3 {
 		began := time.Now()
 		err := opened.Create(t.Context(), []byte("/a"), nil)
-		if took := time.Since(began); !errors.Is(err, driver.ErrTimeout) || took > endless {
+		if took := time.Since(began); !errors.Is(err, driver.ErrTimeout) || took > hangThreshold {
 			t.Errorf("%v after %v", err, took)
 		}
 	}
@@ -173,15 +172,15 @@ func TestWithoutAMajorityOperationsEndInTime(t *testing.T) {
 	for range 3 {
 		began := time.Now()
 		err := opened.Create(t.Context(), []byte("/a"), nil)
-		if took := time.Since(began); err == nil || took > endless {
+		if took := time.Since(began); err == nil || took > hangThreshold {
 			t.Errorf("%v after %v", err, took)
 		}
 	}
 }
 
-func TestALeaseThatExpires(t *testing.T) {
+func TestReportsExpiredLease(t *testing.T) {
 	t.Parallel()
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: quick, Timeout: time.Second})
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: shortLease, Timeout: time.Second})
 	store, err := Driver().Open(t.Context(), deployed.Setup)
 	if err != nil {
 		t.Fatal(err)
@@ -197,7 +196,7 @@ func TestALeaseThatExpires(t *testing.T) {
 	if err := s.CreateEphemeral(t.Context(), []byte("/e"), nil); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.client.Revoke(t.Context(), s.lease.id); err != nil { // as the server does
+	if _, err := s.client.Revoke(t.Context(), s.lease.id); err != nil { // simulates expiry
 		t.Fatal(err)
 	}
 	select {
@@ -206,14 +205,14 @@ func TestALeaseThatExpires(t *testing.T) {
 			t.Errorf("%+v", i)
 		}
 	case <-time.After(time.Minute):
-		t.Fatal("nobody tells that the lease has expired")
+		t.Fatal("the lease expiry was not reported")
 	}
 	if err := s.CreateEphemeral(t.Context(), []byte("/e"), nil); err != nil {
 		t.Errorf("with a new lease: %v", err)
 	}
 }
 
-func TestSetupsThatAreRefused(t *testing.T) {
+func TestRejectsInvalidSetups(t *testing.T) {
 	empty := filepath.Join(t.TempDir(), "empty.pem")
 	if err := os.WriteFile(empty, nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -261,10 +260,10 @@ func TestOneNodeOfAnOldVersionIsNotDurable(t *testing.T) {
 		"etcd Version: 3.4.21": {Durability: driver.DurableFsync},
 		"etcd Version: 3.5.5":  {Durability: driver.DurableFsync},
 		"etcd Version: 3.6.0":  {Durability: driver.DurableFsync},
-		"Usage: etcd [flags]":  {Durability: driver.NotKnown, Notes: []string{"whether a write is synced before it is acknowledged depends on the server's version, which could not be told: BINARY --version prints no version of etcd"}},
+		"Usage: etcd [flags]":  {Durability: driver.NotKnown, Notes: []string{"durability depends on the server version, which could not be determined: BINARY --version did not print an etcd version"}},
 	} {
 		binary := filepath.Join(t.TempDir(), "etcd")
-		if err := os.WriteFile(binary, fmt.Appendf(nil, "#!/bin/sh\necho '%s'\n", printed), 0o700); err != nil { //nolint:gosec // it is a program
+		if err := os.WriteFile(binary, fmt.Appendf(nil, "#!/bin/sh\necho '%s'\n", printed), 0o700); err != nil { //nolint:gosec // the script must be executable
 			t.Fatal(err)
 		}
 		options, err := driver.FillOptions(name, Driver().Info().Options, map[string]string{"binary": binary})

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/etcd/etcdtest"
 )
 
-// outside makes of a deployed cluster one that was there before.
-func outside(t *testing.T, deployed *drivertest.Deployment, options map[string]string) driver.Setup {
+// asExternal returns a setup that treats a deployed cluster as an external one.
+func asExternal(t *testing.T, deployed *drivertest.Deployment, options map[string]string) driver.Setup {
 	t.Helper()
 	setup := deployed.Setup
 	setup.External = true
@@ -27,9 +27,9 @@ func outside(t *testing.T, deployed *drivertest.Deployment, options map[string]s
 	return setup
 }
 
-// promises fails unless of a cluster that others have started is known what is wanted,
-// and why if it is not known.
-func promises(t *testing.T, setup driver.Setup, want driver.Durability, note string) {
+// checkDurability checks the durability reported for an external cluster, and the note
+// that explains it.
+func checkDurability(t *testing.T, setup driver.Setup, want driver.Durability, note string) {
 	t.Helper()
 	setup.Reads = driver.Linearizable
 	g, err := Driver().Guarantees(t.Context(), setup)
@@ -44,21 +44,21 @@ func TestTLS(t *testing.T) {
 	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
 	deployed := drivertest.Deploy(t, etcdtest.TLS(Driver(), files), driver.Setup{})
 	if leader, err := deployed.Leader(t.Context()); err != nil || leader != "node-1" {
-		t.Errorf("%q leads: %v", leader, err)
+		t.Errorf("leader = %q, %v; want node-1", leader, err)
 	}
 	with := func(ca, certificate, key string) map[string]string {
 		return map[string]string{"tls-ca": ca, "tls-cert": certificate, "tls-key": key, "session-timeout": "6s"}
 	}
 	t.Run("right", func(t *testing.T) {
-		drivertest.Run(t, Driver(), outside(t, deployed, with(files.CA, files.Certificate, files.Key)), drivertest.EveryRequest...)
+		drivertest.Run(t, Driver(), asExternal(t, deployed, with(files.CA, files.Certificate, files.Key)), drivertest.EveryRequest...)
 	})
-	promises(t, outside(t, deployed, with(files.CA, files.Certificate, files.Key)), driver.DurableFsync, "")
+	checkDurability(t, asExternal(t, deployed, with(files.CA, files.Certificate, files.Key)), driver.DurableFsync, "")
 	for want, options := range map[string]map[string]string{
 		"x509: certificate signed by unknown authority":               with(others.CA, files.Certificate, files.Key),
 		"see the options etcd.tls-ca, etcd.tls-cert and etcd.tls-key": with(files.CA, others.Certificate, others.Key),
-		"it speaks TLS: use https://":                                 {},
+		"the server requires TLS: use https://":                       {},
 	} {
-		_, err := Driver().Open(t.Context(), outside(t, deployed, options))
+		_, err := Driver().Open(t.Context(), asExternal(t, deployed, options))
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n") {
 			t.Errorf("%v\nwant %s", err, want)
 		}
@@ -78,8 +78,8 @@ func TestPasswords(t *testing.T) {
 	}
 	options := map[string]string{"credentials": file, "session-timeout": "6s"}
 	write("root:right\n")
-	drivertest.Run(t, Driver(), outside(t, deployed, options), drivertest.EveryRequest...)
-	promises(t, outside(t, deployed, options), driver.DurableFsync, "")
+	drivertest.Run(t, Driver(), asExternal(t, deployed, options), drivertest.EveryRequest...)
+	checkDurability(t, asExternal(t, deployed, options), driver.DurableFsync, "")
 	refused := func(want string, setup driver.Setup) {
 		t.Helper()
 		if _, err := Driver().Open(t.Context(), setup); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n") {
@@ -87,10 +87,10 @@ func TestPasswords(t *testing.T) {
 		}
 	}
 	write("root:wrong")
-	refused("it refuses the user or password: see the option etcd.credentials", outside(t, deployed, options))
-	refused("it needs a user and password: see the option etcd.credentials", outside(t, deployed, nil))
+	refused("the server rejected the user or password: see the option etcd.credentials", asExternal(t, deployed, options))
+	refused("the server requires a user and password: see the option etcd.credentials", asExternal(t, deployed, nil))
 	write("no colon")
-	refused(file+" should hold user:password", outside(t, deployed, options))
+	refused(file+" should hold user:password", asExternal(t, deployed, options))
 }
 
 func TestPasswordsInTheEnvironment(t *testing.T) {
@@ -98,7 +98,7 @@ func TestPasswordsInTheEnvironment(t *testing.T) {
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
 	etcdtest.RequirePassword(t, deployed.Endpoints(), nil, "right")
 	t.Setenv("BENCHCTL_ETCD_CREDENTIALS", "root:right")
-	served, err := Driver().Open(t.Context(), outside(t, deployed, nil))
+	served, err := Driver().Open(t.Context(), asExternal(t, deployed, nil))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -65,7 +65,7 @@ func (b *blackHole) forward(to io.WriteCloser, from io.Reader) {
 	}
 }
 
-func TestASessionLeavesASilentNode(t *testing.T) {
+func TestSessionFailsOverFromUnresponsiveNode(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 2 * time.Second, Options: map[string]string{"sync": "false", "session-timeout": "30s"}})
 	first, second := newBlackHole(t, deployed.Endpoints()[0]), newBlackHole(t, deployed.Endpoints()[0])
@@ -108,11 +108,11 @@ func TestASessionLeavesASilentNode(t *testing.T) {
 	}
 }
 
-func TestADialThatIsNotAnsweredDoesNotMoveTheSession(t *testing.T) {
+func TestDialerRecordsOnlyRespondingAddress(t *testing.T) {
 	server := httptest.NewServer(http.NotFoundHandler())
 	defer server.Close()
 	answering := server.Listener.Addr().String()
-	var at place
+	var at dialer
 	first, err := at.dial(t.Context(), answering)
 	if err != nil {
 		t.Fatal(err)

@@ -46,8 +46,8 @@ func must[T any](value T, err error) func(*testing.T) T {
 	}
 }
 
-// clusterState lists all that a run must leave unchanged. Reading at revision 2 shows that
-// the history was not compacted.
+// clusterState lists the state that a run must leave unchanged. Reading at revision 2
+// shows that the history was not compacted.
 func clusterState(t *testing.T, admin *clientv3.Client) []string {
 	t.Helper()
 	ctx := t.Context()
@@ -97,7 +97,7 @@ func leastPrivilegedRun(t *testing.T, options map[string]string) {
 	if err := os.WriteFile(credentials, []byte("bench:secret"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	setup := outside(t, deployed, map[string]string{"credentials": credentials, "session-timeout": "60s"})
+	setup := asExternal(t, deployed, map[string]string{"credentials": credentials, "session-timeout": "60s"})
 	if _, err := Driver().Open(ctx, setup); !driver.IsRefused(err) || !strings.Contains(err.Error(), "read and write below /benchctl") {
 		t.Errorf("with the default prefix: %v", err)
 	}
@@ -107,7 +107,7 @@ func leastPrivilegedRun(t *testing.T, options map[string]string) {
 	if g := must(Driver().Guarantees(ctx, setup))(t); g.Durability != driver.DurableFsync || g.LargestTransaction != 20 || len(g.Notes) > 0 {
 		t.Errorf("guarantees %+v", g)
 	}
-	short := outside(t, deployed, map[string]string{"credentials": credentials, "session-timeout": "2s"})
+	short := asExternal(t, deployed, map[string]string{"credentials": credentials, "session-timeout": "2s"})
 	short.KeyPrefix = root
 	if g := must(Driver().Guarantees(ctx, short))(t); !strings.Contains(strings.Join(g.Notes, ""), "no lease shorter than 3s") {
 		t.Errorf("with a short session timeout: notes %q", g.Notes)
@@ -121,7 +121,7 @@ func leastPrivilegedRun(t *testing.T, options map[string]string) {
 		load.Phase{Name: "election", Mix: only(sample.OpElection), Ops: 2, Native: true},
 	)
 	for _, warning := range o.warnings {
-		if !strings.Contains(warning, "load generator") { // which a busy machine stalls
+		if !strings.Contains(warning, "load generator") { // a busy machine may stall the load generator
 			t.Errorf("warning: %s", warning)
 		}
 	}
@@ -151,7 +151,7 @@ func TestExternalServers(t *testing.T) {
 	deployed := drivertest.Deploy(t, Driver(), unsynced)
 	small := drivertest.Deploy(t, withFlags("--quota-backend-bytes=33554432"), unsynced)
 	at := func(endpoints ...string) driver.Setup {
-		setup := outside(t, deployed, map[string]string{"sync": "false"})
+		setup := asExternal(t, deployed, map[string]string{"sync": "false"})
 		setup.Endpoints, setup.Nodes = endpoints, len(endpoints)
 		return setup
 	}
@@ -162,7 +162,7 @@ func TestExternalServers(t *testing.T) {
 		defer opened.Close()
 		// A poll skips a member that is slow to connect.
 		var space driver.Space
-		for deadline := time.Now().Add(endless); space.Limit != 32<<20 && time.Now().Before(deadline); {
+		for deadline := time.Now().Add(hangThreshold); space.Limit != 32<<20 && time.Now().Before(deadline); {
 			space = must(opened.(driver.SpaceReporter).Space(t.Context()))(t)
 		}
 		if space.Limit != 32<<20 {
@@ -228,7 +228,7 @@ func TestExternalServers(t *testing.T) {
 		}}
 		learner := drivertest.Deploy(t, join, unsynced).Endpoints()[0]
 		_, err := Driver().Guarantees(t.Context(), at(deployed.Endpoints()[0], learner))
-		if err == nil || !strings.Contains(err.Error(), learner+": it is a learner") {
+		if err == nil || !strings.Contains(err.Error(), learner+": the member is a learner") {
 			t.Error(err)
 		}
 	})

@@ -16,12 +16,12 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// defaultTxnOps is the default of --max-txn-ops, and more than any workload needs.
+// defaultTxnOps is the default of etcd's --max-txn-ops. No workload needs more.
 const defaultTxnOps = 128
 
 // limits are the server settings that restrict a workload.
 type limits struct {
-	transaction int   // most keys
+	transaction int   // maximum number of keys per transaction
 	lease       int64 // shortest TTL in seconds, if above the session timeout; 0: unknown
 }
 
@@ -47,7 +47,7 @@ type member struct {
 
 // inspect checks that the endpoints of an external cluster are voting members of one
 // cluster, and returns their strictest limits. It skips endpoints that are unreachable or
-// deny access: Open reports those.
+// deny access, because Open reports those.
 func inspect(ctx context.Context, setup driver.Setup) (limits, error) {
 	strictest := limits{transaction: defaultTxnOps}
 	s, err := newStore(setup)
@@ -64,7 +64,7 @@ func inspect(ctx context.Context, setup driver.Setup) (limits, error) {
 	for i, m := range members {
 		switch {
 		case isLearner(m.err):
-			return strictest, fmt.Errorf("etcd at %s: %w", setup.Endpoints[i], plain(m.err))
+			return strictest, fmt.Errorf("etcd at %s: %w", setup.Endpoints[i], simplify(m.err))
 		case m.err != nil:
 		case m.cluster != members[first].cluster:
 			return strictest, fmt.Errorf("endpoints %s and %s belong to different etcd clusters", setup.Endpoints[first], setup.Endpoints[i])
@@ -102,13 +102,14 @@ func (s *store) largestTransaction(ctx context.Context, client *clientv3.Client)
 	return max(1, sort.Search(defaultTxnOps, func(keys int) bool { return tooMany(keys + 1) }))
 }
 
-// grantedLease returns the TTL that a session would be granted, 0 if the member does not say.
+// grantedLease returns the TTL that the member would grant to a session, or 0 if the
+// request fails.
 func (s *store) grantedLease(ctx context.Context, client *clientv3.Client) int64 {
 	leases := pb.NewLeaseClient(client.ActiveConnection())
 	granted, err := leases.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: leaseSeconds(s.setup)})
 	if err != nil {
 		return 0
 	}
-	_, _ = leases.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: granted.ID}) // or else it expires
+	_, _ = leases.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: granted.ID}) // on failure, the lease just expires
 	return granted.TTL
 }

@@ -13,44 +13,44 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// lease is what a session's ephemeral keys hang on. A session that has none
-// needs no lease.
+// lease owns a session's ephemeral keys. It is granted on first use.
 type lease struct {
 	session *session
 
-	mu      sync.Mutex
-	id      clientv3.LeaseID
-	silence context.CancelFunc // ends the signs of life
-	kept    sync.WaitGroup
+	mu            sync.Mutex
+	id            clientv3.LeaseID
+	stopKeepAlive context.CancelFunc // stops the keep-alives
+	keeping       sync.WaitGroup
 }
 
-// CreateEphemeral creates a key that vanishes with the session's lease.
+// CreateEphemeral creates a key that is attached to the session's lease.
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
-	id, err := s.lease.hold(ctx)
+	id, err := s.lease.acquire(ctx)
 	if err != nil {
 		return err
 	}
 	return s.create(ctx, key, value, int64(id))
 }
 
-// CreateEphemeralSequential numbers a key that vanishes with the session's lease.
+// CreateEphemeralSequential creates a sequential key that is attached to the session's
+// lease.
 func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	id, err := s.lease.hold(ctx)
+	id, err := s.lease.acquire(ctx)
 	if err != nil {
 		return "", err
 	}
-	return s.number(ctx, prefix, value, int64(id))
+	return s.createSequential(ctx, prefix, value, int64(id))
 }
 
-// leaseSeconds is the TTL that sessions ask for.
+// leaseSeconds returns the TTL that sessions request.
 func leaseSeconds(setup driver.Setup) int64 {
 	return ceilSeconds(setup.Duration(driver.OptionSessionTimeout))
 }
 
 func ceilSeconds(d time.Duration) int64 { return int64((d + time.Second - 1) / time.Second) }
 
-// hold returns the lease, which it takes first if there is none.
-func (l *lease) hold(ctx context.Context) (clientv3.LeaseID, error) {
+// acquire returns the lease ID, requesting a lease first if the session has none.
+func (l *lease) acquire(ctx context.Context) (clientv3.LeaseID, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.id != 0 {
@@ -62,20 +62,20 @@ func (l *lease) hold(ctx context.Context) (clientv3.LeaseID, error) {
 		return 0, err
 	}
 	id := clientv3.LeaseID(granted.ID)
-	living, silence := context.WithCancel(context.Background())
-	alive, err := s.client.KeepAlive(living, id)
+	lifetime, stopKeepAlive := context.WithCancel(context.Background())
+	alive, err := s.client.KeepAlive(lifetime, id)
 	if err != nil {
-		silence()
+		stopKeepAlive()
 		return 0, classify(err)
 	}
-	l.id, l.silence = id, silence
-	l.kept.Go(func() { l.keep(living, id, alive) })
+	l.id, l.stopKeepAlive = id, stopKeepAlive
+	l.keeping.Go(func() { l.keep(lifetime, id, alive) })
 	return id, nil
 }
 
-// keep consumes the keep-alive responses until the lease has expired. clientv3 also gives
-// up when it has had no response for the lease's TTL, although a new leader extends all
-// leases, so only the server's word counts.
+// keep consumes keep-alive responses until the lease expires. clientv3 also gives up after
+// one TTL without a response, although a new leader extends all leases. So keep treats the
+// lease as expired only when a server confirms it.
 func (l *lease) keep(ctx context.Context, id clientv3.LeaseID, alive <-chan *clientv3.LeaseKeepAliveResponse) {
 	for err := error(nil); err == nil; alive, err = l.session.client.KeepAlive(ctx, id) {
 		for range alive {
@@ -98,7 +98,7 @@ func (l *lease) keep(ctx context.Context, id clientv3.LeaseID, alive <-chan *cli
 func (l *lease) renew(ctx context.Context, id clientv3.LeaseID) bool {
 	s := l.session
 	for ctx.Err() == nil {
-		moves := s.line.moves.Load()
+		moves := s.connection.moves.Load()
 		attempt, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
 		_, err := s.client.KeepAliveOnce(attempt, id)
 		cancel()
@@ -106,7 +106,7 @@ func (l *lease) renew(ctx context.Context, id clientv3.LeaseID) bool {
 		case err == nil, errors.Is(err, rpctypes.ErrLeaseNotFound):
 			return err == nil
 		case errors.Is(err, context.DeadlineExceeded):
-			s.line.move(moves)
+			s.connection.move(moves)
 		default:
 			time.Sleep(driver.ReconnectPause)
 		}
@@ -114,21 +114,20 @@ func (l *lease) renew(ctx context.Context, id clientv3.LeaseID) bool {
 	return false
 }
 
-// leave ends the signs of life, and returns the lease that they were for, 0 if
-// there was none.
+// leave stops the keep-alives and returns the lease ID, or 0 if there was no lease.
 func (l *lease) leave() clientv3.LeaseID {
 	l.mu.Lock()
-	id, silence := l.id, l.silence
+	id, stopKeepAlive := l.id, l.stopKeepAlive
 	l.id = 0
 	l.mu.Unlock()
 	if id != 0 {
-		silence()
-		l.kept.Wait()
+		stopKeepAlive()
+		l.keeping.Wait()
 	}
 	return id
 }
 
-// revoke gives the lease back, and waits until its keys are gone.
+// revoke revokes the lease and waits until its keys are deleted.
 func (l *lease) revoke() error {
 	id := l.leave()
 	if id == 0 {
@@ -142,7 +141,7 @@ func (l *lease) revoke() error {
 	return nil
 }
 
-// current returns the lease, 0 if there is none.
+// current returns the lease ID, or 0 if there is no lease.
 func (l *lease) current() clientv3.LeaseID {
 	l.mu.Lock()
 	defer l.mu.Unlock()

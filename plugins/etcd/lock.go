@@ -22,11 +22,11 @@ var errLeaseExpired = driver.Classed(driver.Unavailable, errors.New("the lease e
 // Lock corresponds to Mutex.Lock.
 func (s *session) Lock(ctx context.Context, prefix []byte) (int64, error) {
 	owner := byCreation(prefix, pb.RangeRequest_ASCEND)
-	key, revision, answer, err := s.enqueue(ctx, prefix, &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: owner}})
+	key, revision, resp, err := s.enqueue(ctx, prefix, &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: owner}})
 	if err != nil {
 		return 0, err
 	}
-	if first := answer.Responses[1].GetResponseRange().Kvs; len(first) == 0 || first[0].CreateRevision == revision {
+	if first := resp.Responses[1].GetResponseRange().Kvs; len(first) == 0 || first[0].CreateRevision == revision {
 		return revision, nil
 	}
 	if err := s.awaitTurn(ctx, prefix, revision); err != nil {
@@ -61,27 +61,27 @@ func (s *session) Resign(ctx context.Context, prefix []byte) error {
 	if s.campaign == 0 { // the campaign's write failed, and may have taken effect
 		return s.Delete(ctx, key)
 	}
-	answer, err := s.commit(ctx, &pb.TxnRequest{
+	resp, err := s.commit(ctx, &pb.TxnRequest{
 		Compare: createdAt(key, s.campaign),
 		Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &pb.DeleteRangeRequest{Key: key}}}},
 	})
-	if err == nil && !answer.Succeeded {
+	if err == nil && !resp.Succeeded {
 		return driver.ErrNotFound
 	}
 	return err
 }
 
-// enqueue creates the session's key unless a failed attempt has left it, and returns its
-// create revision. The transaction also executes the given requests.
-func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.RequestOp) (key []byte, revision int64, answer *pb.TxnResponse, err error) {
-	id, err := s.lease.hold(ctx)
+// enqueue creates the session's key, unless a failed attempt already created it, and
+// returns its create revision. The transaction also executes the given requests.
+func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.RequestOp) (key []byte, revision int64, resp *pb.TxnResponse, err error) {
+	id, err := s.lease.acquire(ctx)
 	if err != nil {
 		return nil, 0, nil, err
 	}
 	key = contender(prefix, id)
 	put := &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: key, Lease: int64(id)}}}
 	get := &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: key}}}
-	answer, err = s.commit(ctx, &pb.TxnRequest{
+	resp, err = s.commit(ctx, &pb.TxnRequest{
 		Compare: createdAt(key, 0),
 		Success: append([]*pb.RequestOp{put}, also...),
 		Failure: append([]*pb.RequestOp{get}, also...),
@@ -89,22 +89,22 @@ func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.Reques
 	switch {
 	case err != nil:
 		return nil, 0, nil, err
-	case answer.Succeeded:
-		return key, answer.Header.Revision, answer, nil
+	case resp.Succeeded:
+		return key, resp.Header.Revision, resp, nil
 	}
-	return key, answer.Responses[0].GetResponseRange().Kvs[0].CreateRevision, answer, nil
+	return key, resp.Responses[0].GetResponseRange().Kvs[0].CreateRevision, resp, nil
 }
 
-// awaitTurn returns once no key below the prefix was created before a revision.
+// awaitTurn blocks until no key below prefix has a create revision lower than revision.
 func (s *session) awaitTurn(ctx context.Context, prefix []byte, revision int64) error {
 	predecessor := byCreation(prefix, pb.RangeRequest_DESCEND)
 	predecessor.MaxCreateRevision = revision - 1
 	for {
-		answer, err := s.kv.Range(s.begin(ctx), predecessor)
-		if err := s.end(err); err != nil || len(answer.Kvs) == 0 {
+		resp, err := s.kv.Range(s.begin(ctx), predecessor)
+		if err := s.end(err); err != nil || len(resp.Kvs) == 0 {
 			return err
 		}
-		if err := s.awaitDelete(ctx, answer.Kvs[0].Key, answer.Header.Revision); err != nil {
+		if err := s.awaitDelete(ctx, resp.Kvs[0].Key, resp.Header.Revision); err != nil {
 			return err
 		}
 	}
@@ -113,7 +113,7 @@ func (s *session) awaitTurn(ctx context.Context, prefix []byte, revision int64) 
 // awaitDelete returns once a key that existed at a revision is deleted, or the server has
 // ended the watch because that revision was compacted.
 func (s *session) awaitDelete(ctx context.Context, key []byte, revision int64) error {
-	watching, cancel := s.whileLiving(ctx)
+	watching, cancel := s.sessionContext(ctx)
 	defer cancel()
 	responses, err := s.openWatch(watching, cancel, string(key), clientv3.WithRev(revision))
 	if err != nil {
@@ -134,7 +134,7 @@ func contender(prefix []byte, lease clientv3.LeaseID) []byte {
 	return fmt.Appendf(nil, "%s%x", prefix, lease)
 }
 
-// byCreation asks for the oldest or the newest key below a prefix.
+// byCreation returns a request for the oldest or the newest key below prefix.
 func byCreation(prefix []byte, order pb.RangeRequest_SortOrder) *pb.RangeRequest {
 	return &pb.RangeRequest{
 		Key: prefix, RangeEnd: []byte(clientv3.GetPrefixRangeEnd(string(prefix))),

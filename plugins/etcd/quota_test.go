@@ -21,7 +21,7 @@ func TestARunStopsBeforeTheQuota(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
 	deployed := drivertest.Deploy(t, withFlags("--quota-backend-bytes=33554432"), driver.Setup{Timeout: time.Minute})
-	setup, plugin := outside(t, deployed, nil), drivertest.Serve(t, Driver())
+	setup, plugin := asExternal(t, deployed, nil), drivertest.Serve(t, Driver())
 	// The phase would write 128 MiB, at up to 32 MiB a second.
 	err := plugin.Run(ctx, protocol.RunRequest{
 		Setup: setup, Threads: 2, Seed: 1, KeyPrefix: "/benchctl/1", SpillDir: t.TempDir(), StartTimeout: time.Minute,

@@ -8,28 +8,28 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// counter returns the key that counts the sequential keys of a prefix. It lies below the
-// root and outside every run's prefix, so that no list or watch of a run shows it. The
-// colon keeps it apart from all keys of workloads.
+// counter returns the key of the sequence counter for a prefix. It is below the root but
+// outside every run's prefix, so a run's lists and watches never see it. The colon
+// prevents collisions with workload keys.
 func (s *store) counter(prefix []byte) string {
 	return s.setup.Root() + "/:sequence" + strings.TrimPrefix(string(prefix), s.setup.Root())
 }
 
-// CreateSequential numbers a key that lasts.
+// CreateSequential creates a persistent sequential key.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	return s.number(ctx, prefix, value, 0)
+	return s.createSequential(ctx, prefix, value, 0)
 }
 
-// number numbers keys with a counter beside them: key and counter are written in
-// one transaction, on condition that nobody has counted since. Whoever loses
-// learns the number from the refusal and tries again. The key hangs on a lease,
-// 0 for none; the counter does not.
-func (s *session) number(ctx context.Context, prefix, value []byte, lease int64) (string, error) {
+// createSequential writes the new key and increments the counter in one transaction,
+// conditional on the counter's version. On a conflict, the transaction returns the current
+// version for the retry. The key is attached to lease unless that is 0; the counter never
+// is.
+func (s *session) createSequential(ctx context.Context, prefix, value []byte, lease int64) (string, error) {
 	counter := []byte(s.store.counter(prefix))
-	seen := s.numbered[string(prefix)]
+	seen := s.sequences[string(prefix)]
 	for {
 		key := fmt.Sprintf("%s%010d", prefix, seen)
-		answer, err := s.commit(ctx, &pb.TxnRequest{
+		resp, err := s.commit(ctx, &pb.TxnRequest{
 			Compare: []*pb.Compare{{
 				Key: counter, Target: pb.Compare_VERSION, Result: pb.Compare_EQUAL,
 				TargetUnion: &pb.Compare_Version{Version: seen},
@@ -45,11 +45,11 @@ func (s *session) number(ctx context.Context, prefix, value []byte, lease int64)
 		if err != nil {
 			return "", err
 		}
-		if answer.Succeeded {
-			s.numbered[string(prefix)] = seen + 1
+		if resp.Succeeded {
+			s.sequences[string(prefix)] = seen + 1
 			return key, nil
 		}
-		found := answer.Responses[0].GetResponseRange().Kvs
+		found := resp.Responses[0].GetResponseRange().Kvs
 		seen = 0
 		if len(found) > 0 {
 			seen = found[0].Version

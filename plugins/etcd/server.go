@@ -8,15 +8,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// commandServer is the command of the plugin's binary that runs the carried
-// server.
+// commandServer is the plugin subcommand that runs the bundled server.
 const commandServer = "server"
 
-// Commands has the server, with etcd's own flags: `benchctl-plugin-etcd server
-// --help` lists them.
+// Commands returns the subcommand that runs the bundled server. It takes etcd's own flags;
+// see `benchctl-plugin-etcd server --help`.
 func (etcd) Commands() []driver.Command {
 	return []driver.Command{{Name: commandServer, Run: func(_ context.Context, args []string) error {
-		etcdmain.Main(append([]string{commandServer}, args...)) // it ends in order on a signal
+		etcdmain.Main(append([]string{commandServer}, args...)) // shuts down gracefully on a signal
 		return nil
 	}}}
 }

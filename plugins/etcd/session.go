@@ -12,51 +12,51 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session is one client. Its requests go to the generated gRPC client
-// below clientv3's own calls: they are the same requests, but are never sent
-// twice, so that a latency is that of one request, and are kept and used again.
+// session is one client. It calls the generated gRPC stubs instead of clientv3's wrappers.
+// The requests are the same, but they are never retried, so each latency covers exactly
+// one request, and the request structs can be reused.
 type session struct {
-	store  *store
-	line   *line
-	client *clientv3.Client // of the line
-	at     *place           // likewise
-	kv     pb.KVClient
-	guard  *driver.Guard
-	moves  int64 // of the line, when the current request began
+	store      *store
+	connection *connection
+	client     *clientv3.Client // copied from connection
+	at         *dialer          // copied from connection
+	kv         pb.KVClient
+	guard      *driver.Guard
+	moves      int64 // value of connection.moves when the current request began
 
 	get    pb.RangeRequest
 	put    pb.PutRequest
 	delete pb.DeleteRangeRequest
 	txn    transaction
 
-	lease    lease
-	numbered map[string]int64 // the numbers given below each prefix, as last seen
-	campaign int64            // create revision of the key of the last Campaign; 0: unknown
+	lease     lease
+	sequences map[string]int64 // last known value of each prefix's sequence counter
+	campaign  int64            // create revision of the key of the last Campaign; 0: unknown
 
-	closing  sync.Once
-	living   context.Context // ends with the session
-	leave    context.CancelFunc
-	followed sync.WaitGroup
+	closing    sync.Once
+	lifetime   context.Context // cancelled when the session ends
+	leave      context.CancelFunc
+	monitoring sync.WaitGroup
 }
 
-func newSession(s *store, l *line) *session {
+func newSession(s *store, l *connection) *session {
 	opened := &session{
-		store: s, line: l, client: l.client, at: l.at, kv: pb.NewKVClient(l.client.ActiveConnection()),
-		guard:    driver.NewGuard(s.setup.Timeout, nil),
-		get:      pb.RangeRequest{Serializable: s.setup.Reads == driver.Sequential},
-		numbered: map[string]int64{},
+		store: s, connection: l, client: l.client, at: l.at, kv: pb.NewKVClient(l.client.ActiveConnection()),
+		guard:     driver.NewGuard(s.setup.Timeout, nil),
+		get:       pb.RangeRequest{Serializable: s.setup.Reads == driver.Sequential},
+		sequences: map[string]int64{},
 	}
 	opened.txn.init()
 	opened.lease.session = opened
-	opened.living, opened.leave = context.WithCancel(context.Background())
-	opened.followed.Go(opened.follow)
+	opened.lifetime, opened.leave = context.WithCancel(context.Background())
+	opened.monitoring.Go(opened.monitorConnection)
 	return opened
 }
 
-// follow tells when the connection is lost, and when there is one again.
-func (s *session) follow() {
+// monitorConnection reports an incident when the connection is lost or restored.
+func (s *session) monitorConnection() {
 	conn, reached, lost := s.client.ActiveConnection(), false, false
-	endpoint := "" // it is another when the loss is seen after the next one was reached
+	endpoint := "" // saved because s.at may already hold the next endpoint when the loss is noticed
 	for state := conn.GetState(); ; state = conn.GetState() {
 		switch {
 		case state == connectivity.Ready && lost:
@@ -65,18 +65,18 @@ func (s *session) follow() {
 		case state != connectivity.Ready && reached && !lost:
 			s.store.Tell(driver.SessionLost, endpoint, "")
 			lost = true
-			conn.Connect() // as it would with the next request
+			conn.Connect() // reconnect without waiting for the next request
 		}
 		if state == connectivity.Ready {
 			reached, endpoint = true, s.at.String()
 		}
-		if !conn.WaitForStateChange(s.living, state) {
+		if !conn.WaitForStateChange(s.lifetime, state) {
 			return
 		}
 	}
 }
 
-// transaction is a request "if the key is so, put it, else …" made once.
+// transaction is a reusable conditional put. It is allocated once per session.
 type transaction struct {
 	pb.TxnRequest
 	condition pb.Compare
@@ -94,8 +94,7 @@ func (t *transaction) init() {
 	t.otherwise = []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: &t.read}}}
 }
 
-// create fills in the key and value to put when the condition holds, and the
-// lease that the key hangs on, 0 for none.
+// create sets the key and value to put if the condition holds. A lease of 0 means none.
 func (t *transaction) create(key, value []byte, lease int64) {
 	t.condition.Key = key
 	t.put.Key, t.put.Value = key, value
@@ -103,14 +102,14 @@ func (t *transaction) create(key, value []byte, lease int64) {
 	t.Failure = nil
 }
 
-// change fills in a key that is there, which keeps its lease.
+// change prepares a put of an existing key, which keeps its lease.
 func (t *transaction) change(key, value []byte) {
 	t.create(key, value, 0)
 	t.put.IgnoreLease = true
 }
 
-// ifAbsent and ifPresent compare the revision of the key's creation, which an
-// absent key has as 0.
+// ifAbsent and ifPresent compare the key's create revision, which is 0 if the key is
+// absent.
 func (t *transaction) ifAbsent() *pb.TxnRequest {
 	t.condition.Target, t.condition.Result = pb.Compare_CREATE, pb.Compare_EQUAL
 	t.condition.TargetUnion = &t.revision
@@ -138,8 +137,8 @@ func (s *session) Create(ctx context.Context, key, value []byte) error {
 
 func (s *session) create(ctx context.Context, key, value []byte, lease int64) error {
 	s.txn.create(key, value, lease)
-	answer, err := s.commit(ctx, s.txn.ifAbsent())
-	if err == nil && !answer.Succeeded {
+	resp, err := s.commit(ctx, s.txn.ifAbsent())
+	if err == nil && !resp.Succeeded {
 		return driver.ErrExists
 	}
 	return err
@@ -147,8 +146,8 @@ func (s *session) create(ctx context.Context, key, value []byte, lease int64) er
 
 func (s *session) Set(ctx context.Context, key, value []byte) error {
 	s.txn.change(key, value)
-	answer, err := s.commit(ctx, s.txn.ifPresent())
-	if err == nil && !answer.Succeeded {
+	resp, err := s.commit(ctx, s.txn.ifPresent())
+	if err == nil && !resp.Succeeded {
 		return driver.ErrNotFound
 	}
 	return err
@@ -165,35 +164,35 @@ func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 	return value, err
 }
 
-// GetVersion returns the revision of the key's last change as its version.
+// GetVersion returns the key's value, and its mod revision as the version.
 func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
 	s.get.Key = key
-	answer, err := s.kv.Range(s.begin(ctx), &s.get)
+	resp, err := s.kv.Range(s.begin(ctx), &s.get)
 	if err := s.end(err); err != nil {
 		return nil, 0, err
 	}
-	if len(answer.Kvs) == 0 {
+	if len(resp.Kvs) == 0 {
 		return nil, 0, driver.ErrNotFound
 	}
-	return answer.Kvs[0].Value, answer.Kvs[0].ModRevision, nil
+	return resp.Kvs[0].Value, resp.Kvs[0].ModRevision, nil
 }
 
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (int64, error) {
 	s.txn.change(key, value)
-	answer, err := s.commit(ctx, s.txn.ifModifiedAt(version))
+	resp, err := s.commit(ctx, s.txn.ifModifiedAt(version))
 	switch {
 	case err != nil:
 		return 0, err
-	case answer.Succeeded:
-		return answer.Header.Revision, nil
-	case len(answer.Responses[0].GetResponseRange().Kvs) == 0:
+	case resp.Succeeded:
+		return resp.Header.Revision, nil
+	case len(resp.Responses[0].GetResponseRange().Kvs) == 0:
 		return 0, driver.ErrNotFound
 	}
 	return 0, driver.ErrConflict
 }
 
-// SetAll puts every key, each on the lease that it has, on condition that all of
-// them are there.
+// SetAll updates all keys in one transaction if they all exist. The keys keep their
+// leases.
 func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	request := &pb.TxnRequest{}
 	for i, key := range keys {
@@ -203,8 +202,8 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 		put := &pb.PutRequest{Key: key, Value: values[i], IgnoreLease: true}
 		request.Success = append(request.Success, &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: put}})
 	}
-	answer, err := s.commit(ctx, request)
-	if err == nil && !answer.Succeeded {
+	resp, err := s.commit(ctx, request)
+	if err == nil && !resp.Succeeded {
 		return driver.ErrNotFound
 	}
 	return err
@@ -212,11 +211,11 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 
 func (s *session) Delete(ctx context.Context, key []byte) error {
 	s.delete.Key = key
-	answer, err := s.kv.DeleteRange(s.begin(ctx), &s.delete)
+	resp, err := s.kv.DeleteRange(s.begin(ctx), &s.delete)
 	if err := s.end(err); err != nil {
 		return err
 	}
-	if answer.Deleted == 0 {
+	if resp.Deleted == 0 {
 		return driver.ErrNotFound
 	}
 	return nil
@@ -227,28 +226,28 @@ func (s *session) List(ctx context.Context, prefix []byte) ([]string, error) {
 		Key: prefix, RangeEnd: []byte(clientv3.GetPrefixRangeEnd(string(prefix))),
 		KeysOnly: true, Serializable: s.get.Serializable,
 	}
-	answer, err := s.kv.Range(s.begin(ctx), request)
+	resp, err := s.kv.Range(s.begin(ctx), request)
 	if err := s.end(err); err != nil {
 		return nil, err
 	}
-	keys := make([]string, 0, len(answer.Kvs))
-	for _, kv := range answer.Kvs {
+	keys := make([]string, 0, len(resp.Kvs))
+	for _, kv := range resp.Kvs {
 		keys = append(keys, string(kv.Key))
 	}
 	return keys, nil
 }
 
-// Sync makes a linearizable read of nothing: it returns once the session's
-// node has applied all that was committed before.
+// Sync makes a linearizable read of an absent key, which returns once the session's node
+// has applied all previously committed writes.
 func (s *session) Sync(ctx context.Context) error {
 	_, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: s.store.probeKey(), CountOnly: true})
 	return s.end(err)
 }
 
-// Close ends the session, and with its lease its ephemeral keys.
+// Close ends the session and revokes its lease, which deletes its ephemeral keys.
 func (s *session) Close() error { return s.disconnect(s.lease.revoke) }
 
-// Abandon leaves the lease to run out.
+// Abandon ends the session without revoking its lease, which is left to expire.
 func (s *session) Abandon() error {
 	return s.disconnect(func() error {
 		s.lease.leave()
@@ -256,32 +255,32 @@ func (s *session) Abandon() error {
 	})
 }
 
-// disconnect ends the session once, after what is done with its lease.
-func (s *session) disconnect(part func() error) error {
+// disconnect calls releaseLease and closes the session. Later calls do nothing.
+func (s *session) disconnect(releaseLease func() error) error {
 	var err error
 	s.closing.Do(func() {
-		err = part()
+		err = releaseLease()
 		s.leave()
-		s.followed.Wait()
+		s.monitoring.Wait()
 		s.guard.Release()
-		s.line.leave()
+		s.connection.leave()
 	})
 	return err
 }
 
 func (s *session) commit(ctx context.Context, request *pb.TxnRequest) (*pb.TxnResponse, error) {
-	answer, err := s.kv.Txn(s.begin(ctx), request)
-	return answer, s.end(err)
+	resp, err := s.kv.Txn(s.begin(ctx), request)
+	return resp, s.end(err)
 }
 
 // begin is called before every request, and returns its context.
 func (s *session) begin(ctx context.Context) context.Context {
-	s.moves = s.line.moves.Load()
+	s.moves = s.connection.moves.Load()
 	return s.guard.Begin(ctx)
 }
 
-// end is called after every request with its error, and returns it classed. After a
-// timeout the session moves to the next endpoint.
+// end is called after every request and returns its error, classified. After a timeout,
+// the session switches to the next endpoint.
 func (s *session) end(err error) error {
 	over := s.guard.End()
 	switch {
@@ -293,7 +292,7 @@ func (s *session) end(err error) error {
 		err = classify(err)
 	}
 	if driver.Classify(err) == driver.Timeout {
-		s.line.move(s.moves)
+		s.connection.move(s.moves)
 	}
 	return err
 }

@@ -14,23 +14,24 @@ import (
 )
 
 const (
-	// memberTimeout bounds a question to a single member.
+	// memberTimeout limits a request to a single member.
 	memberTimeout = 3 * time.Second
-	// stragglerWait is how long Space waits for more answers after the first. The database
-	// keeps growing while a silent member is waited for.
+	// stragglerWait is how long Space waits for more responses after the first. It is
+	// short because the database keeps growing while Space waits for an unresponsive
+	// member.
 	stragglerWait = 250 * time.Millisecond
 )
 
-// connectTo opens a connection that stays with one endpoint.
+// connectTo opens a connection to one endpoint, without failover.
 func (s *store) connectTo(ctx context.Context, endpoint string) (*clientv3.Client, error) {
 	alone := &store{setup: s.setup, endpoints: []string{endpoint}, tls: s.tls, user: s.user, password: s.password}
 	alone.setup.Timeout = memberTimeout
 	return alone.connect(ctx, 0)
 }
 
-// Space returns the database size and the quota of the endpoint with the least room. One
-// member over its quota stops writes in the whole cluster. Endpoints that do not answer
-// are skipped, unless none does.
+// Space returns the database size and quota of the endpoint with the least free space,
+// because one member over its quota stops writes in the whole cluster. It skips endpoints
+// that do not respond, and fails only if none does.
 func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	ctx, cancel := context.WithTimeout(ctx, memberTimeout)
 	defer cancel()
@@ -66,30 +67,30 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 		}
 	}
 	if fullest == nil {
-		return driver.Space{}, fmt.Errorf("ask for the database size: %w", failure)
+		return driver.Space{}, fmt.Errorf("get the database size: %w", failure)
 	}
 	fullest.Setting = "quota-backend-bytes"
 	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION` and `etcdctl defrag --cluster`"
 	return *fullest, nil
 }
 
-// fuller reports whether a has less room than b.
+// fuller reports whether a has less free space than b.
 func fuller(a, b driver.Space) bool {
 	return a.Limit > 0 && (b.Limit == 0 || a.Limit-a.Used < b.Limit-b.Used)
 }
 
-// gauge reads the space of one member, over a connection that it keeps.
+// gauge reads one member's database size over a persistent connection.
 type gauge struct {
 	mu     sync.Mutex
 	client *clientv3.Client
 	quota  int64 // from the member's metrics; 0: not read yet
 }
 
-// read returns the size of the database file, free pages included, because etcd compares
-// that with the quota.
+// read returns the size of the database file including free pages, which is the size that
+// etcd compares with the quota.
 func (g *gauge) read(ctx context.Context, s *store, endpoint string) (driver.Space, error) {
 	if !g.mu.TryLock() {
-		return driver.Space{}, errors.New("the member has not answered the previous question")
+		return driver.Space{}, errors.New("the previous status request to the member is still pending")
 	}
 	defer g.mu.Unlock()
 	if err := ctx.Err(); err != nil { // Space has returned, and the store may be closed
@@ -98,7 +99,7 @@ func (g *gauge) read(ctx context.Context, s *store, endpoint string) (driver.Spa
 	if g.client == nil {
 		client, err := s.connectTo(ctx, endpoint)
 		if err != nil {
-			return driver.Space{}, plain(err)
+			return driver.Space{}, simplify(err)
 		}
 		g.client = client
 	}
@@ -108,10 +109,10 @@ func (g *gauge) read(ctx context.Context, s *store, endpoint string) (driver.Spa
 		published, err := s.metrics(ctx, endpoint)
 		return driver.Space{Used: int64(published.size), Limit: max(0, int64(published.quota))}, err
 	case err != nil:
-		return driver.Space{}, plain(err)
+		return driver.Space{}, simplify(err)
 	case status.DbSizeQuota != 0: // a negative quota means that there is none
 		return driver.Space{Used: status.DbSize, Limit: max(0, status.DbSizeQuota)}, nil
-	case g.quota == 0: // Status has the quota only from etcd 3.6 on
+	case g.quota == 0: // Status includes the quota only since etcd 3.6
 		published, err := s.metrics(ctx, endpoint)
 		if err != nil {
 			return driver.Space{}, fmt.Errorf("read the quota from /metrics: %w", err)
@@ -125,7 +126,7 @@ func (g *gauge) close() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.client != nil {
-		_ = g.client.Close() // says only that it was closed
+		_ = g.client.Close() // the error only reports that the client is closed
 		g.client = nil
 	}
 }

@@ -21,26 +21,27 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// connecting replaces gRPC's exponential backoff with the pause that all drivers use.
-var connecting = grpc.ConnectParams{
+// connectParams replaces gRPC's exponential backoff with the fixed pause that all drivers
+// use.
+var connectParams = grpc.ConnectParams{
 	Backoff:           backoff.Config{BaseDelay: driver.ReconnectPause, Multiplier: 1, MaxDelay: driver.ReconnectPause},
 	MinConnectTimeout: 2 * time.Second,
 }
 
-// store is a cluster.
+// store holds the client settings for one cluster.
 type store struct {
 	driver.Incidents
 	setup          driver.Setup
-	endpoints      []string // with their scheme
+	endpoints      []string // URLs including the scheme
 	tls            *tls.Config
 	user, password string
-	shared         []line  // by all sessions; none: each has its own
-	gauges         []gauge // one for each endpoint
+	shared         []connection // shared by all sessions; empty if each session has its own
+	gauges         []gauge      // one for each endpoint
 }
 
-// newStore is not connected yet.
+// newStore returns a store without connecting to the cluster.
 func newStore(setup driver.Setup) (*store, error) {
-	s := &store{setup: setup, shared: make([]line, setup.Int(optionConnections)), gauges: make([]gauge, len(setup.Endpoints))}
+	s := &store{setup: setup, shared: make([]connection, setup.Int(optionConnections)), gauges: make([]gauge, len(setup.Endpoints))}
 	var err error
 	if s.tls, err = setup.TLS(); err != nil {
 		return nil, err
@@ -63,7 +64,7 @@ func (etcd) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) 
 	try := -1
 	err = setup.Await(ctx, name, "etcd server", func(ctx context.Context) error {
 		try++
-		return s.knock(ctx, try)
+		return s.checkReady(ctx, try)
 	})
 	if err != nil {
 		return nil, err
@@ -71,7 +72,7 @@ func (etcd) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) 
 	return s, nil
 }
 
-// url adds the scheme, which endpoints may leave out.
+// url adds the scheme to an endpoint that has none.
 func (s *store) url(endpoint string) string {
 	switch {
 	case strings.Contains(endpoint, "://"):
@@ -82,40 +83,40 @@ func (s *store) url(endpoint string) string {
 	return "http://" + endpoint
 }
 
-// probeKey is a key below the root that is never written.
+// probeKey returns a key below the root that is never written.
 func (s *store) probeKey() []byte { return []byte(s.setup.Root() + "/open") }
 
-// knock asks one endpoint for its leader, and whether we may write. It comes
-// without credentials first: with them the client library says only that time
-// was up, whatever the reason is.
-func (s *store) knock(ctx context.Context, index int) error {
-	stranger, err := s.dial(ctx, index, "", "")
+// checkReady checks that one endpoint has a leader and permits writes. It connects without
+// credentials first, because with credentials clientv3 reports every connection failure as
+// a timeout.
+func (s *store) checkReady(ctx context.Context, index int) error {
+	anonymous, err := s.dial(ctx, index, "", "")
 	if err != nil {
-		return plain(err)
+		return simplify(err)
 	}
-	defer stranger.Close()
-	answer, err := pb.NewMaintenanceClient(stranger.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
+	defer anonymous.Close()
+	resp, err := pb.NewMaintenanceClient(anonymous.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
 	switch {
 	case needsUser(err):
 	case err != nil:
 		return s.diagnose(ctx, index, err)
-	case answer.Leader == 0:
-		return errors.New("it knows no leader")
+	case resp.Leader == 0:
+		return errors.New("the member has no leader")
 	}
 	client, err := s.connect(ctx, index)
 	if err != nil {
-		return plain(err)
+		return simplify(err)
 	}
 	defer client.Close()
-	if _, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.writesNothing()); err != nil {
+	if _, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.noopWrite()); err != nil {
 		return s.explain(err)
 	}
 	return nil
 }
 
-// writesNothing is a request that writes if a condition holds which never does.
-// The server answers it only to a user who may read and write.
-func (s *store) writesNothing() *pb.TxnRequest {
+// noopWrite returns a conditional write whose condition is never true. It changes nothing,
+// but succeeds only for a user with read and write permission.
+func (s *store) noopWrite() *pb.TxnRequest {
 	key := s.probeKey()
 	return &pb.TxnRequest{
 		Compare: []*pb.Compare{{
@@ -125,17 +126,16 @@ func (s *store) writesNothing() *pb.TxnRequest {
 	}
 }
 
-// window is the HTTP/2 flow-control window of a connection. With one that is
-// set, the client does not measure the connection with a ping for every answer.
+// window is the HTTP/2 flow-control window. Setting it disables gRPC's bandwidth
+// estimation, which would send a ping for every response.
 const window = 1 << 20
 
-// pickFirst keeps a client to one connection, where clientv3's own balancer has
-// one to each endpoint: serializable reads that go from one node to the next
-// could go back in time.
+// pickFirst keeps a client on one connection. clientv3's default balancer spreads requests
+// over all endpoints, so consecutive serializable reads could go back in time.
 const pickFirst = `{"loadBalancingPolicy": "pick_first"}`
 
-// connect opens a connection, as the user if there is one, to the first endpoint
-// that serves, beginning at an index.
+// connect connects to the first available endpoint, starting at index. It authenticates if
+// a user is configured.
 func (s *store) connect(ctx context.Context, index int) (*clientv3.Client, error) {
 	return s.dial(ctx, index, s.user, s.password)
 }
@@ -147,12 +147,12 @@ func (s *store) dial(ctx context.Context, index int, user, password string, more
 		Username:  user,
 		Password:  password,
 		Logger:    zap.NewNop(),
-		// A session's life does not end with the call that opens it.
+		// The client must outlive the context of the call that opens it.
 		Context:     context.WithoutCancel(ctx),
 		DialTimeout: s.setup.Timeout,
 		DialOptions: append([]grpc.DialOption{
-			grpc.WithConnectParams(connecting),
-			grpc.WithNoProxy(), // the load goes straight to the servers
+			grpc.WithConnectParams(connectParams),
+			grpc.WithNoProxy(), // a proxy would distort the measurement
 			grpc.WithDisableServiceConfig(), grpc.WithDefaultServiceConfig(pickFirst),
 			// clientv3 raises gRPC's limit of 4 MiB only for its own calls.
 			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
@@ -165,31 +165,30 @@ func (s *store) dial(ctx context.Context, index int, user, password string, more
 	return client, err
 }
 
-// from returns the endpoints, beginning with the one at an index modulo their
-// number.
+// from returns the endpoints, rotated to start at index.
 func (s *store) from(index int) []string {
 	first := index % len(s.endpoints)
 	return slices.Concat(s.endpoints[first:], s.endpoints[:first])
 }
 
-// Session connects to one endpoint: connections go to them in turn, and to the
-// next one that serves when theirs is lost.
+// Session opens a session. Connections are spread round-robin over the endpoints, and fail
+// over to the next available endpoint.
 func (s *store) Session(ctx context.Context, thread int) (driver.Session, error) {
-	l, index := s.line(thread)
+	l, index := s.connection(thread)
 	if err := l.join(ctx, s, index); err != nil {
 		return nil, err
 	}
 	return newSession(s, l), nil
 }
 
-// Version asks the servers for their version.
+// Version returns the version that the servers report.
 func (s *store) Version(ctx context.Context) (string, error) {
 	client, err := s.connect(ctx, 0)
 	if err != nil {
-		return "", plain(err)
+		return "", simplify(err)
 	}
 	defer client.Close()
-	answer, err := pb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
+	resp, err := pb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
 	if needsUser(err) { // some versions answer Status only to root
 		published, err := s.metrics(ctx, s.endpoints[0])
 		if err != nil {
@@ -198,12 +197,12 @@ func (s *store) Version(ctx context.Context) (string, error) {
 		return "etcd " + published.version.String(), nil
 	}
 	if err != nil {
-		return "", plain(err)
+		return "", simplify(err)
 	}
-	return "etcd " + answer.Version, nil
+	return "etcd " + resp.Version, nil
 }
 
-// Close closes the connections of Space. The others belong to the sessions.
+// Close closes the connections that Space opened. Sessions close their own.
 func (s *store) Close() error {
 	for i := range s.gauges {
 		s.gauges[i].close()

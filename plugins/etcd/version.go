@@ -12,22 +12,22 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// The first versions whose single node answers a write after it has synced it,
-// not beside it: https://github.com/etcd-io/etcd/issues/14370.
+// These are the first versions in which a single node waits for the fsync before it
+// acknowledges a write. See https://github.com/etcd-io/etcd/issues/14370.
 var (
 	syncsFirst34 = semver.New("3.4.21")
 	syncsFirst35 = semver.New("3.5.5")
 )
 
-// mayAnswerEarly reports whether a single node of a version may acknowledge a
+// mayAckBeforeSync reports whether a single node of a version may acknowledge a
 // write just before it is synced.
-func mayAnswerEarly(v *semver.Version) bool {
+func mayAckBeforeSync(v *semver.Version) bool {
 	return v.LessThan(*syncsFirst34) || v.Major == 3 && v.Minor == 5 && v.LessThan(*syncsFirst35)
 }
 
-// ofOneNode says where a write is when a single node of a version acknowledges it.
-func ofOneNode(version *semver.Version) (kept driver.Durability, note string) {
-	if mayAnswerEarly(version) {
+// singleNodeDurability returns the durability of a one-node cluster of the given version.
+func singleNodeDurability(version *semver.Version) (durability driver.Durability, note string) {
+	if mayAckBeforeSync(version) {
 		return driver.DurableMemory, fmt.Sprintf("etcd %s with one node may acknowledge a write just before it is synced; 3.4.21 and 3.5.5 do not", version)
 	}
 	return driver.DurableFsync, ""
@@ -35,19 +35,19 @@ func ofOneNode(version *semver.Version) (kept driver.Durability, note string) {
 
 var printedVersion = regexp.MustCompile(`(?m)^etcd Version: (\S+)$`)
 
-// versionOf asks a server's program for its version.
+// versionOf runs an etcd binary to get its version.
 func versionOf(binary string) (*semver.Version, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), driver.AskWithin)
 	defer cancel()
 	command := exec.CommandContext(ctx, binary, "--version")
-	command.WaitDelay = time.Second // a child of it may hold its output open
+	command.WaitDelay = time.Second // a child process may keep the output pipe open
 	printed, err := command.Output()
 	if err != nil {
 		return nil, fmt.Errorf("%s --version: %w", binary, err)
 	}
 	found := printedVersion.FindSubmatch(printed)
 	if found == nil {
-		return nil, fmt.Errorf("%s --version prints no version of etcd", binary)
+		return nil, fmt.Errorf("%s --version did not print an etcd version", binary)
 	}
 	return semver.NewVersion(string(found[1]))
 }

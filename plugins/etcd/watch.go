@@ -12,19 +12,19 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// watchBuffer is how many changes may wait for their reader.
+// watchBuffer is the capacity of a watch's event channel.
 const watchBuffer = 1024
 
-// Watch reports every change after all that was acknowledged before it. One
-// that loses its connection goes on from the last revision that it has seen;
-// only what was compacted meanwhile is missed, and counted.
+// Watch reports every change that follows the writes acknowledged before the call. After a
+// lost connection it resumes from the last revision it saw. Revisions that were compacted
+// meanwhile are counted as missed.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	// The session's node may be behind, so the revision has to be asked for.
+	// The session's node may lag, so get the current revision with a linearizable read.
 	now, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: s.store.probeKey(), CountOnly: true})
 	if err := s.end(err); err != nil {
 		return nil, err
 	}
-	ctx, cancel := s.whileLiving(ctx)
+	ctx, cancel := s.sessionContext(ctx)
 	responses, err := s.openWatch(ctx, cancel, string(prefix), clientv3.WithPrefix(), clientv3.WithRev(now.Header.Revision+1))
 	if err != nil {
 		cancel()
@@ -39,23 +39,23 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return events, nil
 }
 
-// whileLiving returns a context that ends with the session, too.
-func (s *session) whileLiving(ctx context.Context) (context.Context, context.CancelFunc) {
+// sessionContext returns a child of ctx that is also cancelled when the session ends.
+func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.living, cancel)
+	forget := context.AfterFunc(s.lifetime, cancel)
 	return ctx, func() { forget(); cancel() }
 }
 
 // openWatch returns a watch once the server has created it. clientv3 blocks until then, so
 // a timeout has to cancel the watch's context.
 func (s *session) openWatch(ctx context.Context, cancel context.CancelFunc, key string, options ...clientv3.OpOption) (clientv3.WatchChan, error) {
-	moves := s.line.moves.Load()
+	moves := s.connection.moves.Load()
 	timeout := time.AfterFunc(s.store.setup.Timeout, cancel)
 	responses := s.client.Watch(ctx, key, append(options, clientv3.WithCreatedNotify())...)
 	first, open := <-responses
 	switch {
 	case !timeout.Stop():
-		s.line.move(moves)
+		s.connection.move(moves)
 		return nil, driver.ErrTimeout
 	case ctx.Err() != nil:
 		return nil, errors.Join(driver.ErrTimeout, ctx.Err())
@@ -67,7 +67,8 @@ func (s *session) openWatch(ctx context.Context, cancel context.CancelFunc, key 
 	return responses, nil
 }
 
-// forward hands over events until the watch ends.
+// forward sends events to the channel until ctx is cancelled, reopening the watch whenever
+// it ends.
 func (s *session) forward(ctx context.Context, prefix string, seen int64, responses clientv3.WatchChan, events chan<- driver.WatchEvent) {
 	missed := 0
 	for {

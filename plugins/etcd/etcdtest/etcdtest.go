@@ -1,5 +1,5 @@
-// Package etcdtest protects the etcd servers that tests deploy, with TLS and
-// with a password.
+// Package etcdtest enables TLS and password authentication on etcd servers that tests
+// deploy.
 package etcdtest
 
 import (
@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TLS returns a driver whose servers speak TLS with their clients, and ask them
-// for a certificate of the same authority.
+// TLS returns a driver whose servers use TLS for client connections and require a client
+// certificate from the same CA.
 func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 	return drivertest.Provisioned{Driver: d, By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
@@ -38,8 +38,8 @@ func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 	}}
 }
 
-// RequirePassword makes a cluster ask for a user, and makes one: root, who may
-// do everything. config is how TLS reaches the servers, nil without TLS.
+// RequirePassword enables authentication on a cluster and creates the user root with full
+// permissions. config is the client's TLS configuration, or nil without TLS.
 func RequirePassword(t testing.TB, servers []string, config *tls.Config, password string) {
 	t.Helper()
 	admin, err := clientv3.New(clientv3.Config{Endpoints: servers, TLS: config})

@@ -1,4 +1,4 @@
-// Benchctl-plugin-consul is the plugin of the consul store.
+// Benchctl-plugin-consul is the benchctl plugin for the consul store.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Benchctl-plugin-doozer is the plugin of the doozer store.
+// Benchctl-plugin-doozer is the benchctl plugin for the doozer store.
 package main
 
 import (

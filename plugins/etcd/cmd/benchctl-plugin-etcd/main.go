@@ -1,4 +1,4 @@
-// Benchctl-plugin-etcd is the plugin of the etcd store.
+// Benchctl-plugin-etcd is the benchctl plugin for the etcd store.
 package main
 
 import (

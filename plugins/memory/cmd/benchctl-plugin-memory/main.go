@@ -1,4 +1,4 @@
-// Benchctl-plugin-memory is the plugin of the memory store.
+// Benchctl-plugin-memory is the benchctl plugin for the memory store.
 package main
 
 import (

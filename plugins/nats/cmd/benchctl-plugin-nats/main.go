@@ -1,4 +1,4 @@
-// Benchctl-plugin-nats is the plugin of the nats store.
+// Benchctl-plugin-nats is the benchctl plugin for the nats store.
 package main
 
 import (

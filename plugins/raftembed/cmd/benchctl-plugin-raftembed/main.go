@@ -1,4 +1,4 @@
-// Benchctl-plugin-raftembed is the plugin of the raftembed store.
+// Benchctl-plugin-raftembed is the benchctl plugin for the raftembed store.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Benchctl-plugin-redis is the plugin of the redis store.
+// Benchctl-plugin-redis is the benchctl plugin for the redis store.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Benchctl-plugin-zookeeper is the plugin of the zookeeper store.
+// Benchctl-plugin-zookeeper is the benchctl plugin for the zookeeper store.
 package main
 
 import (

@@ -12,89 +12,89 @@ import (
 	"google.golang.org/grpc"
 )
 
-// line is a connection to a server, which sessions may share. It is there while some
-// session uses it.
-type line struct {
+// connection is a client connection that sessions may share. It stays open while at least
+// one session uses it.
+type connection struct {
 	mu       sync.Mutex
 	client   *clientv3.Client
-	at       *place
+	at       *dialer
 	sessions int
 
 	store *store
 	first int          // index of the endpoint that gRPC tries first
-	moves atomic.Int64 // how often move has changed the endpoint
+	moves atomic.Int64 // number of endpoint switches so far
 }
 
-// line returns the connection of a session, and its index among them: one of those
-// that all share, in turn, or one of its own.
-func (s *store) line(session int) (*line, int) {
+// connection returns a session's connection and its index. Shared connections are assigned
+// round-robin; without them, each session gets a new connection.
+func (s *store) connection(session int) (*connection, int) {
 	if len(s.shared) == 0 {
-		return new(line), session
+		return new(connection), session
 	}
 	index := session % len(s.shared)
 	return &s.shared[index], index
 }
 
-// join begins to use the connection, which is opened to the endpoint at an index if it
-// is not there.
-func (l *line) join(ctx context.Context, s *store, index int) error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.sessions == 0 {
-		at := new(place)
+// join adds a session to the connection. The first session dials the endpoint at index.
+func (c *connection) join(ctx context.Context, s *store, index int) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.sessions == 0 {
+		at := new(dialer)
 		client, err := s.dial(ctx, index, s.user, s.password, grpc.WithContextDialer(at.dial))
 		if err != nil {
-			return plain(err)
+			return simplify(err)
 		}
-		l.client, l.at, l.store, l.first = client, at, s, index
+		c.client, c.at, c.store, c.first = client, at, s, index
 	}
-	l.sessions++
+	c.sessions++
 	return nil
 }
 
-// leave ends the use of the connection.
-func (l *line) leave() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.sessions--; l.sessions == 0 {
-		_ = l.client.Close() // says only that it was closed
+// leave removes a session from the connection. The last session closes it.
+func (c *connection) leave() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.sessions--; c.sessions == 0 {
+		_ = c.client.Close() // the error only reports that the client is closed
 	}
 }
 
 // move switches to the next endpoint after a request has timed out. The caller passes the
 // value of moves from before the request, so that sessions which share the connection and
 // time out together move it only once. Leases and watches resume on the new connection.
-func (l *line) move(moves int64) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	endpoints := l.store.endpoints
-	if len(endpoints) == 1 || l.sessions == 0 || l.moves.Load() != moves {
+func (c *connection) move(moves int64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	endpoints := c.store.endpoints
+	if len(endpoints) == 1 || c.sessions == 0 || c.moves.Load() != moves {
 		return
 	}
-	if at := slices.IndexFunc(endpoints, l.at.is); at >= 0 {
-		l.first = at
+	if at := slices.IndexFunc(endpoints, c.at.is); at >= 0 {
+		c.first = at
 	}
-	l.first++
-	abandoned, order := l.at.take(), l.store.from(l.first)
+	c.first++
+	abandoned, order := c.at.take(), c.store.from(c.first)
 	// gRPC keeps a connection whose address is anywhere in the list.
-	l.client.SetEndpoints(order[0])
-	l.client.SetEndpoints(order...)
-	// It also waits for the streams of a connection to end, which on a silent node they never do.
+	c.client.SetEndpoints(order[0])
+	c.client.SetEndpoints(order...)
+	// gRPC also waits for a connection's streams to end, which never happens on an
+	// unresponsive node.
 	for _, conn := range abandoned {
 		_ = conn.Close() // gRPC may have closed it already
 	}
-	l.moves.Add(1)
+	c.moves.Add(1)
 }
 
-// place dials for gRPC, and remembers the sockets and the last address at which a
-// server answered.
-type place struct {
+// dialer dials for gRPC. It records the sockets and the address of the last server that
+// responded.
+type dialer struct {
 	mu      sync.Mutex
 	address string
-	sockets map[string]net.Conn // the latest for each address
+	sockets map[string]net.Conn // latest socket for each address
 }
 
-func (p *place) dial(ctx context.Context, address string) (net.Conn, error) {
+func (p *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
 	network, to := "tcp", address
 	if socket, ok := strings.CutPrefix(address, "unix:"); ok {
 		network, to = "unix", strings.TrimPrefix(socket, "//")
@@ -109,7 +109,7 @@ func (p *place) dial(ctx context.Context, address string) (net.Conn, error) {
 		p.sockets = map[string]net.Conn{}
 	}
 	p.sockets[address] = conn
-	return &dialed{Conn: conn, place: p, address: address}, nil
+	return &dialed{Conn: conn, dialer: p, address: address}, nil
 }
 
 // dialed is a socket that records its address when the server first answers. A dial alone
@@ -117,7 +117,7 @@ func (p *place) dial(ctx context.Context, address string) (net.Conn, error) {
 // endpoint as well if a handshake takes more than 250 ms.
 type dialed struct {
 	net.Conn
-	place    *place
+	dialer   *dialer
 	address  string
 	answered bool
 }
@@ -126,15 +126,15 @@ func (d *dialed) Read(b []byte) (int, error) {
 	n, err := d.Conn.Read(b)
 	if n > 0 && !d.answered {
 		d.answered = true
-		d.place.mu.Lock()
-		d.place.address = d.address
-		d.place.mu.Unlock()
+		d.dialer.mu.Lock()
+		d.dialer.address = d.address
+		d.dialer.mu.Unlock()
 	}
 	return n, err
 }
 
 // take returns the sockets and forgets them.
-func (p *place) take() map[string]net.Conn {
+func (p *dialer) take() map[string]net.Conn {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	sockets := p.sockets
@@ -143,12 +143,12 @@ func (p *place) take() map[string]net.Conn {
 }
 
 // is reports whether the last address is that of an endpoint URL.
-func (p *place) is(endpoint string) bool {
+func (p *dialer) is(endpoint string) bool {
 	_, address, _ := strings.Cut(strings.TrimRight(endpoint, "/"), "://")
 	return address == strings.TrimPrefix(strings.TrimPrefix(p.String(), "unix:"), "//")
 }
 
-func (p *place) String() string {
+func (p *dialer) String() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.address

@@ -17,8 +17,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// operator connects to one server, or to any, for what operators do.
-func operator(ctx context.Context, setup driver.Setup, endpoints ...string) (*clientv3.Client, error) {
+// adminClient returns a client for maintenance operations. It connects to the given
+// endpoints, or to those of the setup if none are given.
+func adminClient(ctx context.Context, setup driver.Setup, endpoints ...string) (*clientv3.Client, error) {
 	if len(endpoints) > 0 {
 		setup.Endpoints = endpoints
 	}
@@ -27,19 +28,19 @@ func operator(ctx context.Context, setup driver.Setup, endpoints ...string) (*cl
 		return nil, err
 	}
 	client, err := s.connect(ctx, 0)
-	return client, said(err)
+	return client, simplifyOrNil(err)
 }
 
-// said is what the error of a request says, and nil if there is none.
-func said(err error) error {
+// simplifyOrNil is like simplify, but returns nil for a nil error.
+func simplifyOrNil(err error) error {
 	if err == nil {
 		return nil
 	}
-	return plain(err)
+	return simplify(err)
 }
 
-// MoveLeader has the member lead that stands behind the leader in the list of members.
-// Only the leader can be asked to.
+// MoveLeader transfers leadership to the member after the leader in the member list. Only
+// the leader accepts this request, so every endpoint is tried.
 func (etcd) MoveLeader(ctx context.Context, setup driver.Setup) error {
 	for _, endpoint := range setup.Endpoints {
 		moved, err := moveLeader(ctx, setup, endpoint)
@@ -47,14 +48,15 @@ func (etcd) MoveLeader(ctx context.Context, setup driver.Setup) error {
 			return err
 		}
 	}
-	return errors.New("no server says that it leads")
+	return errors.New("no endpoint reports that it is the leader")
 }
 
-// moveLeader reports whether the server at an endpoint has led until now.
+// moveLeader transfers leadership if the server at endpoint is the leader, and reports
+// whether it was.
 func moveLeader(ctx context.Context, setup driver.Setup, endpoint string) (moved bool, err error) {
-	client, err := operator(ctx, setup, endpoint)
+	client, err := adminClient(ctx, setup, endpoint)
 	if err != nil {
-		return false, nil // it may be down; another leads then
+		return false, nil // the server may be down, in which case it is not the leader
 	}
 	defer client.Close()
 	status, err := client.Status(ctx, client.Endpoints()[0])
@@ -63,67 +65,68 @@ func moveLeader(ctx context.Context, setup driver.Setup, endpoint string) (moved
 	}
 	list, err := client.MemberList(ctx)
 	if err != nil {
-		return false, said(err)
+		return false, simplifyOrNil(err)
 	}
 	for i, m := range list.Members {
 		if m.ID == status.Leader && len(list.Members) > 1 {
 			_, err := client.MoveLeader(ctx, list.Members[(i+1)%len(list.Members)].ID)
-			return true, said(err)
+			return true, simplifyOrNil(err)
 		}
 	}
-	return false, errors.New("there is no other server that could lead")
+	return false, errors.New("there is no other member to transfer leadership to")
 }
 
-// Compact takes away all revisions but the last, and returns when that has been written.
+// Compact discards all revisions but the latest, and returns once the compaction has been
+// applied to the database.
 func (etcd) Compact(ctx context.Context, setup driver.Setup) error {
-	client, err := operator(ctx, setup)
+	client, err := adminClient(ctx, setup)
 	if err != nil {
 		return err
 	}
 	defer client.Close()
 	now, err := client.Get(ctx, setup.Root()+"/", clientv3.WithCountOnly())
 	if err != nil {
-		return said(err)
+		return simplifyOrNil(err)
 	}
 	_, err = client.Compact(ctx, now.Header.Revision, clientv3.WithCompactPhysical())
-	return said(err)
+	return simplifyOrNil(err)
 }
 
-// Defragment writes the database of a server anew, which answers nobody meanwhile.
+// Defragment rewrites a server's database. The server handles no requests meanwhile.
 func (etcd) Defragment(ctx context.Context, setup driver.Setup, endpoint string) error {
-	client, err := operator(ctx, setup, endpoint)
+	client, err := adminClient(ctx, setup, endpoint)
 	if err != nil {
 		return err
 	}
 	defer client.Close()
 	_, err = client.Defragment(ctx, client.Endpoints()[0])
-	return said(err)
+	return simplifyOrNil(err)
 }
 
-// Snapshot reads the database of a server.
+// Snapshot streams a snapshot from a server and discards it.
 func (etcd) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
-	client, err := operator(ctx, setup, endpoint)
+	client, err := adminClient(ctx, setup, endpoint)
 	if err != nil {
 		return err
 	}
 	defer client.Close()
 	data, err := client.Snapshot(ctx)
 	if err != nil {
-		return said(err)
+		return simplifyOrNil(err)
 	}
 	defer data.Close()
 	_, err = io.Copy(io.Discard, data)
-	return said(err)
+	return simplifyOrNil(err)
 }
 
-// ReplaceMember takes the server of an endpoint out of the cluster, and adds one without a
-// name yet at the same place. Its new start says that the cluster exists.
+// ReplaceMember removes the member at endpoint and adds a new, unstarted member with the
+// same peer URLs. The node must then be restarted with --initial-cluster-state=existing.
 func (etcd) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
 	others := slices.DeleteFunc(slices.Clone(setup.Endpoints), func(other string) bool { return other == endpoint })
 	if len(others) == 0 {
-		return errors.New("there is no other server")
+		return errors.New("the cluster has no other member")
 	}
-	client, err := operator(ctx, setup, others...)
+	client, err := adminClient(ctx, setup, others...)
 	if err != nil {
 		return err
 	}
@@ -132,42 +135,43 @@ func (etcd) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint stri
 	if err != nil {
 		return err
 	}
-	if err := untilDone(ctx, rpctypes.ErrMemberNotFound, func() error {
+	if err := retryUnavailable(ctx, rpctypes.ErrMemberNotFound, func() error {
 		_, err := client.MemberRemove(ctx, lost.ID)
 		return err
 	}); err != nil {
-		return fmt.Errorf("remove the member that was lost: %w", err)
+		return fmt.Errorf("remove the lost member: %w", err)
 	}
-	if err := untilDone(ctx, rpctypes.ErrPeerURLExist, func() error {
+	if err := retryUnavailable(ctx, rpctypes.ErrPeerURLExist, func() error {
 		_, err := client.MemberAdd(ctx, lost.PeerURLs)
 		return err
 	}); err != nil {
-		return fmt.Errorf("add a member in its place: %w", err)
+		return fmt.Errorf("add the replacement member: %w", err)
 	}
 	return nil
 }
 
-// memberAt finds the member that clients reach at an endpoint.
+// memberAt returns the member whose client URL is endpoint.
 func memberAt(ctx context.Context, client *clientv3.Client, endpoint string) (*pb.Member, error) {
 	var list *clientv3.MemberListResponse
-	if err := untilDone(ctx, nil, func() (err error) {
+	if err := retryUnavailable(ctx, nil, func() (err error) {
 		list, err = client.MemberList(ctx)
 		return err
 	}); err != nil {
-		return nil, fmt.Errorf("ask who is a member: %w", err)
+		return nil, fmt.Errorf("list members: %w", err)
 	}
 	for _, m := range list.Members {
 		if slices.Contains(m.ClientURLs, "http://"+endpoint) {
 			return m, nil
 		}
 	}
-	return nil, fmt.Errorf("no member says that it serves at %s", endpoint)
+	return nil, fmt.Errorf("no member advertises the client address %s", endpoint)
 }
 
-// untilDone asks again while there is no leader, or the servers have not been connected with
-// each other for some seconds: until then they let nobody change who is a member. One that was
-// given no answer may have been obeyed, and is told so by an error.
-func untilDone(ctx context.Context, already error, ask func() error) error {
+// retryUnavailable retries a request while the cluster is unavailable. etcd rejects
+// membership changes until it has a leader and the members have been connected for a few
+// seconds. A request that timed out may have been applied, so the error already counts as
+// success.
+func retryUnavailable(ctx context.Context, already error, ask func() error) error {
 	for {
 		err := ask()
 		code := status.Code(err)
@@ -178,12 +182,12 @@ func untilDone(ctx context.Context, already error, ask func() error) error {
 		case err == nil, already != nil && errors.Is(rpctypes.Error(err), already):
 			return nil
 		case code != codes.Unavailable && code != codes.DeadlineExceeded:
-			return said(err)
+			return simplifyOrNil(err)
 		}
 		select {
 		case <-ctx.Done():
-			return said(err)
-		case <-time.After(lookAgain):
+			return simplifyOrNil(err)
+		case <-time.After(retryPause):
 		}
 	}
 }

@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestWhatOperatorsDo has each witnessed by the servers: who says that it leads, which
-// revisions are there, how large the database is.
-func TestWhatOperatorsDo(t *testing.T) {
+// The test verifies each operation on the servers: by the leader's identity, the available
+// revisions and the database size.
+func TestMaintenanceOperations(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: map[string]string{"session-timeout": "6s"}})
 	setup, ctx := deployed.Setup, t.Context()
@@ -24,7 +24,7 @@ func TestWhatOperatorsDo(t *testing.T) {
 			t.Fatalf("%s: %v", what, err)
 		}
 	}
-	client, err := operator(ctx, setup)
+	client, err := adminClient(ctx, setup)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +36,7 @@ func TestWhatOperatorsDo(t *testing.T) {
 	}
 	operate(driver.CapabilityMoveLeader, "")
 	if after, err := deployed.Leader(ctx); err != nil || after == before {
-		t.Errorf("%s leads, and then %s (%v)", before, after, err)
+		t.Errorf("leader before: %s, after: %s (%v); want a different leader", before, after, err)
 	}
 
 	large := strings.Repeat("x", 1<<20)
@@ -62,7 +62,7 @@ func TestWhatOperatorsDo(t *testing.T) {
 		return status.DbSize
 	}
 	endpoint := setup.Endpoints[0]
-	for was := size(endpoint); ; time.Sleep(10 * time.Millisecond) { // which takes the follower's own compaction
+	for was := size(endpoint); ; time.Sleep(10 * time.Millisecond) { // a follower may not have finished compacting yet
 		operate(driver.CapabilityDefragment, endpoint)
 		if size(endpoint) < was {
 			break
@@ -71,22 +71,22 @@ func TestWhatOperatorsDo(t *testing.T) {
 	operate(driver.CapabilitySnapshot, endpoint)
 }
 
-func TestOneServerCannotHandOver(t *testing.T) {
+func TestMoveLeaderFailsOnSingleNode(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
-	if err := (etcd{}).MoveLeader(t.Context(), deployed.Setup); err == nil || err.Error() != "there is no other server that could lead" {
+	if err := (etcd{}).MoveLeader(t.Context(), deployed.Setup); err == nil || err.Error() != "there is no other member to transfer leadership to" {
 		t.Errorf("%v", err)
 	}
 }
 
-func TestItSaysWhatOperatorsCanDo(t *testing.T) {
-	said, err := json.Marshal(driver.OperationsOf(Driver()))
-	if string(said) != `["move-leader","compact","defragment","snapshot","replace-member"]` || err != nil {
-		t.Errorf("%s, %v", said, err)
+func TestListsMaintenanceOperations(t *testing.T) {
+	listed, err := json.Marshal(driver.OperationsOf(Driver()))
+	if string(listed) != `["move-leader","compact","defragment","snapshot","replace-member"]` || err != nil {
+		t.Errorf("%s, %v", listed, err)
 	}
 }
 
-func TestANewMemberTakesThePlaceOfALostOne(t *testing.T) {
+func TestReplaceMember(t *testing.T) {
 	t.Parallel()
 	drivertest.ReplacesMembers(t, Driver(), driver.Setup{})
 }

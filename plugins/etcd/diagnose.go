@@ -14,11 +14,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// errHangsUp is no refusal, because a proxy does the same while its servers start.
-var errHangsUp = errors.New("it accepts connections and closes them: it takes no more connections, or is no etcd")
+// errConnectionClosed is not marked with driver.Refused, so Open keeps trying: a proxy
+// behaves the same way while its backends start.
+var errConnectionClosed = errors.New("the server accepts connections and then closes them: it has reached its connection limit, or is not etcd")
 
-// plain takes the wrapping of gRPC off an error, and marks a refusal.
-func plain(err error) error {
+// simplify strips gRPC's wrapping from an error, and marks errors that a retry cannot fix
+// with driver.Refused.
+func simplify(err error) error {
 	text, known := status.Convert(err).Message(), rpctypes.Error(err)
 	if known != nil {
 		text = known.Error()
@@ -29,47 +31,48 @@ func plain(err error) error {
 	for _, wrapping := range []string{"transport: ", "Error while dialing: ", "error reading server preface: "} {
 		text = strings.TrimPrefix(text, wrapping)
 	}
-	text, _, _ = strings.Cut(text, " (possibly because of ") // says nothing more
+	text, _, _ = strings.Cut(text, " (possibly because of ") // the rest adds no information
 	switch {
 	case errors.Is(known, rpctypes.ErrAuthFailed):
-		return driver.Refused(errors.New("it refuses the user or password: see the option etcd.credentials"))
+		return driver.Refused(errors.New("the server rejected the user or password: see the option etcd.credentials"))
 	case errors.Is(known, rpctypes.ErrUserEmpty):
-		return driver.Refused(errors.New("it needs a user and password: see the option etcd.credentials"))
+		return driver.Refused(errors.New("the server requires a user and password: see the option etcd.credentials"))
 	case errors.Is(known, rpctypes.ErrNoSpace):
-		return driver.Refused(errors.New("its database is full: compact and defragment it and disarm its alarm, or give it a larger quota"))
+		return driver.Refused(errors.New("the server's database is full: compact, defragment and disarm the alarm, or raise the quota"))
 	case isLearner(err):
-		return driver.Refused(errors.New("it is a learner, which serves no writes: name only voting members"))
+		return driver.Refused(errors.New("the member is a learner, which accepts no writes: list only voting members"))
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "):
 		return driver.Refused(fmt.Errorf("%s: see the options etcd.tls-ca, etcd.tls-cert and etcd.tls-key", text))
-	case strings.Contains(text, "authentication handshake failed") && hungUp(text):
-		return driver.Refused(errors.New("it closes the connection in the TLS handshake: if it does not use TLS, name it with http:// and omit the etcd.tls-* options"))
+	case strings.Contains(text, "authentication handshake failed") && closedByPeer(text):
+		return driver.Refused(errors.New("the server closed the connection during the TLS handshake: if it does not use TLS, use http:// and omit the etcd.tls-* options"))
 	case status.Code(err) == codes.Unimplemented, strings.Contains(text, "http2: frame too large"), strings.Contains(text, "unexpected HTTP status code"):
-		return driver.Refused(fmt.Errorf("it does not speak etcd's gRPC API (%s): name the client port of an etcd server", text))
-	case hungUp(text):
-		return errHangsUp
+		return driver.Refused(fmt.Errorf("the server does not speak etcd's gRPC API (%s): use the client port of an etcd server", text))
+	case closedByPeer(text):
+		return errConnectionClosed
 	}
 	return errors.New(text)
 }
 
-func hungUp(text string) bool {
+func closedByPeer(text string) bool {
 	return text == "EOF" || strings.HasSuffix(text, "handshake failed: EOF") ||
 		strings.HasSuffix(text, "connection reset by peer") || strings.HasSuffix(text, "broken pipe")
 }
 
-// explain is plain for requests about keys, which a user may lack the permission for.
+// explain is like simplify, but also explains permission errors of key requests.
 func (s *store) explain(err error) error {
 	if errors.Is(rpctypes.Error(err), rpctypes.ErrPermissionDenied) {
-		return driver.Refused(fmt.Errorf("it does not let this user read and write below %s: see the option etcd.credentials", s.setup.Root()))
+		return driver.Refused(fmt.Errorf("the user is not permitted to read and write below %s: see the option etcd.credentials", s.setup.Root()))
 	}
-	return plain(err)
+	return simplify(err)
 }
 
-// diagnose is plain for the first request to an endpoint. A TLS server hangs up on a
-// plaintext client without a word, so a handshake has to tell that case from others.
+// diagnose is like simplify, for the first request to an endpoint. A TLS server closes a
+// plaintext connection without a response, so diagnose tries a TLS handshake to detect
+// that case.
 func (s *store) diagnose(ctx context.Context, index int, err error) error {
-	err = plain(err)
+	err = simplify(err)
 	address, plaintext := strings.CutPrefix(s.from(index)[0], "http://")
-	if !plaintext || !errors.Is(err, errHangsUp) {
+	if !plaintext || !errors.Is(err, errConnectionClosed) {
 		return err
 	}
 	conn, handshake := new(tls.Dialer).DialContext(ctx, "tcp", strings.TrimRight(address, "/"))
@@ -78,7 +81,7 @@ func (s *store) diagnose(ctx context.Context, index int, err error) error {
 	} else if _, certified := errors.AsType[*tls.CertificateVerificationError](handshake); !certified {
 		return err
 	}
-	return driver.Refused(errors.New("it speaks TLS: use https://, and see the option etcd.tls-ca"))
+	return driver.Refused(errors.New("the server requires TLS: use https:// and see the option etcd.tls-ca"))
 }
 
 // needsUser reports whether a request was denied to an anonymous or unprivileged client.

@@ -19,46 +19,48 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-const longestPage = 16 << 20 // of metrics, in bytes
+// maxMetricsBytes limits how much of a /metrics response is read.
+const maxMetricsBytes = 16 << 20
 
-// asked says where a write is when servers acknowledge it that others have started, as
-// they tell it themselves, or why that is not known.
-func asked(ctx context.Context, setup driver.Setup) (kept driver.Durability, note string) {
-	if !setup.Bool("sync") { // whoever runs them has said so
+// externalDurability determines the durability of an external cluster from its metrics. If
+// that fails, the note gives the reason.
+func externalDurability(ctx context.Context, setup driver.Setup) (durability driver.Durability, note string) {
+	if !setup.Bool("sync") { // the user has declared that the servers do not fsync
 		return driver.DurableMemory, ""
 	}
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
-	kept, note, err := whereKept(ctx, setup)
+	durability, note, err := probeDurability(ctx, setup)
 	if err != nil {
-		return driver.NotKnown, fmt.Sprintf("whether the servers sync their logs is not known: %v", err)
+		return driver.NotKnown, fmt.Sprintf("cannot determine whether the servers fsync their logs: %v", err)
 	}
-	return kept, note
+	return durability, note
 }
 
-// whereKept asks every member, any of which may be of the majority that a write waits for.
-func whereKept(ctx context.Context, setup driver.Setup) (kept driver.Durability, note string, err error) {
+// probeDurability checks every member, because any member may be part of the majority that
+// acknowledges a write.
+func probeDurability(ctx context.Context, setup driver.Setup) (durability driver.Durability, note string, err error) {
 	s, err := newStore(setup)
 	if err != nil {
 		return "", "", err
 	}
 	client, err := s.connect(ctx, 0)
 	if err != nil {
-		return "", "", plain(err)
+		return "", "", simplify(err)
 	}
 	defer client.Close()
 	list, err := pb.NewClusterClient(client.ActiveConnection()).MemberList(ctx, &pb.MemberListRequest{})
 	if err != nil {
-		return "", "", fmt.Errorf("they do not list their members: %w", plain(err))
+		return "", "", fmt.Errorf("list members: %w", simplify(err))
 	}
 	all := map[string]metrics{}
 	for i, endpoint := range s.endpoints {
 		member, syncs, err := s.syncs(ctx, endpoint, func() error {
-			_, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.writesNothing())
+			_, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.noopWrite())
 			return err
 		})
 		if err != nil {
-			return "", "", fmt.Errorf("%s does not tell: %w", setup.Endpoints[i], s.explain(err))
+			return "", "", fmt.Errorf("probe %s: %w", setup.Endpoints[i], s.explain(err))
 		}
 		if !syncs {
 			return driver.DurableMemory, "", nil
@@ -69,24 +71,25 @@ func whereKept(ctx context.Context, setup driver.Setup) (kept driver.Durability,
 		member, known := all[strconv.FormatUint(m.ID, 16)]
 		switch {
 		case !known && !m.IsLearner:
-			return "", "", fmt.Errorf("the member %s is none of the endpoints", m.Name)
+			return "", "", fmt.Errorf("member %s is not among the endpoints", m.Name)
 		case len(list.Members) == 1:
-			kept, note = ofOneNode(member.version)
-			return kept, note, nil
+			durability, note = singleNodeDurability(member.version)
+			return durability, note, nil
 		}
 	}
 	return driver.DurableFsync, "", nil
 }
 
-// syncs reports whether a member syncs its log. One that does not still counts a sync
-// or two when it makes its log, and one for each segment; so it is given entries to
-// write until it has synced more often, or has written enough to have done so.
+// syncs reports whether a member fsyncs its WAL. Even with fsync disabled, etcd counts one
+// or two fsyncs when it creates the WAL and one for each segment. So syncs sends writes
+// until the count exceeds that baseline, or until enough writes were sent that it should
+// have.
 func (s *store) syncs(ctx context.Context, endpoint string, write func() error) (metrics, bool, error) {
 	m, err := s.metrics(ctx, endpoint)
 	for wrote := 0; err == nil; {
-		beside := 3 + m.written/segment
-		if m.syncs > beside || wrote > int(beside) {
-			return m, m.syncs > beside, nil
+		baseline := 3 + m.written/walSegmentBytes
+		if m.syncs > baseline || wrote > int(baseline) {
+			return m, m.syncs > baseline, nil
 		}
 		if err = write(); err != nil {
 			break
@@ -95,29 +98,29 @@ func (s *store) syncs(ctx context.Context, endpoint string, write func() error) 
 		if m, err = s.metrics(ctx, endpoint); err == nil && m.written > before {
 			wrote++
 		} else {
-			time.Sleep(lookAgain) // the member is behind
+			time.Sleep(retryPause) // the member has not written the entry yet
 		}
 	}
 	return m, false, err
 }
 
-// segment is the size of a file of the log, in bytes.
-const segment = 64 << 20
+// walSegmentBytes is the size of one WAL file.
+const walSegmentBytes = 64 << 20
 
-// metrics are what a member publishes for monitoring.
+// metrics holds the values that the driver reads from a member's /metrics endpoint.
 type metrics struct {
-	id          string // in hexadecimal digits
+	id          string // member ID in hexadecimal
 	version     *semver.Version
-	syncs       float64 // of its log, since it started
-	written     float64 // bytes, likewise
-	size, quota float64 // of its database, in bytes; 0 if not published
+	syncs       float64 // WAL fsyncs since the member started
+	written     float64 // WAL bytes written since the member started
+	size, quota float64 // database size and quota in bytes; 0 if not published
 }
 
 var metric = regexp.MustCompile(`^etcd_(server_id|server_version|disk_wal_fsync_duration_seconds_count|disk_wal_write_bytes_total|mvcc_db_total_size_in_bytes|server_quota_backend_bytes)(?:\{\w+="([^"]+)"\})? (\S+)$`)
 
 func (s *store) metrics(ctx context.Context, endpoint string) (m metrics, err error) {
 	scheme, address, _ := strings.Cut(endpoint, "://")
-	transport := &http.Transport{TLSClientConfig: s.tls, DisableKeepAlives: true, DisableCompression: true} // which goes past proxies
+	transport := &http.Transport{TLSClientConfig: s.tls, DisableKeepAlives: true, DisableCompression: true} // Proxy is nil, so HTTP proxies are bypassed
 	if strings.HasPrefix(scheme, "unix") {
 		socket := address
 		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
@@ -129,17 +132,17 @@ func (s *store) metrics(ctx context.Context, endpoint string) (m metrics, err er
 	if err != nil {
 		return m, err
 	}
-	answer, err := (&http.Client{Transport: transport}).Do(request)
+	resp, err := (&http.Client{Transport: transport}).Do(request)
 	if err != nil {
 		return m, err
 	}
-	defer answer.Body.Close()
-	page, err := io.ReadAll(io.LimitReader(answer.Body, longestPage))
+	defer resp.Body.Close()
+	page, err := io.ReadAll(io.LimitReader(resp.Body, maxMetricsBytes))
 	if err != nil {
 		return m, err
 	}
 	found := map[string]string{}
-	for line := range strings.SplitSeq(string(page), "\n") { // most of which differ in their first letters
+	for line := range strings.SplitSeq(string(page), "\n") { // matching is cheap: most lines fail on their first letters
 		if match := metric.FindStringSubmatch(line); match != nil {
 			found[match[1]] = cmp.Or(match[2], match[3])
 		}
@@ -152,7 +155,7 @@ func (s *store) metrics(ctx context.Context, endpoint string) (m metrics, err er
 	m.syncs, errs[1] = strconv.ParseFloat(found["disk_wal_fsync_duration_seconds_count"], 64)
 	m.written, errs[2] = strconv.ParseFloat(found["disk_wal_write_bytes_total"], 64)
 	if errors.Join(errs[:]...) != nil {
-		return m, errors.New("it publishes no metrics of its log")
+		return m, errors.New("the server publishes no WAL metrics")
 	}
 	return m, nil
 }
