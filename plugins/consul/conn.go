@@ -15,153 +15,156 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// line is a connection to an agent, kept alive for one request after the other. It is
-// written to and read by who asks: http.Client has two goroutines and a connection pool
-// in between, and sends some requests again.
-type line struct {
-	store  *store
-	number int  // modulo the number of endpoints, the one to dial next
-	tells  bool // what befalls it is told
+// connection is a keep-alive HTTP connection to an agent, with one request in flight at a
+// time. The caller writes and reads it directly, because http.Client would add two
+// goroutines and a connection pool, and retries some requests.
+type connection struct {
+	store    *store
+	number   int  // index of the endpoint to dial next, modulo the number of endpoints
+	notifies bool // whether losing and restoring the connection are reported as incidents
 
-	host    string // that it goes to
-	lost    bool   // it was there before
+	host    string // address of the current agent
+	lost    bool   // the previous connection failed
 	request []byte
-	answers *bufio.Reader
+	reader  *bufio.Reader
 	body    bytes.Buffer
 
 	mu     sync.Mutex
-	conn   net.Conn // nil: there is none
-	broken bool     // off, by another goroutine
+	conn   net.Conn // nil if not connected
+	broken bool     // another goroutine has closed conn
 }
 
-// answer is what an agent says.
-type answer struct {
+// reply is an agent's HTTP response.
+type reply struct {
 	status int
-	index  uint64 // of the last change of what was asked for
+	index  uint64 // X-Consul-Index: Raft index of the last change to the requested data
 	body   []byte // valid until the next request
 }
 
-// ask sends a request. Answers other than 200, 404 and 409 are errors.
-func (l *line) ask(ctx context.Context, method, path string, body []byte) (answer, error) {
-	if err := l.connect(ctx); err != nil {
-		return answer{}, err
+// send sends a request and reads the reply. Statuses other than 200, 404 and 409 are
+// errors.
+func (c *connection) send(ctx context.Context, method, path string, body []byte) (reply, error) {
+	if err := c.connect(ctx); err != nil {
+		return reply{}, err
 	}
-	l.request = fmt.Appendf(l.request[:0], "%s %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: %d\r\n\r\n", method, path, l.host, l.store.token, len(body))
-	l.request = append(l.request, body...)
-	_, err := l.conn.Write(l.request)
+	c.request = fmt.Appendf(c.request[:0], "%s %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: %d\r\n\r\n", method, path, c.host, c.store.token, len(body))
+	c.request = append(c.request, body...)
+	_, err := c.conn.Write(c.request)
 	if err != nil {
-		return answer{}, l.hangUp(err)
+		return reply{}, c.fail(err)
 	}
-	response, err := http.ReadResponse(l.answers, nil)
+	response, err := http.ReadResponse(c.reader, nil)
 	if err != nil {
-		return answer{}, l.hangUp(err)
+		return reply{}, c.fail(err)
 	}
 	defer response.Body.Close()
-	l.body.Reset()
-	if _, err := l.body.ReadFrom(response.Body); err != nil {
-		return answer{}, l.hangUp(err)
+	c.body.Reset()
+	if _, err := c.body.ReadFrom(response.Body); err != nil {
+		return reply{}, c.fail(err)
 	}
 	if response.Close {
-		l.close()
+		c.close()
 	}
-	a := answer{status: response.StatusCode, body: l.body.Bytes()}
-	a.index, _ = strconv.ParseUint(response.Header.Get("X-Consul-Index"), 10, 64) // 0: it has none
-	return a, a.refusal()
+	a := reply{status: response.StatusCode, body: c.body.Bytes()}
+	a.index, _ = strconv.ParseUint(response.Header.Get("X-Consul-Index"), 10, 64) // 0 if the header is absent
+	return a, a.statusError()
 }
 
-// refusal classes what is no answer to the question.
-func (a answer) refusal() error {
+// statusError returns a classified error if the status is an unexpected one.
+func (a reply) statusError() error {
 	switch {
 	case a.status == http.StatusOK, a.status == http.StatusNotFound, a.status == http.StatusConflict:
 		return nil
-	case a.status >= http.StatusInternalServerError, a.status == http.StatusTooManyRequests: // such as no leader
+	case a.status >= http.StatusInternalServerError, a.status == http.StatusTooManyRequests: // for example, there is no leader
 		return driver.Classed(driver.Unavailable, a)
 	}
 	return driver.Classed(driver.Other, a)
 }
 
-func (a answer) Error() string {
-	return fmt.Sprintf("the agent answers %d: %s", a.status, bytes.TrimSpace(a.body))
+func (a reply) Error() string {
+	return fmt.Sprintf("the agent returned status %d: %s", a.status, bytes.TrimSpace(a.body))
 }
 
-// askUntil asks, and hangs up if the context ends meanwhile.
-func (l *line) askUntil(ctx context.Context, method, path string, body []byte) (answer, error) {
-	defer context.AfterFunc(ctx, func() { l.breakOff(false) })()
-	a, err := l.ask(ctx, method, path, body)
+// sendContext is like send, but aborts the request if ctx is cancelled.
+func (c *connection) sendContext(ctx context.Context, method, path string, body []byte) (reply, error) {
+	defer context.AfterFunc(ctx, func() { c.abort(false) })()
+	a, err := c.send(ctx, method, path, body)
 	if err != nil && ctx.Err() != nil {
 		return a, ctx.Err()
 	}
 	return a, err
 }
 
-// connect dials one endpoint after the other if there is no connection.
-func (l *line) connect(ctx context.Context) error {
-	l.mu.Lock()
-	there := l.conn != nil && !l.broken
-	l.mu.Unlock()
-	if there {
+// connect does nothing if the connection is open. Otherwise it tries each endpoint in
+// turn.
+func (c *connection) connect(ctx context.Context) error {
+	c.mu.Lock()
+	connected := c.conn != nil && !c.broken
+	c.mu.Unlock()
+	if connected {
 		return ctx.Err()
 	}
-	l.close()
+	c.close()
 	var err error
-	for range l.store.setup.Endpoints {
-		endpoint := l.store.setup.Endpoints[l.number%len(l.store.setup.Endpoints)]
+	for range c.store.setup.Endpoints {
+		endpoint := c.store.setup.Endpoints[c.number%len(c.store.setup.Endpoints)]
 		var conn net.Conn
 		var host string
-		if conn, host, err = l.store.dial(ctx, endpoint); err != nil {
-			l.number++
+		if conn, host, err = c.store.dial(ctx, endpoint); err != nil {
+			c.number++
 			if ctx.Err() != nil { // skipping the others too would lead back to this endpoint
 				break
 			}
 			continue
 		}
-		l.mu.Lock()
-		l.conn, l.broken = conn, false
-		l.mu.Unlock()
-		l.host, l.answers = host, bufio.NewReader(conn)
-		if l.lost && l.tells {
-			l.store.Tell(driver.SessionResumed, host, "")
+		c.mu.Lock()
+		c.conn, c.broken = conn, false
+		c.mu.Unlock()
+		c.host, c.reader = host, bufio.NewReader(conn)
+		if c.lost && c.notifies {
+			c.store.Tell(driver.SessionResumed, host, "")
 		}
-		l.lost = false
-		return ctx.Err() // breakOff may have come before there was a connection
+		c.lost = false
+		return ctx.Err() // abort may have been called before the connection existed
 	}
 	return driver.Classed(driver.Unavailable, err)
 }
 
-// hangUp ends a connection that has failed.
-func (l *line) hangUp(err error) error {
-	if l.tells {
-		l.store.Tell(driver.SessionLost, l.host, "")
+// fail closes a failed connection and selects the next endpoint.
+func (c *connection) fail(err error) error {
+	if c.notifies {
+		c.store.Tell(driver.SessionLost, c.host, "")
 	}
-	l.close()
-	l.lost = true
-	l.number++
+	c.close()
+	c.lost = true
+	c.number++
 	return driver.Classed(driver.Unavailable, err)
 }
 
-// breakOff makes the request under way fail, from another goroutine.
-func (l *line) breakOff(bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.conn != nil {
-		l.conn.Close()
-		l.broken = true
+// abort makes the request in flight fail. Another goroutine may call it.
+func (c *connection) abort(bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.conn != nil {
+		c.conn.Close()
+		c.broken = true
 	}
 }
 
-func (l *line) close() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.conn != nil {
-		l.conn.Close()
-		l.conn = nil
+func (c *connection) close() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.conn != nil {
+		c.conn.Close()
+		c.conn = nil
 	}
 }
 
-// dial connects to an endpoint: host:port, which http:// or https:// may stand before.
+// dial connects to an endpoint of the form host:port, optionally prefixed with http:// or
+// https://.
 func (s *store) dial(ctx context.Context, endpoint string) (conn net.Conn, host string, err error) {
-	scheme, host, schemed := strings.Cut(strings.TrimRight(endpoint, "/"), "://")
-	if !schemed {
+	scheme, host, hasScheme := strings.Cut(strings.TrimRight(endpoint, "/"), "://")
+	if !hasScheme {
 		host = scheme
 	}
 	dialer := &net.Dialer{Timeout: s.setup.Timeout}

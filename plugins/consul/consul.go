@@ -1,4 +1,4 @@
-// Package consul is the driver of Consul's key-value store. Each node of a deployed
+// Package consul is the driver for Consul's key-value store. Each node of a deployed
 // cluster is an agent in server mode.
 package consul
 
@@ -23,21 +23,21 @@ const (
 
 	optionMultiplier = "raft-multiplier"
 
-	// mostSteps is how many steps a transaction may have. Each key takes two.
-	mostSteps = 64
+	// maxSteps is the maximum number of operations in a transaction. Each key needs two.
+	maxSteps = 64
 	// largestRequest is the default of kv_max_value_size and txn_max_req_len.
 	largestRequest = 512 << 10
 
-	// leastTTL is what servers ask of a session by default, and mostTTL always.
-	leastTTL = 10 * time.Second
-	mostTTL  = 24 * time.Hour
+	// minTTL is Consul's default minimum session TTL, and maxTTL its fixed maximum.
+	minTTL = 10 * time.Second
+	maxTTL = 24 * time.Hour
 )
 
-// valueWithin returns the largest value that fits a request, in which a transaction's values
-// are base64 inside JSON.
+// valueWithin returns the largest value that fits in a request of the given size.
+// Transactions encode values as base64 inside JSON.
 func valueWithin(request int) int { return request/4*3 - request/32 }
 
-// Driver returns the driver.
+// Driver returns the Consul driver.
 func Driver() driver.Driver { return consul{} }
 
 type consul struct{}
@@ -48,9 +48,9 @@ func (consul) Info() driver.Info {
 		Version: driverVersion,
 		Summary: "Consul's key-value store, on agents in server mode",
 		Options: append([]driver.Option{
-			{Name: "binary", Type: driver.Program, Help: "the program to deploy, by its path or its name on PATH; empty: consul"},
-			{Name: optionMultiplier, Type: driver.Int, Default: "1", Help: "seconds without a word of the leader after which a node calls an election, 1 to 10: 1 is what Consul recommends for production, 5 its default"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "20s", Help: "silence of a client after which its ephemeral keys vanish: twice the TTL of Consul's sessions"},
+			{Name: "binary", Type: driver.Program, Help: "Consul binary to deploy, as a path or a name on PATH; empty: consul"},
+			{Name: optionMultiplier, Type: driver.Int, Default: "1", Help: "Consul's raft_multiplier, 1 to 10: the election timeout in seconds; Consul recommends 1 for production and defaults to 5"},
+			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "20s", Help: "ephemeral keys expire this long after their client's last renewal; the Consul session TTL is half of this"},
 		}, driver.ExternalOptions(name)...),
 		Session: (*session)(nil),
 	}
@@ -59,7 +59,7 @@ func (consul) Info() driver.Info {
 func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
 		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1,
-		WatchCoalesces: true, LargestValue: valueWithin(largestRequest), LargestTransaction: mostSteps / 2,
+		WatchCoalesces: true, LargestValue: valueWithin(largestRequest), LargestTransaction: maxSteps / 2,
 	}
 	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(8500), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
 	if err != nil {
@@ -67,13 +67,13 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 	}
 	const least = 2 * time.Second
 	switch timeout := setup.Duration(driver.OptionSessionTimeout); {
-	case timeout < least, timeout > 2*mostTTL:
-		return g, fmt.Errorf("consul.session-timeout should be at least %v and at most %v", least, 2*mostTTL)
+	case timeout < least, timeout > 2*maxTTL:
+		return g, fmt.Errorf("consul.session-timeout should be at least %v and at most %v", least, 2*maxTTL)
 	case setup.Int(optionMultiplier) < 1 || setup.Int(optionMultiplier) > 10:
 		return g, errors.New("consul.raft-multiplier should be at least 1 and at most 10")
 	}
 	if setup.Reads == driver.Sequential {
-		g.Notes = append(g.Notes, "the leader answers reads without asking whether it still leads, and a new one may for a moment be behind what a session has read")
+		g.Notes = append(g.Notes, "the leader serves reads without confirming its leadership, so after a failover a session may briefly read older data than it has already seen")
 	}
 	if setup.External {
 		err = inspect(ctx, setup, &g)
@@ -95,44 +95,44 @@ func checkSchemes(setup driver.Setup) error {
 	return nil
 }
 
-// server returns the program to deploy.
+// server returns the Consul binary to deploy.
 func server(setup driver.Setup) (string, error) {
 	return setup.Installed(name, "binary", "install it from https://releases.hashicorp.com/consul or conda-forge", "consul")
 }
 
-// firstWithGRPCTLS is the first version that has the port grpc_tls, which those before
-// refuse in a configuration.
+// firstWithGRPCTLS is the first version with the port grpc_tls. Earlier versions reject a
+// configuration that sets it.
 const firstWithGRPCTLS = "v1.14.0"
 
-// versionOf asks a program for its version, such as v1.7.3.
+// versionOf runs a Consul binary to get its version, such as v1.7.3.
 func versionOf(ctx context.Context, binary string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
 	command := exec.CommandContext(ctx, binary, "version")
-	command.WaitDelay = time.Second // a child of it may hold its output open
+	command.WaitDelay = time.Second // a child process may keep the output pipe open
 	printed, err := command.Output()
 	if err != nil {
 		return "", fmt.Errorf("%s version: %w", binary, err)
 	}
 	version, _, _ := strings.Cut(strings.TrimPrefix(string(printed), "Consul "), "\n")
 	if !semver.IsValid(version) {
-		return "", fmt.Errorf("%s version prints no version of Consul: name its program with the option consul.binary", binary)
+		return "", fmt.Errorf("%s version did not print a Consul version: set the option consul.binary to a Consul binary", binary)
 	}
 	return version, nil
 }
 
-// The ports of a node.
+// Indexes of a node's ports in driver.Place.
 const (
 	portHTTP = iota
 	portServer
 	portGossip
-	portsOfNode
+	portsPerNode
 )
 
-func (consul) Ports(context.Context, driver.Setup) (int, error) { return portsOfNode, nil }
+func (consul) Ports(context.Context, driver.Setup) (int, error) { return portsPerNode, nil }
 
-// Provision writes a configuration for each node. docs/stores/consul.md says why each
-// setting is as it is.
+// Provision returns the configuration of each node. docs/stores/consul.md explains the
+// settings.
 func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	binary, err := server(setup)
 	if err != nil {
@@ -153,7 +153,7 @@ func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver
 			"serf_wan": -1, "dns": -1, "grpc": -1,
 		}
 		if semver.Compare(version, firstWithGRPCTLS) >= 0 {
-			ports["grpc_tls"] = -1 // else all nodes take 8503
+			ports["grpc_tls"] = -1 // otherwise every node would bind port 8503
 		}
 		config, err := json.MarshalIndent(map[string]any{
 			"server":               true,
@@ -167,7 +167,7 @@ func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver
 			"retry_interval":       "200ms",
 			"performance":          map[string]int{"raft_multiplier": setup.Int(optionMultiplier)},
 			"autopilot":            map[string]bool{"cleanup_dead_servers": false},
-			"session_ttl_min":      min(leastTTL, ttl(setup)).String(),
+			"session_ttl_min":      min(minTTL, ttl(setup)).String(),
 			"limits":               map[string]int{"http_max_conns_per_client": 0},
 			"connect":              map[string]bool{"enabled": false},
 			"disable_host_node_id": true,
@@ -183,7 +183,7 @@ func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver
 			Endpoint: place.Address(portHTTP),
 			Command:  []string{binary, "agent", "-config-file=consul.json"},
 			Files:    map[string]string{"consul.json": string(config)},
-			Ready:    driver.Probe{Address: api + "/v1/status/leader", Expect: ":"}, // of its address
+			Ready:    driver.Probe{Address: api + "/v1/status/leader", Expect: ":"}, // the leader's address contains a colon
 			Leads:    driver.Probe{Address: api + "/v1/agent/self", Field: "Stats.consul.leader", Expect: "true"},
 		})
 	}

@@ -16,36 +16,36 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain lets the test's own binary serve disks that lose power.
+// TestMain lets the test binary serve the simulated disks of the power-loss tests.
 func TestMain(m *testing.M) {
 	drivertest.Commands(Driver())
 	goleak.VerifyTestMain(m)
 }
 
-// soon has servers give up a session sooner than by default.
-var soon = map[string]string{driver.OptionSessionTimeout: "4s"}
+// shortSession makes sessions expire sooner than by default.
+var shortSession = map[string]string{driver.OptionSessionTimeout: "4s"}
 
 func TestConformance(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	drivertest.Run(t, Driver(), driver.Setup{Options: soon})
+	drivertest.Run(t, Driver(), driver.Setup{Options: shortSession})
 }
 
 func TestConformanceOfStaleReads(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Reads: driver.Stale, Options: soon}, drivertest.EveryRead...)
+	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Reads: driver.Stale, Options: shortSession}, drivertest.EveryRead...)
 }
 
-// TestNothingIsLostWithTheLeader kills the leader, whose sessions go on at another node
-// with their ephemeral keys, waits and watches, and finds what was acknowledged.
-func TestNothingIsLostWithTheLeader(t *testing.T) {
+// Sessions connected to the killed leader must fail over and keep their ephemeral keys and
+// watches. No acknowledged write may be lost.
+func TestSessionSurvivesLeaderFailure(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	const before, after = 20, 20
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: soon})
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: shortSession})
 	opened, err := Driver().Open(t.Context(), deployed.Setup)
 	if err != nil {
 		t.Fatal(err)
@@ -85,7 +85,7 @@ func TestNothingIsLostWithTheLeader(t *testing.T) {
 		}
 		for deadline := time.Now().Add(time.Minute); ; time.Sleep(driver.ReconnectPause) {
 			err := s.Create(t.Context(), fmt.Appendf(nil, "/k/%d", n), nil)
-			if err == nil || n >= before && errors.Is(err, driver.ErrExists) { // after an answer that was lost
+			if err == nil || n >= before && errors.Is(err, driver.ErrExists) { // an earlier attempt succeeded, but its reply was lost
 				break
 			}
 			if n < before || time.Now().After(deadline) {
@@ -95,28 +95,28 @@ func TestNothingIsLostWithTheLeader(t *testing.T) {
 	}
 	keys, err := s.List(t.Context(), []byte("/k/"))
 	if len(keys) != before+after {
-		t.Errorf("%d of %d keys are there: %v", len(keys), before+after, err)
+		t.Errorf("found %d of %d keys: %v", len(keys), before+after, err)
 	}
 	for range keys {
 		select {
 		case <-events:
 		case <-time.After(time.Minute):
-			t.Fatal("the watch does not go on")
+			t.Fatal("the watch did not resume")
 		}
 	}
 	time.Sleep(s.store.setup.Duration(driver.OptionSessionTimeout))
 	if _, err := s.Get(t.Context(), []byte("/mine")); err != nil {
-		t.Errorf("the ephemeral key of a session whose node is lost: %v", err)
+		t.Errorf("get ephemeral key after failover: %v", err)
 	}
 	if lost := <-incidents; lost.Kind != driver.SessionLost || lost.Node != deployed.Endpoints()[at] {
 		t.Errorf("incident %+v, want the loss of %s", lost, leader)
 	}
 	if resumed := <-incidents; resumed.Kind != driver.SessionResumed || resumed.Node == deployed.Endpoints()[at] {
-		t.Errorf("incident %+v, want that it goes on at another node", resumed)
+		t.Errorf("incident %+v, want the session to resume on another node", resumed)
 	}
 }
 
-func TestWaitsOutliveANode(t *testing.T) {
+func TestAwaitSurvivesFailover(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3})
@@ -136,7 +136,7 @@ func TestWaitsOutliveANode(t *testing.T) {
 	})
 }
 
-// TestManySessions: servers take 200 connections of one address by default.
+// By default, Consul accepts only 200 connections from one address.
 func TestManySessions(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
@@ -166,7 +166,7 @@ func TestGuarantees(t *testing.T) {
 		want    string
 	}{
 		{1, driver.Linearizable, nil, "writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread"},
-		{3, driver.Sequential, nil, "sequential reads, 1 connection a thread; the leader answers reads without asking whether it still leads"},
+		{3, driver.Sequential, nil, "sequential reads, 1 connection a thread; the leader serves reads without confirming its leadership"},
 		{3, driver.Stale, nil, "writes acknowledged after fsync on a majority, stale reads"},
 		{2, driver.Linearizable, nil, "consul runs on 1, 3, 5 or 7 nodes, not 2"},
 		{1, driver.Linearizable, map[string]string{"session-timeout": "1s"}, "consul.session-timeout should be at least 2s and at most 48h0m0s"},
@@ -179,12 +179,12 @@ func TestGuarantees(t *testing.T) {
 			t.Fatal(err)
 		}
 		g, err := Driver().Guarantees(t.Context(), setup)
-		said := g.Of(setup).String()
+		got := g.Of(setup).String()
 		if err != nil {
-			said = err.Error()
+			got = err.Error()
 		}
-		if !strings.Contains(said, p.want) {
-			t.Errorf("%d nodes, %s reads, %v:\n%s\nwant %s", p.nodes, p.reads, p.options, said, p.want)
+		if !strings.Contains(got, p.want) {
+			t.Errorf("%d nodes, %s reads, %v:\n%s\nwant %s", p.nodes, p.reads, p.options, got, p.want)
 		}
 	}
 }

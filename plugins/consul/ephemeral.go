@@ -11,22 +11,22 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// lease is a session of Consul's, which ephemeral keys hang on. One of ours that has
-// none needs no lease.
+// lease is the Consul session that owns a driver session's ephemeral keys. It is created
+// on first use.
 type lease struct {
 	session *session
 
-	mu   sync.Mutex
-	id   string // empty: there is none
-	kept sync.WaitGroup
+	mu       sync.Mutex
+	id       string // empty if no Consul session exists
+	renewing sync.WaitGroup
 }
 
-// ttl is what Consul is asked for: it gives a session up after twice that time.
+// ttl returns the TTL to request. Consul expires a session after twice its TTL.
 func ttl(setup driver.Setup) time.Duration { return setup.Duration(driver.OptionSessionTimeout) / 2 }
 
-// CreateEphemeral creates a key that vanishes with the session's lease.
+// CreateEphemeral creates a key that is deleted when the session's lease ends.
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
-	id, err := s.lease.hold(ctx)
+	id, err := s.lease.acquire(ctx)
 	if err != nil {
 		return err
 	}
@@ -34,54 +34,54 @@ func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error 
 	return err
 }
 
-// locked writes a key that a lease holds.
+// locked returns a step that writes a key and attaches it to a lease.
 func locked(key, value []byte, lease string) step {
 	write := set(key, value)
 	write.Verb, write.Session = "lock", lease
 	return write
 }
 
-// hold returns the lease, which it takes first if there is none.
-func (l *lease) hold(ctx context.Context) (string, error) {
+// acquire returns the lease ID, creating the lease first if there is none.
+func (l *lease) acquire(ctx context.Context) (string, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.id != "" {
 		return l.id, nil
 	}
 	s := l.session
-	// Without checks of nodes it outlives the agent that it was taken from.
+	// Without node checks, the Consul session outlives the agent that created it.
 	request := fmt.Appendf(nil, `{"TTL": %q, "Behavior": "delete", "LockDelay": "0s", "NodeChecks": []}`, ttl(s.store.setup))
-	a, err := s.ask(ctx, http.MethodPut, "/v1/session/create", request)
+	a, err := s.send(ctx, http.MethodPut, "/v1/session/create", request)
 	if err != nil {
 		return "", err
 	}
-	var taken struct{ ID string }
-	if err := json.Unmarshal(a.body, &taken); err != nil {
+	var created struct{ ID string }
+	if err := json.Unmarshal(a.body, &created); err != nil {
 		return "", err
 	}
-	l.id = taken.ID
-	signs := line{store: s.store, number: s.line.number}
-	l.kept.Go(func() { l.keep(taken.ID, &signs) })
-	return taken.ID, nil
+	l.id = created.ID
+	renewals := connection{store: s.store, number: s.connection.number}
+	l.renewing.Go(func() { l.keep(created.ID, &renewals) })
+	return created.ID, nil
 }
 
-// keep gives signs of life until the session ends, or the lease has expired. They have
-// a connection of their own, so that an operation does not wait for them.
-func (l *lease) keep(id string, signs *line) {
+// keep renews the lease until the session ends or the lease expires. Renewals use a
+// separate connection, so that they do not delay operations.
+func (l *lease) keep(id string, renewals *connection) {
 	s := l.session
-	defer signs.close()
+	defer renewals.close()
 	every := ttl(s.store.setup) / 2
 	next := time.NewTimer(every)
 	defer next.Stop()
 	for {
 		select {
-		case <-s.living.Done():
+		case <-s.lifetime.Done():
 			return
 		case <-next.C:
 		}
-		// A silent node must leave enough time to renew at another one.
-		ctx, cancel := context.WithTimeout(s.living, every)
-		a, err := signs.askUntil(ctx, http.MethodPut, "/v1/session/renew/"+id, nil)
+		// If a node does not respond, enough time must remain to renew on another node.
+		ctx, cancel := context.WithTimeout(s.lifetime, every)
+		a, err := renewals.sendContext(ctx, http.MethodPut, "/v1/session/renew/"+id, nil)
 		cancel()
 		if err == nil {
 			next.Reset(every)
@@ -92,19 +92,19 @@ func (l *lease) keep(id string, signs *line) {
 			l.mu.Lock()
 			l.id = ""
 			l.mu.Unlock()
-			s.store.Tell(driver.SessionExpired, signs.host, "")
+			s.store.Tell(driver.SessionExpired, renewals.host, "")
 			return
 		}
 	}
 }
 
-// destroy gives the lease back, and with it its keys.
+// destroy destroys the lease, which deletes its keys.
 func (l *lease) destroy() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.id == "" {
 		return nil
 	}
-	_, err := l.session.ask(context.Background(), http.MethodPut, "/v1/session/destroy/"+l.id, nil)
+	_, err := l.session.send(context.Background(), http.MethodPut, "/v1/session/destroy/"+l.id, nil)
 	return err
 }

@@ -13,10 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// token is that of the cluster's management.
+// token is the cluster's ACL management token.
 const token = "5a4f0b1e-6f0a-4f39-9d8c-2d4f5c0f7a11"
 
-// protected deploys agents that speak TLS alone, and answer nobody without a token.
+// protected returns a driver whose agents require TLS and an ACL token.
 func protected(files drivertest.Certificates) drivertest.Provisioned {
 	return drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
@@ -43,7 +43,7 @@ func protected(files drivertest.Certificates) drivertest.Provisioned {
 	}}
 }
 
-func TestAProtectedCluster(t *testing.T) {
+func TestTLSAndACLs(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
@@ -79,7 +79,7 @@ func TestAProtectedCluster(t *testing.T) {
 	setup := with(files, token)
 	setup.Endpoints = []string{"https://" + setup.Endpoints[0] + "/"}
 	if g, err := Driver().Guarantees(t.Context(), setup); err != nil || g.Durability != driver.DurableFsync {
-		t.Errorf("the agent is a server that keeps its log on disk, and %+v is declared: %v", g, err)
+		t.Errorf("guarantees = %+v, %v; want fsync durability", g, err)
 	}
 	store, err := Driver().Open(t.Context(), setup)
 	if err != nil {
@@ -103,13 +103,13 @@ func TestAProtectedCluster(t *testing.T) {
 		t.Error(err)
 	}
 	if keys, err := s.List(t.Context(), []byte("/")); err != nil || len(keys) > 0 {
-		t.Errorf("clean has left %v: %v", keys, err)
+		t.Errorf("keys left after clean: %v, %v", keys, err)
 	}
 	t.Run("least privilege", func(t *testing.T) { leastPrivilege(t, setup) })
 }
 
-// TestAnAgentInDevelopmentMode has its log in memory, and says so.
-func TestAnAgentInDevelopmentMode(t *testing.T) {
+// In development mode an agent keeps its log in memory, and the guarantees must say so.
+func TestDevModeIsNotDurable(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	dev := drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
@@ -124,6 +124,6 @@ func TestAnAgentInDevelopmentMode(t *testing.T) {
 	setup := drivertest.Deploy(t, dev, driver.Setup{}).Setup
 	setup.External = true
 	if g, err := Driver().Guarantees(t.Context(), setup); err != nil || g.Durability != driver.DurableMemory {
-		t.Errorf("%+v is declared: %v", g, err)
+		t.Errorf("guarantees = %+v, %v; want memory durability", g, err)
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"github.com/benchctl/benchctl/internal/enginetest"
 )
 
-// TestSessionsLeaveASilentEndpoint reaches one agent by two endpoints, and silences the first.
-func TestSessionsLeaveASilentEndpoint(t *testing.T) {
+// The test reaches one agent through two endpoints, and makes the first unresponsive.
+func TestSessionFailsOverFromUnresponsiveEndpoint(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 2 * time.Second, Options: soon}).Setup
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 2 * time.Second, Options: shortSession}).Setup
 	proxy, silence := enginetest.Proxy(t, setup.Endpoints[0])
 	setup.Endpoints = []string{proxy, setup.Endpoints[0]}
 	store, err := Driver().Open(t.Context(), setup)
@@ -48,7 +48,7 @@ func TestSessionsLeaveASilentEndpoint(t *testing.T) {
 			t.Errorf("%+v", event)
 		}
 	case <-time.After(time.Minute):
-		t.Fatal("the watch stays with the silent endpoint")
+		t.Fatal("the watch did not fail over from the unresponsive endpoint")
 	}
 	<-expired
 	if _, err := s.Get(t.Context(), []byte("/mine")); err != nil {

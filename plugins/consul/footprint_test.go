@@ -26,11 +26,11 @@ func leastPrivilege(t *testing.T, admin driver.Setup) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := line{store: s}
+	l := connection{store: s}
 	defer l.close()
-	ask := func(method, path, body string) []byte {
+	send := func(method, path, body string) []byte {
 		t.Helper()
-		a, err := l.ask(t.Context(), method, path, []byte(body))
+		a, err := l.send(t.Context(), method, path, []byte(body))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -38,9 +38,9 @@ func leastPrivilege(t *testing.T, admin driver.Setup) {
 	}
 	with := func(policy, rules string) driver.Setup {
 		t.Helper()
-		ask(http.MethodPut, "/v1/acl/policy", fmt.Sprintf(`{"Name": %q, "Rules": %q}`, policy, rules))
+		send(http.MethodPut, "/v1/acl/policy", fmt.Sprintf(`{"Name": %q, "Rules": %q}`, policy, rules))
 		var made struct{ SecretID string }
-		if err := json.Unmarshal(ask(http.MethodPut, "/v1/acl/token", fmt.Sprintf(`{"Policies": [{"Name": %q}]}`, policy)), &made); err != nil {
+		if err := json.Unmarshal(send(http.MethodPut, "/v1/acl/token", fmt.Sprintf(`{"Policies": [{"Name": %q}]}`, policy)), &made); err != nil {
 			t.Fatal(err)
 		}
 		setup := admin
@@ -55,11 +55,11 @@ func leastPrivilege(t *testing.T, admin driver.Setup) {
 	full := with("full", keys+"\n"+`session_prefix "" { policy = "write" }`)
 	keysOnly, reader := with("keys", keys), with("read", `key_prefix "" { policy = "read" }`)
 	for _, key := range []string{"team/other", "team/bench-2/a", "team/bench/kept"} {
-		ask(http.MethodPut, "/v1/kv/"+key, "foreign")
+		send(http.MethodPut, "/v1/kv/"+key, "foreign")
 	}
 	state := func() (all string) {
 		for _, path := range []string{"/v1/kv/?recurse", "/v1/session/list", "/v1/acl/policies", "/v1/operator/autopilot/configuration"} {
-			all += string(ask(http.MethodGet, path, "")) + "\n"
+			all += string(send(http.MethodGet, path, "")) + "\n"
 		}
 		return all
 	}
@@ -99,9 +99,9 @@ func TestUnusableEndpoints(t *testing.T) {
 		t.Fatal(err)
 	}
 	for endpoint, want := range map[string]string{
-		web.URL:                                   "does not answer as Consul does",
-		answering("-ERR unknown command\r\n"):     "does not answer as Consul does",
-		answering(""):                             "without an HTTP answer",
+		web.URL:                                   "does not speak Consul's HTTP API",
+		answering("-ERR unknown command\r\n"):     "does not speak Consul's HTTP API",
+		answering(""):                             "without an HTTP response",
 		secure.Listener.Addr().String():           "consul.tls-ca",
 		"https://" + web.Listener.Addr().String(): "consul.tls-ca",
 		"nats://" + web.Listener.Addr().String():  "has the scheme nats",

@@ -18,21 +18,24 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// knockWithin is how long an agent has to answer before the next one is asked.
-const knockWithin = 3 * time.Second
+// readyTimeout is how long an agent has to respond before the next one is tried.
+const readyTimeout = 3 * time.Second
 
-// errHungUp is what servers of most other protocols do with an HTTP request. So does a
-// proxy in front of an agent that is down, so it rules a cluster out only if all endpoints do.
-var errHungUp = errors.New("it closes the connection without an HTTP answer: name the HTTP port of a Consul agent")
+// errConnectionClosed is how most non-HTTP servers react to an HTTP request. A proxy in
+// front of a stopped agent does the same, so the error is final only if every endpoint
+// returns it.
+var errConnectionClosed = errors.New("the server closed the connection without an HTTP response: use the HTTP port of a Consul agent")
 
-// probePath is below the root, and is never written: no key has a tilde.
+// probePath returns the URL path of a key below the root that is never written. Workload
+// keys contain no tilde.
 func (s *store) probePath() string { return "/v1/kv" + s.setup.Root() + "/~probe" }
 
-// knock finds an endpoint that serves, and makes it the first one for single requests.
-func (s *store) knock(ctx context.Context) error {
+// checkReady finds a ready endpoint and records it as the first choice for one-off
+// requests.
+func (s *store) checkReady(ctx context.Context) error {
 	errs := make([]error, len(s.setup.Endpoints))
 	for i := range errs {
-		if errs[i] = s.knockAt(ctx, i); errs[i] == nil {
+		if errs[i] = s.checkEndpoint(ctx, i); errs[i] == nil {
 			s.first = i
 			return nil
 		}
@@ -40,9 +43,10 @@ func (s *store) knock(ctx context.Context) error {
 	return cmp.Or(s.unusable(errs), errs[0])
 }
 
-// knockAt checks that an endpoint is a Consul agent that knows a leader and lets us read.
-func (s *store) knockAt(ctx context.Context, number int) error {
-	ctx, cancel := context.WithTimeout(ctx, knockWithin)
+// checkEndpoint checks that an endpoint is a Consul agent that has a leader and permits
+// reads.
+func (s *store) checkEndpoint(ctx context.Context, number int) error {
+	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
 	a, err := s.only(number).once(ctx, http.MethodGet, s.probePath()+"?consistent")
 	var classed *driver.Error
@@ -55,9 +59,9 @@ func (s *store) knockAt(ctx context.Context, number int) error {
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "), strings.Contains(text, "HTTPS server"):
 		err = driver.Refused(fmt.Errorf("%w: see the options consul.tls-ca, consul.tls-cert and consul.tls-key", err))
 	case strings.Contains(text, "malformed HTTP"), err == nil && a.index == 0, a.status != 0 && classed != nil && classed.Class == driver.Other:
-		err = driver.Refused(errors.New("it does not answer as Consul does: name the HTTP port of a Consul agent"))
+		err = driver.Refused(errors.New("the server does not speak Consul's HTTP API: use the HTTP port of a Consul agent"))
 	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET):
-		err = errHungUp
+		err = errConnectionClosed
 	case err == nil:
 		return nil
 	}
@@ -67,25 +71,26 @@ func (s *store) knockAt(ctx context.Context, number int) error {
 	return err
 }
 
-// unusable returns the reason why waiting for the endpoints is of no use, if there is one.
+// unusable returns an error if the endpoints' errors show that waiting longer cannot help.
 func (s *store) unusable(errs []error) error {
 	if i := slices.IndexFunc(errs, driver.IsRefused); i >= 0 {
 		return errs[i]
 	}
-	if s.setup.External && len(errs) > 0 && !slices.ContainsFunc(errs, func(err error) bool { return !errors.Is(err, errHungUp) }) {
+	if s.setup.External && len(errs) > 0 && !slices.ContainsFunc(errs, func(err error) bool { return !errors.Is(err, errConnectionClosed) }) {
 		return driver.Refused(errs[0])
 	}
 	return nil
 }
 
-// only returns the store as it is seen through one endpoint.
+// only returns a copy of the store that uses a single endpoint.
 func (s *store) only(number int) *store {
 	setup := s.setup
 	setup.Endpoints = setup.Endpoints[number : number+1]
 	return &store{setup: setup, tls: s.tls, token: s.token, reads: s.reads}
 }
 
-// inspect adjusts the guarantees to an external cluster, or rejects it. It changes nothing.
+// inspect adjusts the guarantees to an external cluster, or rejects the cluster. It does
+// not modify the cluster.
 func inspect(ctx context.Context, setup driver.Setup, g *driver.Guarantees) error {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
@@ -97,7 +102,7 @@ func inspect(ctx context.Context, setup driver.Setup, g *driver.Guarantees) erro
 	var asking sync.WaitGroup
 	for i := range errs {
 		asking.Go(func() {
-			if errs[i] = s.knockAt(ctx, i); errs[i] == nil {
+			if errs[i] = s.checkEndpoint(ctx, i); errs[i] == nil {
 				errs[i] = s.only(i).get(ctx, "/v1/status/peers", &voters[i])
 			}
 		})
@@ -107,7 +112,7 @@ func inspect(ctx context.Context, setup driver.Setup, g *driver.Guarantees) erro
 		return err
 	}
 	first := slices.Index(errs, nil)
-	if first < 0 { // Open waits for the agents, and reports them if they stay away
+	if first < 0 { // Open waits for the agents, and fails if they stay unreachable
 		unknown(g, cmp.Or(errs...))
 		return nil
 	}
@@ -129,10 +134,10 @@ func inspect(ctx context.Context, setup driver.Setup, g *driver.Guarantees) erro
 
 func unknown(g *driver.Guarantees, why error) {
 	g.Durability = driver.NotKnown
-	g.Notes = append(g.Notes, fmt.Sprintf("whether the servers keep their log on disk is not known: %v", why))
+	g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers keep their log on disk: %v", why))
 }
 
-// mayWrite sends a write whose condition cannot hold.
+// mayWrite checks for write permission with a write whose condition is never true.
 func (s *store) mayWrite(ctx context.Context) error {
 	a, err := s.once(ctx, http.MethodPut, s.probePath()+"?cas=1")
 	if a.status == http.StatusForbidden {
@@ -141,21 +146,22 @@ func (s *store) mayWrite(ctx context.Context) error {
 	return err
 }
 
-// ttlRange finds session_ttl_min in the rejection of a session's TTL.
+// ttlRange extracts session_ttl_min from the error for an invalid session TTL.
 var ttlRange = regexp.MustCompile(`must be between \[([^=]+)=`)
 
-// checkSessions asks for a session with a TTL that no server grants. The rejection shows
-// whether the token may create sessions, and the shortest TTL, without agent:read.
+// checkSessions requests a session with a TTL that no server grants. The error shows
+// whether the token may create sessions and what the minimum TTL is, without needing
+// agent:read.
 func (s *store) checkSessions(ctx context.Context, g *driver.Guarantees) error {
-	l := line{store: s}
+	l := connection{store: s}
 	defer l.close()
-	a, _ := l.askUntil(ctx, http.MethodPut, "/v1/session/create", fmt.Appendf(nil, `{"TTL": %q}`, 2*mostTTL))
+	a, _ := l.sendContext(ctx, http.MethodPut, "/v1/session/create", fmt.Appendf(nil, `{"TTL": %q}`, 2*maxTTL))
 	if a.status == http.StatusForbidden {
 		g.Lacks = append(g.Lacks, driver.CapabilityCreateEphemeral, driver.CapabilityEphemeralSequential, driver.CapabilityAbandon)
-		g.Notes = append(g.Notes, "no ephemeral keys: the token lacks session:write")
+		g.Notes = append(g.Notes, "no ephemeral keys: the token does not have session:write")
 		return nil
 	}
-	least := leastTTL
+	least := minTTL
 	if found := ttlRange.FindSubmatch(a.body); found != nil {
 		if granted, err := time.ParseDuration(string(found[1])); err == nil {
 			least = granted
@@ -167,8 +173,8 @@ func (s *store) checkSessions(ctx context.Context, g *driver.Guarantees) error {
 	return nil
 }
 
-// readSettings declares what an agent reports of its configuration. A server's log is always
-// synced, except in development mode, where it is in memory.
+// readSettings adjusts the guarantees to the configuration that an agent reports. A server
+// always fsyncs its log, except in development mode, where the log is in memory.
 func (s *store) readSettings(ctx context.Context, g *driver.Guarantees, voters int) {
 	var found agent
 	if err := s.get(ctx, agentPath, &found); err != nil {
@@ -183,7 +189,7 @@ func (s *store) readSettings(ctx context.Context, g *driver.Guarantees, voters i
 	}
 	switch {
 	case !config.ServerMode:
-		unknown(g, errors.New("the agent is a client of them"))
+		unknown(g, errors.New("the agent runs in client mode"))
 	case config.DevMode:
 		g.Durability = driver.DurableMemory
 	case voters > 1 && config.ConsulRaftHeartbeatTimeout != "":
@@ -191,10 +197,10 @@ func (s *store) readSettings(ctx context.Context, g *driver.Guarantees, voters i
 	}
 }
 
-// agentPath needs the permission agent:read, which a run can do without.
+// agentPath requires the agent:read permission, which is optional for a run.
 const agentPath = "/v1/agent/self"
 
-// agent is what an agent says of itself.
+// agent holds the fields that the driver reads from agentPath.
 type agent struct {
 	Config      struct{ Version string }
 	DebugConfig struct {

@@ -16,31 +16,32 @@ func (s *store) counterOf(prefix []byte) string {
 	return s.setup.Root() + "/~sequences" + strings.TrimPrefix(string(prefix), s.setup.Root())
 }
 
-// CreateSequential numbers a key that lasts.
+// CreateSequential creates a persistent sequential key.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	return s.number(ctx, prefix, func(key []byte) step { return set(key, value) })
+	return s.createSequential(ctx, prefix, func(key []byte) step { return set(key, value) })
 }
 
-// CreateEphemeralSequential numbers a key that vanishes with the session's lease.
+// CreateEphemeralSequential creates a sequential key that is deleted when the session's
+// lease ends.
 func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	id, err := s.lease.hold(ctx)
+	id, err := s.lease.acquire(ctx)
 	if err != nil {
 		return "", err
 	}
-	return s.number(ctx, prefix, func(key []byte) step { return locked(key, value, id) })
+	return s.createSequential(ctx, prefix, func(key []byte) step { return locked(key, value, id) })
 }
 
-// number numbers keys with the version of a counter beside them: key and counter are
-// written in one transaction, on condition that nobody has counted since. Whoever loses
-// reads the counter and tries again.
-func (s *session) number(ctx context.Context, prefix []byte, write func(key []byte) step) (string, error) {
+// createSequential uses the version of a counter key as the sequence number. It writes the
+// new key and the counter in one transaction, conditional on that version. On a conflict,
+// it reads the counter and retries.
+func (s *session) createSequential(ctx context.Context, prefix []byte, write func(key []byte) step) (string, error) {
 	counter := []byte(s.store.counterOf(prefix))
 	var key []byte
 	err := s.do(ctx, func(ctx context.Context) error {
-		seen, known := s.numbered[string(prefix)]
+		seen, known := s.sequences[string(prefix)]
 		for {
 			if !known {
-				a, err := s.line.ask(ctx, http.MethodGet, "/v1/kv"+string(counter)+"?raw", nil)
+				a, err := s.connection.send(ctx, http.MethodGet, "/v1/kv"+string(counter)+"?raw", nil)
 				if err != nil {
 					return err
 				}
@@ -56,7 +57,7 @@ func (s *session) number(ctx context.Context, prefix []byte, write func(key []by
 				known = false
 				continue
 			}
-			s.numbered[string(prefix)] = counted
+			s.sequences[string(prefix)] = counted
 			return err
 		}
 	})

@@ -12,32 +12,31 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session is one connection to an agent, with another one for waits and one for signs
-// of life where it needs them.
+// session is one connection to an agent. Waits and lease renewals each open another
+// connection when needed.
 type session struct {
-	store *store
-	line  line
-	guard *driver.Guard
-	waits line
-	lease lease
+	store      *store
+	connection connection
+	guard      *driver.Guard
+	waits      connection
+	lease      lease
 
-	numbered map[string]uint64 // the last versions seen of counters, by prefix
+	sequences map[string]uint64 // last known version of each prefix's sequence counter
 
-	closing sync.Once
-	living  context.Context // ends with the session
-	leave   context.CancelFunc
+	closing  sync.Once
+	lifetime context.Context // cancelled when the session ends
+	leave    context.CancelFunc
 }
 
 func newSession(s *store, number int) *session {
-	opened := &session{store: s, line: line{store: s, number: number, tells: true}, waits: line{store: s, number: number}, numbered: map[string]uint64{}}
-	opened.guard = driver.NewGuard(s.setup.Timeout, opened.line.breakOff)
+	opened := &session{store: s, connection: connection{store: s, number: number, notifies: true}, waits: connection{store: s, number: number}, sequences: map[string]uint64{}}
+	opened.guard = driver.NewGuard(s.setup.Timeout, opened.connection.abort)
 	opened.lease.session = opened
-	opened.living, opened.leave = context.WithCancel(context.Background())
+	opened.lifetime, opened.leave = context.WithCancel(context.Background())
 	return opened
 }
 
-// do executes an operation, whatever number of requests it takes, within the time that
-// an operation has.
+// do executes an operation under one operation timeout, however many requests it makes.
 func (s *session) do(ctx context.Context, operation func(context.Context) error) error {
 	err := operation(s.guard.Begin(ctx))
 	if over := s.guard.End(); err != nil && over != nil {
@@ -46,27 +45,27 @@ func (s *session) do(ctx context.Context, operation func(context.Context) error)
 	return err
 }
 
-// ask executes an operation of one request.
-func (s *session) ask(ctx context.Context, method, path string, body []byte) (a answer, err error) {
+// send executes an operation that consists of one request.
+func (s *session) send(ctx context.Context, method, path string, body []byte) (a reply, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
-		a, err = s.line.ask(ctx, method, path, body)
+		a, err = s.connection.send(ctx, method, path, body)
 		return err
 	})
 	return a, err
 }
 
-// mark is a number of its own for each write, which is kept in the flags of the key: a
-// write that changes nothing of a key is none to Consul, so that its version stays and
-// no watch tells it. Consul reads numbers of JSON as floating-point ones.
-func mark() uint64 { return rand.Uint64N(1 << 53) }
+// nonce returns a random number to store in a key's flags. Consul ignores a write that
+// changes nothing: the version would stay the same and no watch would fire. The number is
+// below 2^53 because Consul parses JSON numbers as floats.
+func nonce() uint64 { return rand.Uint64N(1 << 53) }
 
-// write sends a value to a key, and reports whether it was written.
+// write puts a value under an optional condition, and reports whether it was written.
 func (s *session) write(ctx context.Context, key, value []byte, condition string) (bool, error) {
-	a, err := s.ask(ctx, http.MethodPut, "/v1/kv"+string(key)+"?flags="+strconv.FormatUint(mark(), 10)+condition, value)
+	a, err := s.send(ctx, http.MethodPut, "/v1/kv"+string(key)+"?flags="+strconv.FormatUint(nonce(), 10)+condition, value)
 	return !bytes.HasPrefix(a.body, []byte("false")), err
 }
 
-// Create writes on condition that the key has no version.
+// Create writes a key if it does not exist.
 func (s *session) Create(ctx context.Context, key, value []byte) error {
 	written, err := s.write(ctx, key, value, "&cas=0")
 	if err == nil && !written {
@@ -75,33 +74,33 @@ func (s *session) Create(ctx context.Context, key, value []byte) error {
 	return err
 }
 
-// Put writes without a condition.
+// Put writes a key unconditionally.
 func (s *session) Put(ctx context.Context, key, value []byte) error {
 	_, err := s.write(ctx, key, value, "")
 	return err
 }
 
-// Get reads a key as the setup's reads do.
+// Get reads a key with the setup's read consistency.
 func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 	value, _, err := s.GetVersion(ctx, key)
 	return value, err
 }
 
-// GetVersion returns the index of the key's last change as its version.
+// GetVersion returns the key's value, and its modify index as the version.
 func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
-	a, err := s.ask(ctx, http.MethodGet, "/v1/kv"+string(key)+"?raw&"+s.store.reads, nil)
+	a, err := s.send(ctx, http.MethodGet, "/v1/kv"+string(key)+"?raw&"+s.store.reads, nil)
 	switch {
 	case err != nil:
 		return nil, 0, err
 	case a.status == http.StatusNotFound:
 		return nil, 0, driver.ErrNotFound
 	}
-	return a.body, int64(a.index), nil //nolint:gosec // it counts writes
+	return a.body, int64(a.index), nil //nolint:gosec // a Raft index fits in 63 bits
 }
 
-// List asks for keys without their values.
+// List returns the keys below prefix, without fetching their values.
 func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err error) {
-	a, err := s.ask(ctx, http.MethodGet, "/v1/kv"+string(prefix)+"?keys&"+s.store.reads, nil)
+	a, err := s.send(ctx, http.MethodGet, "/v1/kv"+string(prefix)+"?keys&"+s.store.reads, nil)
 	if err != nil || a.status == http.StatusNotFound {
 		return nil, err
 	}
@@ -112,29 +111,29 @@ func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err e
 	return keys, err
 }
 
-// Set writes if the key is there.
+// Set writes a key if it exists.
 func (s *session) Set(ctx context.Context, key, value []byte) error {
 	_, err := s.commit(ctx, present(key), set(key, value))
 	return err
 }
 
-// Delete removes the key if it is there.
+// Delete deletes a key if it exists.
 func (s *session) Delete(ctx context.Context, key []byte) error {
 	_, err := s.commit(ctx, present(key), step{Verb: "delete", Key: nameOf(key)})
 	return err
 }
 
-// CompareAndSet writes if the key is there, and has its version still.
+// CompareAndSet writes a key if it exists and still has the given version.
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (int64, error) {
 	write := set(key, value)
-	write.Verb, write.Index = "cas", uint64(version) //nolint:gosec // one of ours
+	write.Verb, write.Index = "cas", uint64(version) //nolint:gosec // versions come from GetVersion and are not negative
 	written, err := s.commit(ctx, present(key), write)
-	return int64(written), err //nolint:gosec // it counts writes
+	return int64(written), err //nolint:gosec // a Raft index fits in 63 bits
 }
 
-// SetAll writes if all keys are there.
+// SetAll writes all keys in one transaction if they all exist.
 func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
-	steps := make([]step, 0, mostSteps)
+	steps := make([]step, 0, maxSteps)
 	for _, key := range keys {
 		steps = append(steps, present(key))
 	}
@@ -145,32 +144,32 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return err
 }
 
-// Close ends the session, and with it its ephemeral keys.
+// Close ends the session and deletes its ephemeral keys.
 func (s *session) Close() error {
 	return s.disconnect(s.lease.destroy)
 }
 
-// Abandon leaves the ephemeral keys to the servers.
+// Abandon ends the session and leaves its ephemeral keys to expire.
 func (s *session) Abandon() error {
 	return s.disconnect(func() error { return nil })
 }
 
-func (s *session) disconnect(part func() error) error {
+func (s *session) disconnect(releaseLease func() error) error {
 	var err error
 	s.closing.Do(func() {
 		s.leave()
-		s.lease.kept.Wait()
-		err = part()
+		s.lease.renewing.Wait()
+		err = releaseLease()
 		s.guard.Release()
-		s.line.close()
+		s.connection.close()
 		s.waits.close()
 	})
 	return err
 }
 
-// whileLiving returns a context that ends with the session, too.
-func (s *session) whileLiving(ctx context.Context) (context.Context, context.CancelFunc) {
+// sessionContext returns a child of ctx that is also cancelled when the session ends.
+func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.living, cancel)
+	forget := context.AfterFunc(s.lifetime, cancel)
 	return ctx, func() { forget(); cancel() }
 }

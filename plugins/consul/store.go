@@ -9,21 +9,21 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// store is a cluster.
+// store holds the client settings for one cluster.
 type store struct {
 	driver.Incidents
 	setup driver.Setup
 	tls   *tls.Config
-	token string // as a header of requests
-	reads string // as a parameter of them
-	first int    // the number of the endpoint that served when the store was opened
+	token string // complete HTTP header line, or empty
+	reads string // query parameter for the read consistency
+	first int    // index of the endpoint that was ready when the store was opened
 }
 
-// modes are the parameters by which Consul is asked for reads.
+// modes maps each read consistency to Consul's query parameter.
 var modes = map[driver.Consistency]string{
-	driver.Linearizable: "consistent", // the leader asks the others whether it still leads
-	driver.Sequential:   "",           // the leader answers
-	driver.Stale:        "stale",      // any server answers
+	driver.Linearizable: "consistent", // the leader first confirms its leadership with a majority
+	driver.Sequential:   "",           // the leader serves the read
+	driver.Stale:        "stale",      // any server serves the read
 }
 
 func newStore(setup driver.Setup) (*store, error) {
@@ -39,47 +39,47 @@ func newStore(setup driver.Setup) (*store, error) {
 	return s, err
 }
 
-// Open returns once an agent answers that knows a leader, and lets us read.
+// Open returns once an agent has a leader and permits reads.
 func (consul) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {
 		return nil, err
 	}
-	if err := setup.Await(ctx, name, "Consul agent", s.knock); err != nil {
+	if err := setup.Await(ctx, name, "Consul agent", s.checkReady); err != nil {
 		return nil, err
 	}
 	return s, nil
 }
 
-// once asks over a connection of its own.
-func (s *store) once(ctx context.Context, method, path string) (answer, error) {
-	l := line{store: s, number: s.first}
+// once sends a single request over a new connection.
+func (s *store) once(ctx context.Context, method, path string) (reply, error) {
+	l := connection{store: s, number: s.first}
 	defer l.close()
-	return l.askUntil(ctx, method, path, nil)
+	return l.sendContext(ctx, method, path, nil)
 }
 
-// Version asks an agent for its version. It is empty if the token may not ask.
+// Version returns an agent's version, or "" if the token may not read it.
 func (s *store) Version(ctx context.Context) (string, error) {
 	var found agent
 	err := s.get(ctx, agentPath, &found)
-	if a := (answer{}); errors.As(err, &a) && a.status == http.StatusForbidden {
+	if a := (reply{}); errors.As(err, &a) && a.status == http.StatusForbidden {
 		return "", nil
 	}
 	return "Consul " + found.Config.Version, err
 }
 
-// Session connects to an agent: sessions go to them in turn, and to the next one that
-// serves when theirs is lost.
+// Session opens a session. Sessions are spread round-robin over the agents, and fail over
+// to the next available agent.
 func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
 	opened := newSession(s, number)
-	defer context.AfterFunc(ctx, func() { opened.line.breakOff(false) })()
-	if err := opened.line.connect(ctx); err != nil {
+	defer context.AfterFunc(ctx, func() { opened.connection.abort(false) })()
+	if err := opened.connection.connect(ctx); err != nil {
 		return nil, err
 	}
 	return opened, nil
 }
 
-// Clean removes the keys, and the counters by which some of them were numbered.
+// Clean deletes the keys below prefix and their sequence counters.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	for _, first := range []string{string(prefix), s.counterOf(prefix)} {
 		if _, err := s.once(ctx, http.MethodDelete, "/v1/kv"+first+"?recurse"); err != nil {
@@ -89,5 +89,5 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	return nil
 }
 
-// Close has nothing to release: connections are the sessions'.
+// Close does nothing, because the sessions own all connections.
 func (s *store) Close() error { return nil }

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// step is a part of a transaction: all of them take effect, or none.
+// step is one operation of a transaction.
 type step struct {
 	Verb    string
 	Key     string
@@ -20,17 +20,18 @@ type step struct {
 	Session string `json:",omitempty"`
 }
 
-// nameOf is how Consul calls a key: names begin with no slash there.
+// nameOf returns Consul's name for a key, which has no leading slash.
 func nameOf(key []byte) string { return string(key[1:]) }
 
-// present is the condition that a key is there. Consul has none that does not read it.
+// present returns a step that fails if the key does not exist. Consul can check that only
+// by reading the key.
 func present(key []byte) step { return step{Verb: "get", Key: nameOf(key)} }
 
 func set(key, value []byte) step {
-	return step{Verb: "set", Key: nameOf(key), Value: value, Flags: mark()}
+	return step{Verb: "set", Key: nameOf(key), Value: value, Flags: nonce()}
 }
 
-// commit is an operation of one transaction.
+// commit executes a transaction as one operation.
 func (s *session) commit(ctx context.Context, steps ...step) (version uint64, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
 		version, err = s.transact(ctx, steps...)
@@ -39,7 +40,7 @@ func (s *session) commit(ctx context.Context, steps ...step) (version uint64, er
 	return version, err
 }
 
-// transact executes a transaction, and returns the version that it gave to the keys.
+// transact executes a transaction and returns the new version of the keys it wrote.
 func (s *session) transact(ctx context.Context, steps ...step) (uint64, error) {
 	type operation struct{ KV step }
 	operations := make([]operation, len(steps))
@@ -50,28 +51,28 @@ func (s *session) transact(ctx context.Context, steps ...step) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	a, err := s.line.ask(ctx, http.MethodPut, "/v1/txn", request)
+	a, err := s.connection.send(ctx, http.MethodPut, "/v1/txn", request)
 	if err != nil {
 		return 0, err
 	}
-	var came struct {
+	var result struct {
 		Results []struct{ KV struct{ ModifyIndex uint64 } }
 		Errors  []struct{ What string }
 	}
-	if err := json.Unmarshal(a.body, &came); err != nil {
+	if err := json.Unmarshal(a.body, &result); err != nil {
 		return 0, err
 	}
-	if len(came.Errors) > 0 {
-		return 0, refused(came.Errors[0].What)
+	if len(result.Errors) > 0 {
+		return 0, transactionError(result.Errors[0].What)
 	}
-	if len(came.Results) == 0 { // the last step was a deletion
+	if len(result.Results) == 0 { // the last step was a deletion
 		return 0, nil
 	}
-	return came.Results[len(came.Results)-1].KV.ModifyIndex, nil
+	return result.Results[len(result.Results)-1].KV.ModifyIndex, nil
 }
 
-// refused classes what a transaction failed of.
-func refused(what string) error {
+// transactionError converts the message of a failed transaction to a driver error.
+func transactionError(what string) error {
 	switch {
 	case strings.HasSuffix(what, "doesn't exist"):
 		return driver.ErrNotFound
@@ -79,7 +80,7 @@ func refused(what string) error {
 		return driver.ErrExists
 	case strings.HasSuffix(what, "index is stale"):
 		return driver.ErrConflict
-	case strings.HasPrefix(what, "invalid session"): // it has expired
+	case strings.HasPrefix(what, "invalid session"): // the Consul session has expired
 		return driver.Classed(driver.Unavailable, errors.New(what))
 	}
 	return errors.New(what)

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// buffer is how many changes may wait for their reader.
-const buffer = 1024
+// watchBuffer is the capacity of a watch's event channel.
+const watchBuffer = 1024
 
 // entry is a key as Consul lists it.
 type entry struct {
@@ -23,65 +23,66 @@ type entry struct {
 	CreateIndex, ModifyIndex uint64
 }
 
-// view is what was last seen of a key, or of those below a prefix.
-type view struct {
-	line  *line
-	path  string // with its parameters
-	index uint64 // 0: nothing was seen yet
+// blockingQuery polls a key, or the keys below a prefix, with Consul's blocking queries.
+type blockingQuery struct {
+	connection *connection
+	path       string // URL path including query parameters
+	index      uint64 // index of the last result; 0 before the first
 }
 
-// next waits until something has changed since the last look, and returns all that is
-// there. It may return without a change: the agent is asked to answer after a timeout at the
-// latest, because a silent agent could not be told from an idle one otherwise.
-func (v *view) next(ctx context.Context) (there []entry, err error) {
-	timeout := v.line.store.setup.Timeout
+// next blocks until something has changed since the previous call, and returns all current
+// entries. It may also return without a change: the query has a time limit, so that an
+// unresponsive agent can be distinguished from an idle one.
+func (v *blockingQuery) next(ctx context.Context) (entries []entry, err error) {
+	timeout := v.connection.store.setup.Timeout
 	wait := max(timeout, time.Second)
-	within, cancel := context.WithTimeout(ctx, wait+wait/16+timeout) // Consul adds up to a sixteenth
+	within, cancel := context.WithTimeout(ctx, wait+wait/16+timeout) // Consul adds up to wait/16 of jitter
 	defer cancel()
-	a, err := v.line.askUntil(within, http.MethodGet, fmt.Sprintf("%s&wait=%dms&index=%d", v.path, wait.Milliseconds(), v.index), nil)
+	a, err := v.connection.sendContext(within, http.MethodGet, fmt.Sprintf("%s&wait=%dms&index=%d", v.path, wait.Milliseconds(), v.index), nil)
 	if err != nil && within.Err() != nil && ctx.Err() == nil {
 		return nil, driver.Classed(driver.Unavailable, err)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if a.index < v.index { // as after a backup was restored: look anew
+	if a.index < v.index { // the index went backwards, as after a restore, so start over
 		a.index = 0
 	}
 	v.index = a.index
 	if a.status == http.StatusNotFound {
 		return nil, nil
 	}
-	return there, json.Unmarshal(a.body, &there)
+	return entries, json.Unmarshal(a.body, &entries)
 }
 
-// Watch tells what differs from one look to the next. The leader is asked, whatever
-// other reads do: it never is behind what was told.
+// Watch reports the differences between successive results of a blocking query. It always
+// queries the leader, whatever the read consistency, so that results never go back in
+// time.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	v := view{line: &line{store: s.store, number: s.line.number}, path: "/v1/kv" + string(prefix) + "?recurse"}
+	v := blockingQuery{connection: &connection{store: s.store, number: s.connection.number}, path: "/v1/kv" + string(prefix) + "?recurse"}
 	opening, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
 	defer cancel()
-	there, err := v.next(opening)
+	entries, err := v.next(opening)
 	if err != nil {
-		v.line.close()
+		v.connection.close()
 		return nil, err
 	}
-	known, _ := changes(nil, there)
-	ctx, leave := s.whileLiving(ctx)
-	events := make(chan driver.WatchEvent, buffer)
+	known, _ := changes(nil, entries)
+	ctx, leave := s.sessionContext(ctx)
+	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
 		defer close(events)
-		defer v.line.close()
+		defer v.connection.close()
 		defer leave()
 		for ctx.Err() == nil {
-			there, err := v.next(ctx)
+			entries, err := v.next(ctx)
 			if err != nil {
 				pause(ctx)
 				continue
 			}
-			var told []driver.WatchEvent
-			known, told = changes(known, there)
-			for _, event := range told {
+			var changed []driver.WatchEvent
+			known, changed = changes(known, entries)
+			for _, event := range changed {
 				select {
 				case events <- event:
 				case <-ctx.Done():
@@ -93,33 +94,34 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return events, nil
 }
 
-// changes tells what has become of the keys that were known, deletions first, as Consul
-// does not say when they were. The others are in the order in which they took effect.
-func changes(known map[string]entry, there []entry) (now map[string]entry, told []driver.WatchEvent) {
-	now = make(map[string]entry, len(there))
-	slices.SortFunc(there, func(a, b entry) int { return cmp.Compare(a.ModifyIndex, b.ModifyIndex) })
-	for _, e := range there {
-		before, there := known[e.Key]
+// changes compares the current entries with the known ones and returns the events.
+// Deletions come first, because Consul does not report when they happened. The other
+// events are in commit order.
+func changes(known map[string]entry, entries []entry) (now map[string]entry, changed []driver.WatchEvent) {
+	now = make(map[string]entry, len(entries))
+	slices.SortFunc(entries, func(a, b entry) int { return cmp.Compare(a.ModifyIndex, b.ModifyIndex) })
+	for _, e := range entries {
+		before, exists := known[e.Key]
 		event := driver.WatchEvent{Type: driver.Changed, Key: "/" + e.Key, Value: e.Value}
 		switch {
-		case !there:
+		case !exists:
 			event.Type = driver.Created
-		case before.CreateIndex != e.CreateIndex: // it was deleted meanwhile
+		case before.CreateIndex != e.CreateIndex: // the key was deleted and created again
 			event.Type, event.Missed = driver.Created, 1
 		}
-		if !there || before.ModifyIndex != e.ModifyIndex {
-			told = append(told, event)
+		if !exists || before.ModifyIndex != e.ModifyIndex {
+			changed = append(changed, event)
 		}
 		e.Value = nil
 		now[e.Key] = e
 	}
 	var deleted []driver.WatchEvent
 	for key := range known {
-		if _, there := now[key]; !there {
+		if _, exists := now[key]; !exists {
 			deleted = append(deleted, driver.WatchEvent{Type: driver.Deleted, Key: "/" + key})
 		}
 	}
-	return now, append(deleted, told...)
+	return now, append(deleted, changed...)
 }
 
 func pause(ctx context.Context) {
@@ -129,30 +131,30 @@ func pause(ctx context.Context) {
 	}
 }
 
-// AwaitPresent waits until a key is there.
+// AwaitPresent waits until a key exists.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
-	return s.await(ctx, key, func(there []entry) bool { return len(there) > 0 })
+	return s.await(ctx, key, func(entries []entry) bool { return len(entries) > 0 })
 }
 
-// AwaitAbsent waits until a key is gone, or is another one than at first.
+// AwaitAbsent waits until a key is deleted, even if it is then created again.
 func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	var first uint64
-	return s.await(ctx, key, func(there []entry) bool {
-		if len(there) > 0 && first == 0 {
-			first = there[0].CreateIndex
+	return s.await(ctx, key, func(entries []entry) bool {
+		if len(entries) > 0 && first == 0 {
+			first = entries[0].CreateIndex
 		}
-		return len(there) == 0 || there[0].CreateIndex != first
+		return len(entries) == 0 || entries[0].CreateIndex != first
 	})
 }
 
 func (s *session) await(ctx context.Context, key []byte, seen func([]entry) bool) error {
-	waiting, cancel := s.whileLiving(ctx)
+	waiting, cancel := s.sessionContext(ctx)
 	defer cancel()
-	v := view{line: &s.waits, path: "/v1/kv" + string(key) + "?" + s.store.reads}
+	v := blockingQuery{connection: &s.waits, path: "/v1/kv" + string(key) + "?" + s.store.reads}
 	for waiting.Err() == nil {
-		there, err := v.next(waiting)
+		entries, err := v.next(waiting)
 		switch {
-		case err == nil && seen(there):
+		case err == nil && seen(entries):
 			return nil
 		case err == nil:
 		case waiting.Err() == nil && !errors.Is(err, driver.ErrUnavailable):

@@ -13,129 +13,129 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// longest is the most bytes that a message may have. A server's are far shorter, as all
-// that it keeps came in packets.
-const longest = 64 << 10
+// maxMessageBytes limits the size of a response. Real responses are far smaller, because
+// every stored value had to fit in one packet.
+const maxMessageBytes = 64 << 10
 
-// line is a connection to one server. It has one request under way at a time.
-type line struct {
+// connection is a connection to one server, with one request in flight at a time.
+type connection struct {
 	conn   net.Conn
-	node   string // its address
+	node   string // the server's address
 	never  []byte // the path that catchUp deletes
 	reader *bufio.Reader
 	sent   []byte
-	read   []byte // the last response, until the next request
+	read   []byte // the last response; valid until the next request
 	broken atomic.Bool
 }
 
-func (s *store) dial(ctx context.Context, node string) (*line, error) {
+func (s *store) dial(ctx context.Context, node string) (*connection, error) {
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", node)
 	if err != nil {
 		return nil, driver.Classed(driver.Unavailable, err)
 	}
-	return &line{conn: conn, node: node, never: append(pathOf(nil, []byte(s.setup.Root())), never...), reader: bufio.NewReader(conn)}, nil
+	return &connection{conn: conn, node: node, never: append(pathOf(nil, []byte(s.setup.Root())), never...), reader: bufio.NewReader(conn)}, nil
 }
 
-// cut ends the connection, so that whoever waits for an answer returns.
-func (l *line) cut() {
-	l.broken.Store(true)
-	l.conn.Close()
+// abort closes the connection, which unblocks a request in flight.
+func (c *connection) abort() {
+	c.broken.Store(true)
+	c.conn.Close()
 }
 
-// until makes requests until they are done or ctx ends, and then cuts the connection.
-func (l *line) until(ctx context.Context, requests func(*line) error) error {
-	defer l.cut()
-	defer context.AfterFunc(ctx, l.cut)()
-	return requests(l)
+// runAndClose calls requests, aborts it if ctx is cancelled, and closes the connection.
+func (c *connection) runAndClose(ctx context.Context, requests func(*connection) error) error {
+	defer c.abort()
+	defer context.AfterFunc(ctx, c.abort)()
+	return requests(c)
 }
 
-// ask sends a request and waits for its response.
-func (l *line) ask(r request) (response, error) {
-	l.sent = r.frame(l.sent[:0])
-	var answer response
-	err := l.exchange(&answer)
+// call sends a request and waits for its response.
+func (c *connection) call(r request) (response, error) {
+	c.sent = r.frame(c.sent[:0])
+	var resp response
+	err := c.exchange(&resp)
 	if err != nil {
-		l.cut()
+		c.abort()
 		return response{}, driver.Classed(driver.Unavailable, err)
 	}
-	switch answer.refused {
+	switch resp.code {
 	case 0:
-		return answer, nil
+		return resp, nil
 	case readOnly:
 		return response{}, errReadOnly
 	case other:
-		return response{}, fmt.Errorf("doozerd answered %q", answer.detail)
+		return response{}, fmt.Errorf("doozerd returned the error %q", resp.detail)
 	}
-	return response{}, answer.refused
+	return response{}, resp.code
 }
 
-// errReadOnly is said of a server that only follows the others, which is what a new
-// one does until it has a place among them.
-var errReadOnly = driver.Classed(driver.Unavailable, errors.New("the server takes no writes: it has no place in /ctl/cal"))
+// errReadOnly comes from a server that only follows the cluster. A new server does so
+// until it has claimed a slot in /ctl/cal.
+var errReadOnly = driver.Classed(driver.Unavailable, errors.New("the server is read-only: it has no slot in /ctl/cal"))
 
-func (l *line) exchange(answer *response) error {
-	if _, err := l.conn.Write(l.sent); err != nil {
+func (c *connection) exchange(resp *response) error {
+	if _, err := c.conn.Write(c.sent); err != nil {
 		return err
 	}
-	length, err := l.reader.Peek(4)
+	length, err := c.reader.Peek(4)
 	if err != nil {
 		return err
 	}
 	n := binary.BigEndian.Uint32(length)
-	if n > longest {
-		return driver.Refused(fmt.Errorf("a message of %d bytes is announced: is it a doozerd?", n))
+	if n > maxMessageBytes {
+		return driver.Refused(fmt.Errorf("response length of %d bytes is too large: the server may not be a doozerd", n))
 	}
-	if _, err := l.reader.Discard(4); err != nil {
+	if _, err := c.reader.Discard(4); err != nil {
 		return err
 	}
-	if cap(l.read) < int(n) {
-		l.read = make([]byte, n)
+	if cap(c.read) < int(n) {
+		c.read = make([]byte, n)
 	}
-	l.read = l.read[:n]
-	if _, err := io.ReadFull(l.reader, l.read); err != nil {
+	c.read = c.read[:n]
+	if _, err := io.ReadFull(c.reader, c.read); err != nil {
 		return err
 	}
-	if err := answer.parse(l.read); err != nil {
+	if err := resp.parse(c.read); err != nil {
 		return driver.Refused(err)
 	}
-	if answer.tag != tag {
-		return driver.Refused(fmt.Errorf("doozerd answered request %d, and %d was sent", answer.tag, tag))
+	if resp.tag != tag {
+		return driver.Refused(fmt.Errorf("doozerd responded with tag %d, want %d", resp.tag, tag))
 	}
 	return nil
 }
 
-// catchUp returns once the server has applied every write that was acknowledged before:
-// it sends one that changes nothing, the deletion of a file that is never there, and
-// writes are applied in one order. A NOP would not do, as a server may take another
-// one's for it.
-func (l *line) catchUp() error {
-	_, err := l.ask(request{verb: verbDel, path: l.never, rev: clobber})
+// catchUp returns once the server has applied every previously acknowledged write. Writes
+// are totally ordered, so it sends a write with no effect: the deletion of a file that
+// never exists. A NOP would not work, because a server may mistake another server's NOP
+// for its own.
+func (c *connection) catchUp() error {
+	_, err := c.call(request{verb: verbDel, path: c.never, rev: clobber})
 	return err
 }
 
-// revision is that of the server's copy.
-func (l *line) revision() (int64, error) {
-	answer, err := l.ask(request{verb: verbRev, rev: latest})
-	return answer.rev, err
+// revision returns the revision of the server's replica.
+func (c *connection) revision() (int64, error) {
+	resp, err := c.call(request{verb: verbRev, rev: latest})
+	return resp.rev, err
 }
 
-// walk visits each file below a folder, as they were in a revision. The server names
-// one entry of a folder for each request, and whether that is a folder shows when it is
-// asked for its first entry.
-func (l *line) walk(folder string, rev int64, visit func(path string)) error {
+// walk visits each file below a directory at the given revision. Each request returns one
+// directory entry. The only way to learn whether that entry is a directory is to request
+// its first entry.
+func (c *connection) walk(dir string, rev int64, visit func(path string)) error {
 	for offset := 0; ; offset++ {
-		entry, err := l.ask(request{verb: verbGetdir, path: []byte(folder), rev: rev, offset: offset})
+		entry, err := c.call(request{verb: verbGetdir, path: []byte(dir), rev: rev, offset: offset})
 		if errors.Is(err, outOfRange) {
 			return nil
 		}
 		if err != nil {
 			return err
 		}
-		path := folder + "/" + string(entry.path)
-		if len(path) > packet { // or what is no doozerd could lead ever deeper
-			return fmt.Errorf("doozerd has a file in %.60s… whose path is too long to have been written", folder)
+		path := dir + "/" + string(entry.path)
+		if len(path) > packet { // otherwise a faulty server could cause endless recursion
+			return fmt.Errorf("doozerd listed a path below %.60s… that is too long to have been written", dir)
 		}
-		switch err := l.walk(path, rev, visit); {
+		switch err := c.walk(path, rev, visit); {
 		case errors.Is(err, notDirectory):
 			visit(path)
 		case err != nil:
@@ -144,27 +144,27 @@ func (l *line) walk(folder string, rev int64, visit func(path string)) error {
 	}
 }
 
-// files are the paths below a folder, and the revision in which they were there.
-func (l *line) files(folder string) (paths []string, rev int64, err error) {
+// files returns the paths below a directory, and the revision at which it listed them.
+func (c *connection) files(dir string) (paths []string, rev int64, err error) {
 	for {
-		if rev, err = l.revision(); err != nil {
+		if rev, err = c.revision(); err != nil {
 			return nil, 0, err
 		}
 		paths = nil
-		err = l.walk(folder, rev, func(path string) { paths = append(paths, path) })
+		err = c.walk(dir, rev, func(path string) { paths = append(paths, path) })
 		switch {
 		case err == nil, errors.Is(err, noEntry), errors.Is(err, notDirectory):
 			return paths, rev, nil
-		case !errors.Is(err, tooLate): // else so much was written that it has to be a newer one
+		case !errors.Is(err, tooLate): // on tooLate, retry at a newer revision
 			return nil, 0, err
 		}
 	}
 }
 
-// remove deletes every step-th file from the first on.
-func (l *line) remove(files []string, first, step int) error {
+// remove deletes files[first], files[first+step] and so on.
+func (c *connection) remove(files []string, first, step int) error {
 	for i := first; i < len(files); i += step {
-		if _, err := l.ask(request{verb: verbDel, path: []byte(files[i]), rev: clobber}); err != nil {
+		if _, err := c.call(request{verb: verbDel, path: []byte(files[i]), rev: clobber}); err != nil {
 			return err
 		}
 	}

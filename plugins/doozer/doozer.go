@@ -1,5 +1,5 @@
-// Package doozer is the driver of Doozer, the lock service whose server was last changed
-// in 2013. It speaks the published protocol by itself.
+// Package doozer is the driver for Doozer, a lock service whose server was last changed in
+// 2013. The driver implements the published protocol without a client library.
 package doozer
 
 import (
@@ -16,7 +16,7 @@ const (
 	driverVersion = "0.1.0"
 )
 
-// Driver returns the driver.
+// Driver returns the Doozer driver.
 func Driver() driver.Driver { return doozer{} }
 
 type doozer struct{}
@@ -25,9 +25,9 @@ func (doozer) Info() driver.Info {
 	return driver.Info{
 		Name:    name,
 		Version: driverVersion,
-		Summary: "Doozer, a lock service in memory, discontinued in 2013",
+		Summary: "Doozer, an in-memory lock service, discontinued in 2013",
 		Options: []driver.Option{
-			{Name: "binary", Type: driver.Program, Help: "the doozerd to deploy, by its path or its name on PATH; empty: doozerd"},
+			{Name: "binary", Type: driver.Program, Help: "doozerd binary to deploy, as a path or a name on PATH; empty: doozerd"},
 		},
 		Session: (*session)(nil),
 	}
@@ -37,10 +37,10 @@ func (doozer) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarante
 	g := driver.Guarantees{
 		Durability: driver.DurableMemory, HeldBy: driver.Majority, Reads: driver.Sequential,
 		Connections: 1, LargestValue: largestValue,
-		Notes: []string{"each set and each delete is a read and a write, two requests, and does not notice who deletes the key between them"},
+		Notes: []string{"set and delete each take two requests, a read and a write, and do not detect a concurrent delete between them"},
 	}
 	if setup.Nodes > 1 {
-		g.Notes = append(g.Notes, "a server answers reads from its own copy, which may be behind the others")
+		g.Notes = append(g.Notes, "a server serves reads from its own replica, which may be stale")
 		if !setup.External {
 			g.FailureDetection = "no leader, fill delay 100ms" // doozerd's default
 		}
@@ -62,18 +62,18 @@ func checkSchemes(setup driver.Setup) error {
 }
 
 func server(setup driver.Setup) (string, error) {
-	return setup.Installed(name, "binary", "build it from its source, as no package has it", "doozerd")
+	return setup.Installed(name, "binary", "build it from source (no distribution packages it)", "doozerd")
 }
 
 func (doozer) Ports(context.Context, driver.Setup) (int, error) { return 1, nil }
 
-// Provision starts the first server as a cluster of its own, to which the others attach.
+// Provision starts the first server as a one-node cluster, and attaches the others to it.
 func (doozer) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	binary, err := server(setup)
 	if err != nil {
 		return nil, err
 	}
-	// A server answers once it has a copy of the store, which names the cluster.
+	// A server is ready once its replica contains the cluster's name.
 	question := request{verb: verbGet, path: []byte("/ctl/name"), rev: latest}.frame(nil)
 	var nodes []driver.Node
 	for i, place := range places {
@@ -95,11 +95,11 @@ func (doozer) Provision(_ context.Context, setup driver.Setup, places []driver.P
 
 const cluster = "benchctl"
 
-// Initiate makes a place for each server that has attached, which it then takes: until
-// then it only follows the first.
+// Initiate creates a slot in /ctl/cal for each attached server. A server is a read-only
+// follower until it claims a slot.
 func (doozer) Initiate(ctx context.Context, setup driver.Setup, _ []driver.Place) error {
 	s := &store{setup: setup}
-	err := s.ask(ctx, 0, func(l *line) error {
+	err := s.withConnection(ctx, 0, func(l *connection) error {
 		for i := 1; i < len(setup.Endpoints); i++ {
 			if _, err := write(l, fmt.Appendf(nil, "/ctl/cal/%d", i), nil, absent); err != nil {
 				return err

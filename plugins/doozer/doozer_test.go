@@ -15,8 +15,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// needsServer skips a test where there is no doozerd, as in CI: no distribution packages
-// it. message_test.go tests the driver with recorded messages.
+// needsServer skips a test if doozerd is not installed, as in CI: no distribution packages
+// it. message_test.go tests the driver with recorded messages instead.
 func needsServer(t *testing.T) {
 	t.Helper()
 	testenv.Need(t, testenv.Doozer, func() error {
@@ -37,9 +37,9 @@ func TestConformanceOfThree(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3}, drivertest.EveryRead...)
 }
 
-// TestALostServer kills one of three: its sessions, waits and watches go on at another,
-// which has all that was acknowledged.
-func TestALostServer(t *testing.T) {
+// The test kills one of three servers. Its sessions, waits and watches must resume on
+// another server, which must have every acknowledged write.
+func TestSessionSurvivesServerFailure(t *testing.T) {
 	needsServer(t)
 	const keys = 50
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3})
@@ -70,7 +70,7 @@ func TestALostServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	drivertest.OutlivesNode(t, last, sessions[0], func(ctx context.Context) error { return deployed.KillNode(ctx, deployed.Names()[2]) })
-	// The first answer may be that the connection is lost.
+	// The first request may fail because the connection was lost.
 	_ = last.Sync(t.Context())
 	if found, err := last.List(t.Context(), []byte("/k/")); len(found) != keys {
 		t.Errorf("%d of %d keys are left: %v", len(found), keys, err)
@@ -90,8 +90,8 @@ func TestALostServer(t *testing.T) {
 
 func TestGuarantees(t *testing.T) {
 	for nodes, want := range map[int]string{
-		1: "writes acknowledged in memory of a majority, sequential reads, 1 connection a thread; each set and each delete is a read and a write, two requests, and does not notice who deletes the key between them",
-		3: "; a server answers reads from its own copy, which may be behind the others",
+		1: "writes acknowledged in memory of a majority, sequential reads, 1 connection a thread; set and delete each take two requests, a read and a write, and do not detect a concurrent delete between them",
+		3: "; a server serves reads from its own replica, which may be stale",
 	} {
 		setup := driver.Setup{Nodes: nodes, Reads: driver.Linearizable, External: true}
 		if g, err := Driver().Guarantees(t.Context(), setup); err != nil || !strings.HasSuffix(g.String(), want) {
@@ -99,7 +99,7 @@ func TestGuarantees(t *testing.T) {
 		}
 	}
 	t.Setenv("PATH", "")
-	const missing = "there is no doozerd on PATH: build it from its source, as no package has it, or name its path with the option doozer.binary"
+	const missing = "there is no doozerd on PATH: build it from source (no distribution packages it), or name its path with the option doozer.binary"
 	if _, err := Driver().Guarantees(t.Context(), driver.Setup{Nodes: 1, Reads: driver.Linearizable}); err == nil || err.Error() != missing {
 		t.Errorf("%v\nwant %s", err, missing)
 	}

@@ -11,9 +11,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// TestASessionLeavesASilentServer uses two mocks that acknowledge every request, until the
-// first one falls silent. They also check that nothing is written outside the key prefix.
-func TestASessionLeavesASilentServer(t *testing.T) {
+// The test uses two mock servers that acknowledge every request, until the first stops
+// responding. The mocks also check that nothing is written outside the key prefix.
+func TestSessionFailsOverFromUnresponsiveServer(t *testing.T) {
 	var paused atomic.Bool
 	mock := func(silent *atomic.Bool) string {
 		return listen(t, func(_ int, client net.Conn) {

@@ -8,10 +8,10 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// The messages of Doozer's published protocol (doc/proto.md and server/msg.proto of
-// github.com/ha/doozerd), as far as this driver sends and reads them.
+// This file implements the subset of Doozer's published protocol that the driver uses. See
+// doc/proto.md and server/msg.proto in github.com/ha/doozerd.
 
-// verb is what a request asks for.
+// verb is the type of a request.
 type verb uint64
 
 const (
@@ -23,26 +23,26 @@ const (
 	verbGetdir verb = 14
 )
 
-// Revisions that are none.
+// Special revision values.
 const (
-	absent  = 0             // of a file that is not there
-	clobber = -1            // of a write that has no condition
-	latest  = math.MinInt64 // is left out: the request is about this moment
+	absent  = 0             // the file does not exist
+	clobber = -1            // write unconditionally
+	latest  = math.MinInt64 // omit the field, which selects the current revision
 )
 
-// request is what a client sends.
 type request struct {
 	verb   verb
 	path   []byte
-	value  []byte // of verbSet
+	value  []byte // only for verbSet
 	rev    int64
-	offset int // of verbGetdir
+	offset int // only for verbGetdir
 }
 
-// tag is that of every request: there is one at a time on a connection.
+// tag identifies a request. It is constant, because a connection has only one request in
+// flight.
 const tag = 1
 
-// frame appends the request as it is sent: its length in four bytes, and then itself.
+// frame appends the request in wire format, preceded by its length in four bytes.
 func (r request) frame(b []byte) []byte {
 	b = r.append(append(b, 0, 0, 0, 0))
 	binary.BigEndian.PutUint32(b, uint32(len(b)-4))
@@ -73,21 +73,21 @@ func (r request) append(b []byte) []byte {
 	return b
 }
 
-// response is what a server answers. Its slices are parts of the message.
+// response is a decoded server response. Its slices point into the received message.
 type response struct {
-	tag     uint64
-	flags   uint64
-	rev     int64
-	path    []byte
-	value   []byte
-	refused refusal // 0: it was not
-	detail  []byte  // of the refusal other
+	tag    uint64
+	flags  uint64
+	rev    int64
+	path   []byte
+	value  []byte
+	code   errorCode // 0 on success
+	detail []byte    // error text, if code is other
 }
 
-// wasSet is the flag of a change that has not deleted the file.
+// wasSet is the flag that marks a change as a write rather than a deletion.
 const wasSet = 4
 
-// parse reads a message. Fields that it does not know are passed over.
+// parse decodes a message, skipping unknown fields.
 func (r *response) parse(b []byte) error {
 	*r = response{}
 	for len(b) > 0 {
@@ -125,7 +125,7 @@ func (r *response) number(field protowire.Number, number uint64) {
 	case 3:
 		r.rev = int64(number)
 	case 100:
-		r.refused = refusal(number)
+		r.code = errorCode(number)
 	}
 }
 
@@ -141,30 +141,30 @@ func (r *response) text(field protowire.Number, text []byte) {
 }
 
 func malformed(n int) error {
-	return fmt.Errorf("doozerd sent what is no message of its protocol: %w", protowire.ParseError(n))
+	return fmt.Errorf("doozerd sent a malformed message: %w", protowire.ParseError(n))
 }
 
-// refusal is why a server did not do what it was asked for.
-type refusal uint64
+// errorCode is the reason why a server rejected a request.
+type errorCode uint64
 
 const (
-	readOnly     refusal = 3
-	tooLate      refusal = 4 // the revision is no longer kept
-	changed      refusal = 5 // the file has a later revision than the request
-	outOfRange   refusal = 8
-	notDirectory refusal = 20
-	noEntry      refusal = 22
-	other        refusal = 127
+	readOnly     errorCode = 3
+	tooLate      errorCode = 4 // the revision is no longer kept
+	changed      errorCode = 5 // the file has a later revision than the request
+	outOfRange   errorCode = 8
+	notDirectory errorCode = 20
+	noEntry      errorCode = 22
+	other        errorCode = 127
 )
 
-var refusals = map[refusal]string{
+var errorNames = map[errorCode]string{
 	1: "TAG_IN_USE", 2: "UNKNOWN_VERB", readOnly: "READONLY", tooLate: "TOO_LATE", changed: "REV_MISMATCH", 6: "BAD_PATH",
 	7: "MISSING_ARG", outOfRange: "RANGE", notDirectory: "NOTDIR", 21: "ISDIR", noEntry: "NOENT", other: "OTHER",
 }
 
-func (r refusal) Error() string {
-	if name, ok := refusals[r]; ok {
-		return "doozerd answered " + name
+func (r errorCode) Error() string {
+	if name, ok := errorNames[r]; ok {
+		return "doozerd returned " + name
 	}
-	return fmt.Sprintf("doozerd answered the error %d", uint64(r))
+	return fmt.Sprintf("doozerd returned error code %d", uint64(r))
 }

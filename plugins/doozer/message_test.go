@@ -14,9 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestAConversation has the driver do all that it can, and compares every message with
-// those that were exchanged with a real doozerd. UPDATE=1 records them anew, for which
-// a doozerd has to be there.
+// TestAConversation exercises every operation and compares each request with a recording
+// of a real doozerd. UPDATE=1 records again, which requires doozerd.
 func TestAConversation(t *testing.T) {
 	var node string
 	if os.Getenv("UPDATE") == "" {
@@ -41,14 +40,14 @@ func TestAConversation(t *testing.T) {
 	defer one.Close()
 	s := one.(*session)
 
-	folder, a, b := []byte("/t/d/"), []byte("/t/d/a_1.x-"), []byte("/t/d/b")
+	dir, a, b := []byte("/t/d/"), []byte("/t/d/a_1.x-"), []byte("/t/d/b")
 	want := func(what string, err, want error) {
 		t.Helper()
 		if driver.Classify(err) != driver.Classify(want) {
 			t.Errorf("%s: %v, want %v", what, err, want)
 		}
 	}
-	events, err := s.Watch(ctx, folder)
+	events, err := s.Watch(ctx, dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,22 +65,22 @@ func TestAConversation(t *testing.T) {
 		t.Errorf("version %d after %d", next, version)
 	}
 	_, err = s.CompareAndSet(ctx, a, nil, version)
-	want("compare-and-set on a version that has passed", err, driver.ErrConflict)
+	want("compare-and-set with an outdated version", err, driver.ErrConflict)
 	_, err = s.CompareAndSet(ctx, b, nil, version)
 	want("compare-and-set of an absent key", err, driver.ErrNotFound)
 	want("put", s.Put(ctx, b, []byte{0, 255}), nil)
-	numbered, err := s.CreateSequential(ctx, []byte("/t/d/n-"), nil)
-	if want("create-sequential", err, nil); len(numbered) != len("/t/d/n-0123456789") {
-		t.Errorf("a numbered key is called %s", numbered)
+	sequential, err := s.CreateSequential(ctx, []byte("/t/d/n-"), nil)
+	if want("create-sequential", err, nil); len(sequential) != len("/t/d/n-0123456789") {
+		t.Errorf("unexpected sequential key %s", sequential)
 	}
 	want("await", errors.Join(s.AwaitPresent(ctx, a), s.AwaitAbsent(ctx, []byte("/t/d/c"))), nil)
-	keys, err := s.List(ctx, folder)
-	if want("list", err, nil); !slices.Equal(keys, []string{string(a), string(b), numbered}) {
+	keys, err := s.List(ctx, dir)
+	if want("list", err, nil); !slices.Equal(keys, []string{string(a), string(b), sequential}) {
 		t.Errorf("listed: %v", keys)
 	}
 	want("delete", s.Delete(ctx, b), nil)
 	_, err = s.Get(ctx, b)
-	want("get of what was deleted", err, driver.ErrNotFound)
+	want("get of a deleted key", err, driver.ErrNotFound)
 	want("sync", s.Sync(ctx), nil)
 
 	var seen []string
@@ -91,18 +90,18 @@ func TestAConversation(t *testing.T) {
 	}
 	if changes := []string{
 		"created /t/d/a_1.x- one", "changed /t/d/a_1.x- two", "changed /t/d/a_1.x- three", "created /t/d/b \x00\xff",
-		"created " + numbered + " ", "deleted /t/d/b ",
+		"created " + sequential + " ", "deleted /t/d/b ",
 	}; !slices.Equal(seen, changes) {
 		t.Errorf("watched:\n%q, want\n%q", seen, changes)
 	}
 	want("clean", opened.(driver.Cleaner).Clean(ctx, []byte("/t/")), nil)
-	if keys, err := s.List(ctx, folder); len(keys) > 0 || err != nil {
+	if keys, err := s.List(ctx, dir); len(keys) > 0 || err != nil {
 		t.Errorf("left: %v, %v", keys, err)
 	}
 }
 
-// TestWhatCannotBeSent: a packet that is too long would stop the store for ever.
-func TestWhatCannotBeSent(t *testing.T) {
+// An oversized packet would halt the cluster permanently.
+func TestRejectsOversizedValue(t *testing.T) {
 	worst := pathOf(nil, []byte(strings.Repeat("/a_", 83)))
 	if err := fits(worst, make([]byte, largestValue)); err != nil {
 		t.Error(err)
@@ -116,31 +115,31 @@ func TestKeysAndPaths(t *testing.T) {
 	for key, want := range map[string]string{"/a-b/0": "/a-b/0", "/_/.": "/.-/..", "/._-": "/...--", "/.-": "/..-", "/a.never": "/a..never"} {
 		path := string(pathOf(nil, []byte(key)))
 		if path != want || keyOf(path) != key || !isKey(path) {
-			t.Errorf("%s is at %s, want %s; that is the key %s", key, path, want, keyOf(path))
+			t.Errorf("path of %s = %s, want %s; it decodes to %s", key, path, want, keyOf(path))
 		}
 	}
 }
 
-// TestOthersThatAnswer: what is no doozerd is said to be none, and does not take up memory.
-func TestOthersThatAnswer(t *testing.T) {
-	for answer, want := range map[string]string{
-		"HTTP/1.1 400 Bad Request\r\n\r\n": "a message of 1213486160 bytes is announced: is it a doozerd?",
-		"\x00\x00\x00\x02\x08\x02":         "doozerd answered request 2, and 1 was sent",
-		"\x00\x00\x00\x01\x08":             "doozerd sent what is no message of its protocol",
+// A server that is not a doozerd must be reported as such, without causing a large
+// allocation.
+func TestRejectsOtherProtocols(t *testing.T) {
+	for resp, want := range map[string]string{
+		"HTTP/1.1 400 Bad Request\r\n\r\n": "response length of 1213486160 bytes is too large: the server may not be a doozerd",
+		"\x00\x00\x00\x02\x08\x02":         "doozerd responded with tag 2, want 1",
+		"\x00\x00\x00\x01\x08":             "doozerd sent a malformed message",
 	} {
 		node := listen(t, func(_ int, client net.Conn) {
 			_, _ = receive(client)
-			_, _ = client.Write([]byte(answer))
+			_, _ = client.Write([]byte(resp))
 		})
 		if _, err := new(store).reach(context.Background(), node); err == nil || !strings.Contains(err.Error(), want) || driver.Classify(err) != driver.Unavailable || !driver.IsRefused(err) {
-			t.Errorf("%q: %v, want %s", answer, err, want)
+			t.Errorf("%q: %v, want %s", resp, err, want)
 		}
 	}
 }
 
-// TestAFolderWithoutEnd: a server that names a file below each file is no doozerd, and
-// is not followed for ever.
-func TestAFolderWithoutEnd(t *testing.T) {
+// The mock server lists another entry below every entry. The walk must still end.
+func TestWalkStopsOnEndlessTree(t *testing.T) {
 	entry := "\x08\x01\x2a\x64" + strings.Repeat("x", 100)
 	l, err := new(store).dial(t.Context(), listen(t, func(_ int, client net.Conn) {
 		for {
@@ -152,22 +151,22 @@ func TestAFolderWithoutEnd(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer l.cut()
+	defer l.abort()
 	if _, _, err := l.files("/t"); err == nil || !strings.Contains(err.Error(), "too long to have been written") {
 		t.Error(err)
 	}
 }
 
 func FuzzResponse(f *testing.F) {
-	for _, connection := range readTape(f) {
-		for _, e := range connection {
+	for _, exchanges := range readTape(f) {
+		for _, e := range exchanges {
 			f.Add(e.response)
 		}
 	}
 	f.Fuzz(func(t *testing.T, message []byte) {
 		var r response
 		if err := r.parse(message); err == nil && len(r.path)+len(r.value)+len(r.detail) > len(message) {
-			t.Errorf("%x has more in it than it is long: %+v", message, r)
+			t.Errorf("the fields decoded from %x are longer than the message: %+v", message, r)
 		}
 	})
 }

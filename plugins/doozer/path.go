@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// A key is the file of the same path, but that names in Doozer have letters, digits,
-// dots and hyphens alone: a dot begins what stands for another character, or for a dot.
+// A key is stored as the file with the same path. Doozer's names may contain only letters,
+// digits, dots and hyphens, so the dot is an escape character: ".-" stands for an
+// underscore and ".." for a dot.
 
 // pathOf appends the path of a key.
 func pathOf(path, key []byte) []byte {
@@ -24,39 +25,39 @@ func pathOf(path, key []byte) []byte {
 	return path
 }
 
-var characters = strings.NewReplacer(".-", "_", "..", ".")
+var unescaper = strings.NewReplacer(".-", "_", "..", ".")
 
-// keyOf is the key of a path that is one's.
-func keyOf(path string) string { return characters.Replace(path) }
+// keyOf is the inverse of pathOf.
+func keyOf(path string) string { return unescaper.Replace(path) }
 
-// folderOf is the path of a prefix that ends in a slash.
-func folderOf(prefix []byte) string {
+// dirOf returns the directory path for a prefix that ends in a slash.
+func dirOf(prefix []byte) string {
 	return string(pathOf(nil, bytes.TrimSuffix(prefix, []byte("/"))))
 }
 
-// Files that are no keys, which their dots tell.
+// The driver's own files. Their unescaped dots distinguish them from keys.
 const (
-	never   = "/.never"   // is only ever deleted, in the root directory of keys
-	counter = "/.counter" // is written for its revision, in the folder of numbered keys
+	never   = "/.never"   // in the root directory; catchUp deletes it, and nothing creates it
+	counter = "/.counter" // next to sequential keys; written to obtain a new revision
 )
 
 func isKey(path string) bool {
 	return !strings.HasSuffix(path, counter) && !strings.HasSuffix(path, never)
 }
 
-// What a server takes. Servers send each other a change in one packet, and cut one that
-// is longer than 3,000 bytes: then it is never agreed upon, nor is any after it.
+// Size limits in bytes. Servers replicate each change in one packet and truncate packets
+// above 3,000 bytes. A truncated change is never committed, and blocks all later changes.
 const (
-	packet       = 3000
-	roomBeside   = 64  // numbers of the consensus, and the revision of the condition
-	roomForPath  = 375 // of a key of 250 bytes, half of them dots
-	largestValue = packet - roomBeside - roomForPath
+	packet         = 3000
+	packetOverhead = 64  // consensus fields and the condition's revision
+	maxPathBytes   = 375 // a 250-byte key in which half of the bytes are escaped
+	largestValue   = packet - packetOverhead - maxPathBytes
 )
 
-// fits refuses what would stop the store.
+// fits returns an error for a write that is large enough to halt the cluster.
 func fits(path, value []byte) error {
-	if most := packet - roomBeside - len(path); len(value) > most {
-		return fmt.Errorf("doozer takes no more than %d bytes of this key, and they are %d", most, len(value))
+	if most := packet - packetOverhead - len(path); len(value) > most {
+		return fmt.Errorf("value too large: doozer accepts at most %d bytes for this key, got %d", most, len(value))
 	}
 	return nil
 }

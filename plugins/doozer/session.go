@@ -14,37 +14,37 @@ import (
 
 // session is one connection to one server.
 type session struct {
-	store *store
-	turn  int // of the server that it is connected to
-	line  atomic.Pointer[line]
-	lost  bool // which was told
-	guard *driver.Guard
-	path  []byte // of the operation under way
+	store      *store
+	index      int // index of the current server, modulo the number of endpoints
+	connection atomic.Pointer[connection]
+	lost       bool // SessionLost has been reported
+	guard      *driver.Guard
+	path       []byte // path of the current operation
 
-	closing sync.Once
-	living  context.Context // ends with the session
-	leave   context.CancelFunc
+	closing  sync.Once
+	lifetime context.Context // cancelled when the session ends
+	leave    context.CancelFunc
 }
 
-func newSession(s *store, turn int, l *line) *session {
-	opened := &session{store: s, turn: turn}
-	opened.line.Store(l)
-	opened.guard = driver.NewGuard(s.setup.Timeout, func(bool) { opened.line.Load().cut() })
-	opened.living, opened.leave = context.WithCancel(context.Background())
+func newSession(s *store, index int, l *connection) *session {
+	opened := &session{store: s, index: index}
+	opened.connection.Store(l)
+	opened.guard = driver.NewGuard(s.setup.Timeout, func(bool) { opened.connection.Load().abort() })
+	opened.lifetime, opened.leave = context.WithCancel(context.Background())
 	return opened
 }
 
-// Create writes a file on condition that it has no revision.
+// Create writes a file if it does not exist.
 func (s *session) Create(ctx context.Context, key, value []byte) error {
-	return s.do(ctx, key, func(l *line) error {
+	return s.do(ctx, key, func(l *connection) error {
 		_, err := write(l, s.path, value, absent)
-		return instead(err, driver.ErrExists)
+		return onMismatch(err, driver.ErrExists)
 	})
 }
 
-// Set writes a file that is there.
+// Set writes a file if it exists.
 func (s *session) Set(ctx context.Context, key, value []byte) error {
-	return s.do(ctx, key, func(l *line) error {
+	return s.do(ctx, key, func(l *connection) error {
 		if err := s.present(l); err != nil {
 			return err
 		}
@@ -53,26 +53,26 @@ func (s *session) Set(ctx context.Context, key, value []byte) error {
 	})
 }
 
-// Put writes a file whether or not it is there.
+// Put writes a file unconditionally.
 func (s *session) Put(ctx context.Context, key, value []byte) error {
-	return s.do(ctx, key, func(l *line) error {
+	return s.do(ctx, key, func(l *connection) error {
 		_, err := write(l, s.path, value, clobber)
 		return err
 	})
 }
 
-// Delete removes a file that is there.
+// Delete deletes a file if it exists.
 func (s *session) Delete(ctx context.Context, key []byte) error {
-	return s.do(ctx, key, func(l *line) error {
+	return s.do(ctx, key, func(l *connection) error {
 		if err := s.present(l); err != nil {
 			return err
 		}
-		_, err := l.ask(request{verb: verbDel, path: s.path, rev: clobber})
+		_, err := l.call(request{verb: verbDel, path: s.path, rev: clobber})
 		return err
 	})
 }
 
-// Get reads the server's copy.
+// Get reads from the connected server's replica.
 func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 	value, _, err := s.GetVersion(ctx, key)
 	return value, err
@@ -80,8 +80,8 @@ func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 
 // GetVersion returns the file's revision as the version.
 func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, version int64, err error) {
-	err = s.do(ctx, key, func(l *line) error {
-		found, err := l.ask(request{verb: verbGet, path: s.path, rev: latest})
+	err = s.do(ctx, key, func(l *connection) error {
+		found, err := l.call(request{verb: verbGet, path: s.path, rev: latest})
 		if err == nil && found.rev == absent {
 			return driver.ErrNotFound
 		}
@@ -91,25 +91,25 @@ func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, ver
 	return value, version, err
 }
 
-// CompareAndSet writes on condition of the file's revision, which holds for a file that
-// is not there, too: so that is asked first.
+// CompareAndSet writes a file conditional on its revision. An absent file would also
+// satisfy that condition, so it first checks that the file exists.
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (written int64, err error) {
-	err = s.do(ctx, key, func(l *line) error {
+	err = s.do(ctx, key, func(l *connection) error {
 		if err := s.present(l); err != nil {
 			return err
 		}
 		written, err = write(l, s.path, value, version)
-		return instead(err, driver.ErrConflict)
+		return onMismatch(err, driver.ErrConflict)
 	})
 	return written, err
 }
 
-// CreateSequential takes the revision of a write for the number: no two writes have the
-// same, and later ones have greater ones.
+// CreateSequential uses the revision of a write to a counter file as the sequence number.
+// Revisions are unique and increasing.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (key string, err error) {
-	err = s.do(ctx, prefix, func(l *line) error {
-		folder := bytes.LastIndexByte(s.path, '/')
-		number, err := write(l, append(s.path[:folder:folder], counter...), nil, clobber)
+	err = s.do(ctx, prefix, func(l *connection) error {
+		dir := bytes.LastIndexByte(s.path, '/')
+		number, err := write(l, append(s.path[:dir:dir], counter...), nil, clobber)
 		if err != nil {
 			return err
 		}
@@ -122,10 +122,10 @@ func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (k
 	return key, err
 }
 
-// List names the files below a folder, as they were in one revision.
+// List returns the keys below prefix, all read at one revision.
 func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err error) {
-	err = s.do(ctx, nil, func(l *line) error {
-		files, _, err := l.files(folderOf(prefix))
+	err = s.do(ctx, nil, func(l *connection) error {
+		files, _, err := l.files(dirOf(prefix))
 		for _, path := range files {
 			if isKey(path) {
 				keys = append(keys, keyOf(path))
@@ -139,34 +139,36 @@ func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err e
 
 // Sync makes the server catch up with the others.
 func (s *session) Sync(ctx context.Context) error {
-	return s.do(ctx, nil, (*line).catchUp)
+	return s.do(ctx, nil, (*connection).catchUp)
 }
 
-// write sets a file if it has no later revision than that of the condition, and returns
-// the new one.
-func write(l *line, path, value []byte, condition int64) (int64, error) {
+// write sets a file unless its revision is later than condition, and returns the new
+// revision.
+func write(l *connection, path, value []byte, condition int64) (int64, error) {
 	if err := fits(path, value); err != nil {
 		return 0, err
 	}
-	written, err := l.ask(request{verb: verbSet, path: path, value: value, rev: condition})
+	written, err := l.call(request{verb: verbSet, path: path, value: value, rev: condition})
 	return written.rev, err
 }
 
-// instead returns what it means that a condition did not hold.
-func instead(err, meant error) error {
+// onMismatch replaces a revision mismatch with the given error, and returns other errors
+// unchanged.
+func onMismatch(err, replacement error) error {
 	if errors.Is(err, changed) {
-		return meant
+		return replacement
 	}
 	return err
 }
 
-// present looks whether the operation's file is there, as Doozer has no such condition:
-// who deletes it meanwhile is not noticed. A copy that lacks it may be behind.
-func (s *session) present(l *line) error {
-	found, err := l.ask(request{verb: verbGet, path: s.path, rev: latest})
+// present checks that the operation's file exists, because Doozer has no such write
+// condition. A delete between the check and the write goes undetected. If the file is
+// missing, the replica may be stale, so present catches up and checks again.
+func (s *session) present(l *connection) error {
+	found, err := l.call(request{verb: verbGet, path: s.path, rev: latest})
 	if err == nil && found.rev == absent && len(s.store.setup.Endpoints) > 1 {
 		if err = l.catchUp(); err == nil {
-			found, err = l.ask(request{verb: verbGet, path: s.path, rev: latest})
+			found, err = l.call(request{verb: verbGet, path: s.path, rev: latest})
 		}
 	}
 	if err == nil && found.rev == absent {
@@ -175,9 +177,9 @@ func (s *session) present(l *line) error {
 	return err
 }
 
-// do executes an operation on a key, whatever number of requests it takes, within the
-// time that an operation has.
-func (s *session) do(ctx context.Context, key []byte, operation func(*line) error) error {
+// do executes an operation on a key under one operation timeout, however many requests it
+// makes.
+func (s *session) do(ctx context.Context, key []byte, operation func(*connection) error) error {
 	within := s.guard.Begin(ctx)
 	s.path = pathOf(s.path[:0], key)
 	l, err := s.connected(within)
@@ -190,27 +192,27 @@ func (s *session) do(ctx context.Context, key []byte, operation func(*line) erro
 	return err
 }
 
-// connected returns the session's connection, or opens another if that was lost.
-func (s *session) connected(ctx context.Context) (*line, error) {
+// connected returns the session's connection, reconnecting if it was lost.
+func (s *session) connected(ctx context.Context) (*connection, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	l := s.line.Load()
+	l := s.connection.Load()
 	if !l.broken.Load() {
 		return l, nil
 	}
 	if !s.lost {
 		s.lost = true
-		s.turn++ // a silent server still accepts connections
+		s.index++ // skip this server: it may accept connections without responding
 		s.store.Tell(driver.SessionLost, l.node, "")
 	}
-	next, turn, err := s.store.reachAny(ctx, s.turn)
-	if s.turn = turn; err != nil {
+	next, index, err := s.store.reachAny(ctx, s.index)
+	if s.index = index; err != nil {
 		return nil, err
 	}
-	s.line.Store(next)
-	if err := ctx.Err(); err != nil { // the guard knew only the one before
-		next.cut()
+	s.connection.Store(next)
+	if err := ctx.Err(); err != nil { // the guard may have aborted the old connection instead of this one
+		next.abort()
 		return nil, err
 	}
 	s.lost = false
@@ -218,12 +220,12 @@ func (s *session) connected(ctx context.Context) (*line, error) {
 	return next, nil
 }
 
-// Close ends the connection.
+// Close closes the connection.
 func (s *session) Close() error {
 	s.closing.Do(func() {
 		s.leave()
 		s.guard.Release()
-		s.line.Load().cut()
+		s.connection.Load().abort()
 	})
 	return nil
 }

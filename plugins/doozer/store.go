@@ -12,13 +12,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// store is a cluster. Every session has a connection of its own.
+// store holds the client settings for one cluster. Each session has its own connection.
 type store struct {
 	driver.Incidents
 	setup driver.Setup
 }
 
-// Open returns once each server takes writes.
+// Open returns once every server accepts writes.
 func (doozer) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s := &store{setup: setup}
 	if err := s.await(ctx); err != nil {
@@ -28,73 +28,74 @@ func (doozer) Open(ctx context.Context, setup driver.Setup) (driver.Store, error
 }
 
 func (s *store) await(ctx context.Context) error {
-	return s.setup.Await(ctx, name, "doozerd that takes writes", func(ctx context.Context) error {
+	return s.setup.Await(ctx, name, "writable doozerd", func(ctx context.Context) error {
 		for _, node := range s.setup.Endpoints {
 			reached, err := s.reach(ctx, node)
-			if s.setup.External && errors.Is(err, errReadOnly) { // a deployed server is about to get its place
+			if s.setup.External && errors.Is(err, errReadOnly) { // a deployed server will claim its slot soon, an external one will not
 				err = driver.Refused(err)
 			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", node, err)
 			}
-			reached.cut()
+			reached.abort()
 		}
 		return nil
 	})
 }
 
 // reach connects to a server, and returns once that has caught up with the others.
-func (s *store) reach(ctx context.Context, node string) (*line, error) {
+func (s *store) reach(ctx context.Context, node string) (*connection, error) {
 	l, err := s.dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
-	defer context.AfterFunc(ctx, l.cut)()
+	defer context.AfterFunc(ctx, l.abort)()
 	err = l.catchUp()
 	if err == nil {
 		return l, nil
 	}
-	l.cut()
+	l.abort()
 	if ctx.Err() != nil {
 		return nil, errSilent
 	}
 	return nil, err
 }
 
-var errSilent = driver.Classed(driver.Unavailable, errors.New("it takes connections, and does not answer as a doozerd does"))
+var errSilent = driver.Classed(driver.Unavailable, errors.New("the server accepts connections but does not respond to Doozer requests"))
 
-// reachAny connects to the server whose turn it is, or else to the next one that takes
-// writes. It returns that server's turn, or after a failure the turn to try next.
-func (s *store) reachAny(ctx context.Context, turn int) (l *line, next int, err error) {
+// reachAny connects to the first writable server, starting at index. It returns that
+// server's index or, after a failure, the index to try next.
+func (s *store) reachAny(ctx context.Context, index int) (l *connection, next int, err error) {
 	for range s.setup.Endpoints {
 		within, cancel := context.WithTimeout(ctx, s.setup.Timeout)
-		l, err = s.reach(within, s.node(turn))
+		l, err = s.reach(within, s.node(index))
 		cancel()
 		if err == nil {
 			break
 		}
-		if turn++; ctx.Err() != nil {
+		if index++; ctx.Err() != nil {
 			break
 		}
 	}
-	return l, turn, err
+	return l, index, err
 }
 
-func (s *store) node(turn int) string { return s.setup.Endpoints[turn%len(s.setup.Endpoints)] }
+func (s *store) node(index int) string { return s.setup.Endpoints[index%len(s.setup.Endpoints)] }
 
-// ask reaches a server for some requests, which end with ctx.
-func (s *store) ask(ctx context.Context, turn int, requests func(*line) error) error {
-	l, _, err := s.reachAny(ctx, turn)
+// withConnection calls requests on a new connection, which is closed if ctx is cancelled.
+func (s *store) withConnection(ctx context.Context, index int, requests func(*connection) error) error {
+	l, _, err := s.reachAny(ctx, index)
 	if err != nil {
 		return err
 	}
-	return l.until(ctx, requests)
+	return l.runAndClose(ctx, requests)
 }
 
-// persist does as ask, and again at the next server whenever the connection is lost.
-func (s *store) persist(ctx context.Context, turn int, requests func(*line) error) error {
-	for ; ; turn++ {
-		err := s.ask(ctx, turn, requests)
+// withFailover is like withConnection, but retries on the next server whenever the
+// connection is lost.
+func (s *store) withFailover(ctx context.Context, index int, requests func(*connection) error) error {
+	for ; ; index++ {
+		err := s.withConnection(ctx, index, requests)
 		if driver.Classify(err) != driver.Unavailable {
 			return err
 		}
@@ -106,11 +107,10 @@ func (s *store) persist(ctx context.Context, turn int, requests func(*line) erro
 	}
 }
 
-// Session connects to one server: sessions go to them in turn. Doozer has no sessions of
-// its own.
+// Session connects to one server, chosen round-robin. Doozer has no server-side sessions.
 func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
-	var l *line
-	err := s.inTime(ctx, func(ctx context.Context) (err error) {
+	var l *connection
+	err := s.withTimeout(ctx, func(ctx context.Context) (err error) {
 		for range s.setup.Endpoints {
 			if l, err = s.dial(ctx, s.node(number)); err == nil {
 				break
@@ -125,8 +125,8 @@ func (s *store) Session(ctx context.Context, number int) (driver.Session, error)
 	return newSession(s, number, l), nil
 }
 
-// inTime executes an operation that no session's guard looks after.
-func (s *store) inTime(ctx context.Context, operation func(context.Context) error) error {
+// withTimeout applies the operation timeout to work that runs outside a session's guard.
+func (s *store) withTimeout(ctx context.Context, operation func(context.Context) error) error {
 	within, cancel := context.WithTimeout(ctx, s.setup.Timeout)
 	defer cancel()
 	err := operation(within)
@@ -136,44 +136,44 @@ func (s *store) inTime(ctx context.Context, operation func(context.Context) erro
 	return err
 }
 
-// Version reads what a server has written of itself.
+// Version returns the version that a server publishes below /ctl/node.
 func (s *store) Version(ctx context.Context) (version string, err error) {
-	err = s.ask(ctx, 0, func(l *line) error {
+	err = s.withConnection(ctx, 0, func(l *connection) error {
 		files, _, err := l.files("/ctl/node")
 		if err != nil {
 			return err
 		}
 		for _, path := range files {
 			if strings.HasSuffix(path, "/version") {
-				found, err := l.ask(request{verb: verbGet, path: []byte(path), rev: latest})
+				found, err := l.call(request{verb: verbGet, path: []byte(path), rev: latest})
 				version = "doozerd " + string(found.value)
 				return err
 			}
 		}
-		return errors.New("the servers say no version")
+		return errors.New("no server publishes its version below /ctl/node")
 	})
 	return version, err
 }
 
-// Clean removes the keys, and the files that some of them were numbered by. Each server
-// deletes a part, as all wait for the turn of one that has nothing to write.
+// Clean deletes the keys below prefix and their sequence counters. It spreads the deletes
+// over all servers, because servers propose in turn and an idle server delays the others.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	var files []string
-	err := s.ask(ctx, 0, func(l *line) (err error) {
-		files, _, err = l.files(folderOf(prefix))
+	err := s.withConnection(ctx, 0, func(l *connection) (err error) {
+		files, _, err = l.files(dirOf(prefix))
 		return err
 	})
 	if err != nil {
 		return err
 	}
 	group, ctx := errgroup.WithContext(ctx)
-	for turn := range s.setup.Endpoints {
+	for index := range s.setup.Endpoints {
 		group.Go(func() error {
-			return s.ask(ctx, turn, func(l *line) error { return l.remove(files, turn, len(s.setup.Endpoints)) })
+			return s.withConnection(ctx, index, func(l *connection) error { return l.remove(files, index, len(s.setup.Endpoints)) })
 		})
 	}
 	return group.Wait()
 }
 
-// Close has nothing to release: connections are the sessions'.
+// Close does nothing, because the sessions own all connections.
 func (s *store) Close() error { return nil }

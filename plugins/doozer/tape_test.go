@@ -14,11 +14,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// tape is where the messages between this driver and a doozerd are kept: of each
-// connection the requests, and after each its response, in hexadecimal digits.
+// tape is the recording of the messages between the driver and a doozerd. For each
+// connection, it lists the requests and responses in hexadecimal.
 const tape = "testdata/conversation.txt"
 
-// exchange is a request with its response, or without one that never came.
+// exchange is a request and its response, which is nil if none arrived.
 type exchange struct{ request, response []byte }
 
 func readTape(t testing.TB) (connections [][]exchange) {
@@ -46,7 +46,7 @@ func readTape(t testing.TB) (connections [][]exchange) {
 	return connections
 }
 
-// listen serves connections in the order in which they come, until the test ends.
+// listen serves connections until the test ends, numbering them in order of arrival.
 func listen(t *testing.T, serve func(number int, client net.Conn)) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -73,13 +73,13 @@ func listen(t *testing.T, serve func(number int, client net.Conn)) string {
 	return listener.Addr().String()
 }
 
-// replay answers as the doozerd did on the tape, and fails if it is asked for anything
-// else.
+// replay serves the recorded responses, and fails the test if a request differs from the
+// recording.
 func replay(t *testing.T) string {
 	connections := readTape(t)
 	return listen(t, func(number int, client net.Conn) {
 		if number >= len(connections) {
-			t.Errorf("the tape has %d connections, and here is another", len(connections))
+			t.Errorf("got more than the %d recorded connections", len(connections))
 			return
 		}
 		for i, recorded := range connections[number] {
@@ -87,27 +87,27 @@ func replay(t *testing.T) string {
 			if err != nil {
 				return
 			}
-			if bytes.Equal(recorded.request, syncAt(never)) { // recorded with the file at the top level
+			if bytes.Equal(recorded.request, syncAt(never)) { // the recording has this file at the top level
 				recorded.request = syncAt(driver.DefaultKeyPrefix + never)
 			}
 			if !bytes.Equal(request, recorded.request) {
-				t.Errorf("connection %d, request %d: %x, and recorded was %x", number, i, request, recorded.request)
+				t.Errorf("connection %d, request %d: got %x, want %x", number, i, request, recorded.request)
 				return
 			}
 			if recorded.response != nil && send(client, recorded.response) != nil {
 				return
 			}
 		}
-		_, _ = io.Copy(io.Discard, client) // until it is closed
+		_, _ = io.Copy(io.Discard, client) // wait until the client closes the connection
 	})
 }
 
-// syncAt returns the request by which a connection catches up.
+// syncAt returns the request that catchUp sends for path.
 func syncAt(path string) []byte {
 	return request{verb: verbDel, path: []byte(path), rev: clobber}.append(nil)
 }
 
-// record passes messages on to a doozerd, and writes the tape when the test ends.
+// record proxies messages to a doozerd, and writes the recording when the test ends.
 func record(t *testing.T, node string) string {
 	var mu sync.Mutex
 	connections := map[int]*strings.Builder{}

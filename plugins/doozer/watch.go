@@ -8,16 +8,16 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// watchBuffer is how many changes may wait for their reader.
+// watchBuffer is the capacity of a watch's event channel.
 const watchBuffer = 1024
 
-// Watch asks for one change after the other, on a connection of its own, or at another
-// server if that is lost. It ends if it is so far behind that what comes next is no longer
-// kept.
+// Watch requests one change at a time on a separate connection, and fails over if that
+// connection is lost. The watch ends if it falls so far behind that the server has
+// discarded the next revision.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	ctx, cancel := s.whileLiving(ctx)
-	folder := folderOf(prefix)
-	l, files, rev, err := s.look(ctx, folder)
+	ctx, cancel := s.sessionContext(ctx)
+	dir := dirOf(prefix)
+	l, files, rev, err := s.listForWatch(ctx, dir)
 	if err != nil {
 		cancel()
 		return nil, err
@@ -27,9 +27,9 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		present[path] = true
 	}
 	events := make(chan driver.WatchEvent, watchBuffer)
-	follow := func(l *line) error {
+	follow := func(l *connection) error {
 		for {
-			change, err := l.ask(request{verb: verbWait, path: []byte(folder + "/**"), rev: rev + 1})
+			change, err := l.call(request{verb: verbWait, path: []byte(dir + "/**"), rev: rev + 1})
 			if err != nil {
 				return err
 			}
@@ -43,38 +43,39 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 			}
 		}
 	}
-	turn := s.turn
+	index := s.index
 	go func() {
 		defer close(events)
 		defer cancel()
-		if err := l.until(ctx, follow); driver.Classify(err) == driver.Unavailable {
-			_ = s.store.persist(ctx, turn+1, follow) // which says why it ends
+		if err := l.runAndClose(ctx, follow); driver.Classify(err) == driver.Unavailable {
+			_ = s.store.withFailover(ctx, index+1, follow) // closing the channel is the only way to report the failure
 		}
 	}()
 	return events, nil
 }
 
-// look names the files below a folder, and leaves the connection open.
-func (s *session) look(ctx context.Context, folder string) (l *line, files []string, rev int64, err error) {
-	err = s.store.inTime(ctx, func(ctx context.Context) (err error) {
-		if l, _, err = s.store.reachAny(ctx, s.turn); err != nil {
+// listForWatch lists the files below a directory on a new connection, which it leaves
+// open.
+func (s *session) listForWatch(ctx context.Context, dir string) (l *connection, files []string, rev int64, err error) {
+	err = s.store.withTimeout(ctx, func(ctx context.Context) (err error) {
+		if l, _, err = s.store.reachAny(ctx, s.index); err != nil {
 			return err
 		}
-		forget := context.AfterFunc(ctx, l.cut)
-		files, rev, err = l.files(folder)
+		forget := context.AfterFunc(ctx, l.abort)
+		files, rev, err = l.files(dir)
 		if !forget() {
 			err = ctx.Err()
 		}
 		if err != nil {
-			l.cut()
+			l.abort()
 		}
 		return err
 	})
 	return l, files, rev, err
 }
 
-// eventOf tells what a change has made of a key, and notes whether it is present. Nothing
-// has changed if a file was deleted that was not there.
+// eventOf converts a change to a watch event and updates present. It returns false for the
+// driver's own files and for the deletion of an absent file.
 func eventOf(change response, present map[string]bool) (event driver.WatchEvent, ok bool) {
 	path := string(change.path)
 	event = driver.WatchEvent{Type: driver.Changed, Key: keyOf(path)}
@@ -93,10 +94,10 @@ func eventOf(change response, present map[string]bool) (event driver.WatchEvent,
 	return event, true
 }
 
-// whileLiving returns a context that ends with the session, too.
-func (s *session) whileLiving(ctx context.Context) (context.Context, context.CancelFunc) {
+// sessionContext returns a child of ctx that is also cancelled when the session ends.
+func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.living, cancel)
+	forget := context.AfterFunc(s.lifetime, cancel)
 	return ctx, func() { forget(); cancel() }
 }
 
@@ -111,27 +112,27 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 }
 
 func (s *session) await(ctx context.Context, key []byte, present bool) error {
-	ctx, cancel := s.whileLiving(ctx)
+	ctx, cancel := s.sessionContext(ctx)
 	defer cancel()
 	path := pathOf(nil, key)
-	err := s.store.persist(ctx, s.turn, func(l *line) error { return l.await(path, present) })
-	if err != nil && s.living.Err() != nil {
+	err := s.store.withFailover(ctx, s.index, func(l *connection) error { return l.await(path, present) })
+	if err != nil && s.lifetime.Err() != nil {
 		return driver.ErrUnavailable
 	}
 	return err
 }
 
-// await looks at a file in one revision, and then takes its changes since: so nothing is
-// missed between the two.
-func (l *line) await(path []byte, present bool) error {
+// await reads a file at one revision and then follows its changes from that revision, so
+// that no change is missed.
+func (l *connection) await(path []byte, present bool) error {
 	rev, err := l.revision()
 	if err != nil {
 		return err
 	}
-	found, err := l.ask(request{verb: verbGet, path: path, rev: rev})
+	found, err := l.call(request{verb: verbGet, path: path, rev: rev})
 	for is := found.rev != absent; err == nil && is != present; {
 		var change response
-		change, err = l.ask(request{verb: verbWait, path: path, rev: rev + 1})
+		change, err = l.call(request{verb: verbWait, path: path, rev: rev + 1})
 		rev, is = change.rev, change.flags&wasSet != 0
 	}
 	if errors.Is(err, tooLate) {

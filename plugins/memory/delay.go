@@ -7,14 +7,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// delayOption makes every operation take longer by a known time, as a check of
-// what finds differences.
+// delayOption adds a known latency to every operation, to check that comparisons detect
+// it.
 var delayOption = driver.Option{
 	Name: "delay", Type: driver.Duration, Default: "0s",
-	Help: "how much longer every operation takes; it is waited for on the processor, as no timer is so exact",
+	Help: "extra latency of every operation; spent in a busy loop, because timers are not precise enough",
 }
 
-// slow is a store whose operations take longer.
+// slow is a store that adds a delay to every operation.
 type slow struct {
 	*store
 	delay time.Duration

@@ -1,7 +1,6 @@
-// Package memory is the driver of a store that is a map in the plugin's own
-// process. It promises nothing but the five operations that every driver has,
-// as the smallest example of one, and it is so fast that what is measured
-// through it is the floor of the harness itself.
+// Package memory is the driver for a map inside the plugin's own process. It implements
+// only the five required operations, which makes it the smallest example of a driver. The
+// map is so fast that a run against it measures the harness overhead.
 package memory
 
 import (
@@ -17,10 +16,10 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// version is the driver's.
+// version is the driver's version.
 const version = "0.1.0"
 
-// Driver returns the driver.
+// Driver returns the memory driver.
 func Driver() driver.Driver {
 	s := &store{seed: maphash.MakeSeed()}
 	for i := range s.shards {
@@ -36,7 +35,7 @@ func (memory) Info() driver.Info {
 	return driver.Info{
 		Name:    "memory",
 		Version: version,
-		Summary: "a map in the plugin's process: the floor of the harness",
+		Summary: "a map in the plugin's process, for measuring harness overhead",
 		Options: []driver.Option{delayOption},
 		Session: (*session)(nil),
 	}
@@ -45,15 +44,15 @@ func (memory) Info() driver.Info {
 func (memory) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	switch {
 	case setup.External:
-		return driver.Guarantees{}, errors.New("the store memory is a map in the plugin's process, to which no endpoints lead: leave out --endpoints")
+		return driver.Guarantees{}, errors.New("the memory store runs inside the plugin and has no endpoints: omit --endpoints")
 	case setup.Nodes != 1:
-		return driver.Guarantees{}, fmt.Errorf("the store memory is one map in one process, which is one node and not %d: use --nodes 1", setup.Nodes)
+		return driver.Guarantees{}, fmt.Errorf("the memory store has one node, not %d: use --nodes 1", setup.Nodes)
 	}
 	return driver.Guarantees{
 		Durability: driver.DurableMemory,
 		HeldBy:     driver.Majority,
 		Reads:      driver.Linearizable,
-		Notes:      []string{"a map in the load generator's own process, neither replicated nor kept"},
+		Notes:      []string{"a map in the load generator's own process, neither replicated nor persisted"},
 	}, nil
 }
 
@@ -73,7 +72,7 @@ type store struct {
 type shard struct {
 	mu     sync.RWMutex
 	values map[string][]byte
-	_      [32]byte // the next shard's lock has a cache line of its own
+	_      [32]byte // padding that puts the next shard's lock on another cache line
 }
 
 func (s *store) shard(key []byte) *shard {
@@ -83,7 +82,7 @@ func (s *store) shard(key []byte) *shard {
 func (s *store) Session(context.Context, int) (driver.Session, error) { return &session{store: s}, nil }
 func (s *store) Close() error                                         { return nil }
 
-// session keeps only the buffer for what Get returns.
+// session's only state is the buffer for the value that Get returns.
 type session struct {
 	store *store
 	value []byte
@@ -139,7 +138,7 @@ func (s *session) Delete(_ context.Context, key []byte) error {
 	return nil
 }
 
-// List locks every shard before it reads the first, so that it sees one moment.
+// List locks all shards before it reads any, so that it returns a consistent snapshot.
 func (s *session) List(_ context.Context, prefix []byte) ([]string, error) {
 	for i := range s.store.shards {
 		shard := &s.store.shards[i]

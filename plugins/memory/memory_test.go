@@ -48,7 +48,7 @@ func TestOperations(t *testing.T) {
 			t.Errorf("%s: error %v, want %v", step.name, step.err, step.want)
 		}
 	}
-	copy(value, "xxx") // the caller's slice is its own again
+	copy(value, "xxx") // the store must have copied the value
 	if got, err := s.Get(ctx, a); string(got) != "three" || err != nil {
 		t.Errorf("get: %q, %v", got, err)
 	}
@@ -60,7 +60,7 @@ func TestOperations(t *testing.T) {
 	}
 }
 
-func TestOneOfManyCreates(t *testing.T) {
+func TestConcurrentCreatesSucceedOnce(t *testing.T) {
 	store := open(t)
 	var created atomic.Int64
 	var group sync.WaitGroup

@@ -1,7 +1,7 @@
-# What the way to a driver in another process costs, and what sending operations ahead
-# spares of it: a map in Go beside one in Python. Run it on a quiet machine.
+# Measures the IPC overhead of a driver in another process, and how much of it pipelining
+# saves, by comparing a map in Go with a map in Python. Run it on an idle machine.
 name: floor
-summary: A map in the load generator's process, and one in Python, with and without operations sent ahead
+summary: A map in the load generator's process and a map in Python, with and without pipelining
 repeat: 6
 threads: 1
 stores: [memory, pymap]

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// Snapshot reads the state of a server, whether or not it leads.
+// Snapshot downloads a snapshot from a server, which need not be the leader.
 func (consul) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
 	setup.Endpoints = []string{endpoint}
 	s, err := newStore(setup)

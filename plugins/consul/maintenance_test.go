@@ -7,11 +7,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-func TestASnapshotIsOfItsServer(t *testing.T) {
+func TestSnapshotUsesGivenEndpoint(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
-	createKey(t, deployed.Setup) // a server that has applied nothing yet refuses to snapshot
+	createKey(t, deployed.Setup) // a server that has applied no entry cannot take a snapshot
 	snapshot := func(endpoint string) error {
 		return driver.Operate(t.Context(), Driver(), deployed.Setup, driver.CapabilitySnapshot, endpoint)
 	}
@@ -19,7 +19,7 @@ func TestASnapshotIsOfItsServer(t *testing.T) {
 		t.Error(err)
 	}
 	if err := snapshot("127.0.0.1:1"); driver.Classify(err) != driver.Unavailable {
-		t.Errorf("a snapshot of nobody: %v", err)
+		t.Errorf("snapshot from an unreachable endpoint: %v", err)
 	}
 }
 
