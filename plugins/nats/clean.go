@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// Clean removes the keys with their deletion markers and their counters. It also removes a
-// stream that benchctl created, once that is empty.
+// Clean purges the keys below prefix, with their deletion markers and sequence counters.
+// It also deletes a stream that benchctl created, once that stream is empty.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	opened, err := s.control()
 	if err != nil {
@@ -25,26 +25,26 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	}
 	var left []error
 	for name, subjectOf := range subjectsOf {
-		of, err := opened.js.Stream(ctx, name)
+		found, err := opened.js.Stream(ctx, name)
 		if errors.Is(err, jetstream.ErrStreamNotFound) {
 			continue
 		}
 		if err == nil {
-			err = of.Purge(ctx, jetstream.WithPurgeSubject(subjectOf(prefix)+">"))
+			err = found.Purge(ctx, jetstream.WithPurgeSubject(subjectOf(prefix)+">"))
 		}
 		if err != nil {
 			return classify(err)
 		}
 		root := s.setup.Root()
-		if of.CachedInfo().Config.Metadata[createdFor] != root {
+		if found.CachedInfo().Config.Metadata[createdFor] != root {
 			continue
 		}
-		// Keys below the root, or next to the prefix, belong to a run that cleans up later.
+		// Other keys below the root belong to another run, which will clean up later.
 		ours := root + "/"
 		if !strings.HasPrefix(string(prefix), ours) {
 			ours = "/"
 		}
-		if err := opened.removeEmpty(ctx, of, subjectOf([]byte(ours))+">"); err != nil {
+		if err := opened.removeEmpty(ctx, found, subjectOf([]byte(ours))+">"); err != nil {
 			left = append(left, fmt.Errorf("the stream %s, which benchctl created, is left behind: %w", name, err))
 		}
 	}
@@ -54,19 +54,19 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	return nil
 }
 
-// removeEmpty deletes a stream if it is empty. It fails if only foreign messages, whose
-// subjects do not match ours, keep the stream from being empty.
-func (s *session) removeEmpty(ctx context.Context, of jetstream.Stream, ours string) error {
-	info, err := of.Info(ctx, jetstream.WithSubjectFilter(ours))
+// removeEmpty deletes a stream if it is empty. It returns an error if the stream holds
+// only foreign messages, whose subjects do not match the filter ours.
+func (s *session) removeEmpty(ctx context.Context, found jetstream.Stream, ours string) error {
+	info, err := found.Info(ctx, jetstream.WithSubjectFilter(ours))
 	switch {
 	case err != nil || len(info.State.Subjects) > 0:
 	case info.State.Msgs > 0:
-		return errors.New("it holds messages outside the key prefix")
+		return errors.New("the stream holds messages outside the key prefix")
 	default:
-		within, cancel := context.WithTimeout(ctx, max(askWithin, s.store.setup.Timeout))
+		within, cancel := context.WithTimeout(ctx, max(controlTimeout, s.store.setup.Timeout))
 		defer cancel()
 		if err = s.js.DeleteStream(within, info.Config.Name); err != nil {
-			err = errors.Join(err, s.conn.LastError()) // without the permission it only times out
+			err = errors.Join(err, s.conn.LastError()) // a missing permission would otherwise look like a timeout
 		}
 	}
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
@@ -75,7 +75,8 @@ func (s *session) removeEmpty(ctx context.Context, of jetstream.Stream, ours str
 	return err
 }
 
-// removeUnused deletes those of the streams that benchctl created and nobody has written to.
+// removeUnused deletes each named stream that benchctl created and that was never written
+// to.
 func (s *store) removeUnused(names []string) error {
 	if len(names) == 0 {
 		return nil
@@ -87,8 +88,8 @@ func (s *store) removeUnused(names []string) error {
 	defer opened.Close()
 	var left []error
 	for _, name := range names {
-		of, err := opened.js.Stream(context.Background(), name)
-		if err == nil && of.CachedInfo().State.LastSeq == 0 && of.CachedInfo().Config.Metadata[createdFor] == s.setup.Root() {
+		found, err := opened.js.Stream(context.Background(), name)
+		if err == nil && found.CachedInfo().State.LastSeq == 0 && found.CachedInfo().Config.Metadata[createdFor] == s.setup.Root() {
 			err = opened.js.DeleteStream(context.Background(), name)
 		}
 		if err != nil && !errors.Is(err, jetstream.ErrStreamNotFound) {

@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// link makes a connection of nats.go follow the policy of [driver.ReconnectPause]. By
-// itself the library stays with a silent server for minutes, and lets a request whose
-// connection was closed wait for its timeout.
+// link makes a nats.go connection follow the policy of [driver.ReconnectPause]. By default
+// the library stays with an unresponsive server for minutes, and a request on a closed
+// connection waits for its full timeout.
 //
 // The link is the library's dialer, so it can close the socket. The library then connects
 // to the next endpoint and restores its subscriptions.
@@ -25,11 +25,11 @@ type link struct {
 	endpoints int
 
 	mu       sync.Mutex
-	socket   net.Conn        // the last one that was dialled
-	dialErr  error           // of the last dial
+	socket   net.Conn        // the most recently dialled socket
+	dialErr  error           // result of the last dial
 	failures int             // dials that failed since the connection was lost
-	settled  chan struct{}   // closed unless an attempt to reconnect is worth waiting for
-	alive    context.Context // ends when the connection is lost
+	settled  chan struct{}   // open only while operations should wait for a reconnect
+	alive    context.Context // cancelled when the connection is lost
 	lose     context.CancelFunc
 }
 
@@ -84,16 +84,18 @@ func (l *link) leave(socket net.Conn) {
 	}
 }
 
-// unblock ends a write or a handshake that blocks: the library heeds no context there.
+// unblock closes the socket to end a blocked write or handshake, during which the library
+// ignores contexts.
 func (l *link) unblock(again bool) {
 	if again {
 		l.locked(func() { l.socket.Close() })
 	}
 }
 
-// run executes an operation once there is a connection, and aborts it if that is lost. It
-// returns the socket to leave if the operation has timed out: nil if most of the time went
-// into reconnecting, for which the new server is not to blame.
+// run waits for a connection, executes an operation, and aborts it if the connection is
+// lost. It returns the socket that the caller should leave if the operation timed out.
+// That is nil if most of the time went into reconnecting, which is not the new server's
+// fault.
 func (l *link) run(ctx context.Context, operation func(context.Context) error) (net.Conn, error) {
 	l.mu.Lock()
 	settled, socket, alive := l.settled, l.socket, l.alive
@@ -129,12 +131,12 @@ func (s *store) connect(servers []string, timeout time.Duration) (*nats.Conn, *l
 	options.Timeout, options.CustomDialer, options.SkipHostLookup = timeout, l, true
 	options.MaxReconnect, options.ReconnectWait = -1, driver.ReconnectPause
 	options.ReconnectJitter, options.ReconnectJitterTLS = 0, 0
-	options.ReconnectBufSize = -1 // what is sent without a connection fails, rather than later
-	at := ""                      // of the callbacks, which are called one after the other
+	options.ReconnectBufSize = -1 // without a connection, fail requests instead of buffering them
+	at := ""                      // current server; needs no lock, because callbacks run sequentially
 	connected := func(c *nats.Conn) { at = strings.TrimPrefix(c.ConnectedUrl(), "nats://") }
 	options.ConnectedCB = connected
 	options.DisconnectedErrCB = func(_ *nats.Conn, err error) {
-		if err != nil { // else it was closed
+		if err != nil { // nil means that the driver closed the connection
 			l.locked(l.unsettle)
 			s.Tell(driver.SessionLost, at, "")
 		}
@@ -144,7 +146,8 @@ func (s *store) connect(servers []string, timeout time.Duration) (*nats.Conn, *l
 		connected(c)
 		s.Tell(driver.SessionResumed, at, "")
 	}
-	// The default prints missing permissions and failed writes, which their callers report.
+	// The default handler prints permission and write errors, which the callers already
+	// report.
 	options.AsyncErrorCB = func(*nats.Conn, *nats.Subscription, error) {}
 	options.ClosedCB = func(*nats.Conn) { l.locked(l.settle) }
 	conn, err := options.Connect()
@@ -154,18 +157,19 @@ func (s *store) connect(servers []string, timeout time.Duration) (*nats.Conn, *l
 	return conn, l, err
 }
 
-// refusal marks the errors of connecting that a retry cannot fix.
-func (s *store) refusal(err error) error {
+// diagnose explains connection errors that a retry cannot fix, and marks them with
+// driver.Refused.
+func (s *store) diagnose(err error) error {
 	var failed *net.OpError
 	switch text := err.Error(); {
 	case errors.Is(err, nats.ErrAuthorization):
-		return driver.Refused(errors.New("it refuses the user or password, or wants one: see the option nats.credentials"))
+		return driver.Refused(errors.New("the user or password is wrong or missing: see the option nats.credentials"))
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "), errors.Is(err, nats.ErrSecureConnRequired), errors.Is(err, nats.ErrSecureConnWanted):
 		return driver.Refused(fmt.Errorf("%w: see the options nats.tls-ca, nats.tls-cert and nats.tls-key", err))
 	case errors.Is(err, nats.ErrNoInfoReceived):
-		return driver.Refused(errors.New("it speaks another protocol than NATS: name the client port of a nats-server"))
+		return driver.Refused(errors.New("the server speaks another protocol than NATS: use the client port of a nats-server"))
 	case s.setup.External && errors.As(err, &failed) && failed.Op == "read" && failed.Timeout():
-		return driver.Refused(errors.New("it accepts connections but sends no NATS greeting: it is paused, expects TLS first (handshake_first), or is not the client port of a nats-server"))
+		return driver.Refused(errors.New("the server accepts connections but sends no NATS greeting: it is paused, expects TLS first (handshake_first), or this is not the client port of a nats-server"))
 	}
 	return err
 }

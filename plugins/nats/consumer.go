@@ -13,25 +13,27 @@ import (
 )
 
 const (
-	// heartbeat is how often a server that has nothing to say tells that it is
-	// there. After two that are missing another one is asked.
+	// heartbeat is the interval of a consumer's idle heartbeats. After two missed
+	// heartbeats, the consumer is considered lost.
 	heartbeat = time.Second
-	// forgotten is how long a server keeps a consumer whose deletion has not reached it.
-	forgotten = 10 * time.Second
-	// deleteConsumer is the subject that deletes the consumer whose name is appended.
+	// inactiveThreshold is how long a server keeps an unused consumer that was not
+	// deleted.
+	inactiveThreshold = 10 * time.Second
+	// deleteConsumer, followed by a consumer's name, is the subject that deletes the
+	// consumer.
 	deleteConsumer = "$JS.API.CONSUMER.DELETE." + stream + "."
 )
 
-// consumer reads the messages of some subjects in their order, which a server sends by
-// itself. To ask for them would be a second request, and one that is lost where a server
-// does not know yet which other has the consumer.
+// consumer is a push consumer that reads the messages of some subjects in order. A pull
+// consumer would need a second request, which is dropped if the server does not yet know
+// which server hosts the consumer.
 type consumer struct {
 	session  *session
 	name     string
 	messages *nats.Subscription
-	pending  uint64 // messages that are there and have not been read
+	pending  uint64 // messages in the stream that have not been read yet
 	read     uint64
-	last     uint64 // revision of the last one that was read
+	last     uint64 // revision of the last message read
 }
 
 // consumerName returns a name that is as unique as the inbox.
@@ -39,12 +41,13 @@ func consumerName(inbox string) string { return "benchctl-" + inbox[len(nats.Inb
 
 func (s *session) consume(ctx context.Context, config jetstream.ConsumerConfig) (*consumer, error) {
 	config.DeliverSubject, config.IdleHeartbeat = s.conn.NewInbox(), heartbeat
-	config.AckPolicy, config.Replicas, config.MemoryStorage, config.InactiveThreshold = jetstream.AckNonePolicy, 1, true, forgotten
+	config.AckPolicy, config.Replicas, config.MemoryStorage, config.InactiveThreshold = jetstream.AckNonePolicy, 1, true, inactiveThreshold
 	messages, err := s.conn.SubscribeSync(config.DeliverSubject)
 	if err != nil {
 		return nil, err
 	}
-	// The name is chosen here, so that the consumer can be deleted even if the answer is lost.
+	// Choose the name here, so that the consumer can be deleted even if the response is
+	// lost.
 	config.Name = consumerName(config.DeliverSubject)
 	c := &consumer{session: s, name: config.Name, messages: messages, last: config.OptStartSeq - 1}
 	s.mu.Lock()
@@ -62,8 +65,9 @@ func (s *session) consume(ctx context.Context, config jetstream.ConsumerConfig) 
 	return nil, err
 }
 
-// delete deletes the consumer and waits for the answer, as the official client does after a
-// list. A stream takes 1,000 consumers by default, and lists must not outrun their deletion.
+// delete deletes the consumer and waits for the response, as the official client does
+// after a list. A stream allows 1,000 consumers by default, so lists must not create
+// consumers faster than they are deleted.
 func (c *consumer) delete(ctx context.Context) {
 	s := c.session
 	if _, err := s.conn.RequestWithContext(ctx, deleteConsumer+c.name, nil); err == nil {
@@ -74,7 +78,7 @@ func (c *consumer) delete(ctx context.Context) {
 	c.stop()
 }
 
-// stop deletes the consumer without waiting for the answer. It may be called twice.
+// stop deletes the consumer without waiting for the response. It may be called twice.
 func (c *consumer) stop() {
 	_ = c.messages.Unsubscribe() // fails only if the subscription has already ended
 	c.session.mu.Lock()
@@ -82,7 +86,8 @@ func (c *consumer) stop() {
 	c.session.forget(c.name)
 }
 
-// stopConsumers deletes the consumers of watches and waits before the connection is closed.
+// stopConsumers deletes the session's remaining consumers. It must be called before the
+// connection is closed.
 func (s *session) stopConsumers() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -91,7 +96,7 @@ func (s *session) stopConsumers() {
 	}
 }
 
-// forget sends the deletion of a consumer, once. The caller holds the lock.
+// forget sends the request to delete a consumer, at most once. The caller holds the lock.
 func (s *session) forget(name string) {
 	if s.consumers[name] {
 		delete(s.consumers, name)
@@ -99,28 +104,28 @@ func (s *session) forget(name string) {
 	}
 }
 
-// next waits for a message. Its error says that others have to be read from another
-// consumer, beginning after the last.
+// next waits for a message. After an error, the caller must continue with a new consumer
+// that starts after c.last.
 func (c *consumer) next(ctx context.Context) (*nats.Msg, error) {
 	for {
 		message, err := c.within(ctx, 2*heartbeat)
 		if err != nil {
 			return nil, err
 		}
-		if message.Header.Get("Status") != "" { // the server is there
+		if message.Header.Get("Status") != "" { // an idle heartbeat
 			if sent := message.Header.Get("Nats-Last-Consumer"); sent != "" && sent != strconv.FormatUint(c.read, 10) {
 				return nil, errDropped
 			}
 			continue
 		}
-		told, err := message.Metadata()
+		metadata, err := message.Metadata()
 		if err != nil {
 			return nil, err
 		}
-		if c.read++; told.Sequence.Consumer != c.read {
+		if c.read++; metadata.Sequence.Consumer != c.read {
 			return nil, errDropped
 		}
-		c.pending, c.last = told.NumPending, told.Sequence.Stream
+		c.pending, c.last = metadata.NumPending, metadata.Sequence.Stream
 		return message, nil
 	}
 }
@@ -131,4 +136,4 @@ func (c *consumer) within(ctx context.Context, most time.Duration) (*nats.Msg, e
 	return c.messages.NextMsgWithContext(ctx)
 }
 
-var errDropped = driver.Classed(driver.Unavailable, errors.New("the server has dropped a message on its way"))
+var errDropped = driver.Classed(driver.Unavailable, errors.New("a message from the server was lost in transit"))

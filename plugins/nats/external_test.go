@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-func TestAProtectedServer(t *testing.T) {
+func TestTLSAndPassword(t *testing.T) {
 	t.Parallel()
 	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
 	protected := drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
@@ -39,8 +39,8 @@ func TestAProtectedServer(t *testing.T) {
 		return setup
 	}
 	for want, setup := range map[string]func() driver.Setup{
-		"it refuses the user or password, or wants one: see the option nats.credentials": func() driver.Setup { return with(files, "wrong") },
-		"see the options nats.tls-ca, nats.tls-cert and nats.tls-key":                    func() driver.Setup { return with(others, "right") },
+		"the user or password is wrong or missing: see the option nats.credentials": func() driver.Setup { return with(files, "wrong") },
+		"see the options nats.tls-ca, nats.tls-cert and nats.tls-key":               func() driver.Setup { return with(others, "right") },
 	} {
 		if _, err := Driver().Open(t.Context(), setup()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v\nwant %s", err, want)
@@ -62,6 +62,6 @@ func TestAProtectedServer(t *testing.T) {
 		t.Error(err)
 	}
 	for range s.(*session).js.StreamNames(t.Context()).Name() {
-		t.Error("clean has left a stream that is empty")
+		t.Error("clean did not delete an empty stream")
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/enginetest"
 )
 
-// TestSessionsLeaveASilentEndpoint reaches one server by two endpoints, and silences the first.
-func TestSessionsLeaveASilentEndpoint(t *testing.T) {
+// The test reaches one server through two endpoints, and makes the first unresponsive.
+func TestSessionFailsOverFromUnresponsiveEndpoint(t *testing.T) {
 	t.Parallel()
 	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Second, Options: map[string]string{"sync-interval": "2m"}}).Setup
 	opened, _ := open(t, setup)
@@ -42,11 +42,11 @@ func TestSessionsLeaveASilentEndpoint(t *testing.T) {
 			t.Errorf("%+v", event)
 		}
 	case <-time.After(time.Minute):
-		t.Fatal("the watch stays with the silent endpoint")
+		t.Fatal("the watch did not fail over from the unresponsive endpoint")
 	}
 }
 
-// TestALostConnectionFailsTheOperationInFlight: nats.go lets it wait for its timeout.
+// By default, nats.go would let the operation wait for its full timeout.
 func TestALostConnectionFailsTheOperationInFlight(t *testing.T) {
 	t.Parallel()
 	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Minute}).Setup

@@ -33,10 +33,10 @@ const accounts = `accounts { A { jetstream { max_file: 100000000, max_mem: 10000
 ]}}
 `
 
-// foreign is a server that somebody else operates.
+// foreign is an external server that benchctl did not deploy.
 type foreign struct {
 	setup driver.Setup
-	js    jetstream.JetStream // of its administrator
+	js    jetstream.JetStream // connected as the administrator
 }
 
 func (f foreign) as(t *testing.T, user string) driver.Setup {
@@ -54,7 +54,7 @@ func (f foreign) as(t *testing.T, user string) driver.Setup {
 	return setup
 }
 
-// bucket creates an operator's bucket with three revisions of a key.
+// bucket creates a pre-existing bucket with three revisions of one key.
 func (f foreign) bucket(t *testing.T, change func(*jetstream.StreamConfig)) {
 	t.Helper()
 	config := jetstream.StreamConfig{
@@ -91,7 +91,8 @@ func (f foreign) streams(t *testing.T) map[string]contents {
 	return found
 }
 
-// unchanged fails the test if any stream changes before the function that it returns is called.
+// unchanged records the streams, and returns a function that fails the test if they have
+// changed since.
 func (f foreign) unchanged(t *testing.T) func() {
 	before := f.streams(t)
 	return func() {
@@ -116,7 +117,7 @@ func open(t *testing.T, setup driver.Setup) (*store, *session) {
 	return opened.(*store), s.(*session)
 }
 
-// rejects checks that both a dry run and a run are rejected for a reason.
+// rejects checks that both a dry run and a run fail with an error that contains want.
 func rejects(t *testing.T, setup driver.Setup, want string) {
 	t.Helper()
 	_, dry := Driver().Guarantees(t.Context(), setup)
@@ -197,7 +198,7 @@ func (f foreign) createdStreams(t *testing.T) {
 	if space, err := opened.Space(t.Context()); err != nil || space.Limit != 100_000_000 || space.Setting != "max_storage" {
 		t.Errorf("%+v: %v", space, err)
 	}
-	if err := opened.Close(); err != nil { // as a run that fails before it begins
+	if err := opened.Close(); err != nil { // simulates a run that fails before it starts
 		t.Error(err)
 	}
 	stillNone()
@@ -221,7 +222,7 @@ func (f foreign) createdStreams(t *testing.T) {
 	}
 	err = drivertest.Serve(t, Driver()).Clean(t.Context(), setup, "/team/bench/1/")
 	if left, _ := driver.AsLeftBehind(err); !strings.HasPrefix(left, "the stream KV_benchctl, which benchctl created, is left behind") {
-		t.Errorf("a bucket that somebody else has begun to use: %v", err)
+		t.Errorf("clean a bucket that another client uses: %v", err)
 	}
 }
 
@@ -231,7 +232,7 @@ func (f foreign) realSettings(t *testing.T) {
 	})
 	bucket, err := f.js.Stream(t.Context(), stream)
 	if err == nil {
-		err = bucket.Purge(t.Context()) // an empty bucket stays, too
+		err = bucket.Purge(t.Context()) // a pre-existing bucket must be kept even if it is empty
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -275,9 +276,9 @@ func (f foreign) consumers(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.Close()
-	for deadline := time.Now().Add(forgotten / 2); f.streams(t)[stream].Consumers > 0; time.Sleep(driver.ReconnectPause) {
+	for deadline := time.Now().Add(inactiveThreshold / 2); f.streams(t)[stream].Consumers > 0; time.Sleep(driver.ReconnectPause) {
 		if time.Now().After(deadline) {
-			t.Fatal("consumers are left to expire")
+			t.Fatal("closing the session did not delete its consumers")
 		}
 	}
 }
@@ -301,7 +302,8 @@ func (f foreign) unusableEndpoints(t *testing.T) {
 	}
 }
 
-// TestExternalCluster has a replicated bucket, whose requests take other paths in the servers.
+// TestExternalCluster uses a replicated bucket, for which the servers handle requests
+// differently.
 func TestExternalCluster(t *testing.T) {
 	t.Parallel()
 	setup := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: map[string]string{"sync-interval": "2m"}}).Setup

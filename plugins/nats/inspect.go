@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// batches is the level of JetStream's API from which several messages can be
-// written at once: that of nats-server 2.12.
-const batches = 2
+// batchAPILevel is the first JetStream API level with atomic batches, introduced in
+// nats-server 2.12.
+const batchAPILevel = 2
 
 // reachEach connects to every endpoint, and checks that they are distinct JetStream
 // servers of one cluster.
@@ -27,8 +27,8 @@ func (s *store) reachEach() ([]*session, error) {
 	for i, endpoint := range endpoints {
 		reaching.Go(func() {
 			var err error
-			if servers[i], err = s.session([]string{endpoint}, askWithin); err != nil {
-				errs[i] = fmt.Errorf("%s: %w", endpoint, s.refusal(err))
+			if servers[i], err = s.session([]string{endpoint}, controlTimeout); err != nil {
+				errs[i] = fmt.Errorf("%s: %w", endpoint, s.diagnose(err))
 			}
 		})
 	}
@@ -62,9 +62,9 @@ func checkMembers(endpoints []string, servers []*session) error {
 		id := server.conn.ConnectedServerId()
 		switch enabled, level := server.conn.ConnectedServerJetStream(); {
 		case !enabled:
-			return fmt.Errorf("%s: JetStream is off: start the servers with it", endpoints[i])
-		case level < batches:
-			return fmt.Errorf("%s: its version is below 2.12, which cannot write several keys at once", endpoints[i])
+			return fmt.Errorf("%s: JetStream is disabled: enable it on the servers", endpoints[i])
+		case level < batchAPILevel:
+			return fmt.Errorf("%s: nats-server 2.12 or later is required for atomic writes of several keys", endpoints[i])
 		case seen[id] != "":
 			return fmt.Errorf("%s and %s are the same server: name each server once", seen[id], endpoints[i])
 		case i > 0 && (cluster == "" || cluster != server.conn.ConnectedClusterName()):
@@ -75,7 +75,8 @@ func checkMembers(endpoints []string, servers []*session) error {
 	return nil
 }
 
-// inspect returns the layout that a run gets on an external cluster. It changes nothing.
+// inspect returns the layout that a run would use on an external cluster. It does not
+// modify the cluster.
 func inspect(ctx context.Context, setup driver.Setup) (layout, error) {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
@@ -97,7 +98,7 @@ func (s *session) inspect(ctx context.Context) (layout, error) {
 	}
 	account, err := s.js.AccountInfo(ctx)
 	if errors.Is(err, jetstream.ErrJetStreamNotEnabled) || errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
-		return layout{}, driver.Refused(errors.New("JetStream is off for the user's account"))
+		return layout{}, driver.Refused(errors.New("JetStream is disabled for the user's account"))
 	}
 	if err != nil {
 		return layout{}, err
@@ -109,7 +110,7 @@ func (s *session) inspect(ctx context.Context) (layout, error) {
 	}
 	l.counters.Replicas, l.counters.Storage = l.bucket.Replicas, l.bucket.Storage
 	switch err := s.locate(ctx, &l, l.counters, account); {
-	case driver.IsRefused(err): // only sequential keys need it
+	case driver.IsRefused(err): // only sequential keys need the counters stream
 		l.counters, l.noCounters = nil, err
 	case err != nil:
 		return l, err
@@ -117,8 +118,8 @@ func (s *session) inspect(ctx context.Context) (layout, error) {
 	return l, s.mayPublish(s.store.bucketProbes(&l)...)
 }
 
-// locate replaces config by that of the existing stream, or else adds it to the missing
-// streams, if it can be created.
+// locate replaces config with the existing stream's configuration. If the stream does not
+// exist but can be created, locate adds it to l.missing.
 func (s *session) locate(ctx context.Context, l *layout, config *jetstream.StreamConfig, account *jetstream.AccountInfo) error {
 	probes := []*nats.Msg{bodiless("STREAM.INFO." + config.Name), s.store.impossiblePurge(config.Name)}
 	if config.Name == counters {
@@ -154,20 +155,20 @@ func (s *session) locate(ctx context.Context, l *layout, config *jetstream.Strea
 // bucketProbes returns a harmless request for each permission that operations need.
 func (s *store) bucketProbes(l *layout) []*nats.Msg {
 	at := subject(s.probeKey())
-	consumer := stream + "." + consumerName(nats.NewInbox()) // which does not exist
+	consumer := stream + "." + consumerName(nats.NewInbox()) // no such consumer exists
 	probes := []*nats.Msg{s.impossibleWrite(), bodiless("CONSUMER.CREATE." + consumer + "." + at), bodiless("CONSUMER.DELETE." + consumer)}
 	if l.readsDirect(s.setup.Reads) {
-		probes = append(probes, &nats.Msg{Subject: askReplica + at})
+		probes = append(probes, &nats.Msg{Subject: directGet + at})
 	}
 	if !l.directIsCurrent() {
-		probes = append(probes, &nats.Msg{Subject: askLeader})
+		probes = append(probes, &nats.Msg{Subject: leaderGet})
 	}
 	return probes
 }
 
-// bodiless returns a request of JetStream's API without a body, which creates nothing. Purges
-// and deletions need no body, and ignore an invalid one: never probe them this way on
-// anything that exists.
+// bodiless returns a JetStream API request without a body, which creates nothing. Never
+// use it to probe a purge or deletion of something that exists: those requests need no
+// body, and ignore an invalid one.
 func bodiless(api string) *nats.Msg { return &nats.Msg{Subject: "$JS.API." + api} }
 
 // impossiblePurge returns a purge that the server rejects, as "seq" and "keep" exclude each
@@ -180,13 +181,13 @@ func (s *store) impossiblePurge(name string) *nats.Msg {
 	return &nats.Msg{Subject: "$JS.API.STREAM.PURGE." + name, Data: fmt.Appendf(nil, `{"filter": %q, "seq": 1, "keep": 1}`, filter)}
 }
 
-// impossibleDelete returns a deletion that the server rejects, as it has a JSON body. It is
-// sent only for a stream that was just found to be missing.
+// impossibleDelete returns a stream deletion that the server rejects because it has a JSON
+// body. It is sent only for a stream that was just found to be missing.
 func impossibleDelete(name string) *nats.Msg {
 	return &nats.Msg{Subject: "$JS.API.STREAM.DELETE." + name, Data: []byte(`{"probe": true}`)}
 }
 
-// mayAsk checks that the user may receive answers, and ask for the account's limits.
+// mayAsk checks that the user may receive responses and read the account's limits.
 func (s *session) mayAsk() error {
 	return s.permitted(func() error {
 		inbox, err := s.conn.SubscribeSync(s.conn.NewInbox() + ".*")
@@ -207,11 +208,12 @@ func (s *session) mayPublish(probes ...*nats.Msg) error {
 	return nil
 }
 
-// permitted reports a permission that send lacks. A server does not answer a forbidden
-// request, which would only time out. It sends an error before its answer to the next ping.
+// permitted calls send and returns an error if the server reports a permission violation.
+// A forbidden request gets no response and would only time out, but the server sends the
+// violation before it responds to the next ping.
 func (s *session) permitted(send func() error) error {
 	before := s.conn.LastError()
-	if err := cmp.Or(send(), s.conn.FlushTimeout(askWithin)); err != nil {
+	if err := cmp.Or(send(), s.conn.FlushTimeout(controlTimeout)); err != nil {
 		return err
 	}
 	if err := s.conn.LastError(); errors.Is(err, nats.ErrPermissionViolation) && !errors.Is(err, before) {

@@ -11,13 +11,13 @@ import (
 )
 
 const (
-	// mostReplicas is nats-server's limit for a stream.
-	mostReplicas = 5
-	// mostConsumers replaces the default of 1,000 on a deployed cluster: each watcher and
-	// each list in flight is a consumer.
-	mostConsumers = 1 << 20
-	// headerRoom is the part of a message that is kept for its headers.
-	headerRoom = 1 << 10
+	// maxReplicas is nats-server's limit on the replicas of a stream.
+	maxReplicas = 5
+	// maxConsumers replaces the default limit of 1,000 on a deployed cluster, because each
+	// watcher and each list in flight is a consumer.
+	maxConsumers = 1 << 20
+	// headerBytes is the space reserved in a message for its headers.
+	headerBytes = 1 << 10
 	// createdFor is the metadata key that marks a stream as created by benchctl. Its value
 	// is the key prefix. A stream without it is never deleted.
 	createdFor = "benchctl-created-for"
@@ -26,17 +26,17 @@ const (
 // layout is the configuration of the streams that a run uses.
 type layout struct {
 	bucket     jetstream.StreamConfig
-	counters   *jetstream.StreamConfig  // nil: there is no such stream, and none can be created
-	noCounters error                    // the reason for that
-	missing    []jetstream.StreamConfig // those of the two that Open has to create
-	maxPayload int                      // of the server
+	counters   *jetstream.StreamConfig  // nil if the stream does not exist and cannot be created
+	noCounters error                    // why counters is nil
+	missing    []jetstream.StreamConfig // streams that Open has to create
+	maxPayload int                      // the server's max_payload
 }
 
-// newLayout returns the streams that benchctl creates. The bucket is as JetStream's clients
-// make it, and takes batches too. Replicas answer reads only if stale reads were asked for,
-// or if there is just one.
+// newLayout returns the streams that benchctl creates. The bucket is configured as the
+// JetStream clients configure it, with atomic batches enabled in addition. Direct gets are
+// enabled only for stale reads or a single replica.
 func newLayout(setup driver.Setup) layout {
-	replicas := min(setup.Nodes, mostReplicas)
+	replicas := min(setup.Nodes, maxReplicas)
 	l := layout{
 		bucket: jetstream.StreamConfig{
 			Name: stream, Subjects: []string{subjects + ">"}, Replicas: replicas,
@@ -53,7 +53,7 @@ func newLayout(setup driver.Setup) layout {
 		mark := map[string]string{createdFor: setup.Root()}
 		l.bucket.Metadata, l.counters.Metadata = mark, mark
 	} else {
-		l.bucket.MaxConsumers = mostConsumers
+		l.bucket.MaxConsumers = maxConsumers
 	}
 	return l
 }
@@ -66,27 +66,27 @@ func (l *layout) readsDirect(reads driver.Consistency) bool {
 	return l.directIsCurrent() || l.bucket.AllowDirect && reads == driver.Stale
 }
 
-// guarantees returns what the streams promise, if the servers sync as durability says.
+// guarantees returns the guarantees of the streams, given the durability of the servers.
 func (l *layout) guarantees(setup driver.Setup, durability driver.Durability) driver.Guarantees {
 	b := l.bucket
 	largest := min(l.maxPayload, cmp.Or(max(int(b.MaxMsgSize), 0), l.maxPayload))
 	g := driver.Guarantees{
 		Durability: durability, HeldBy: driver.Majority, Reads: driver.Linearizable,
-		Connections: 1, WatchCoalesces: true, LargestValue: max(largest-headerRoom, largest/2),
-		Notes: []string{"each set and each delete is a read and a write, two requests"},
+		Connections: 1, WatchCoalesces: true, LargestValue: max(largest-headerBytes, largest/2),
+		Notes: []string{"set and delete each take two requests, a read and a write"},
 	}
 	if b.Replicas > 1 {
-		g.FailureDetection = "election timeout 4s to 9s" // constants of nats-server
+		g.FailureDetection = "election timeout 4s to 9s" // fixed in nats-server
 		g.Reads = driver.Stale
 		if !l.readsDirect(setup.Reads) {
 			g.Reads = driver.Sequential
-			g.Notes = append(g.Notes, "reads are not declared linearizable: the leader answers them without asking whether it still leads; lists come from any replica, which may lag")
+			g.Notes = append(g.Notes, "reads are not declared linearizable: the leader serves them without confirming its leadership, and lists come from any replica, which may lag")
 		}
 	}
 	if b.Replicas != setup.Nodes {
 		g.Notes = append(g.Notes, fmt.Sprintf("the bucket's replica count is %d, and the endpoint count is %d", b.Replicas, setup.Nodes))
 	}
-	if b.Replicas/2 < setup.Nodes/2 { // a majority of the replicas is no majority of the nodes
+	if b.Replicas/2 < setup.Nodes/2 { // a majority of the replicas is not a majority of the nodes
 		g.HeldBy = driver.NotKnown
 		if b.Replicas == 1 {
 			g.HeldBy = driver.Primary
@@ -115,7 +115,7 @@ func checkExisting(c, want jetstream.StreamConfig) error {
 	var reason string
 	switch {
 	case c.Sealed || c.Mirror != nil:
-		reason = "it is sealed or a mirror, so it takes no writes"
+		reason = "it is sealed or a mirror, so it accepts no writes"
 	case !slices.Contains(c.Subjects, want.Subjects[0]) || c.SubjectTransform != nil:
 		reason = "it does not store the subjects " + want.Subjects[0]
 	case c.NoAck:

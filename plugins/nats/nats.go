@@ -1,6 +1,6 @@
-// Package nats is the driver of NATS JetStream's key-value buckets. The plugin
-// carries a server of its own, so that a bare machine needs nothing else; each
-// node of a deployed cluster is a process.
+// Package nats is the driver for NATS JetStream's key-value buckets. The plugin bundles a
+// server, so nothing else has to be installed. Each node of a deployed cluster runs as a
+// separate process.
 package nats
 
 import (
@@ -20,10 +20,10 @@ import (
 const (
 	name          = "nats"
 	driverVersion = "0.1.0"
-	always        = "always" // sync-interval: before a write is acknowledged
+	always        = "always" // the sync-interval that fsyncs before every acknowledgement
 )
 
-// Driver returns the driver.
+// Driver returns the NATS driver.
 func Driver() driver.Driver { return natsDriver{} }
 
 type natsDriver struct{}
@@ -33,10 +33,10 @@ func (natsDriver) Info() driver.Info {
 		Name:         name,
 		Version:      driverVersion,
 		StoreVersion: "nats-server " + server.VERSION,
-		Summary:      "NATS JetStream's key-value store, with a server that the plugin carries or any other",
+		Summary:      "NATS JetStream's key-value store, using the bundled server or another binary",
 		Options: append([]driver.Option{
-			{Name: "binary", Type: driver.Program, Help: "another nats-server to deploy, 2.12 or later, by its path or its name on PATH; empty: the one carried, " + server.VERSION},
-			{Name: "sync-interval", Type: driver.String, Default: always, Help: "when servers fsync: always, before a write is acknowledged; or how often, such as 2m, NATS's own default"},
+			{Name: "binary", Type: driver.Program, Help: "nats-server to deploy (2.12 or later), as a path or a name on PATH; empty: the bundled server, " + server.VERSION},
+			{Name: "sync-interval", Type: driver.String, Default: always, Help: "when servers fsync: always (before each write is acknowledged), or at an interval such as 2m, the NATS default"},
 		}, driver.ExternalOptions(name)...),
 		Session: (*session)(nil),
 	}
@@ -52,7 +52,7 @@ func (natsDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 	if interval := setup.Option("sync-interval"); interval != always {
 		g.Durability = driver.DurableInterval
 		if g.Window, err = time.ParseDuration(interval); err != nil || g.Window <= 0 {
-			return g, fmt.Errorf("nats.sync-interval is %q: give always, or a duration such as 2m", interval)
+			return g, fmt.Errorf("invalid nats.sync-interval %q: want \"always\" or a duration such as 2m", interval)
 		}
 	}
 	if !setup.External {
@@ -63,7 +63,7 @@ func (natsDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 	switch {
 	case driver.IsRefused(err):
 		return g, err
-	case err != nil: // Open waits for the servers, and reports them if they stay away
+	case err != nil: // Open waits for the servers, and fails if they stay unreachable
 		g = planned.guarantees(setup, driver.NotKnown)
 		g.HeldBy, g.Reads = driver.NotKnown, driver.NotKnown
 		g.Notes = append(g.Notes, fmt.Sprintf("the bucket's settings are not known: %v", err))
@@ -82,32 +82,32 @@ func checkSchemes(setup driver.Setup) error {
 }
 
 func checkNodes(setup driver.Setup) error {
-	if !setup.External && (setup.Nodes > mostReplicas || setup.Nodes%2 == 0) {
-		return fmt.Errorf("nats runs on 1, 3 or 5 nodes, not %d: a bucket has at most %d replicas, and an even number tolerates no more failures than the odd one below", setup.Nodes, mostReplicas)
+	if !setup.External && (setup.Nodes > maxReplicas || setup.Nodes%2 == 0) {
+		return fmt.Errorf("nats runs on 1, 3 or 5 nodes, not %d: a bucket has at most %d replicas, and an even number adds no fault tolerance", setup.Nodes, maxReplicas)
 	}
 	return nil
 }
 
-// commandServer is the command of the plugin's binary that runs the carried
-// server.
+// commandServer is the plugin subcommand that runs the bundled server.
 const commandServer = "nats-server"
 
-// Commands has the server, with nats-server's own flags.
+// Commands returns the subcommand that runs the bundled server. It takes nats-server's own
+// flags.
 func (natsDriver) Commands() []driver.Command {
 	return []driver.Command{{Name: commandServer, Run: serve}}
 }
 
-// The ports of a node.
+// Indexes of a node's ports in driver.Place.
 const (
 	portClients = iota
 	portPeers
 	portHealth
-	portsOfNode
+	portsPerNode
 )
 
-func (natsDriver) Ports(context.Context, driver.Setup) (int, error) { return portsOfNode, nil }
+func (natsDriver) Ports(context.Context, driver.Setup) (int, error) { return portsPerNode, nil }
 
-// Provision writes a configuration for each node.
+// Provision returns the configuration of each node.
 func (natsDriver) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	command, err := setup.Server(name, "binary", commandServer)
 	if err != nil {

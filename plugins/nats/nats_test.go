@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain lets the test's own binary be a server, as the plugin's can.
+// TestMain lets the test binary act as a server, like the plugin binary.
 func TestMain(m *testing.M) {
 	drivertest.Commands(Driver())
 	goleak.VerifyTestMain(m)
@@ -27,10 +27,9 @@ func TestConformance(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{})
 }
 
-// TestNothingIsLostWithTheLeader kills the leader of the bucket while keys are
-// written, and looks for those that were acknowledged. Each server has to serve from
-// the moment on in which the store is open.
-func TestNothingIsLostWithTheLeader(t *testing.T) {
+// The test kills the bucket's leader during writes, and checks that no acknowledged write
+// is lost. It also checks that every server accepts writes as soon as Open returns.
+func TestSessionSurvivesLeaderFailure(t *testing.T) {
 	t.Parallel()
 	const sessions = 3
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3})
@@ -70,7 +69,7 @@ func TestNothingIsLostWithTheLeader(t *testing.T) {
 		key := fmt.Sprintf("/k/%d", n)
 		for {
 			err := opened[n%sessions].Create(t.Context(), []byte(key), []byte(key))
-			if err == nil || killed >= 0 && driver.Classify(err) == driver.Exists { // after an answer that was lost
+			if err == nil || killed >= 0 && driver.Classify(err) == driver.Exists { // an earlier attempt succeeded, but its response was lost
 				acknowledged[key] = true
 				break
 			}
@@ -78,12 +77,12 @@ func TestNothingIsLostWithTheLeader(t *testing.T) {
 				t.Errorf("%s: %v", key, err)
 			}
 			if time.Now().After(deadline) {
-				t.Fatalf("%s: nobody serves: %v", key, err)
+				t.Fatalf("create %s: the cluster did not recover: %v", key, err)
 			}
 		}
 	}
 	keys, err := opened[0].List(t.Context(), []byte("/k/"))
-	for deadline := time.Now().Add(time.Minute); err != nil && time.Now().Before(deadline); { // a list may be asked of the dead server
+	for deadline := time.Now().Add(time.Minute); err != nil && time.Now().Before(deadline); { // the list may be routed to the dead server
 		keys, err = opened[0].List(t.Context(), []byte("/k/"))
 	}
 	if err != nil {
@@ -93,39 +92,40 @@ func TestNothingIsLostWithTheLeader(t *testing.T) {
 		delete(acknowledged, key)
 	}
 	if len(acknowledged) > 0 {
-		t.Errorf("acknowledged and not there: %v", acknowledged)
+		t.Errorf("acknowledged keys are missing: %v", acknowledged)
 	}
 	for range keys {
 		select {
 		case <-events:
 		case <-time.After(time.Minute):
-			t.Fatal("the watch does not go on")
+			t.Fatal("the watch did not resume")
 		}
 	}
-	// No message is left of keys and counters.
-	atLast(t, func() error {
+	// Clean must remove all messages of keys and counters.
+	eventually(t, func() error {
 		_, err := opened[0].CreateSequential(t.Context(), []byte("/n/"), nil)
 		return err
 	})
 	for _, prefix := range []string{"/first/", "/k/", "/n/"} {
-		atLast(t, func() error { return store.(driver.Cleaner).Clean(t.Context(), []byte(prefix)) })
+		eventually(t, func() error { return store.(driver.Cleaner).Clean(t.Context(), []byte(prefix)) })
 	}
 	for _, name := range []string{stream, counters} {
-		atLast(t, func() error {
+		eventually(t, func() error {
 			of, err := opened[0].js.Stream(t.Context(), name)
 			if err == nil && of.CachedInfo().State.Msgs > 0 {
 				t.Errorf("left in %s: %+v", name, of.CachedInfo().State)
 			}
 			if errors.Is(err, jetstream.ErrStreamNotFound) {
-				return nil // one that is left empty goes too
+				return nil // Clean may delete an empty stream
 			}
 			return err
 		})
 	}
 }
 
-// atLast does what may fail for a while, as the leader of a stream is dead.
-func atLast(t *testing.T, do func() error) {
+// eventually retries do for up to a minute, because a stream may have no leader for a
+// while.
+func eventually(t *testing.T, do func() error) {
 	t.Helper()
 	err := do()
 	for deadline := time.Now().Add(time.Minute); err != nil && time.Now().Before(deadline); err = do() {
@@ -137,11 +137,11 @@ func atLast(t *testing.T, do func() error) {
 }
 
 func TestGuarantees(t *testing.T) {
-	type promise struct {
+	type testCase struct {
 		of   driver.Setup
 		want string
 	}
-	for _, p := range []promise{
+	for _, p := range []testCase{
 		{driver.Setup{Nodes: 1}, "writes acknowledged after fsync on a majority, linearizable reads"},
 		{driver.Setup{Nodes: 1, Reads: driver.Stale}, "writes acknowledged after fsync on a majority, linearizable reads"},
 		{driver.Setup{Nodes: 3}, "writes acknowledged after fsync on a majority, sequential reads"},
@@ -150,7 +150,7 @@ func TestGuarantees(t *testing.T) {
 		{driver.Setup{Nodes: 2}, "nats runs on 1, 3 or 5 nodes, not 2"},
 		{driver.Setup{Nodes: 7}, "a bucket has at most 5 replicas"},
 		{driver.Setup{Nodes: 1, External: true, Endpoints: []string{"http://127.0.0.1:4222"}}, "has the scheme http"},
-		{driver.Setup{Nodes: 1, Options: map[string]string{"sync-interval": "never"}}, "give always, or a duration such as 2m"},
+		{driver.Setup{Nodes: 1, Options: map[string]string{"sync-interval": "never"}}, `want "always" or a duration such as 2m`},
 		{driver.Setup{Nodes: 1, Options: map[string]string{"binary": "/nowhere/nats-server"}}, "name the path of a server of nats"},
 		{driver.Setup{Nodes: 1, External: true, Endpoints: []string{"a"}}, "such as a:4222"},
 	} {
@@ -162,12 +162,12 @@ func TestGuarantees(t *testing.T) {
 			p.of.Reads = driver.Linearizable
 		}
 		g, err := Driver().Guarantees(t.Context(), p.of)
-		said := g.Promise()
+		got := g.Promise()
 		if err != nil {
-			said = err.Error()
+			got = err.Error()
 		}
-		if !strings.Contains(said, p.want) {
-			t.Errorf("%+v\n%s\nwant %s", p.of, said, p.want)
+		if !strings.Contains(got, p.want) {
+			t.Errorf("%+v\n%s\nwant %s", p.of, got, p.want)
 		}
 	}
 }
@@ -178,7 +178,7 @@ func TestKeysAndSubjects(t *testing.T) {
 		"/a.b/..c_-/d.":            "$KV.benchctl.a/b.//c_-.d/",
 	} {
 		if got := subject([]byte(key)); got != want || keyOf(got) != key {
-			t.Errorf("%s lies at %s, which is %s; want %s", key, got, keyOf(got), want)
+			t.Errorf("subject of %s = %s, which decodes to %s; want %s", key, got, keyOf(got), want)
 		}
 	}
 }

@@ -13,10 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// The requests below are those of the key-value API of JetStream's clients, sent
-// without the retries and timers of the client library.
+// The requests in this file are the ones that JetStream clients send for the key-value
+// API, without the client library's retries and timers.
 
-// The bucket that benchctl writes to, and the stream that it is.
+// Names of the bucket that benchctl writes to, and of its underlying stream and subjects.
 const (
 	bucket   = "benchctl"
 	stream   = "KV_" + bucket
@@ -24,25 +24,25 @@ const (
 )
 
 const (
-	askLeader  = "$JS.API.STREAM.MSG.GET." + stream
-	askReplica = "$JS.API.DIRECT.GET." + stream + "."
+	leaderGet = "$JS.API.STREAM.MSG.GET." + stream
+	directGet = "$JS.API.DIRECT.GET." + stream + "."
 )
 
-// operation is the header of a message that marks a key as deleted.
+// A message with the header operation set to deletion marks a key as deleted.
 const (
 	operation = "KV-Operation"
 	deletion  = "DEL"
 )
 
-// subject returns where a key lies. NATS separates the parts of a subject by
-// dots, which may stand in a key, so dots and slashes change places.
+// subject returns the subject that stores a key. NATS separates subject tokens with dots,
+// which keys may contain, so dots and slashes are swapped.
 func subject(key []byte) string {
 	text := append([]byte(subjects), key[1:]...)
 	swap(text[len(subjects):])
 	return string(text)
 }
 
-// keyOf returns the key that lies at a subject.
+// keyOf is the inverse of subject.
 func keyOf(subject string) string {
 	text := []byte(subject[len(subjects)-1:])
 	swap(text)
@@ -60,10 +60,10 @@ func swap(text []byte) {
 	}
 }
 
-// entry is what the bucket knows of a key.
+// entry is the state of a key in the bucket.
 type entry struct {
 	value    []byte
-	revision uint64 // of the last change; 0: there was none
+	revision uint64 // revision of the last change; 0 if the key was never written
 	present  bool
 }
 
@@ -72,30 +72,30 @@ func newEntry(revision uint64, header nats.Header, value []byte) entry {
 	return entry{value: value, revision: revision, present: !gone}
 }
 
-// read asks any replica for a key. One that lags answers with an older state.
+// read reads a key from any replica, so the result may be stale.
 func (s *session) read(ctx context.Context, subject string) (entry, error) {
-	answer, err := s.conn.RequestWithContext(ctx, askReplica+subject, nil)
+	resp, err := s.conn.RequestWithContext(ctx, directGet+subject, nil)
 	if err != nil {
 		return entry{}, err
 	}
-	switch status := answer.Header.Get("Status"); status {
+	switch status := resp.Header.Get("Status"); status {
 	case "":
 	case "404":
 		return entry{}, nil
 	default:
-		return entry{}, fmt.Errorf("the server answers %s %s", status, answer.Header.Get("Description"))
+		return entry{}, fmt.Errorf("the server returned status %s %s", status, resp.Header.Get("Description"))
 	}
-	revision, err := strconv.ParseUint(answer.Header.Get(jetstream.SequenceHeader), 10, 64)
-	return newEntry(revision, answer.Header, answer.Data), err
+	revision, err := strconv.ParseUint(resp.Header.Get(jetstream.SequenceHeader), 10, 64)
+	return newEntry(revision, resp.Header, resp.Data), err
 }
 
-// readLeader asks the leader of the stream for a key.
+// readLeader reads a key from the stream's leader.
 func (s *session) readLeader(ctx context.Context, subject string) (entry, error) {
 	request, err := json.Marshal(map[string]string{"last_by_subj": subject})
 	if err != nil {
 		return entry{}, err
 	}
-	answer, err := s.conn.RequestWithContext(ctx, askLeader, request)
+	resp, err := s.conn.RequestWithContext(ctx, leaderGet, request)
 	if err != nil {
 		return entry{}, err
 	}
@@ -107,7 +107,7 @@ func (s *session) readLeader(ctx context.Context, subject string) (entry, error)
 		} `json:"message"`
 		Error *jetstream.APIError `json:"error"`
 	}
-	if err := json.Unmarshal(answer.Data, &found); err != nil {
+	if err := json.Unmarshal(resp.Data, &found); err != nil {
 		return entry{}, err
 	}
 	switch {
@@ -126,12 +126,11 @@ func (s *session) readLeader(ctx context.Context, subject string) (entry, error)
 	return newEntry(found.Message.Revision, header, found.Message.Value), nil
 }
 
-// errChanged says that a key no longer has the revision that a write is
-// conditional on.
-var errChanged = errors.New("the key has another revision")
+// errChanged means that a conditional write failed because the key's revision has changed.
+var errChanged = errors.New("the key's revision has changed")
 
-// onRevision makes a write conditional on the key's revision, 0 for a key that
-// never was there.
+// onRevision makes a write conditional on the key's revision. Revision 0 means that the
+// key was never written.
 func onRevision(message *nats.Msg, revision uint64) *nats.Msg {
 	if message.Header == nil {
 		message.Header = nats.Header{}
@@ -140,39 +139,39 @@ func onRevision(message *nats.Msg, revision uint64) *nats.Msg {
 	return message
 }
 
-// written is the answer to a message that a stream has taken.
+// written is a stream's acknowledgement of a published message.
 type written struct {
 	Revision uint64              `json:"seq"`
-	Value    string              `json:"val"` // of a counter
+	Value    string              `json:"val"` // new value, if the message incremented a counter
 	Error    *jetstream.APIError `json:"error"`
 }
 
-// publish sends a message to a stream, and returns once that has it.
+// publish sends a message to a stream and waits for the acknowledgement.
 func (s *session) publish(ctx context.Context, message *nats.Msg) (written, error) {
-	answer, err := s.conn.RequestMsgWithContext(ctx, message)
+	resp, err := s.conn.RequestMsgWithContext(ctx, message)
 	if err != nil {
 		return written{}, err
 	}
-	var taken written
-	if err := json.Unmarshal(answer.Data, &taken); err != nil {
+	var ack written
+	if err := json.Unmarshal(resp.Data, &ack); err != nil {
 		return written{}, err
 	}
 	switch {
-	case taken.Error == nil:
-		return taken, nil
-	case taken.Error.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequence, taken.Error.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequenceConstant:
+	case ack.Error == nil:
+		return ack, nil
+	case ack.Error.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequence, ack.Error.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequenceConstant:
 		return written{}, errChanged
 	}
-	return written{}, taken.Error
+	return written{}, ack.Error
 }
 
 // write sends a change, and returns its revision.
 func (s *session) write(ctx context.Context, message *nats.Msg) (uint64, error) {
-	taken, err := s.publish(ctx, message)
-	return taken.Revision, err
+	ack, err := s.publish(ctx, message)
+	return ack.Revision, err
 }
 
-// writeAll sends several changes that take effect together, or not at all.
+// writeAll publishes messages as one atomic batch.
 func (s *session) writeAll(ctx context.Context, messages []*nats.Msg) error {
 	batch, last := nats.NewInbox()[len(nats.InboxPrefix):], len(messages)-1
 	for i, message := range messages {
@@ -188,7 +187,7 @@ func (s *session) writeAll(ctx context.Context, messages []*nats.Msg) error {
 	return err
 }
 
-// unreachable are the errors of a client without a server that could answer.
+// unreachable lists the errors that mean that no server could be reached.
 var unreachable = []error{
 	nats.ErrNoResponders, nats.ErrDisconnected, nats.ErrConnectionClosed, nats.ErrConnectionReconnecting,
 	nats.ErrReconnectBufExceeded, nats.ErrNoServers, nats.ErrStaleConnection,
@@ -200,8 +199,8 @@ func classify(err error) error {
 			return driver.Classed(driver.Unavailable, err)
 		}
 	}
-	var refusal *jetstream.APIError
-	if errors.As(err, &refusal) && refusal.Code == 503 { // such as: no leader
+	var apiErr *jetstream.APIError
+	if errors.As(err, &apiErr) && apiErr.Code == 503 { // for example, there is no leader
 		return driver.Classed(driver.Unavailable, err)
 	}
 	return err

@@ -8,22 +8,22 @@ import (
 	"github.com/nats-io/nats.go"
 )
 
-// counters is the stream of counters, one for each prefix. They are apart, as a
-// stream of counters takes nothing else.
+// counters is the stream that holds one sequence counter per prefix. It is separate from
+// the bucket, because a counter stream accepts no other messages.
 const (
 	counters        = "benchctl-sequences"
 	counterSubjects = "benchctl.sequences."
-	increment       = "Nats-Incr" // header of a message that counts
+	increment       = "Nats-Incr" // header that increments a counter
 )
 
 // counterSubject returns the subject of a key in the stream of counters.
 func counterSubject(key []byte) string { return counterSubjects + subject(key)[len(subjects):] }
 
-// CreateSequential counts, and then creates the key of that number: two requests, as
-// no batch can use a number that it makes.
+// CreateSequential increments the prefix's counter and then creates the key. This takes
+// two requests, because a batch cannot use the result of its own increment.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (key string, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
-		// A prefix may end in a slash, and a subject in no dot.
+		// A prefix may end in a slash, but a subject must not end in a dot.
 		counter := counterSubject(prefix) + "n"
 		counted, err := s.publish(ctx, &nats.Msg{Subject: counter, Header: nats.Header{increment: {"+1"}}})
 		if err != nil {

@@ -8,14 +8,14 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 )
 
-// serve runs the carried server as the program nats-server does.
+// serve runs the bundled server like the nats-server command.
 func serve(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet(commandServer, flag.ContinueOnError)
 	options, err := server.ConfigureOptions(flags, args, server.PrintServerAndExit, flags.PrintDefaults, server.PrintTLSHelpAndDie)
 	if err != nil {
 		return fmt.Errorf("nats-server: %w", err)
 	}
-	options.NoSigs = true // ctx ends with a signal
+	options.NoSigs = true // a signal cancels ctx instead
 	s, err := server.NewServer(options)
 	if err != nil {
 		return fmt.Errorf("nats-server: %w", err)

@@ -17,19 +17,20 @@ type session struct {
 	store *store
 	conn  *nats.Conn
 	link  *link
-	js    jetstream.JetStream // for what is made of several messages
+	js    jetstream.JetStream // for operations that involve several messages
 	guard *driver.Guard
 
 	mu        sync.Mutex
-	consumers map[string]bool // the names of those that are not deleted yet
+	consumers map[string]bool // names of the consumers that have not been deleted yet
 
-	closing sync.Once
-	living  context.Context // ends with the session
-	leave   context.CancelFunc
+	closing  sync.Once
+	lifetime context.Context // cancelled when the session ends
+	leave    context.CancelFunc
 }
 
-// Create writes a key on condition that it has no revision, which is one request.
-// A key that was deleted has that of its deletion, which has to be read first.
+// Create writes a key conditional on revision 0, which takes one request. A deleted key
+// has the revision of its deletion marker, so in that case Create has to read the revision
+// first.
 func (s *session) Create(ctx context.Context, key, value []byte) error {
 	return s.do(ctx, func(ctx context.Context) error {
 		at := subject(key)
@@ -41,7 +42,7 @@ func (s *session) Create(ctx context.Context, key, value []byte) error {
 	})
 }
 
-// Set writes a key that is present.
+// Set writes a key if it exists.
 func (s *session) Set(ctx context.Context, key, value []byte) error {
 	return s.do(ctx, func(ctx context.Context) error {
 		return s.change(ctx, true, &nats.Msg{Subject: subject(key), Data: value})
@@ -55,9 +56,9 @@ func (s *session) Delete(ctx context.Context, key []byte) error {
 	})
 }
 
-// change writes to a key that is present, or absent. NATS knows no such
-// condition, only that of a revision: so the key is read first, and again if
-// somebody else was faster.
+// change writes a key only if its existence matches present. NATS can make a write
+// conditional only on a revision, so change reads the key first, and retries if another
+// client wrote it in between.
 func (s *session) change(ctx context.Context, present bool, message *nats.Msg) error {
 	for {
 		found, err := s.current(ctx, message.Subject)
@@ -75,7 +76,8 @@ func (s *session) change(ctx context.Context, present bool, message *nats.Msg) e
 	}
 }
 
-// current reads what was acknowledged: the only replica has it, else the leader.
+// current reads the latest acknowledged state of a key, from the only replica or else from
+// the leader.
 func (s *session) current(ctx context.Context, subject string) (entry, error) {
 	if s.store.layout.directIsCurrent() {
 		return s.read(ctx, subject)
@@ -83,7 +85,7 @@ func (s *session) current(ctx context.Context, subject string) (entry, error) {
 	return s.readLeader(ctx, subject)
 }
 
-// Put writes a key whether or not it is present.
+// Put writes a key unconditionally.
 func (s *session) Put(ctx context.Context, key, value []byte) error {
 	return s.do(ctx, func(ctx context.Context) error {
 		_, err := s.write(ctx, &nats.Msg{Subject: subject(key), Data: value})
@@ -91,35 +93,35 @@ func (s *session) Put(ctx context.Context, key, value []byte) error {
 	})
 }
 
-// Get reads a key as the setup's reads do.
+// Get reads a key with the setup's read consistency.
 func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 	value, _, err := s.GetVersion(ctx, key)
 	return value, err
 }
 
-// GetVersion returns the revision of the key's last change as its version.
+// GetVersion returns the key's value, and the revision of its last change as the version.
 func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, version int64, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
-		look := s.current
+		get := s.current
 		if s.store.layout.readsDirect(s.store.setup.Reads) {
-			look = s.read
+			get = s.read
 		}
-		found, err := look(ctx, subject(key))
+		found, err := get(ctx, subject(key))
 		if err == nil && !found.present {
 			return driver.ErrNotFound
 		}
-		value, version = found.value, int64(found.revision) //nolint:gosec // it counts messages
+		value, version = found.value, int64(found.revision) //nolint:gosec // a revision fits in 63 bits
 		return err
 	})
 	return value, version, err
 }
 
-// CompareAndSet writes on condition of the key's revision.
+// CompareAndSet writes a key if it still has the given revision.
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (written int64, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
 		at := subject(key)
-		revision, err := s.write(ctx, onRevision(&nats.Msg{Subject: at, Data: value}, uint64(version))) //nolint:gosec // one of ours
-		written = int64(revision)                                                                       //nolint:gosec // it counts messages
+		revision, err := s.write(ctx, onRevision(&nats.Msg{Subject: at, Data: value}, uint64(version))) //nolint:gosec // versions are not negative
+		written = int64(revision)                                                                       //nolint:gosec // a revision fits in 63 bits
 		if !errors.Is(err, errChanged) {
 			return err
 		}
@@ -134,8 +136,8 @@ func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version 
 	return written, err
 }
 
-// SetAll writes all keys in one batch, each on condition of the revision that it
-// was read with, and tries again if one of them has changed since.
+// SetAll reads the revision of each key and writes all keys in one batch, conditional on
+// those revisions. It retries if a key changed in between.
 func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return s.do(ctx, func(ctx context.Context) error {
 		for {
@@ -157,7 +159,7 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	})
 }
 
-// List takes the last message of each key from a consumer, without the values.
+// List reads the headers of each key's last message from a temporary consumer.
 func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
 		last, err := s.consume(ctx, jetstream.ConsumerConfig{FilterSubject: subject(prefix) + ">", DeliverPolicy: jetstream.DeliverLastPerSubjectPolicy, HeadersOnly: true})
@@ -191,8 +193,8 @@ func (s *session) Close() error {
 	return nil
 }
 
-// do executes an operation, whatever number of requests it takes, within the time
-// that an operation has. After a timeout the session moves to the next server.
+// do executes an operation under one operation timeout, however many requests it makes.
+// After a timeout, the session switches to the next server.
 func (s *session) do(ctx context.Context, operation func(context.Context) error) error {
 	socket, err := s.link.run(s.guard.Begin(ctx), operation)
 	over := s.guard.End()

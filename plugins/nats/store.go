@@ -15,11 +15,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// askWithin is the timeout of connections that inspect or clean a cluster. It is
+// controlTimeout is the timeout of connections that inspect or clean a cluster. It is
 // independent of the timeout of measured operations, which may be very short.
-const askWithin = 3 * time.Second
+const controlTimeout = 3 * time.Second
 
-// store is a cluster. Every session has a connection of its own.
+// store holds the client settings for one cluster. Each session has its own connection.
 type store struct {
 	driver.Incidents
 	setup          driver.Setup
@@ -43,19 +43,19 @@ func newStore(setup driver.Setup) (*store, error) {
 	return s, err
 }
 
-// Open creates the streams that are missing, and returns once each server serves them.
+// Open creates any missing streams, and returns once every server accepts writes to them.
 func (natsDriver) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {
 		return nil, err
 	}
-	if err := setup.Await(ctx, name, "NATS server with JetStream", s.knock); err != nil {
+	if err := setup.Await(ctx, name, "NATS server with JetStream", s.checkReady); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
 }
 
-func (s *store) knock(ctx context.Context) error {
+func (s *store) checkReady(ctx context.Context) error {
 	servers, err := s.reachEach()
 	if err != nil {
 		return err
@@ -95,7 +95,7 @@ func (s *store) adopt(ctx context.Context, server *session) (err error) {
 	}
 	for _, config := range s.layout.missing {
 		if !slices.Contains(s.created, config.Name) {
-			s.created = append(s.created, config.Name) // first, as the answer may be lost
+			s.created = append(s.created, config.Name) // record it first, because the response may be lost
 		}
 		_, err := server.js.CreateStream(ctx, config)
 		var rejected *jetstream.APIError
@@ -109,8 +109,9 @@ func (s *store) adopt(ctx context.Context, server *session) (err error) {
 	return nil
 }
 
-// takesWrites sends each stream a write that it can only reject. A server that has just
-// joined its cluster does not know yet which server takes writes.
+// takesWrites checks that writes reach each stream, by sending one that the stream must
+// reject. A server that has just joined its cluster does not yet know where to route
+// writes.
 func (s *session) takesWrites(ctx context.Context) error {
 	probes := []*nats.Msg{s.store.impossibleWrite()}
 	if s.store.layout.counters != nil {
@@ -126,7 +127,8 @@ func (s *session) takesWrites(ctx context.Context) error {
 	return nil
 }
 
-// probeKey is below the root, and is never written: no key has an equals sign.
+// probeKey returns a key below the root that is never written. Workload keys contain no
+// equals sign.
 func (s *store) probeKey() []byte { return []byte(s.setup.Root() + "/=probe") }
 
 func (s *store) impossibleWrite() *nats.Msg {
@@ -137,8 +139,8 @@ func (s *store) impossibleCount() *nats.Msg {
 	return &nats.Msg{Subject: counterSubject(s.probeKey()), Header: nats.Header{increment: {"nothing"}}}
 }
 
-// Session connects to one server: sessions go to them in turn, and to the next
-// one when theirs is lost or silent.
+// Session opens a session. Sessions are spread round-robin over the servers, and fail over
+// to the next server if theirs fails or stops responding.
 func (s *store) Session(_ context.Context, number int) (driver.Session, error) {
 	first := number % len(s.setup.Endpoints)
 	opened, err := s.session(slices.Concat(s.setup.Endpoints[first:], s.setup.Endpoints[:first]), s.setup.Timeout)
@@ -159,16 +161,16 @@ func (s *store) session(servers []string, timeout time.Duration) (*session, erro
 		return nil, err
 	}
 	opened := &session{store: s, conn: conn, link: link, js: js, guard: driver.NewGuard(timeout, link.unblock), consumers: map[string]bool{}}
-	opened.living, opened.leave = context.WithCancel(context.Background())
+	opened.lifetime, opened.leave = context.WithCancel(context.Background())
 	return opened, nil
 }
 
 // control opens a connection for requests that are not measured.
 func (s *store) control() (*session, error) {
-	return s.session(s.setup.Endpoints, max(askWithin, s.setup.Timeout))
+	return s.session(s.setup.Endpoints, max(controlTimeout, s.setup.Timeout))
 }
 
-// Version asks a server for its version.
+// Version returns the version of the first available server.
 func (s *store) Version(context.Context) (string, error) {
 	opened, err := s.control()
 	if err != nil {

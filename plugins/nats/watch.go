@@ -11,14 +11,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// watchBuffer is how many changes may wait for their reader.
+// watchBuffer is the capacity of a watch's event channel.
 const watchBuffer = 1024
 
-// follow reads the changes of subjects from a revision on; 0: those that come after all
-// which were acknowledged before.
+// follow returns a consumer for the changes of subjects, starting at revision from. If
+// from is 0, it starts after the last acknowledged write.
 func (s *session) follow(ctx context.Context, subjects string, from uint64) (*consumer, error) {
 	if from == 0 {
-		bucket, err := s.js.Stream(ctx, stream) // which the leader answers
+		bucket, err := s.js.Stream(ctx, stream) // served by the leader, so LastSeq is current
 		if err != nil {
 			return nil, err
 		}
@@ -28,8 +28,8 @@ func (s *session) follow(ctx context.Context, subjects string, from uint64) (*co
 	return s.consume(ctx, config)
 }
 
-// Watch tells changes of the keys below a prefix. The bucket keeps the last change
-// of each alone, so a watch may miss those before it.
+// Watch reports changes of the keys below a prefix. The bucket keeps only the last change
+// of each key, so a watch may miss earlier ones.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	below := subject(prefix) + ">"
 	var changes *consumer
@@ -49,7 +49,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	for _, key := range keys {
 		present[key] = true
 	}
-	ctx, cancel := s.whileLiving(ctx)
+	ctx, cancel := s.sessionContext(ctx)
 	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
 		defer close(events)
@@ -70,7 +70,8 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return events, nil
 }
 
-// resume goes on to read changes from where a consumer was, at whichever server.
+// resume replaces a broken consumer with one that continues after its last message, on any
+// server.
 func (s *session) resume(ctx context.Context, subjects string, broken *consumer) *consumer {
 	broken.stop()
 	for ctx.Err() == nil {
@@ -84,7 +85,7 @@ func (s *session) resume(ctx context.Context, subjects string, broken *consumer)
 		if err == nil {
 			return next
 		}
-		if errors.Is(err, context.DeadlineExceeded) { // a watcher's session has no operation that would time out
+		if errors.Is(err, context.DeadlineExceeded) { // fail over here, because a watcher's session has no operation that would time out
 			s.link.leave(socket)
 		}
 		select {
@@ -95,7 +96,7 @@ func (s *session) resume(ctx context.Context, subjects string, broken *consumer)
 	return broken
 }
 
-// eventOf tells what a message has made of a key, and notes whether it is present.
+// eventOf converts a message to a watch event and updates present.
 func eventOf(message *nats.Msg, present map[string]bool) driver.WatchEvent {
 	event := driver.WatchEvent{Type: driver.Changed, Key: keyOf(message.Subject), Value: message.Data}
 	switch {
@@ -109,10 +110,10 @@ func eventOf(message *nats.Msg, present map[string]bool) driver.WatchEvent {
 	return event
 }
 
-// whileLiving returns a context that ends with the session, too.
-func (s *session) whileLiving(ctx context.Context) (context.Context, context.CancelFunc) {
+// sessionContext returns a child of ctx that is also cancelled when the session ends.
+func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.living, cancel)
+	forget := context.AfterFunc(s.lifetime, cancel)
 	return ctx, func() { forget(); cancel() }
 }
 
@@ -127,7 +128,7 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 }
 
 func (s *session) await(ctx context.Context, key []byte, present bool) error {
-	ctx, cancel := s.whileLiving(ctx)
+	ctx, cancel := s.sessionContext(ctx)
 	defer cancel()
 	for {
 		err := s.awaitOnce(ctx, subject(key), present)
@@ -135,7 +136,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 		case err == nil:
 			return nil
 		case ctx.Err() == nil && (class == driver.Unavailable || class == driver.Timeout):
-		case s.living.Err() != nil:
+		case s.lifetime.Err() != nil:
 			return driver.ErrUnavailable
 		default:
 			return err
@@ -147,8 +148,8 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 	}
 }
 
-// awaitOnce follows the key from now on, looks at it, and then takes what comes:
-// so nothing is missed between the two.
+// awaitOnce starts following the key before it reads it, so that no change is missed in
+// between.
 func (s *session) awaitOnce(ctx context.Context, subject string, present bool) error {
 	var changes *consumer
 	var found entry

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// bufferSize is that of a connection in each direction. The client library's default,
-// half a MiB, is made for many concurrent requests.
+// bufferSize is the size of a connection's read and write buffers. The client library's
+// default of 512 KiB is meant for many concurrent requests.
 const bufferSize = 32 << 10
 
 // link is a client whose connections can be cut from another goroutine. The client
@@ -21,16 +21,16 @@ const bufferSize = 32 << 10
 type link struct {
 	rueidis.Client
 	store *store
-	// next returns the server for a new connection, given that of the previous one.
-	// If it is nil the link stays with its first server.
+	// next returns the server for a new connection, given the previous server. If next is
+	// nil, the link stays with its first server.
 	next func(ctx context.Context, previous string) string
 
 	mu      sync.Mutex
-	within  context.Context // bounds dialling; for a session, that of the operation in flight
-	address string          // of the latest connection
+	within  context.Context // limits dialling; for a session, the context of the operation in flight
+	address string          // server of the latest connection
 	dialled bool
 	open    map[*conn]bool
-	reports bool // lost and resumed connections are incidents
+	reports bool // whether lost and resumed connections are reported as incidents
 	lost    bool
 }
 
@@ -41,8 +41,8 @@ type conn struct {
 	of      *link
 }
 
-// connect opens a link with one connection. ctx bounds the call, and later dials until
-// under is called.
+// connect opens a link with one connection. ctx limits this call, and also later dials
+// until setContext is called.
 func (s *store) connect(ctx context.Context, address string, next func(context.Context, string) string) (*link, error) {
 	l := &link{store: s, next: next, within: ctx, address: address, open: map[*conn]bool{}}
 	defer context.AfterFunc(ctx, l.cut)()
@@ -51,8 +51,8 @@ func (s *store) connect(ctx context.Context, address string, next func(context.C
 		InitAddress: []string{address}, ForceSingleClient: true, PipelineMultiplex: -1,
 		DisableRetry: true, DisableCache: true, ClientSetInfo: rueidis.DisableClientSetInfo,
 		Username: s.user, Password: s.password,
-		DialCtxFn: l.dial, Dialer: net.Dialer{Timeout: s.setup.Timeout, KeepAlive: -1}, // which stands for pings, too
-		ConnWriteTimeout:   2 * s.setup.Timeout, // the session's guard comes first
+		DialCtxFn: l.dial, Dialer: net.Dialer{Timeout: s.setup.Timeout, KeepAlive: -1}, // also disables the library's keep-alive pings
+		ConnWriteTimeout:   2 * s.setup.Timeout, // longer than the session's guard, so that the guard fires first
 		ReadBufferEachConn: bufferSize, WriteBufferEachConn: bufferSize, RingScaleEachConn: 8,
 		// Every watch and wait holds a pooled connection, and a full pool blocks without a timeout.
 		BlockingPoolSize: math.MaxInt32,
@@ -83,7 +83,7 @@ func (s *store) dial(ctx context.Context, address string) (net.Conn, error) {
 	return (&tls.Dialer{NetDialer: dialer, Config: s.tls}).DialContext(ctx, "tcp", address)
 }
 
-func (l *link) under(ctx context.Context) {
+func (l *link) setContext(ctx context.Context) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.within = ctx
@@ -111,7 +111,7 @@ func (l *link) dial(context.Context, string, *net.Dialer, *tls.Config) (net.Conn
 	if err != nil {
 		return nil, err
 	}
-	if err := within.Err(); err != nil { // the cut came too early for this connection
+	if err := within.Err(); err != nil { // cut ran before this connection was registered
 		raw.Close()
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func (l *link) cut() {
 }
 
 // drop makes the next request reconnect. The client library notices a closed connection
-// only when a request fails on it, so a PING is spent on that.
+// only when a request fails on it, so drop sends a PING that fails.
 func (l *link) drop() {
 	l.cut()
 	_ = l.Do(background, l.B().Ping().Build()).Error()

@@ -13,13 +13,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// ephemeral are the keys that vanish with a session. Redis has keys that expire, and
-// no sessions: so the session goes on to extend their time. Beside each stands a note
-// on whose it is, which goes with it: the key may have been deleted, and another made
-// in its place.
+// ephemeral tracks a session's ephemeral keys. Redis has expiring keys but no sessions, so
+// the session keeps extending their TTL. Each key has an owner key that holds the
+// session's ID, because the key may have been deleted and created again by another
+// session.
 type ephemeral struct {
 	session *session
-	id      string // in the notes
+	id      string // session ID, stored in the owner keys
 	timeout time.Duration
 
 	mu      sync.Mutex
@@ -27,7 +27,7 @@ type ephemeral struct {
 	keeping sync.WaitGroup
 }
 
-// createEphemeral creates a key and its note.
+// createEphemeral is the script that creates a key and its owner key.
 const createEphemeral = `
 if not redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[3]) then return 0 end
 redis.call('SET', KEYS[2], ARGV[2], 'PX', ARGV[3])
@@ -37,16 +37,16 @@ return 1`
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
 	text, _ := s.versioned(value)
 	created, err := s.eval(ctx, createEphemeral, []string{string(key), s.store.owners + string(key)}, text, s.ephemeral.id, s.ephemeral.milliseconds())
-	if err := unlessNone(created, err, driver.ErrExists); err != nil {
+	if err := mapZero(created, err, driver.ErrExists); err != nil {
 		return err
 	}
 	s.ephemeral.keep(string(key))
 	return nil
 }
 
-// number creates a key with the next number of its prefix, which is ephemeral if its
-// owner is named.
-const number = `
+// createSequential is the script that creates a key with its prefix's next sequence
+// number. The key is ephemeral if an owner is given.
+const createSequential = `
 local key = KEYS[1] .. string.format('%010d', redis.call('INCR', KEYS[2]))
 if ARGV[2] == '' then
   redis.call('SET', key, ARGV[1])
@@ -56,23 +56,23 @@ else
 end
 return key`
 
-func (s *session) number(ctx context.Context, prefix, value []byte, owner string) (string, error) {
+func (s *session) createSequential(ctx context.Context, prefix, value []byte, owner string) (string, error) {
 	text, _ := s.versioned(value)
-	key, err := s.eval(ctx, number, []string{string(prefix), s.store.counters + string(prefix)}, text, owner, s.ephemeral.milliseconds(), s.store.owners)
+	key, err := s.eval(ctx, createSequential, []string{string(prefix), s.store.counters + string(prefix)}, text, owner, s.ephemeral.milliseconds(), s.store.owners)
 	if err != nil {
 		return "", err
 	}
 	return key.ToString()
 }
 
-// CreateSequential numbers a key that lasts.
+// CreateSequential creates a persistent sequential key.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	return s.number(ctx, prefix, value, "")
+	return s.createSequential(ctx, prefix, value, "")
 }
 
-// CreateEphemeralSequential numbers a key that the session keeps alive.
+// CreateEphemeralSequential creates a sequential key that the session keeps alive.
 func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	key, err := s.number(ctx, prefix, value, s.ephemeral.id)
+	key, err := s.createSequential(ctx, prefix, value, s.ephemeral.id)
 	if err == nil {
 		s.ephemeral.keep(key)
 	}
@@ -81,7 +81,8 @@ func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value [
 
 func (e *ephemeral) milliseconds() string { return strconv.FormatInt(e.timeout.Milliseconds(), 10) }
 
-// keep goes on to extend a key's time. The first one of a session begins it.
+// keep adds a key to those whose TTL is extended. The first key starts the keep-alive
+// goroutine.
 func (e *ephemeral) keep(key string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -92,12 +93,11 @@ func (e *ephemeral) keep(key string) {
 	e.keys[key] = true
 }
 
-// atOnce is how many keys a request extends or removes at most, since the server
-// executes nothing else meanwhile.
-const atOnce = 1000
+// keysPerScript limits the keys per script call, because a script blocks the server.
+const keysPerScript = 1000
 
-// extend gives the owner's keys their time anew, and returns those that are no
-// longer the owner's.
+// extend is the script that resets the TTL of the owner's keys. It returns the keys that
+// the owner no longer holds.
 const extend = `
 local gone = {}
 for _, key in ipairs(KEYS) do
@@ -110,23 +110,23 @@ for _, key in ipairs(KEYS) do
 end
 return gone`
 
-// extendAll gives signs of life until the session ends. They go over the connection
-// that all sessions share, so that an operation does not wait for them.
+// extendAll extends the keys' TTL periodically until the session ends. It uses the store's
+// shared connection, so that it does not delay operations.
 func (e *ephemeral) extendAll() {
 	s := e.session
 	tick := time.NewTicker(e.timeout / 3)
 	defer tick.Stop()
 	for last := time.Now(); ; {
 		select {
-		case <-s.living.Done():
+		case <-s.lifetime.Done():
 			return
 		case <-tick.C:
 		}
 		expired := false
-		for keys := range slices.Chunk(e.all(), atOnce) {
-			gone, err := s.store.shared.Do(s.living, s.store.shared.B().Eval().Script(extend).Numkeys(int64(len(keys))).Key(keys...).Arg(e.id, e.milliseconds(), s.store.owners).Build()).AsStrSlice()
+		for keys := range slices.Chunk(e.all(), keysPerScript) {
+			gone, err := s.store.shared.Do(s.lifetime, s.store.shared.B().Eval().Script(extend).Numkeys(int64(len(keys))).Key(keys...).Arg(e.id, e.milliseconds(), s.store.owners).Build()).AsStrSlice()
 			if err != nil {
-				break // the next tick may find the server
+				break // retry on the next tick
 			}
 			e.forget(gone)
 			expired = expired || len(gone) > 0 && time.Since(last) > e.timeout
@@ -152,7 +152,7 @@ func (e *ephemeral) forget(keys []string) {
 	}
 }
 
-// remove deletes those keys that are the owner's.
+// remove is the script that deletes the keys that the owner still holds.
 const remove = `
 for _, key in ipairs(KEYS) do
   if redis.call('GET', ARGV[2] .. key) == ARGV[1] then redis.call('DEL', key, ARGV[2] .. key) end
@@ -160,7 +160,7 @@ end
 return 0`
 
 func (e *ephemeral) remove() error {
-	for keys := range slices.Chunk(e.all(), atOnce) {
+	for keys := range slices.Chunk(e.all(), keysPerScript) {
 		if _, err := e.session.eval(background, remove, keys, e.id, e.session.store.owners); err != nil && !rueidis.IsRedisNil(err) {
 			return err
 		}

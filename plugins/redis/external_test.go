@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// outside makes of a deployed server one that was there before.
-func outside(t *testing.T, deployed *drivertest.Deployment, options map[string]string) driver.Setup {
+// asExternal returns a setup that treats a deployed server as an external one.
+func asExternal(t *testing.T, deployed *drivertest.Deployment, options map[string]string) driver.Setup {
 	t.Helper()
 	setup := deployed.Setup
 	setup.External = true
@@ -24,7 +24,7 @@ func outside(t *testing.T, deployed *drivertest.Deployment, options map[string]s
 	return setup
 }
 
-func TestAProtectedServer(t *testing.T) {
+func TestTLSAndPassword(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
@@ -44,14 +44,14 @@ func TestAProtectedServer(t *testing.T) {
 		if err := os.WriteFile(secret, []byte("default:"+password), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		return outside(t, deployed, map[string]string{
+		return asExternal(t, deployed, map[string]string{
 			"tls-ca": certificates.CA, "tls-cert": certificates.Certificate, "tls-key": certificates.Key, "credentials": secret,
 		})
 	}
 	for want, setup := range map[string]func() driver.Setup{
-		"it refuses the user or password, or wants one: see the option redis.credentials": func() driver.Setup { return with(files, "wrong") },
-		"see the options redis.tls-ca, redis.tls-cert and redis.tls-key":                  func() driver.Setup { return with(others, "right") },
-		"if it requires TLS": func() driver.Setup { return outside(t, deployed, nil) },
+		"the user or password is wrong or missing: see the option redis.credentials": func() driver.Setup { return with(files, "wrong") },
+		"see the options redis.tls-ca, redis.tls-cert and redis.tls-key":             func() driver.Setup { return with(others, "right") },
+		"if it requires TLS": func() driver.Setup { return asExternal(t, deployed, nil) },
 	} {
 		if _, err := Driver().Open(t.Context(), setup()); !driver.IsRefused(err) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v\nwant %s", err, want)
@@ -59,13 +59,13 @@ func TestAProtectedServer(t *testing.T) {
 	}
 	setup := with(files, "right")
 	if g, err := Driver().Guarantees(t.Context(), setup); err != nil || g.Durability != driver.DurableFsync {
-		t.Errorf("the server says how it keeps its log, and %+v is declared: %v", g, err)
+		t.Errorf("guarantees = %+v, %v; want fsync durability", g, err)
 	}
 	_, s := open(t, setup)
 	if err := s.Create(t.Context(), []byte("/a"), nil); err != nil {
 		t.Error(err)
 	}
 	if _, err := s.Watch(t.Context(), []byte("/a/")); err == nil || !strings.Contains(err.Error(), "set its notify-keyspace-events to K$gxen") {
-		t.Errorf("a watch of a server that does not tell of keys: %v", err)
+		t.Errorf("watch without keyspace notifications: %v", err)
 	}
 }

@@ -21,16 +21,17 @@ func (s *store) endpointAfter(_ context.Context, failed string) string {
 }
 
 // primaryAfter returns the endpoint for a session whose connection to the primary has
-// failed. The next one in the list will not do: a replica would serve stale reads.
+// failed. It cannot just take the next endpoint, because a replica would serve stale
+// reads.
 func (s *store) primaryAfter(ctx context.Context, failed string) string {
-	for failed == s.primary() && ctx.Err() == nil && s.living.Err() == nil {
+	for failed == s.primary() && ctx.Err() == nil && s.lifetime.Err() == nil {
 		searched := s.suspectPrimary()
 		if searched == nil {
 			break
 		}
 		select {
 		case result := <-searched:
-			if result.Err == nil { // otherwise a search that began earlier has given up
+			if result.Err == nil { // on an error, an earlier search timed out, so search again
 				return s.primary()
 			}
 		case <-ctx.Done():
@@ -52,7 +53,7 @@ func (s *store) suspectPrimary() <-chan singleflight.Result {
 // findPrimary polls all endpoints concurrently, so that a silent one delays nothing,
 // until one reports that it is the primary or the timeout of an operation has passed.
 func (s *store) findPrimary() error {
-	ctx, cancel := context.WithTimeout(s.living, s.setup.Timeout)
+	ctx, cancel := context.WithTimeout(s.lifetime, s.setup.Timeout)
 	defer cancel()
 	var first sync.Once
 	var err error = driver.ErrUnavailable
@@ -80,7 +81,8 @@ func (s *store) isPrimary(ctx context.Context, endpoint string) bool {
 	return s.visit(ctx, endpoint, n.hello) == nil && n.primary
 }
 
-// follow directs new connections to a primary, and closes the shared ones to its predecessor.
+// follow directs new connections to a new primary, and closes the shared connections to
+// the old one.
 func (s *store) follow(endpoint string) {
 	if previous := s.current.Swap(&endpoint); *previous != endpoint {
 		s.notifies.Store(false)

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-func TestSessionsLeaveASilentOrDemotedPrimary(t *testing.T) {
+func TestSessionFailsOverFromPausedOrDemotedPrimary(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, 2, "notify-keyspace-events "+events)
 	endpoints, first := deployed.Endpoints(), deployed.Names()[0]

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// documentedUser returns the ACL SETUSER command on the store's page.
+// documentedUser returns the ACL SETUSER command from docs/stores/redis.md.
 func documentedUser(t *testing.T) string {
 	t.Helper()
 	page, err := os.ReadFile("../../docs/stores/redis.md")
@@ -128,7 +128,7 @@ func TestWritesStopBeforeEviction(t *testing.T) {
 	endpoint := deploy(t, 1, fmt.Sprintf("appendonly no\nmaxmemory %d\nmaxmemory-policy allkeys-random", limit)).Endpoints()[0]
 	server, setup := admin(t, endpoint), external(t, "", endpoint)
 	store, s := open(t, setup)
-	value := make([]byte, 64<<10) // with its version it is just above a size class of the allocator
+	value := make([]byte, 64<<10) // with the version prefix, this just exceeds a size class of the allocator
 	var err error
 	for i := 0; err == nil && i < 2*limit/len(value); i++ {
 		err = s.Create(t.Context(), fmt.Appendf(nil, "%s/1/%d", testRoot, i), value)

@@ -22,15 +22,16 @@ const noSyncOnRewrite = "no-appendfsync-on-rewrite"
 // replicaWait bounds the WAIT that counts replicas for a user who may not call INFO.
 const replicaWait = 500 * time.Millisecond
 
-// replicaSet holds the facts from which a setup's guarantees follow.
+// replicaSet holds the server settings that determine a setup's guarantees.
 type replicaSet struct {
-	primary  string   // its effective appendfsync; "" if unknown
-	replicas []string // the same for each replica that is named as an endpoint
-	online   int64    // replicas that the primary has, named or not
+	primary  string   // the primary's effective appendfsync; "" if unknown
+	replicas []string // the same for each replica that is listed as an endpoint
+	online   int64    // number of online replicas, whether listed or not
 }
 
 // Guarantees leaves FailureDetection empty: a deployed cluster has no failover, and the
-// servers of an external one do not know the settings of whatever promotes them.
+// servers of an external cluster do not know the settings of the tool that promotes
+// replicas.
 func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchCoalesces: true}
 	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(6379), setup.CheckExternal(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
@@ -43,12 +44,12 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 	fsync, replicas := setup.Option("appendfsync"), max(setup.Nodes-1, 0)
 	servers := replicaSet{primary: fsync, replicas: slices.Repeat([]string{fsync}, replicas), online: int64(replicas)}
 	if setup.External {
-		switch servers, err = askExternal(ctx, setup, &g); {
+		switch servers, err = inspectExternal(ctx, setup, &g); {
 		case driver.IsRefused(err):
 			return g, fmt.Errorf("%s at %s: %w", name, strings.Join(setup.Endpoints, ", "), err)
 		case err != nil: // Open waits for servers that do not answer yet
 			servers = replicaSet{online: int64(replicas)}
-			g.Notes = append(g.Notes, fmt.Sprintf("whether the servers sync their logs is not known: %v", err))
+			g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers fsync their logs: %v", err))
 		}
 	} else if _, err := server(setup); err != nil {
 		return g, err
@@ -60,7 +61,7 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 		g.Reads = driver.Sequential
 		g.Notes = append(g.Notes, "after a failover a deposed primary may serve stale reads, and acknowledged writes may be lost")
 	default:
-		g.Notes = append(g.Notes, "no replica takes the primary's place if it is lost")
+		g.Notes = append(g.Notes, "no failover: no replica is promoted if the primary fails")
 	}
 	if replicas > 0 && setup.Reads == driver.Stale {
 		g.Reads, g.Connections = driver.Stale, 2
@@ -86,14 +87,15 @@ func checkAddresses(setup driver.Setup) error {
 	return nil
 }
 
-// declareWrites sets the durability and its holders.
+// declareWrites sets g.Durability and g.HeldBy.
 func (r replicaSet) declareWrites(setup driver.Setup, g *driver.Guarantees) {
 	fsync := r.primary
 	switch copies := copies(setup); {
 	case copies == 0:
 	case fsync != everysec && fsync != no, r.online > int64(len(r.replicas)):
-		// WAIT confirms only that a write is in memory, and also counts replicas that were not named.
-		g.Notes = append(g.Notes, fmt.Sprintf("a write is in the memory of %d of %d replicas, too", copies, max(r.online, int64(setup.Nodes-1))))
+		// WAIT confirms only that a write is in memory, and also counts replicas that are
+		// not listed as endpoints.
+		g.Notes = append(g.Notes, fmt.Sprintf("an acknowledged write is also in the memory of %d of %d replicas", copies, max(r.online, int64(setup.Nodes-1))))
 	default:
 		g.HeldBy = driver.Majority
 		if setup.Option("wait") == all {
@@ -118,8 +120,8 @@ func (r replicaSet) declareWrites(setup driver.Setup, g *driver.Guarantees) {
 	}
 }
 
-// askExternal inspects an external cluster, and adds notes and missing capabilities to g.
-func askExternal(ctx context.Context, setup driver.Setup, g *driver.Guarantees) (replicaSet, error) {
+// inspectExternal inspects an external cluster, and adds notes and missing capabilities to g.
+func inspectExternal(ctx context.Context, setup driver.Setup, g *driver.Guarantees) (replicaSet, error) {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
 	s, err := newStore(setup)
@@ -144,7 +146,7 @@ func askExternal(ctx context.Context, setup driver.Setup, g *driver.Guarantees) 
 		if primary.info == nil {
 			online, err := client.Do(background, client.B().Wait().Numreplicas(max(s.copies, 1)).Timeout(min(replicaWait, setup.Timeout).Milliseconds()+1).Build()).AsInt64()
 			if err != nil && (s.copies > 0 || errorCode(err) == "") {
-				return refusal(err)
+				return diagnose(err)
 			}
 			r.online = online
 			g.Notes = append(g.Notes, "the user may not call INFO, so benchctl cannot stop the run before maxmemory is reached")
@@ -158,7 +160,7 @@ func askExternal(ctx context.Context, setup driver.Setup, g *driver.Guarantees) 
 		return r, err
 	}
 	if primary.configErr != nil {
-		g.Notes = append(g.Notes, fmt.Sprintf("whether the servers sync their logs is not known: %v", primary.configErr))
+		g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers fsync their logs: %v", primary.configErr))
 	} else if primary.config[noSyncOnRewrite] == "yes" {
 		g.Notes = append(g.Notes, "the primary does not sync its log while it saves in the background ("+noSyncOnRewrite+")")
 	}

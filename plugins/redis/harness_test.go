@@ -65,7 +65,7 @@ func external(t *testing.T, user string, endpoints ...string) driver.Setup {
 	}
 }
 
-// deploy starts a primary with replicas, each with more lines in its configuration.
+// deploy starts a primary with replicas, and appends config to each node's configuration.
 func deploy(t *testing.T, nodes int, config string) *drivertest.Deployment {
 	t.Helper()
 	drivertest.Needs(t, Driver())
@@ -81,14 +81,15 @@ func deploy(t *testing.T, nodes int, config string) *drivertest.Deployment {
 	return deployed
 }
 
-// outcome is the sink of a run.
+// outcome collects the results of a run.
 type outcome struct {
 	protocol.Finished
 	version  string
 	problems []string // failed operations and violated properties
 }
 
-// sink keeps the method Finished apart from the embedded struct.
+// sink is a separate type because its Finished method would clash with outcome's embedded
+// field.
 type sink struct{ *outcome }
 
 func (s sink) Started(_ time.Time, version string) error { s.version = version; return nil }

@@ -1,4 +1,4 @@
-// Package redis is the driver of Redis, and of Valkey: one server, or a primary with
+// Package redis is the driver for Redis and Valkey, as one server or as a primary with
 // replicas.
 package redis
 
@@ -25,7 +25,7 @@ const (
 	none     = "none"
 )
 
-// Driver returns the driver.
+// Driver returns the Redis driver.
 func Driver() driver.Driver { return redis{} }
 
 type redis struct{}
@@ -36,16 +36,16 @@ func (redis) Info() driver.Info {
 		Version: driverVersion,
 		Summary: "Redis or Valkey, one server or a primary with replicas",
 		Options: append([]driver.Option{
-			{Name: "binary", Type: driver.Program, Help: "the server to deploy, by its path or its name on PATH; empty: redis-server, else valkey-server"},
-			{Name: "appendfsync", Type: driver.String, Default: always, Allowed: []string{always, everysec, no}, Help: "when servers fsync their log of writes: before a write is acknowledged, every second (Redis's own default), or when the system likes"},
-			{Name: "wait", Type: driver.String, Default: majority, Allowed: []string{majority, all, none}, Help: "nodes that have a write when it is acknowledged, the primary among them"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "silence of a client after which its ephemeral keys expire"},
+			{Name: "binary", Type: driver.Program, Help: "server to deploy, as a path or a name on PATH; empty: redis-server, or else valkey-server"},
+			{Name: "appendfsync", Type: driver.String, Default: always, Allowed: []string{always, everysec, no}, Help: "when servers fsync the append-only file: before each write is acknowledged, every second (the Redis default), or never explicitly"},
+			{Name: "wait", Type: driver.String, Default: majority, Allowed: []string{majority, all, none}, Help: "nodes that must receive a write before it is acknowledged, counting the primary; none: only the primary"},
+			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "ephemeral keys expire this long after their client's last keep-alive"},
 		}, driver.ExternalOptions(name)...),
 		Session: (*session)(nil),
 	}
 }
 
-// copies is how many replicas have a write when it is acknowledged.
+// copies returns the number of replicas that a write waits for.
 func copies(setup driver.Setup) int64 {
 	switch setup.Option("wait") {
 	case majority:
@@ -56,14 +56,15 @@ func copies(setup driver.Setup) int64 {
 	return 0
 }
 
-// server returns the program to deploy.
+// server returns the server binary to deploy.
 func server(setup driver.Setup) (string, error) {
 	return setup.Installed(name, "binary", "install one (Debian's package is redis-server)", "redis-server", "valkey-server")
 }
 
 func (redis) Ports(context.Context, driver.Setup) (int, error) { return 1, nil }
 
-// settings are those of every server. docs/stores/redis.md says why.
+// settings is the configuration template for every server. docs/stores/redis.md explains
+// it.
 const settings = `bind %s
 port %d
 protected-mode no
@@ -99,7 +100,7 @@ func (redis) Provision(_ context.Context, setup driver.Setup, places []driver.Pl
 	return nodes, nil
 }
 
-// replication is a probe that asks a server for its part in the replication.
+// replication returns a probe that checks a server's INFO replication output.
 func replication(address, expect string) driver.Probe {
 	return driver.Probe{Address: address, Send: "INFO replication\r\nQUIT\r\n", Expect: expect}
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain lets the test's own binary serve disks that lose power.
+// TestMain lets the test binary serve the simulated disks of the power-loss tests.
 func TestMain(m *testing.M) {
 	drivertest.Commands(Driver())
 	goleak.VerifyTestMain(m)
@@ -27,7 +27,7 @@ func TestConformance(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{})
 }
 
-// open opens a store and a session of it that end with the test.
+// open opens a store and one session, and closes them when the test ends.
 func open(t *testing.T, setup driver.Setup) (*store, *session) {
 	t.Helper()
 	opened, err := Driver().Open(t.Context(), setup)
@@ -43,10 +43,9 @@ func open(t *testing.T, setup driver.Setup) (*store, *session) {
 	return opened.(*store), s.(*session)
 }
 
-// TestNothingIsLostWithThePrimary kills the primary after its writes were
-// acknowledged, finds them in the replica that they waited for, and on the primary's
-// disk when it is started again.
-func TestNothingIsLostWithThePrimary(t *testing.T) {
+// The test kills the primary after it has acknowledged writes. The writes must be on the
+// replica, and on the primary after a restart.
+func TestWritesSurvivePrimaryFailure(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	const keys = 50
@@ -61,9 +60,9 @@ func TestNothingIsLostWithThePrimary(t *testing.T) {
 	}
 	primary, err := deployed.Leader(t.Context())
 	if err != nil || primary != deployed.Names()[0] {
-		t.Fatalf("%s is the primary (%v), and should be %s", primary, err, deployed.Names()[0])
+		t.Fatalf("primary = %s, %v; want %s", primary, err, deployed.Names()[0])
 	}
-	if _, err := s.Watch(t.Context(), []byte("/k/")); err != nil { // the server is told to tell of keys
+	if _, err := s.Watch(t.Context(), []byte("/k/")); err != nil { // enables keyspace notifications
 		t.Fatal(err)
 	}
 	if err := deployed.KillNode(t.Context(), primary); err != nil {
@@ -98,8 +97,8 @@ func TestNothingIsLostWithThePrimary(t *testing.T) {
 	if err := errors.Join(err, s.Put(t.Context(), []byte("/k/0"), nil)); err != nil {
 		t.Fatal(err)
 	}
-	if e := <-events; e.Key != "/k/0" { // though it has forgotten that it was told to
-		t.Errorf("a watch of the server that was started again tells %+v", e)
+	if e := <-events; e.Key != "/k/0" { // the restart disabled notifications, so the driver must enable them again
+		t.Errorf("watch after the restart received %+v", e)
 	}
 	for _, want := range []driver.IncidentKind{driver.SessionLost, driver.SessionResumed} {
 		if got := <-incidents; got.Kind != want || got.Node != deployed.Endpoints()[0] {
@@ -108,10 +107,9 @@ func TestNothingIsLostWithThePrimary(t *testing.T) {
 	}
 }
 
-// TestAKeyInThePlaceOfAnEphemeralOne: what another session has made where an
-// ephemeral key was deleted is not the first one's, and neither expires nor goes with
-// it.
-func TestAKeyInThePlaceOfAnEphemeralOne(t *testing.T) {
+// If an ephemeral key is deleted and another session creates the same key, the new key
+// must neither expire nor be deleted when the first session closes.
+func TestRecreatedKeyOutlivesEphemeralOwner(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
@@ -132,10 +130,10 @@ func TestAKeyInThePlaceOfAnEphemeralOne(t *testing.T) {
 		}
 	}
 	left, err := store.shared.Do(t.Context(), store.shared.B().Pttl().Key(string(key)).Build()).AsInt64()
-	if err != nil || left != -1 { // which is for ever
+	if err != nil || left != -1 { // -1 means no expiry
 		t.Errorf("the key has %d ms left: %v", left, err)
 	}
-	// Nothing is left of keys, notes and counters.
+	// Clean must remove all keys, owner keys and counters.
 	if _, err := s.CreateEphemeralSequential(t.Context(), []byte("/n/"), nil); err != nil {
 		t.Error(err)
 	}
@@ -160,7 +158,7 @@ func TestReplicasServeStaleReads(t *testing.T) {
 	if err := s.Create(t.Context(), []byte("/a"), []byte("1")); err != nil {
 		t.Fatal(err)
 	}
-	if value, err := other.Get(t.Context(), []byte("/a")); string(value) != "1" { // as the write has waited for it
+	if value, err := other.Get(t.Context(), []byte("/a")); string(value) != "1" { // the write has waited for this replica
 		t.Errorf("the replica has %q: %v", value, err)
 	}
 	if s.reader.address != deployed.Endpoints()[0] || other.(*session).reader.address != deployed.Endpoints()[1] {
@@ -170,16 +168,16 @@ func TestReplicasServeStaleReads(t *testing.T) {
 
 func TestGuarantees(t *testing.T) {
 	drivertest.Needs(t, Driver())
-	type promise struct {
+	type testCase struct {
 		nodes   int
 		options string
 		want    string
 	}
-	for _, p := range []promise{
+	for _, p := range []testCase{
 		{1, "", "writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread"},
 		{1, "appendfsync=everysec", "writes acknowledged in memory of a majority, synced every 1s, linearizable reads"},
 		{1, "appendfsync=no", "writes acknowledged in memory of a majority, linearizable reads"},
-		{3, "", "writes acknowledged after fsync on the primary, linearizable reads, 1 connection a thread; a write is in the memory of 1 of 2 replicas, too; no replica takes the primary's place if it is lost"},
+		{3, "", "writes acknowledged after fsync on the primary, linearizable reads, 1 connection a thread; an acknowledged write is also in the memory of 1 of 2 replicas; no failover: no replica is promoted if the primary fails"},
 		{3, "appendfsync=everysec", "writes acknowledged in memory of a majority, synced every 1s"},
 		{3, "appendfsync=no,wait=all", "writes acknowledged in memory of all nodes"},
 		{3, "appendfsync=no,wait=none", "writes acknowledged in memory of the primary"},
@@ -198,12 +196,12 @@ func TestGuarantees(t *testing.T) {
 			t.Fatal(err)
 		}
 		g, err := Driver().Guarantees(t.Context(), setup)
-		said := g.Of(setup).String()
+		got := g.Of(setup).String()
 		if err != nil {
-			said = err.Error()
+			got = err.Error()
 		}
-		if !strings.Contains(said, p.want) {
-			t.Errorf("%d nodes, %s:\n%s\nwant %s", p.nodes, p.options, said, p.want)
+		if !strings.Contains(got, p.want) {
+			t.Errorf("%d nodes, %s:\n%s\nwant %s", p.nodes, p.options, got, p.want)
 		}
 	}
 }

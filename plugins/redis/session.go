@@ -18,25 +18,25 @@ import (
 // session is one connection to the primary.
 type session struct {
 	store  *store
-	client *link                // to the primary
-	reader *link                // to any node where reads may be stale, else client
-	active atomic.Pointer[link] // of the operation in flight, which the guard cuts
+	client *link                // connection to the primary
+	reader *link                // connection to any node for stale reads; otherwise the same as client
+	active atomic.Pointer[link] // link of the operation in flight, which the guard cuts on a timeout
 	guard  *driver.Guard
-	value  []byte // what is written, with its version before it
+	value  []byte // buffer for the value being written, prefixed with its version
 	growth int64  // bytes that the next write may add to the server's memory
 
 	ephemeral ephemeral
 	closing   sync.Once
-	living    context.Context // ends with the session
+	lifetime  context.Context // cancelled when the session ends
 	leave     context.CancelFunc
 }
 
-// versionLength is the length of the version that each value begins with: a number
-// that no other write has. Redis itself knows no versions.
+// versionLength is the length of the random version number that prefixes each stored
+// value. Redis has no versions of its own.
 const versionLength = 8
 
-// versioned returns a value as it is written, valid until the next one, and its
-// version.
+// versioned prefixes a value with a new version, and returns the result and the version.
+// The result is valid until the next call.
 func (s *session) versioned(value []byte) (text string, version int64) {
 	version = rand.Int64()
 	s.value = binary.BigEndian.AppendUint64(s.value[:0], uint64(version)) //nolint:gosec // it is not negative
@@ -45,61 +45,61 @@ func (s *session) versioned(value []byte) (text string, version int64) {
 	return rueidis.BinaryString(s.value), version
 }
 
-// split takes a value as it was written apart.
+// split splits a stored value into the caller's value and its version.
 func split(text []byte) (value []byte, version int64, err error) {
 	if len(text) < versionLength {
-		return nil, 0, errors.New("the value has no version: another client than benchctl has written it")
+		return nil, 0, errors.New("the value has no version prefix: benchctl did not write it")
 	}
-	return text[versionLength:], int64(binary.BigEndian.Uint64(text)), nil //nolint:gosec // one of ours
+	return text[versionLength:], int64(binary.BigEndian.Uint64(text)), nil //nolint:gosec // versions are not negative
 }
 
-// Create is SET with NX.
+// Create sends SET with NX.
 func (s *session) Create(ctx context.Context, key, value []byte) error {
 	text, _ := s.versioned(value)
 	_, err := s.write(ctx, s.client.B().Set().Key(rueidis.BinaryString(key)).Value(text).Nx().Build())
-	return unlessNil(err, driver.ErrExists)
+	return mapNil(err, driver.ErrExists)
 }
 
-// Set is SET with XX. A key that is ephemeral stays so.
+// Set sends SET with XX. An ephemeral key stays ephemeral.
 func (s *session) Set(ctx context.Context, key, value []byte) error {
 	text, _ := s.versioned(value)
 	_, err := s.write(ctx, s.client.B().Set().Key(rueidis.BinaryString(key)).Value(text).Xx().Keepttl().Build())
-	return unlessNil(err, driver.ErrNotFound)
+	return mapNil(err, driver.ErrNotFound)
 }
 
-// Put is SET. A key that is ephemeral stays so.
+// Put sends SET. An ephemeral key stays ephemeral.
 func (s *session) Put(ctx context.Context, key, value []byte) error {
 	text, _ := s.versioned(value)
 	_, err := s.write(ctx, s.client.B().Set().Key(rueidis.BinaryString(key)).Value(text).Keepttl().Build())
 	return err
 }
 
-// Get reads a key as the setup's reads do.
+// Get reads a key with the setup's read consistency.
 func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 	value, _, err := s.GetVersion(ctx, key)
 	return value, err
 }
 
-// GetVersion returns the number that the value was written with as its version.
+// GetVersion returns the key's value and the version that was stored with it.
 func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
-	answer, err := s.ask(ctx, s.reader, s.reader.B().Get().Key(rueidis.BinaryString(key)).Build())
+	resp, err := s.send(ctx, s.reader, s.reader.B().Get().Key(rueidis.BinaryString(key)).Build())
 	if err != nil {
-		return nil, 0, unlessNil(err, driver.ErrNotFound)
+		return nil, 0, mapNil(err, driver.ErrNotFound)
 	}
-	text, err := answer.AsBytes()
+	text, err := resp.AsBytes()
 	if err != nil {
 		return nil, 0, err
 	}
 	return split(text)
 }
 
-// Delete removes a key, and with it the note on whose it is.
+// Delete deletes a key and its owner key.
 func (s *session) Delete(ctx context.Context, key []byte) error {
 	deleted, err := s.write(ctx, s.client.B().Del().Key(rueidis.BinaryString(key), s.store.owners+string(key)).Build())
-	return unlessNone(deleted, err, driver.ErrNotFound)
+	return mapZero(deleted, err, driver.ErrNotFound)
 }
 
-// List looks at every key of the server, as Redis keeps them in no order.
+// List scans the server's whole keyspace, because Redis does not keep keys in order.
 func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err error) {
 	if err := s.begin(ctx, s.reader); err != nil {
 		return nil, err
@@ -112,16 +112,16 @@ func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err e
 		return nil, err
 	}
 	slices.Sort(keys)
-	return slices.Compact(keys), nil // a key may come twice
+	return slices.Compact(keys), nil // SCAN may return a key twice
 }
 
-// scanned is how many keys of the server one request of a scan looks at.
-const scanned = 1000
+// scanCount is the number of keys that one SCAN request examines.
+const scanCount = 1000
 
-// scan hands over the keys that begin with a prefix, some at a time.
+// scan calls each with batches of the keys that begin with prefix.
 func scan(ctx context.Context, client rueidis.Client, prefix string, each func([]string) error) error {
 	for cursor := uint64(0); ; {
-		found, err := client.Do(ctx, client.B().Scan().Cursor(cursor).Match(prefix+"*").Count(scanned).Build()).AsScanEntry()
+		found, err := client.Do(ctx, client.B().Scan().Cursor(cursor).Match(prefix+"*").Count(scanCount).Build()).AsScanEntry()
 		if err != nil {
 			return err
 		}
@@ -136,7 +136,8 @@ func scan(ctx context.Context, client rueidis.Client, prefix string, each func([
 	}
 }
 
-// compareAndSet writes if the value still begins with a version.
+// compareAndSet is the script that writes a key if its value still begins with the given
+// version.
 const compareAndSet = `
 local value = redis.call('GET', KEYS[1])
 if not value then return 'absent' end
@@ -144,15 +145,15 @@ if string.sub(value, 1, 8) ~= string.sub(ARGV[1], 1, 8) then return 'changed' en
 redis.call('SET', KEYS[1], ARGV[2], 'KEEPTTL')
 return 'written'`
 
-// CompareAndSet compares on the server.
+// CompareAndSet compares and writes atomically in a server-side script.
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (int64, error) {
 	text, written := s.versioned(value)
-	before := string(binary.BigEndian.AppendUint64(nil, uint64(version))) //nolint:gosec // one of ours
-	answer, err := s.eval(ctx, compareAndSet, []string{string(key)}, before, text)
+	before := string(binary.BigEndian.AppendUint64(nil, uint64(version))) //nolint:gosec // versions are not negative
+	resp, err := s.eval(ctx, compareAndSet, []string{string(key)}, before, text)
 	if err != nil {
 		return 0, err
 	}
-	switch came, err := answer.ToString(); came {
+	switch result, err := resp.ToString(); result {
 	case "absent":
 		return 0, driver.ErrNotFound
 	case "changed":
@@ -162,13 +163,13 @@ func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version 
 	}
 }
 
-// setAll writes if all keys are there.
+// setAll is the script that writes all keys if they all exist.
 const setAll = `
 if redis.call('EXISTS', unpack(KEYS)) < #KEYS then return 0 end
 for i, key in ipairs(KEYS) do redis.call('SET', key, ARGV[i], 'KEEPTTL') end
 return 1`
 
-// SetAll writes on the server, which executes nothing else meanwhile.
+// SetAll writes all keys atomically in a server-side script.
 func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	names, texts := make([]string, len(keys)), make([]string, len(keys))
 	for i := range keys {
@@ -176,30 +177,30 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 		names[i], texts[i] = string(keys[i]), strings.Clone(text)
 	}
 	written, err := s.eval(ctx, setAll, names, texts...)
-	return unlessNone(written, err, driver.ErrNotFound)
+	return mapZero(written, err, driver.ErrNotFound)
 }
 
-// eval sends a script that writes. The server keeps it compiled, by its hash.
+// eval runs a script that writes. The server caches the compiled script by its hash.
 func (s *session) eval(ctx context.Context, script string, keys []string, args ...string) (rueidis.RedisMessage, error) {
 	return s.write(ctx, s.client.B().Eval().Script(script).Numkeys(int64(len(keys))).Key(keys...).Arg(args...).Build())
 }
 
-// Close ends the session, and with it its ephemeral keys.
+// Close ends the session and deletes its ephemeral keys.
 func (s *session) Close() error {
 	return s.disconnect(s.ephemeral.remove)
 }
 
-// Abandon leaves the ephemeral keys to expire.
+// Abandon ends the session and leaves its ephemeral keys to expire.
 func (s *session) Abandon() error {
 	return s.disconnect(func() error { return nil })
 }
 
-func (s *session) disconnect(part func() error) error {
+func (s *session) disconnect(releaseKeys func() error) error {
 	var err error
 	s.closing.Do(func() {
 		s.leave()
 		s.ephemeral.keeping.Wait()
-		err = part()
+		err = releaseKeys()
 		s.guard.Release()
 		s.client.Close()
 		if s.reader != s.client {
@@ -209,23 +210,24 @@ func (s *session) disconnect(part func() error) error {
 	return err
 }
 
-// background is what requests are sent under: with a context that can end, the
-// client library hands each to another goroutine. The guard cuts the connection instead.
+// background is the context for requests. With a cancellable context, the client library
+// would hand each request to another goroutine. On a timeout, the guard cuts the
+// connection instead.
 var background = context.Background()
 
 // begin is called before every operation.
 func (s *session) begin(ctx context.Context, over *link) error {
 	s.active.Store(over)
 	within := s.guard.Begin(ctx)
-	over.under(within)
+	over.setContext(within)
 	if within.Err() != nil {
 		return s.end(within.Err())
 	}
 	return nil
 }
 
-// end is called after every operation with its error, and returns it classed; that
-// of an answer which says nil as it is.
+// end is called after every operation and returns its error, classified. A nil reply is
+// returned unchanged.
 func (s *session) end(err error) error {
 	if err != nil && demoted(err) {
 		s.client.drop()
@@ -239,17 +241,16 @@ func (s *session) end(err error) error {
 	return classify(err)
 }
 
-// ask executes an operation of one request.
-func (s *session) ask(ctx context.Context, client *link, command rueidis.Completed) (rueidis.RedisMessage, error) {
+// send executes an operation that consists of one request.
+func (s *session) send(ctx context.Context, client *link, command rueidis.Completed) (rueidis.RedisMessage, error) {
 	if err := s.begin(ctx, client); err != nil {
 		return rueidis.RedisMessage{}, err
 	}
-	answer, err := client.Do(background, command).ToMessage()
-	return answer, s.end(err)
+	resp, err := client.Do(background, command).ToMessage()
+	return resp, s.end(err)
 }
 
-// write executes an operation that writes, and waits for the replicas that are to
-// have it.
+// write executes a write command, and waits for the required number of replicas.
 func (s *session) write(ctx context.Context, command rueidis.Completed) (rueidis.RedisMessage, error) {
 	growth := s.growth
 	s.growth = 0
@@ -260,43 +261,42 @@ func (s *session) write(ctx context.Context, command rueidis.Completed) (rueidis
 		return rueidis.RedisMessage{}, s.end(err)
 	}
 	if s.store.copies == 0 {
-		answer, err := s.client.Do(background, command).ToMessage()
-		return answer, s.end(err)
+		resp, err := s.client.Do(background, command).ToMessage()
+		return resp, s.end(err)
 	}
 	wait := s.client.B().Wait().Numreplicas(s.store.copies).Timeout(s.store.setup.Timeout.Milliseconds()).Build()
-	answers := s.client.DoMulti(background, command, wait.ToPipe()) // both on this connection
-	answer, err := answers[0].ToMessage()
+	resps := s.client.DoMulti(background, command, wait.ToPipe()) // WAIT must use the same connection as the write
+	resp, err := resps[0].ToMessage()
 	if err == nil {
 		var reached int64
-		if reached, err = answers[1].AsInt64(); err == nil && reached < s.store.copies {
+		if reached, err = resps[1].AsInt64(); err == nil && reached < s.store.copies {
 			err = driver.ErrTimeout
 		}
 	}
-	return answer, s.end(err)
+	return resp, s.end(err)
 }
 
-// unlessNil returns what an answer of nil means.
-func unlessNil(err, meant error) error {
+// mapNil returns replacement if err is a nil reply, and err otherwise.
+func mapNil(err, replacement error) error {
 	if rueidis.IsRedisNil(err) {
-		return meant
+		return replacement
 	}
 	return err
 }
 
-// unlessNone returns what an answer of 0 means.
-func unlessNone(answer rueidis.RedisMessage, err, meant error) error {
+// mapZero returns replacement if the reply is the integer 0.
+func mapZero(resp rueidis.RedisMessage, err, replacement error) error {
 	if err != nil {
 		return err
 	}
-	n, err := answer.AsInt64()
+	n, err := resp.AsInt64()
 	if err == nil && n == 0 {
-		return meant
+		return replacement
 	}
 	return err
 }
 
-// busy are the answers of a server that serves no requests, or not this one, for
-// now.
+// busy lists the error codes of a server that temporarily cannot serve a request.
 var busy = []string{"LOADING", "READONLY", "MASTERDOWN", "NOREPLICAS", "TRYAGAIN", "CLUSTERDOWN", "UNBLOCKED"}
 
 // errorCode returns the first word of a server's error reply, and "" for any other error.
@@ -319,7 +319,7 @@ func classify(err error) error {
 	if errors.As(err, new(*driver.Error)) {
 		return err
 	}
-	if code := errorCode(err); code == "" || slices.Contains(busy, code) { // "": the connection failed
+	if code := errorCode(err); code == "" || slices.Contains(busy, code) { // no code means that the connection failed
 		return driver.Classed(driver.Unavailable, err)
 	}
 	return err

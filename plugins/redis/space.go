@@ -15,7 +15,8 @@ const (
 	// keyOverhead is a generous estimate of the memory that a key needs besides its value:
 	// its name, an owner key, and their hash table entries.
 	keyOverhead = 1 << 10
-	// ceilingPercent is the share of maxmemory above which the driver sends no more values.
+	// ceilingPercent is the percentage of maxmemory above which the driver stops sending
+	// values.
 	ceilingPercent = 95
 )
 
@@ -41,9 +42,9 @@ func (n *node) space() driver.Space {
 // headroom returns the bytes that are free below the ceiling.
 func headroom(space driver.Space) int64 { return space.Limit/100*ceilingPercent - space.Used }
 
-// memoryBudget keeps writes below maxmemory between two calls of Space. Redis can take
-// hundreds of megabytes in that time, and at the limit it silently evicts other
-// clients' keys, or rejects their writes.
+// memoryBudget keeps writes below maxmemory between two calls of Space. Redis can accept
+// hundreds of megabytes in that time, and at the limit it silently evicts other clients'
+// keys or rejects their writes.
 type memoryBudget struct {
 	left atomic.Int64 // bytes that may be written before the server is asked again
 }

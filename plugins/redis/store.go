@@ -13,24 +13,24 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// store is a primary with its replicas. Every session has a connection of its own.
+// store is a client of a primary and its replicas. Each session has its own connection.
 type store struct {
 	driver.Incidents
 	setup          driver.Setup
 	tls            *tls.Config
 	user, password string
 	copies         int64  // replicas that a write waits for
-	owners         string // followed by an ephemeral key, names the key that holds its session's ID
-	counters       string // followed by a prefix, names the counter of its sequential keys
+	owners         string // prefix of the owner keys, which hold the session ID of each ephemeral key
+	counters       string // prefix of the sequence counters
 
-	version string
-	shared  *link           // to the primary, for keep-alives, subscriptions and cleaning
-	memory  *memoryBudget   // nil unless an external primary has a known maxmemory
-	living  context.Context // ends when the store is closed
-	leave   context.CancelFunc
+	version  string
+	shared   *link           // to the primary, for keep-alives, subscriptions and cleaning
+	memory   *memoryBudget   // nil unless an external primary has a known maxmemory
+	lifetime context.Context // cancelled when the store is closed
+	leave    context.CancelFunc
 
 	current atomic.Pointer[string] // the primary's endpoint
-	search  singleflight.Group     // for the next primary
+	search  singleflight.Group     // deduplicates searches for the next primary
 
 	enabling    sync.Mutex
 	notifies    atomic.Bool // keyspace notifications are known to be on
@@ -48,16 +48,16 @@ func newStore(setup driver.Setup) (*store, error) {
 	return s, err
 }
 
-// private returns the prefix for one kind of the driver's own keys or channels. It lies
-// below the root, and its colon keeps it apart from the keys of workloads.
+// private returns the prefix for one kind of the driver's own keys or channels. It is
+// below the root, and its colon prevents collisions with workload keys.
 func (s *store) private(kind string) string { return s.setup.Root() + "/:" + kind }
 
 // isBookkeeping reports whether a key is one of the driver's own.
 func isBookkeeping(key string) bool { return strings.Contains(key, "/:") }
 
-// Open returns once there is a primary. In a deployed cluster it also waits for the
-// replicas that writes need. Guarantees checks those of an external cluster, so that
-// keys can still be removed after replicas were lost.
+// Open returns once there is a primary. For a deployed cluster it also waits for the
+// replicas that writes need. For an external cluster only Guarantees checks the replicas,
+// so that Clean still works after replicas have failed.
 func (redis) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {
@@ -93,13 +93,13 @@ func (s *store) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.living, s.leave = context.WithCancel(background)
-	s.shared.under(s.living)
+	s.lifetime, s.leave = context.WithCancel(background)
+	s.shared.setContext(s.lifetime)
 	return nil
 }
 
-// Session connects to the primary. Where reads may be stale it also connects to a node
-// for reads, taking the nodes in turn.
+// Session connects to the primary. For stale reads it also connects to a node chosen
+// round-robin.
 func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
 	client, err := s.connect(ctx, s.primary(), s.primaryAfter)
 	if err != nil {
@@ -122,7 +122,7 @@ func (s *store) Session(ctx context.Context, number int) (driver.Session, error)
 	opened.reader.report(true)
 	opened.guard = driver.NewGuard(s.setup.Timeout, func(bool) { opened.active.Load().cut() })
 	opened.ephemeral = ephemeral{session: opened, id: newID(), timeout: s.setup.Duration(driver.OptionSessionTimeout)}
-	opened.living, opened.leave = context.WithCancel(background)
+	opened.lifetime, opened.leave = context.WithCancel(background)
 	return opened, nil
 }
 

@@ -17,7 +17,7 @@ import (
 // notify-keyspace-events in redis.conf.
 const events = "K$gxen"
 
-var errNoNotifications = driver.Classed(driver.Other, fmt.Errorf("the server sends too few keyspace notifications: set its notify-keyspace-events to %s", events))
+var errNoNotifications = driver.Classed(driver.Other, fmt.Errorf("the server does not send the required keyspace notifications: set its notify-keyspace-events to %s", events))
 
 // subscription is a pooled connection that receives messages.
 type subscription struct {
@@ -38,8 +38,8 @@ func (sub *subscription) close() {
 }
 
 // listen subscribes to a channel and, unless prefix is empty, to the notifications of the
-// keys below it. It returns within the timeout of an operation, although the client
-// library's pool heeds no context.
+// keys below prefix. It returns within the operation timeout, although the client
+// library's pool ignores contexts.
 func (s *store) listen(ctx context.Context, channel, prefix string) (*subscription, error) {
 	within, cancel := context.WithTimeout(ctx, s.setup.Timeout)
 	defer cancel()
@@ -78,7 +78,7 @@ func (s *store) listen(ctx context.Context, channel, prefix string) (*subscripti
 }
 
 func (s *store) newSubscription() *subscription {
-	sub := &subscription{messages: make(chan rueidis.PubSubMessage, buffer), closed: make(chan struct{}), timeout: s.setup.Timeout}
+	sub := &subscription{messages: make(chan rueidis.PubSubMessage, watchBuffer), closed: make(chan struct{}), timeout: s.setup.Timeout}
 	sub.conn, sub.release = s.shared.Dedicate()
 	sub.broken = sub.conn.SetPubSubHooks(rueidis.PubSubHooks{OnMessage: func(m rueidis.PubSubMessage) {
 		select {
@@ -137,8 +137,8 @@ func (s *store) enableNotifications(ctx context.Context) (err error) {
 	return err
 }
 
-// probeNotifications lets a key of its own expire and checks the notifications for it.
-// Hosted servers do not offer CONFIG GET.
+// probeNotifications lets a probe key expire and checks which notifications arrive. It
+// cannot read the setting, because hosted servers do not offer CONFIG GET.
 func (s *store) probeNotifications(client rueidis.Client) error {
 	key := s.private("probe") + "/" + newID()
 	conn, release := client.Dedicate()

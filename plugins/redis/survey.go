@@ -25,19 +25,19 @@ const (
 	plaintextAfter = 500 * time.Millisecond
 )
 
-// errHungUp is what a TLS server does to a client without TLS. A proxy does the same
-// when its backend is down, so it rejects a setup only if there is no primary.
-var errHungUp = errors.New("the server closed the connection without a reply: if it requires TLS, set the option redis.tls-ca; otherwise check that it is a Redis server")
+// errConnectionClosed is how a TLS server reacts to a plaintext client. A proxy does the
+// same when its backend is down, so the error is final only if no primary is found.
+var errConnectionClosed = errors.New("the server closed the connection without a reply: if it requires TLS, set the option redis.tls-ca; otherwise check that it is a Redis server")
 
-// node is what the server at an endpoint reports of itself.
+// node holds the information that the server at an endpoint reports.
 type node struct {
 	endpoint string
-	err      error // why it could not be asked, or cannot be used
+	err      error // set if the server is unreachable or unusable
 	primary  bool
 	version  string
 
-	info      map[string]string // of INFO; nil if the user may not call it
-	config    map[string]string // of CONFIG GET
+	info      map[string]string // fields of INFO; nil if the user may not call it
+	config    map[string]string // result of CONFIG GET
 	configErr error
 }
 
@@ -62,7 +62,7 @@ func (s *store) survey(ctx context.Context) (primary *node, others []*node, err 
 		case driver.IsRefused(n.err):
 			return nil, nil, s.at(n)
 		case n.err != nil:
-			if failed == nil || errors.Is(n.err, errHungUp) {
+			if failed == nil || errors.Is(n.err, errConnectionClosed) {
 				failed = n
 			}
 			others = append(others, n)
@@ -79,7 +79,7 @@ func (s *store) survey(ctx context.Context) (primary *node, others []*node, err 
 		return primary, others, nil
 	case failed == nil:
 		return nil, nil, driver.Refused(noPrimary(nodes))
-	case s.setup.External && errors.Is(failed.err, errHungUp):
+	case s.setup.External && errors.Is(failed.err, errConnectionClosed):
 		return nil, nil, driver.Refused(s.at(failed))
 	}
 	return nil, nil, failed.err
@@ -102,11 +102,12 @@ func noPrimary(replicas []*node) error {
 	return errors.New("every endpoint is a replica: name the primary too")
 }
 
-// inspect asks a server about itself. It needs only HELLO, which no ACL can deny.
+// inspect queries a server's role and settings. Only HELLO has to succeed, and no ACL can
+// deny that.
 func (s *store) inspect(ctx context.Context, endpoint string) *node {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	if s.tls != nil { // a server without TLS takes the handshake for an unfinished command, and waits
+	if s.tls != nil { // a plaintext server treats the TLS handshake as an unfinished command, and never replies
 		defer time.AfterFunc(min(plaintextAfter, s.setup.Timeout/2), func() {
 			if answersPlaintext(ctx, endpoint) {
 				cancel(driver.Refused(errors.New("the server does not use TLS: omit the options redis.tls-ca, redis.tls-cert and redis.tls-key")))
@@ -121,14 +122,14 @@ func (s *store) inspect(ctx context.Context, endpoint string) *node {
 		if n.info, err = info(background, client, "server", "memory", "replication"); err != nil && errorCode(err) == "" {
 			return err
 		}
-		if valkey := n.info["valkey_version"]; valkey != "" { // it may pose as Redis in HELLO
+		if valkey := n.info["valkey_version"]; valkey != "" { // Valkey may identify as Redis in HELLO
 			n.version = "Valkey " + valkey
 		}
 		n.config, n.configErr = client.Do(background, client.B().ConfigGet().Parameter("appendonly", "appendfsync", noSyncOnRewrite).Build()).AsStrMap()
 		return nil
 	})
 	if err != nil {
-		return &node{endpoint: endpoint, err: cmp.Or(context.Cause(ctx), refusal(err))}
+		return &node{endpoint: endpoint, err: cmp.Or(context.Cause(ctx), diagnose(err))}
 	}
 	return n
 }
@@ -231,12 +232,13 @@ func (redis) CheckEndpoint(ctx context.Context, setup driver.Setup, endpoint str
 	return n.err
 }
 
-// refusal marks the errors of a first contact that retrying cannot fix, and names their cause.
-func refusal(err error) error {
+// diagnose explains connection errors that a retry cannot fix, and marks them with
+// driver.Refused.
+func diagnose(err error) error {
 	switch code, text := errorCode(err), err.Error(); {
 	case driver.IsRefused(err):
 	case code == "WRONGPASS", code == "NOAUTH":
-		return driver.Refused(errors.New("it refuses the user or password, or wants one: see the option redis.credentials"))
+		return driver.Refused(errors.New("the user or password is wrong or missing: see the option redis.credentials"))
 	case code == "NOPERM":
 		return driver.Refused(fmt.Errorf("%w: see the option redis.credentials", err))
 	case code == "DENIED": // protected mode
@@ -248,7 +250,7 @@ func refusal(err error) error {
 	case strings.Contains(text, "unknown message type"): // the client library has no type for this error
 		return driver.Refused(errors.New("the server does not speak the Redis protocol: check the port, and set the option redis.tls-ca if it requires TLS"))
 	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET):
-		return errHungUp
+		return errConnectionClosed
 	}
 	return err
 }

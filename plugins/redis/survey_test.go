@@ -56,7 +56,7 @@ func TestUnusableEndpointsAreRejected(t *testing.T) {
 		{"URL", external(t, "", "redis://u:secret@"+primary), "write host:port, such as " + primary + ","},
 		{"HTTP", external(t, "", web.Listener.Addr().String()), "does not speak the Redis protocol"},
 		{"TLS to a server without", withTLS, "redis.tls-ca"},
-		{"unknown user", external(t, "nobody", primary), "refuses the user or password"},
+		{"unknown user", external(t, "nobody", primary), "the user or password is wrong or missing"},
 		{"replica alone", external(t, "", replica), "name the primary too, which is " + primary},
 		{"two primaries", external(t, "", primary, lone), "are both primaries"},
 		{"foreign replica", external(t, "", lone, replica), "is a replica of another primary"},

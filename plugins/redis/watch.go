@@ -13,50 +13,51 @@ import (
 )
 
 const (
-	// keyspace is what the name of a key stands behind in the channel that tells of it.
+	// keyspace, followed by a key, is the channel of that key's notifications.
 	keyspace = "__keyspace@0__:"
-	// buffer is how many changes may wait for their reader.
-	buffer = 1024
+	// watchBuffer is the capacity of a watch's event channel.
+	watchBuffer = 1024
 )
 
-// The words in which Redis tells of keys.
+// Event names in keyspace notifications.
 const (
 	created = "new" // comes before set
 	set     = "set"
 )
 
-// gone are its words for a key that is no longer there.
+// gone lists the events that mean that a key no longer exists.
 var gone = map[string]bool{"del": true, "expired": true, "evicted": true}
 
-// tell publishes what keys have become, in the channel of a watch.
-const tell = `
+// publishValues is the script that publishes the current values of keys on a watch's
+// channel.
+const publishValues = `
 for _, key in ipairs(KEYS) do
   local value = redis.call('GET', key)
   if value then redis.call('PUBLISH', ARGV[1], key .. '\n' .. value) end
 end
 return 0`
 
-// watch puts events together. Redis tells which key has changed, without the value,
-// and that only once: so the server is asked to tell the value in the same channel as
-// the changes. Those that came before it have led to it.
+// watch assembles watch events. A keyspace notification names the key but carries no
+// value, so the watch makes the server publish the value on the same connection. Messages
+// arrive in order, so a value reflects all notifications received before it.
 type watch struct {
 	prefix  string
-	channel string                        // in which values are told
-	pending map[string]*driver.WatchEvent // changes that wait for it
+	channel string                        // channel on which values are published
+	pending map[string]*driver.WatchEvent // events that are waiting for their value
 
 	// The keys whose values are to be published. Adding one must never block: the replies
 	// to those requests arrive on the same connection as the notifications, behind them.
-	mu    sync.Mutex
-	asked []string
-	wake  chan struct{}
+	mu     sync.Mutex
+	queued []string
+	wake   chan struct{}
 }
 
 // Watch receives changes and their values on a connection of its own. If that is lost
 // the watch ends, because the events in between are unknown.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	ctx, cancel := s.whileLiving(ctx)
+	ctx, cancel := s.sessionContext(ctx)
 	w := &watch{prefix: string(prefix), channel: s.store.private("watch") + "/" + newID(), wake: make(chan struct{}, 1), pending: map[string]*driver.WatchEvent{}}
-	heard, err := s.store.listen(ctx, w.channel, w.prefix)
+	sub, err := s.store.listen(ctx, w.channel, w.prefix)
 	if err != nil {
 		cancel()
 		return nil, err
@@ -65,24 +66,24 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	go func() {
 		defer close(asking)
 		defer cancel()
-		w.ask(ctx, heard.conn)
+		w.requestValues(ctx, sub.conn)
 	}()
-	events := make(chan driver.WatchEvent, buffer)
+	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
 		defer func() {
 			cancel()
 			close(events)
-			<-asking // before the connection goes back to the pool
-			heard.close()
+			<-asking // wait before the connection goes back to the pool
+			sub.close()
 		}()
 		for {
 			select {
 			case <-ctx.Done():
 				return
-			case <-heard.broken: //nolint:errcheck // that it broke says it all
+			case <-sub.broken: //nolint:errcheck // the cause of the failure does not matter
 				return
-			case m := <-heard.messages:
-				event := w.hear(m)
+			case m := <-sub.messages:
+				event := w.handle(m)
 				if event == nil {
 					continue
 				}
@@ -97,8 +98,8 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return events, nil
 }
 
-// ask has the server publish values, those of many changes with one request.
-func (w *watch) ask(ctx context.Context, conn rueidis.DedicatedClient) {
+// requestValues makes the server publish the values of changed keys, in batches.
+func (w *watch) requestValues(ctx context.Context, conn rueidis.DedicatedClient) {
 	for {
 		select {
 		case <-ctx.Done():
@@ -106,24 +107,25 @@ func (w *watch) ask(ctx context.Context, conn rueidis.DedicatedClient) {
 		case <-w.wake:
 		}
 		w.mu.Lock()
-		asked := w.asked
-		w.asked = nil
+		queued := w.queued
+		w.queued = nil
 		w.mu.Unlock()
-		for keys := range slices.Chunk(asked, atOnce) {
-			if conn.Do(ctx, conn.B().Eval().Script(tell).Numkeys(int64(len(keys))).Key(keys...).Arg(w.channel).Build()).Error() != nil {
+		for keys := range slices.Chunk(queued, keysPerScript) {
+			if conn.Do(ctx, conn.B().Eval().Script(publishValues).Numkeys(int64(len(keys))).Key(keys...).Arg(w.channel).Build()).Error() != nil {
 				return
 			}
 		}
 	}
 }
 
-// hear takes what was told, and returns an event if one is complete.
-func (w *watch) hear(m rueidis.PubSubMessage) *driver.WatchEvent {
+// handle processes a notification or a published value, and returns an event if one is
+// complete.
+func (w *watch) handle(m rueidis.PubSubMessage) *driver.WatchEvent {
 	if m.Pattern == "" {
 		key, text, _ := strings.Cut(m.Message, "\n")
 		event := w.pending[key]
 		if event == nil {
-			return nil // another value is to come
+			return nil // no event is waiting for this value
 		}
 		delete(w.pending, key)
 		event.Value, _, _ = split([]byte(text))
@@ -154,11 +156,11 @@ func (w *watch) hear(m rueidis.PubSubMessage) *driver.WatchEvent {
 	return nil
 }
 
-// wait asks for the value of a change.
+// wait records an event as pending and requests its value.
 func (w *watch) wait(event driver.WatchEvent) {
 	w.pending[event.Key] = &event
 	w.mu.Lock()
-	w.asked = append(w.asked, event.Key)
+	w.queued = append(w.queued, event.Key)
 	w.mu.Unlock()
 	select {
 	case w.wake <- struct{}{}:
@@ -166,10 +168,10 @@ func (w *watch) wait(event driver.WatchEvent) {
 	}
 }
 
-// whileLiving returns a context that ends with the session, too.
-func (s *session) whileLiving(ctx context.Context) (context.Context, context.CancelFunc) {
+// sessionContext returns a child of ctx that is also cancelled when the session ends.
+func (s *session) sessionContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
-	forget := context.AfterFunc(s.living, cancel)
+	forget := context.AfterFunc(s.lifetime, cancel)
 	return ctx, func() { forget(); cancel() }
 }
 
@@ -178,13 +180,13 @@ func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
 	return s.await(ctx, string(key), true)
 }
 
-// AwaitAbsent waits until a key is gone.
+// AwaitAbsent waits until a key is deleted, expires or is evicted.
 func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	return s.await(ctx, string(key), false)
 }
 
 func (s *session) await(ctx context.Context, key string, present bool) error {
-	ctx, cancel := s.whileLiving(ctx)
+	ctx, cancel := s.sessionContext(ctx)
 	defer cancel()
 	for {
 		err := s.awaitOnce(ctx, key, present)
@@ -192,7 +194,7 @@ func (s *session) await(ctx context.Context, key string, present bool) error {
 		case err == nil:
 			return nil
 		case ctx.Err() == nil && (class == driver.Unavailable || class == driver.Timeout):
-		case s.living.Err() != nil:
+		case s.lifetime.Err() != nil:
 			return driver.ErrUnavailable
 		default:
 			return err
@@ -204,34 +206,33 @@ func (s *session) await(ctx context.Context, key string, present bool) error {
 	}
 }
 
-// awaitOnce listens first and then looks at the key, so that nothing is missed
-// between the two.
+// awaitOnce subscribes before it checks the key, so that no change is missed in between.
 func (s *session) awaitOnce(ctx context.Context, key string, present bool) (err error) {
-	heard, err := s.store.listen(ctx, keyspace+key, "")
+	sub, err := s.store.listen(ctx, keyspace+key, "")
 	if err != nil {
 		return err
 	}
 	defer func() {
 		if err != nil {
-			go heard.close() // the server may be silent
+			go sub.close() // do not wait for a server that may be unresponsive
 		} else {
-			heard.close()
+			sub.close()
 		}
 	}()
-	answer, err := s.ask(ctx, s.client, s.client.B().Exists().Key(key).Build())
+	resp, err := s.send(ctx, s.client, s.client.B().Exists().Key(key).Build())
 	if err != nil {
 		return err
 	}
-	if there, err := answer.AsInt64(); err != nil || (there > 0) == present {
+	if exists, err := resp.AsInt64(); err != nil || (exists > 0) == present {
 		return err
 	}
 	for {
 		select {
-		case m := <-heard.messages:
+		case m := <-sub.messages:
 			if m.Channel == keyspace+key && (present && m.Message == set || !present && gone[m.Message]) {
 				return nil
 			}
-		case <-heard.broken: //nolint:errcheck // that it broke says it all
+		case <-sub.broken: //nolint:errcheck // the cause of the failure does not matter
 			return driver.ErrUnavailable
 		case <-ctx.Done():
 			return ctx.Err()

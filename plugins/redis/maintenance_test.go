@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestWhatOperatorsDo has each witnessed by the file that the server writes.
-func TestWhatOperatorsDo(t *testing.T) {
+// The test verifies each operation by the file that the server writes.
+func TestMaintenanceOperations(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
@@ -27,7 +27,7 @@ func TestWhatOperatorsDo(t *testing.T) {
 			return found
 		}
 		if written() {
-			t.Errorf("%s is there before %s", c.file, c.what)
+			t.Errorf("%s already exists before %s", c.file, c.what)
 		}
 		if err := driver.Operate(t.Context(), Driver(), deployed.Setup, c.what, deployed.Endpoints()[0]); err != nil {
 			t.Fatal(err)

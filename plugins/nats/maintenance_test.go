@@ -7,12 +7,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestAnotherServerLeads asks the servers who does.
-func TestAnotherServerLeads(t *testing.T) {
+func TestMoveLeader(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3})
-	store, err := Driver().Open(t.Context(), deployed.Setup) // which makes the bucket
+	store, err := Driver().Open(t.Context(), deployed.Setup) // creates the bucket
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,21 +12,22 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// childPoll is how often a server is asked whether its child process has ended.
+// childPoll is the interval for checking whether a server's child process has exited.
 const childPoll = 20 * time.Millisecond
 
-// Snapshot has a server write its data to a file, in the place of the one that it wrote before.
+// Snapshot makes a server write an RDB snapshot, which replaces the previous one.
 func (redis) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return inBackground(ctx, setup, endpoint, "BGSAVE", "rdb_last_bgsave_status")
 }
 
-// Defragment has a server write its log anew, without what was changed since or deleted.
+// Defragment makes a server rewrite its append-only file, dropping overwritten and deleted
+// data.
 func (redis) Defragment(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return inBackground(ctx, setup, endpoint, "BGREWRITEAOF", "aof_last_bgrewrite_status")
 }
 
-// inBackground has a server begin something that a child of it does, and returns when that has
-// ended. A server has one child at a time.
+// inBackground sends a command that the server executes in a child process, and waits for
+// the child to exit. A server has at most one such child.
 func inBackground(ctx context.Context, setup driver.Setup, endpoint, command, status string) error {
 	s, err := newStore(setup)
 	if err != nil {
@@ -38,13 +39,13 @@ func inBackground(ctx context.Context, setup driver.Setup, endpoint, command, st
 // runChild waits for the server's current child process, starts another, and waits for that one.
 func runChild(ctx context.Context, client rueidis.Client, command, status string) error {
 	for begun := false; ; {
-		busy, succeeded, err := child(ctx, client, status)
+		busy, succeeded, err := childStatus(ctx, client, status)
 		switch {
 		case err != nil:
 			return err
 		case busy:
 		case begun && !succeeded:
-			return fmt.Errorf("the server has failed to %s, as its log says", command)
+			return fmt.Errorf("%s failed: see the server's log", command)
 		case begun:
 			return nil
 		default:
@@ -61,11 +62,12 @@ func runChild(ctx context.Context, client rueidis.Client, command, status string
 	}
 }
 
-// child says whether a server has one, or is to have, and whether the last of a kind succeeded.
-func child(ctx context.Context, client rueidis.Client, status string) (busy, succeeded bool, err error) {
+// childStatus reports whether a child process is running or scheduled, and whether the
+// given INFO field reports success.
+func childStatus(ctx context.Context, client rueidis.Client, status string) (busy, succeeded bool, err error) {
 	info, err := client.Do(ctx, client.B().Info().Section("persistence").Build()).ToString()
 	if err == nil && !strings.Contains(info, status) {
-		err = errors.New("the server does not say how it keeps its data")
+		err = errors.New("the server's INFO output has no persistence status")
 	}
 	for _, doing := range []string{"rdb_bgsave_in_progress:1", "aof_rewrite_in_progress:1", "aof_rewrite_scheduled:1"} {
 		busy = busy || strings.Contains(info, doing)

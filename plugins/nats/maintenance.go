@@ -11,10 +11,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// stepDown asks the leader of the bucket to hand over.
+// stepDown is the subject that makes the bucket's leader step down.
 const stepDown = "$JS.API.STREAM.LEADER.STEPDOWN." + stream
 
-// MoveLeader returns when another server leads the bucket.
+// MoveLeader makes the bucket's leader step down, and returns once another server is the
+// leader.
 func (natsDriver) MoveLeader(ctx context.Context, setup driver.Setup) error {
 	s, err := newStore(setup)
 	if err != nil {
@@ -22,7 +23,7 @@ func (natsDriver) MoveLeader(ctx context.Context, setup driver.Setup) error {
 	}
 	opened, err := s.control()
 	if err != nil {
-		return s.refusal(err)
+		return s.diagnose(err)
 	}
 	defer opened.Close()
 	before := ""
@@ -31,7 +32,7 @@ func (natsDriver) MoveLeader(ctx context.Context, setup driver.Setup) error {
 		switch {
 		case ctx.Err() != nil:
 			return errors.Join(ctx.Err(), err)
-		case err != nil || bucket.CachedInfo().Cluster == nil || bucket.CachedInfo().Cluster.Leader == "": // nobody leads
+		case err != nil || bucket.CachedInfo().Cluster == nil || bucket.CachedInfo().Cluster.Leader == "": // no leader yet
 		case before == "":
 			before = bucket.CachedInfo().Cluster.Leader
 			if err := opened.stepDown(ctx); err != nil {
@@ -48,18 +49,18 @@ func (natsDriver) MoveLeader(ctx context.Context, setup driver.Setup) error {
 }
 
 func (s *session) stepDown(ctx context.Context) error {
-	said, err := s.conn.RequestWithContext(ctx, stepDown, nil)
+	msg, err := s.conn.RequestWithContext(ctx, stepDown, nil)
 	if err != nil {
 		return err
 	}
-	var answer struct {
+	var resp struct {
 		Error *jetstream.APIError `json:"error"`
 	}
-	if err := json.Unmarshal(said.Data, &answer); err != nil {
+	if err := json.Unmarshal(msg.Data, &resp); err != nil {
 		return err
 	}
-	if answer.Error != nil {
-		return answer.Error
+	if resp.Error != nil {
+		return resp.Error
 	}
 	return nil
 }
