@@ -82,8 +82,8 @@ func TestProtectedClusters(t *testing.T) {
 			func(t *testing.T, servers []string, config *tls.Config, password string) {
 				zookeepertest.RequirePassword(t, servers, config, user, password)
 			},
-			"zookeeper at SERVER: it refuses the user or password, or lets this user write nothing below /benchctl: see the option zookeeper.credentials",
-			"zookeeper at SERVER: it needs a user and password to write below /benchctl: see the option zookeeper.credentials",
+			"zookeeper at SERVER: the password is wrong, or the user may not write below /benchctl: see the option zookeeper.credentials",
+			"zookeeper at SERVER: a user and password are required to write below /benchctl: see the option zookeeper.credentials",
 			"zookeeper at SERVER: tls: failed to verify certificate: x509: certificate signed by unknown authority: see the options zookeeper.tls-ca, zookeeper.tls-cert and zookeeper.tls-key",
 		},
 	} {

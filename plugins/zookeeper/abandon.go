@@ -1,10 +1,11 @@
 package zookeeper
 
-// Abandon cuts the line and lets no other be dialled. The request to close the
-// session, without which the client library does not end, goes nowhere.
+// Abandon drops the connection without closing the ZooKeeper session, and prevents
+// reconnects. The client library stops only when it is closed, but its close request never
+// reaches the server.
 func (s *session) Abandon() error {
 	s.mu.Lock()
-	closed, line := s.closed, s.line
+	closed, socket := s.closed, s.socket
 	s.closed, s.abandoned = true, true
 	s.mu.Unlock()
 	if closed {
@@ -12,10 +13,10 @@ func (s *session) Abandon() error {
 	}
 	close(s.done)
 	s.guard.Release()
-	if line != nil {
-		line.cut()
+	if socket != nil {
+		socket.cut()
 	}
-	if conn := s.zk(); conn != nil { // else connect closes it, once it has it
+	if conn := s.zk(); conn != nil { // otherwise connect closes it when zk.Connect returns
 		conn.Close()
 	}
 	s.disconnect()

@@ -10,18 +10,18 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// AwaitPresent waits with a watch on a znode that may be missing.
+// AwaitPresent waits until a key exists, using an exists watch.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
 	return s.await(ctx, string(key), zk.EventNodeCreated, func(znode string) (bool, <-chan zk.Event, error) {
-		there, _, changed, err := s.zk().ExistsW(znode)
-		return there, changed, err
+		exists, _, changed, err := s.zk().ExistsW(znode)
+		return exists, changed, err
 	})
 }
 
-// AwaitAbsent waits with a watch that the server sets only on a znode which is
-// there: one on a znode that is missing would never go away.
+// AwaitAbsent waits until a key is deleted. It uses a data watch, which the server sets
+// only on an existing znode. An exists watch on a missing znode would never be removed.
 func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
-	var created int64 // the transaction that created what was seen
+	var created int64 // Czxid of the znode that was last seen
 	return s.await(ctx, string(key), zk.EventNodeDeleted, func(znode string) (bool, <-chan zk.Event, error) {
 		_, stat, changed, err := s.zk().GetW(znode)
 		switch {
@@ -30,25 +30,24 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 		case err != nil:
 			return false, nil, err
 		}
-		again := created != 0 && created != stat.Czxid // it was deleted in between
+		again := created != 0 && created != stat.Czxid // deleted and created again
 		created = stat.Czxid
 		return again, changed, nil
 	})
 }
 
-// await looks, which sets a watch, and looks again when it has fired for
-// something else or was lost with its session, until the watch or the look
-// tells of what is awaited. The client library takes watches along to another
-// server.
-func (s *session) await(ctx context.Context, znode string, awaited zk.EventType, look func(string) (bool, <-chan zk.Event, error)) error {
+// await calls check, which reads the znode and sets a watch, until check or the watch
+// reports the awaited state. It checks again if the watch fires for another event or is
+// lost with its session. The client library restores watches after a failover.
+func (s *session) await(ctx context.Context, znode string, awaited zk.EventType, check func(string) (bool, <-chan zk.Event, error)) error {
 	for {
-		seen, changed, err := s.lookFor(ctx, znode, look)
+		seen, changed, err := s.checkOnce(ctx, znode, check)
 		var again <-chan time.Time
 		switch class := driver.Classify(err); {
 		case err != nil && ctx.Err() != nil:
 			return ctx.Err()
 		case class == driver.Unavailable, class == driver.Timeout:
-			again = time.After(lookEvery)
+			again = time.After(pollInterval)
 		case err != nil:
 			return err
 		case seen:
@@ -68,13 +67,13 @@ func (s *session) await(ctx context.Context, znode string, awaited zk.EventType,
 	}
 }
 
-// lookFor looks at a znode, as linearizable as the session's reads are.
-func (s *session) lookFor(ctx context.Context, znode string, look func(string) (bool, <-chan zk.Event, error)) (seen bool, changed <-chan zk.Event, err error) {
+// checkOnce calls check with the session's read consistency.
+func (s *session) checkOnce(ctx context.Context, znode string, check func(string) (bool, <-chan zk.Event, error)) (seen bool, changed <-chan zk.Event, err error) {
 	if err := s.begin(ctx); err != nil {
 		return false, nil, err
 	}
 	if err = s.sync(znode); err == nil {
-		seen, changed, err = look(znode)
+		seen, changed, err = check(znode)
 	}
 	return seen, changed, s.end(err)
 }

@@ -12,8 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestAWaitGoesOnAtAnotherServer kills the server of the session that waits.
-func TestAWaitGoesOnAtAnotherServer(t *testing.T) {
+func TestAwaitSurvivesFailover(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: 2 * time.Second, Options: quick("session-timeout", "10s")})
 	store := open(t, deployed.Setup)
@@ -22,9 +21,8 @@ func TestAWaitGoesOnAtAnotherServer(t *testing.T) {
 	})
 }
 
-// TestAWaitSeesWhatHappenedWhileItWasCut deletes and creates a key anew while
-// the waiting session has no connection.
-func TestAWaitSeesWhatHappenedWhileItWasCut(t *testing.T) {
+// The test deletes and recreates a key while the waiting session is disconnected.
+func TestAwaitSeesChangesWhileDisconnected(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Options: quick("session-timeout", "10s")})
 	store := open(t, deployed.Setup)
@@ -36,12 +34,12 @@ func TestAWaitSeesWhatHappenedWhileItWasCut(t *testing.T) {
 	defer cancel()
 	ended := make(chan error, 1)
 	go func() { ended <- waiter.AwaitAbsent(ctx, []byte("/a")) }()
-	for { // nobody tells when the wait has begun: until it was in time
+	for { // there is no signal that the wait has started, so repeat until it has
 		for waiter.zk().State() != zk.StateHasSession {
 			waiter.pause(ctx)
 		}
-		waiter.hosts.mu.Lock() // it does not come to dial
-		waiter.breakOff(false)
+		waiter.hosts.mu.Lock() // blocks reconnects
+		waiter.abort(false)
 		for waiter.zk().State() == zk.StateHasSession {
 			waiter.pause(ctx)
 		}
@@ -61,8 +59,8 @@ func TestAWaitSeesWhatHappenedWhileItWasCut(t *testing.T) {
 	}
 }
 
-// TestAWaitOutlivesAFlush aborts a queued operation, as the guard would.
-func TestAWaitOutlivesAFlush(t *testing.T) {
+// The test aborts a queued operation, as the guard would.
+func TestAwaitSurvivesQueueFlush(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Options: quick()})
 	store := open(t, deployed.Setup)
@@ -72,7 +70,7 @@ func TestAWaitOutlivesAFlush(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() { ended <- waiter.AwaitPresent(ctx, []byte("/a")) }()
 	time.Sleep(300 * time.Millisecond)
-	waiter.breakOff(true)
+	waiter.abort(true)
 	time.Sleep(100 * time.Millisecond)
 	waiter.stuck.Store(false) // as the operation does when it returns
 	if err := other.Create(ctx, []byte("/a"), nil); err != nil {
@@ -86,9 +84,9 @@ func TestAWaitOutlivesAFlush(t *testing.T) {
 	}
 }
 
-// TestAnAbandonedSessionLeavesNothing but its znodes; TestMain looks for what it
-// has left running.
-func TestAnAbandonedSessionLeavesNothing(t *testing.T) {
+// An abandoned session leaves only its znodes behind. TestMain checks for leaked
+// goroutines.
+func TestAbandonLeavesOnlyZnodes(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Options: quick("session-timeout", "5s")})
 	store := open(t, deployed.Setup)
@@ -105,16 +103,16 @@ func TestAnAbandonedSessionLeavesNothing(t *testing.T) {
 	if err := errors.Join(dying.Abandon(), dying.Abandon(), dying.Close()); err != nil {
 		t.Fatal(err)
 	}
-	for range events { // it is closed
+	for range events { // abandoning the session closes the channel
 	}
 	_, stat, err := observer.zk().Get("/e/a")
 	if err != nil || stat.EphemeralOwner != dying.zk().SessionID() {
-		t.Errorf("the znode of a session that was abandoned: %+v, %v", stat, err)
+		t.Errorf("znode of the abandoned session: %+v, %v; want it to exist with the same owner", stat, err)
 	}
 	if err := dying.Create(t.Context(), []byte("/e/b"), nil); err == nil {
 		t.Error("a session that was abandoned still writes")
 	}
-	// One that is without a connection cannot come back.
+	// Abandoning a disconnected session must stop it from reconnecting.
 	later := store.must(t, 0)
 	if err := deployed.KillNode(t.Context(), deployed.Names()[0]); err != nil {
 		t.Fatal(err)

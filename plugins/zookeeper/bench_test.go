@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// BenchmarkReadAfterSync counts the reads, each behind a sync, that do not find
-// what another server has acknowledged just before: the reason why they are not
-// declared linearizable.
+// BenchmarkReadAfterSync counts the reads that follow a sync and still miss a write that
+// another server has just acknowledged. These stale reads are the reason why the driver
+// does not declare reads linearizable.
 func BenchmarkReadAfterSync(b *testing.B) {
 	deployed := deploy(b, Driver(), driver.Setup{Nodes: 3, Options: quick("session-timeout", "10s")})
 	store := open(b, deployed.Setup)
@@ -22,7 +22,7 @@ func BenchmarkReadAfterSync(b *testing.B) {
 	leader := slices.Index(deployed.Names(), name)
 	for at, read := range map[string]int{"leader": leader, "follower": leader + 1} {
 		b.Run("at-"+at, func(b *testing.B) {
-			reader, writer := store.must(b, read), store.must(b, leader+2) // a follower
+			reader, writer := store.must(b, read), store.must(b, leader+2) // the writer is on a follower
 			key := []byte("/" + at)
 			if err := writer.Create(b.Context(), key, nil); err != nil {
 				b.Fatal(err)

@@ -13,22 +13,22 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// cleanAtOnce is how many znodes are removed by one request, whose size the servers
-// limit.
-const cleanAtOnce = 500
+// cleanBatchSize limits the znodes deleted per request, because servers limit the request
+// size.
+const cleanBatchSize = 500
 
-// cleanRequestTimeout is the least timeout of a request of Clean. ZooKeeper returns all
-// children of a znode in one answer, which can take longer than a measured operation may.
+// cleanRequestTimeout is the minimum timeout of Clean's requests. ZooKeeper returns all
+// children of a znode in one response, which can take longer than the operation timeout.
 const cleanRequestTimeout = time.Minute
 
 // deleteOverhead is the size of a delete in a multi request, without its path.
 const deleteOverhead = 17
 
-// Clean removes the directory of the prefix with all that is in it, and the
-// directories above that are left empty.
+// Clean deletes the prefix's directory with its contents, and any parent directories that
+// become empty.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	opened := newSession(s, 0)
-	opened.guard = driver.NewGuard(max(s.setup.Timeout, cleanRequestTimeout), opened.breakOff)
+	opened.guard = driver.NewGuard(max(s.setup.Timeout, cleanRequestTimeout), opened.abort)
 	defer opened.Close()
 	if err := opened.connect(ctx); err != nil {
 		return err
@@ -40,7 +40,7 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	if err := opened.empty(ctx, dir); err != nil {
 		return err
 	}
-	for _, dir := range []string{dir, s.setup.Root()} { // the other is made when a store is opened
+	for _, dir := range []string{dir, s.setup.Root()} { // Open creates the root
 		for removed := true; removed && dir != "/"; dir = path.Dir(dir) {
 			var err error
 			if removed, err = opened.removeDirectory(ctx, dir); err != nil {
@@ -51,7 +51,7 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	return nil
 }
 
-// empty removes all that is below a directory.
+// empty deletes everything below a directory.
 func (s *session) empty(ctx context.Context, dir string) error {
 	for {
 		children, err := s.children(ctx, dir)
@@ -67,20 +67,19 @@ func (s *session) empty(ctx context.Context, dir string) error {
 		}
 		longest := len(slices.MaxFunc(children, func(a, b string) int { return len(a) - len(b) }))
 		fit := s.store.transactionLimit / (len(dir) + 1 + longest + deleteOverhead)
-		for some := range slices.Chunk(children, max(1, min(cleanAtOnce, fit))) {
+		for some := range slices.Chunk(children, max(1, min(cleanBatchSize, fit))) {
 			var requests []any
 			for _, child := range some {
 				requests = append(requests, &zk.DeleteRequest{Path: path.Join(dir, child), Version: -1})
 			}
-			if err := s.multi(ctx, requests...); err != nil && !errors.Is(err, driver.ErrNotFound) { // an ephemeral one has vanished: look again
+			if err := s.multi(ctx, requests...); err != nil && !errors.Is(err, driver.ErrNotFound) { // on ErrNotFound an ephemeral znode has expired, so list again
 				return err
 			}
 		}
 	}
 }
 
-// removeDirectory removes a directory that the driver has made, unless something is
-// in it. What somebody else has made stays.
+// removeDirectory deletes a directory if the driver created it and it is empty.
 func (s *session) removeDirectory(ctx context.Context, dir string) (removed bool, err error) {
 	value, err := s.Get(ctx, []byte(dir))
 	if errors.Is(err, driver.ErrNotFound) {
@@ -101,7 +100,7 @@ func (s *session) removeDirectory(ctx context.Context, dir string) (removed bool
 		requests = append(requests, &zk.DeleteRequest{Path: path.Join(dir, dirSign), Version: -1})
 	}
 	err = s.multi(ctx, append(requests, &zk.DeleteRequest{Path: dir, Version: -1})...)
-	if errors.Is(err, driver.ErrConflict) || errors.Is(err, driver.ErrNotFound) { // others are at work in it
+	if errors.Is(err, driver.ErrConflict) || errors.Is(err, driver.ErrNotFound) { // another client is using the directory
 		return false, nil
 	}
 	if errors.Is(err, zk.ErrNoAuth) && strings.HasPrefix(s.store.setup.Root()+"/", dir+"/") { // its parent is outside the key prefix

@@ -10,48 +10,48 @@ import (
 	"time"
 )
 
-// readAhead is how many bytes of a server's answers are read at once.
+// readAhead is the size of a connection's read buffer.
 const readAhead = 4 << 10
 
-// line is the connection to a server. One that was cut takes no more words, but
-// does not tell its reader, who would connect again, until it is closed.
+// connection is the network connection to a server. After cut, writes fail, but reads
+// block until Close, because a read error would make the client library reconnect.
 //
-// The client library reads the length of an answer and then the answer, and sets
-// and clears a deadline round each request. A line reads both at once, and moves
-// a deadline only when it has changed by an eighth of what it leaves: the library
-// sets one before whatever it waits for, so those that it clears may stay.
-type line struct {
+// The client library reads a response's length and body separately, and sets and clears a
+// deadline around each request. To save system calls, connection buffers reads, and moves
+// a deadline only if it changes by an eighth of the remaining time. Requests to clear a
+// deadline are ignored, because the library sets a new one before every wait.
+type connection struct {
 	net.Conn
 	ahead   *bufio.Reader
-	read    time.Time // deadline that is set
-	write   time.Time // likewise
+	read    time.Time // current read deadline
+	write   time.Time // current write deadline
 	severed chan struct{}
 	closed  chan struct{}
 	closing sync.Once
-	opening bool          // the answer to the session's handshake has not come yet
-	openBy  time.Time     // the deadline of that answer
-	granted *atomic.Int64 // receives the session timeout in that answer
-	ended   func(error)   // is told how reading ended; nil: nobody is
+	opening bool          // the handshake response has not arrived yet
+	openBy  time.Time     // deadline for the handshake response
+	granted *atomic.Int64 // receives the session timeout from the handshake response
+	ended   func(error)   // called when a read fails; may be nil
 }
 
-func newLine(conn net.Conn, openBy time.Time, granted *atomic.Int64) *line {
-	return &line{
+func newConnection(conn net.Conn, openBy time.Time, granted *atomic.Int64) *connection {
+	return &connection{
 		Conn: conn, opening: true, openBy: openBy, granted: granted,
 		ahead: bufio.NewReaderSize(conn, readAhead), severed: make(chan struct{}), closed: make(chan struct{}),
 	}
 }
 
-// SetReadDeadline sets when a read ends, about.
-func (l *line) SetReadDeadline(t time.Time) error {
-	if l.opening {
-		t = l.openBy
+// SetReadDeadline sets an approximate read deadline.
+func (c *connection) SetReadDeadline(t time.Time) error {
+	if c.opening {
+		t = c.openBy
 	}
-	return moveDeadline(&l.read, t, l.Conn.SetReadDeadline)
+	return moveDeadline(&c.read, t, c.Conn.SetReadDeadline)
 }
 
-// SetWriteDeadline sets when a write ends, about.
-func (l *line) SetWriteDeadline(t time.Time) error {
-	return moveDeadline(&l.write, t, l.Conn.SetWriteDeadline)
+// SetWriteDeadline sets an approximate write deadline.
+func (c *connection) SetWriteDeadline(t time.Time) error {
+	return moveDeadline(&c.write, t, c.Conn.SetWriteDeadline)
 }
 
 func moveDeadline(last *time.Time, t time.Time, set func(time.Time) error) error {
@@ -62,11 +62,10 @@ func moveDeadline(last *time.Time, t time.Time, set func(time.Time) error) error
 	return set(t)
 }
 
-// cut ends the TCP connection as the death of its client does: TLS says no
-// goodbye either.
-func (l *line) cut() {
-	close(l.severed)
-	raw := l.Conn
+// cut closes the TCP connection as a client crash would, without a TLS close notification.
+func (c *connection) cut() {
+	close(c.severed)
+	raw := c.Conn
 	if secured, ok := raw.(*tls.Conn); ok {
 		raw = secured.NetConn()
 	}
@@ -74,51 +73,51 @@ func (l *line) cut() {
 }
 
 // peekHandshake reads the granted session timeout, which the client library does not
-// expose. It also keeps the library from allocating whatever length the first bytes of
-// another protocol happen to spell.
-func (l *line) peekHandshake() error {
-	const longest = 256
-	head, err := l.ahead.Peek(12) // length, protocol version, timeout
+// expose. It also stops the library from treating the first bytes of another protocol as a
+// length, and allocating that much memory.
+func (c *connection) peekHandshake() error {
+	const maxHandshakeBytes = 256
+	head, err := c.ahead.Peek(12) // length, protocol version, timeout
 	if err != nil {
 		return err
 	}
-	if binary.BigEndian.Uint32(head) > longest {
+	if binary.BigEndian.Uint32(head) > maxHandshakeBytes {
 		return otherProtocol(string(head))
 	}
-	l.granted.Store(int64(binary.BigEndian.Uint32(head[8:])) * int64(time.Millisecond))
+	c.granted.Store(int64(binary.BigEndian.Uint32(head[8:])) * int64(time.Millisecond))
 	return nil
 }
 
-func (l *line) Read(b []byte) (n int, err error) {
-	if l.opening {
-		l.opening, err = false, l.peekHandshake()
+func (c *connection) Read(b []byte) (n int, err error) {
+	if c.opening {
+		c.opening, err = false, c.peekHandshake()
 	}
 	if err == nil {
-		n, err = l.ahead.Read(b)
+		n, err = c.ahead.Read(b)
 	}
 	if err != nil {
-		if l.ended != nil {
-			l.ended(err)
+		if c.ended != nil {
+			c.ended(err)
 		}
 		select {
-		case <-l.severed:
-			<-l.closed
+		case <-c.severed:
+			<-c.closed
 		default:
 		}
 	}
 	return n, err
 }
 
-func (l *line) Write(b []byte) (int, error) {
+func (c *connection) Write(b []byte) (int, error) {
 	select {
-	case <-l.severed:
+	case <-c.severed:
 		return 0, net.ErrClosed
 	default:
-		return l.Conn.Write(b)
+		return c.Conn.Write(b)
 	}
 }
 
-func (l *line) Close() error {
-	l.closing.Do(func() { close(l.closed) })
-	return l.Conn.Close()
+func (c *connection) Close() error {
+	c.closing.Do(func() { close(c.closed) })
+	return c.Conn.Close()
 }

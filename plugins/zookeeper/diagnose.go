@@ -15,34 +15,35 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// diagnoseEvery is how often a session that does not open asks external servers why.
+// diagnoseEvery is how often external servers are diagnosed while a session fails to open.
 const diagnoseEvery = time.Second
 
 var (
-	errUnanswered = errors.New("it closes connections without an answer")
-	errReadOnly   = errors.New("it is in read-only mode, because it has lost contact with the majority of its ensemble")
-	errNeedsTLS   = errors.New("it speaks TLS: set the option zookeeper.tls-ca")
-	errNoTLS      = errors.New("it does not speak TLS: omit the options zookeeper.tls-ca, zookeeper.tls-cert and zookeeper.tls-key, or name its secureClientPort")
+	errUnanswered = errors.New("the server closes connections without a response")
+	errReadOnly   = errors.New("the server is in read-only mode, because it has lost contact with the majority of its ensemble")
+	errNeedsTLS   = errors.New("the server requires TLS: set the option zookeeper.tls-ca")
+	errNoTLS      = errors.New("the server does not speak TLS: omit the options zookeeper.tls-ca, zookeeper.tls-cert and zookeeper.tls-key, or use its secureClientPort")
 )
 
-// status returns a server's answer to srvr, the one four-letter word that is always
-// allowed. The error is marked as refused if the endpoint can never serve a session.
+// status returns a server's response to srvr, the only four-letter command that is always
+// allowed. The error is marked with driver.Refused if the endpoint can never open a
+// session.
 func (s *store) status(ctx context.Context, endpoint string) (string, error) {
-	answer, err := srvr(ctx, endpoint, s.tls)
+	resp, err := srvr(ctx, endpoint, s.tls)
 	switch {
-	case mode(answer) == "read-only":
-		return answer, driver.Refused(errReadOnly)
-	case fromZooKeeper(answer):
-		return answer, nil
-	case answer != "" && !strings.HasPrefix(answer, "\x15\x03"): // a TLS alert
-		return "", otherProtocol(answer)
+	case mode(resp) == "read-only":
+		return resp, driver.Refused(errReadOnly)
+	case fromZooKeeper(resp):
+		return resp, nil
+	case resp != "" && !strings.HasPrefix(resp, "\x15\x03"): // a TLS alert
+		return "", otherProtocol(resp)
 	case err != nil && !ended(err) && !errors.As(err, new(tls.RecordHeaderError)):
 		return "", err
 	case s.tls != nil:
-		if answer, _ = srvr(ctx, endpoint, nil); fromZooKeeper(answer) {
+		if resp, _ = srvr(ctx, endpoint, nil); fromZooKeeper(resp) {
 			return "", driver.Refused(errNoTLS)
-		} else if answer != "" {
-			return "", otherProtocol(answer)
+		} else if resp != "" {
+			return "", otherProtocol(resp)
 		}
 		return "", errUnanswered
 	}
@@ -56,8 +57,9 @@ func (s *store) status(ctx context.Context, endpoint string) (string, error) {
 	return "", errUnanswered
 }
 
-// srvr asks an endpoint that may speak any protocol. The line ends make text protocols
-// answer, and their servers do not close the connection afterwards.
+// srvr sends the srvr command to an endpoint that may speak any protocol. The trailing
+// line breaks make servers of text protocols respond. Those servers keep the connection
+// open, so srvr reads only once from them.
 func srvr(ctx context.Context, endpoint string, config *tls.Config) (string, error) {
 	conn, err := dial(ctx, endpoint, config)
 	if err != nil {
@@ -72,34 +74,35 @@ func srvr(ctx context.Context, endpoint string, config *tls.Config) (string, err
 	n, err := conn.Read(first)
 	switch {
 	case n == 0 && ctx.Err() != nil:
-		return "", fmt.Errorf("it does not answer: %w", ctx.Err())
+		return "", fmt.Errorf("no response: %w", ctx.Err())
 	case !fromZooKeeper(string(first[:n])):
 		return string(first[:n]), err
 	}
-	rest, _ := io.ReadAll(io.LimitReader(conn, readAhead)) // the unread line ends cause a reset
+	rest, _ := io.ReadAll(io.LimitReader(conn, readAhead)) // the unread line breaks cause a connection reset
 	return string(first[:n]) + string(rest), nil
 }
 
-func fromZooKeeper(answer string) bool {
+func fromZooKeeper(resp string) bool {
 	return slices.ContainsFunc([]string{"eeper version: ", "not currently serving", notWhitelisted}, func(text string) bool {
-		return strings.Contains(answer, text)
+		return strings.Contains(resp, text)
 	})
 }
 
-// mode returns the role in an answer to srvr, such as leader or observer. It is empty if
-// the server does not serve.
+// mode returns the role in a srvr response, such as leader or observer. It returns "" if
+// the server is not ready.
 func mode(status string) string {
 	_, role, _ := strings.Cut(status, "\nMode: ")
 	role, _, _ = strings.Cut(role, "\n")
 	return strings.TrimSpace(role)
 }
 
-func otherProtocol(answer string) error {
-	line, _, _ := strings.Cut(answer, "\r")
-	return driver.Refused(fmt.Errorf("it is not a ZooKeeper client port: it answers %.40q", line))
+func otherProtocol(resp string) error {
+	line, _, _ := strings.Cut(resp, "\r")
+	return driver.Refused(fmt.Errorf("not a ZooKeeper client port: the server responded with %.40q", line))
 }
 
-// diagnose returns why no endpoint opens a session, if waiting will not help.
+// diagnose returns the reason why no endpoint opens a session, or nil if waiting may still
+// help.
 func (s *session) diagnose(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, diagnoseEvery)
 	defer cancel()
@@ -109,7 +112,7 @@ func (s *session) diagnose(ctx context.Context) error {
 	for i, endpoint := range endpoints {
 		asking.Go(func() {
 			_, causes[i] = s.store.status(ctx, endpoint)
-			// A TLS server also closes connections unanswered during an election.
+			// A TLS server also closes connections without a response during an election.
 			if errors.Is(causes[i], errUnanswered) && s.store.tls == nil && ctx.Err() == nil {
 				causes[i] = driver.Refused(fmt.Errorf("%w: %s", errUnanswered, s.connectionLimit()))
 			}
@@ -119,7 +122,8 @@ func (s *session) diagnose(ctx context.Context) error {
 	return allRefused(endpoints, causes)
 }
 
-// allRefused returns the cause of the first endpoint, if all of them are unusable.
+// allRefused returns the first endpoint's error if all endpoints are unusable, and nil
+// otherwise.
 func allRefused(endpoints []string, causes []error) error {
 	switch {
 	case slices.ContainsFunc(causes, func(err error) bool { return !driver.IsRefused(err) }):
@@ -131,7 +135,7 @@ func allRefused(endpoints []string, causes []error) error {
 }
 
 func (s *session) connectionLimit() string {
-	return fmt.Sprintf("it has probably reached its limit of connections from one address (maxClientCnxns, 60 by default; this is session %d)", s.number+1)
+	return fmt.Sprintf("it has probably reached its limit of connections per address (maxClientCnxns, 60 by default; this is session %d)", s.number+1)
 }
 
 // noSession describes why no session was opened in time.
@@ -140,14 +144,15 @@ func (s *session) noSession() error {
 	defer s.mu.Unlock()
 	switch {
 	case s.hungUp || ended(s.dialed):
-		return fmt.Errorf("it closes connections before a session is open: it has no leader, or %s", s.connectionLimit())
+		return fmt.Errorf("the server closes connections before a session is open: it has no leader, or %s", s.connectionLimit())
 	case s.dialed != nil:
 		return s.dialed
 	}
-	return errors.New("it accepts connections but opens no session: it is paused or overloaded, or its leader is")
+	return errors.New("the server accepts connections but opens no session: it or its leader is paused or overloaded")
 }
 
-// readEnded is told how reading from a server ended.
+// readEnded records whether a server closed the connection before the first session was
+// opened.
 func (s *session) readEnded(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

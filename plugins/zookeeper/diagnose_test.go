@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// answering returns the address of a server that answers four-letter words, and grants
-// sessions of 4 s unless it is read-only.
+// answering starts a mock server and returns its address. The server responds to
+// four-letter commands, and grants sessions with a 4 s timeout unless it is read-only.
 func answering(t *testing.T, answers map[string]string) string {
 	return listen(t, func(conn net.Conn) {
 		request := make([]byte, 64)
@@ -40,18 +40,18 @@ func external(t *testing.T, endpoints ...string) driver.Setup {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return driver.Setup{Nodes: len(endpoints), Reads: driver.Linearizable, External: true, Endpoints: endpoints, Options: options, Timeout: endless}
+	return driver.Setup{Nodes: len(endpoints), Reads: driver.Linearizable, External: true, Endpoints: endpoints, Options: options, Timeout: hangThreshold}
 }
 
 const srvrHeader = "Zookeeper version: 3.8.0-5a02a05e, built on 2022-02-25 08:49 UTC\n"
 
 func TestVersions(t *testing.T) {
-	for want, answer := range map[string]string{
+	for want, resp := range map[string]string{
 		"ZooKeeper 3.8.0":            srvrHeader + "Mode: leader\n",
 		"ClickHouse Keeper 23.8.1.1": "ClickHouse Keeper version: v23.8.1.1-stable-1f2e\nLatency min/avg/max: 0/0/0\n",
 		"":                           "srvr is not executed because it is not in the whitelist.\n",
 	} {
-		s := &store{setup: external(t, answering(t, map[string]string{"srvr": answer}))}
+		s := &store{setup: external(t, answering(t, map[string]string{"srvr": resp}))}
 		if got, err := s.Version(t.Context()); got != want || err != nil {
 			t.Errorf("%q, %v; want %q", got, err, want)
 		}
@@ -68,11 +68,11 @@ func TestUnusableEndpointsAreRefused(t *testing.T) {
 	})
 	readOnly := answering(t, map[string]string{"srvr": srvrHeader + "Mode: read-only\n"})
 	for want, endpoint := range map[string]string{
-		`it is not a ZooKeeper client port: it answers "HTTP/1.1 400`: web.Listener.Addr().String(),
-		`it is not a ZooKeeper client port: it answers "INFO`:         greeting,
-		"it is in read-only mode":                                     readOnly,
-		"has a scheme":                                                "zk://" + readOnly,
-		"instead of a chroot":                                         readOnly + "/team",
+		`not a ZooKeeper client port: the server responded with "HTTP/1.1 400`: web.Listener.Addr().String(),
+		`not a ZooKeeper client port: the server responded with "INFO`:         greeting,
+		"the server is in read-only mode":                                      readOnly,
+		"has a scheme":                                                         "zk://" + readOnly,
+		"instead of a chroot":                                                  readOnly + "/team",
 	} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
@@ -108,9 +108,9 @@ func TestObserversAndAnEvenNumberOfVoters(t *testing.T) {
 		endpoints []string
 		want      driver.Durability
 	}{
-		"are 1 of the 3 endpoints":                               {[]string{observer, leader, follower}, driver.DurableFsync},
-		"there are 2 servers, and 1 of them among the endpoints": {[]string{leader, observer}, driver.NotKnown},
-		"all endpoints are observers":                            {[]string{observer}, driver.NotKnown},
+		"1 of the 3 endpoints are observers":              {[]string{observer, leader, follower}, driver.DurableFsync},
+		"the endpoints include 1 of the 2 voting servers": {[]string{leader, observer}, driver.NotKnown},
+		"all endpoints are observers":                     {[]string{observer}, driver.NotKnown},
 	} {
 		t.Run(note, func(t *testing.T) {
 			t.Parallel()
@@ -126,7 +126,7 @@ func TestObserversAndAnEvenNumberOfVoters(t *testing.T) {
 	}
 }
 
-func TestReadsWithAndWithoutASyncAreToldApart(t *testing.T) {
+func TestNotesDistinguishReadsWithAndWithoutSync(t *testing.T) {
 	drivertest.Needs(t, Driver())
 	setup := external(t)
 	setup.External, setup.Nodes = false, 3

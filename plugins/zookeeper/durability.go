@@ -14,21 +14,22 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// adminPort is where servers answer over HTTP, unless they are told otherwise.
+// adminPort is the default port of ZooKeeper's HTTP admin server.
 const adminPort = 8080
 
-// notWhitelisted is in the answer to a four-letter word that a server does not allow.
+// notWhitelisted appears in the response to a four-letter command that a server does not
+// allow.
 const notWhitelisted = "not in the whitelist"
 
-// whereKept asks every voting server, any of which may be in the majority that a write
-// waits for.
-func (s *store) whereKept(ctx context.Context) (driver.Durability, error) {
+// probeDurability checks every voting server, because any of them may be part of the
+// majority that acknowledges a write.
+func (s *store) probeDurability(ctx context.Context) (driver.Durability, error) {
 	voters, quorum := 0, ""
 	for _, endpoint := range s.setup.Endpoints {
-		m, err := s.written(ctx, endpoint)
+		m, err := s.metricsAfterWrite(ctx, endpoint)
 		switch {
 		case err != nil:
-			return "", fmt.Errorf("%s does not tell: %w", endpoint, err)
+			return "", fmt.Errorf("probe %s: %w", endpoint, err)
 		case m["server_state"] == "observer":
 			continue
 		case m["cnt_fsynctime"] == "0":
@@ -40,23 +41,23 @@ func (s *store) whereKept(ctx context.Context) (driver.Durability, error) {
 	case voters == 0:
 		return "", errors.New("all endpoints are observers")
 	case quorum != "" && quorum != strconv.Itoa(voters):
-		return "", fmt.Errorf("there are %s servers, and %d of them among the endpoints", quorum, voters)
+		return "", fmt.Errorf("the endpoints include %d of the %s voting servers", voters, quorum)
 	}
 	return driver.DurableFsync, nil
 }
 
-// written returns the metrics of a server that has written to its log since it started,
-// which it is given a reason for.
-func (s *store) written(ctx context.Context, endpoint string) (map[string]string, error) {
+// metricsAfterWrite returns a server's metrics once the server has written to its log. If
+// it has not written yet, metricsAfterWrite causes a write.
+func (s *store) metricsAfterWrite(ctx context.Context, endpoint string) (map[string]string, error) {
 	for {
 		m, err := s.metrics(ctx, endpoint)
 		switch {
 		case err != nil:
 			return nil, err
-		case m["server_state"] == "observer": // it need not keep a log
+		case m["server_state"] == "observer": // an observer need not keep a log
 			return m, nil
 		case m["cnt_fsynctime"] == "" || m["cnt_sync_processor_queue_flush_time_ms"] == "":
-			return nil, errors.New("it publishes no metrics of its log")
+			return nil, errors.New("the server publishes no transaction log metrics")
 		case m["cnt_sync_processor_queue_flush_time_ms"] != "0":
 			return m, nil
 		}
@@ -78,10 +79,11 @@ func (s *store) metrics(ctx context.Context, endpoint string) (map[string]string
 	return s.query(ctx, endpoint, "mntr", "monitor")
 }
 
-// fields parses the answer to a four-letter word: lines of a name and a value.
-func fields(answer string) map[string]string {
+// fields parses the response to a four-letter command, which has a name and a value on
+// each line.
+func fields(resp string) map[string]string {
 	m := map[string]string{}
-	for line := range strings.Lines(answer) {
+	for line := range strings.Lines(resp) {
 		if i := strings.IndexAny(line, "\t="); i > 0 {
 			m[strings.TrimPrefix(line[:i], "zk_")] = strings.TrimSpace(line[i+1:])
 		}
@@ -89,19 +91,19 @@ func fields(answer string) map[string]string {
 	return m
 }
 
-// query sends a four-letter word, or if that is not whitelisted the same command to the
-// admin server.
+// query sends a four-letter command. If that is not whitelisted, it sends the equivalent
+// command to the admin server.
 func (s *store) query(ctx context.Context, endpoint, word, adminCommand string) (map[string]string, error) {
-	answer, err := s.ask(ctx, endpoint, word)
+	resp, err := s.ask(ctx, endpoint, word)
 	if err != nil {
 		return nil, err
 	}
-	m := fields(answer)
+	m := fields(resp)
 	if len(m) > 0 {
 		return m, nil
 	}
-	if !strings.Contains(answer, notWhitelisted) {
-		return nil, fmt.Errorf("it answers %s with %.60q", word, strings.TrimSpace(answer))
+	if !strings.Contains(resp, notWhitelisted) {
+		return nil, fmt.Errorf("unexpected response to %s: %.60q", word, strings.TrimSpace(resp))
 	}
 	host, port, err := net.SplitHostPort(endpoint)
 	if err != nil {
@@ -109,36 +111,36 @@ func (s *store) query(ctx context.Context, endpoint, word, adminCommand string) 
 	}
 	admin := net.JoinHostPort(host, strconv.Itoa(s.adminPort))
 	if m, err = command(ctx, admin, "configuration"); err == nil && m["client_port"] != port && m["secure_client_port"] != port {
-		err = errors.New("that is another server")
+		err = errors.New("the admin port belongs to another server")
 	}
 	if err == nil {
 		m, err = command(ctx, admin, adminCommand)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("it does not answer the word %s (4lw.commands.whitelist), nor at %s: %w", word, admin, err)
+		return nil, fmt.Errorf("%s is not in 4lw.commands.whitelist, and the query to the admin server at %s failed: %w", word, admin, err)
 	}
 	return m, nil
 }
 
-// command asks a server over HTTP.
+// command sends a command to the HTTP admin server.
 func command(ctx context.Context, admin, name string) (map[string]string, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+admin+"/commands/"+name, nil)
 	if err != nil {
 		return nil, err
 	}
-	answer, err := (&http.Client{Transport: &http.Transport{DisableKeepAlives: true}}).Do(request) // past proxies
+	resp, err := (&http.Client{Transport: &http.Transport{DisableKeepAlives: true}}).Do(request) // bypasses HTTP proxies
 	if err != nil {
 		return nil, err
 	}
-	defer answer.Body.Close()
-	var said map[string]any
-	decoder := json.NewDecoder(answer.Body)
+	defer resp.Body.Close()
+	var body map[string]any
+	decoder := json.NewDecoder(resp.Body)
 	decoder.UseNumber()
-	if err := decoder.Decode(&said); err != nil {
-		return nil, errors.New("that is no ZooKeeper")
+	if err := decoder.Decode(&body); err != nil {
+		return nil, errors.New("not a ZooKeeper admin server")
 	}
 	m := map[string]string{}
-	for name, value := range said {
+	for name, value := range body {
 		m[name] = fmt.Sprint(value)
 	}
 	return m, nil

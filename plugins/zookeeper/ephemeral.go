@@ -12,32 +12,33 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// A server logs the paths of all ephemeral znodes of a session in the one transaction that
-// ends it. If that is larger than jute.maxbuffer allows, the server cannot read its log
-// again and no longer starts (ZOOKEEPER-4306). Sessions also end when benchctl is killed,
-// so the size is bounded at all times: a full session puts further znodes in extra ones.
+// A server logs the paths of all of a session's ephemeral znodes in the one transaction
+// that closes the session. If that transaction exceeds jute.maxbuffer, the server cannot
+// read its log and no longer starts (ZOOKEEPER-4306). Sessions also end when benchctl is
+// killed, so the size must be bounded at all times. When a session is full, the driver
+// opens extra sessions to own further znodes.
 
 // sequenceLength is the longest suffix that a server appends to a sequential znode.
 const sequenceLength = len("-2147483648")
 
-// ephemerals is an upper bound of the ephemeral znodes that one ZooKeeper session owns.
-// Znodes that may have been created, or that other clients delete, stay counted.
+// ephemerals tracks an upper bound on the ephemeral znodes that one ZooKeeper session
+// owns. It also counts znodes whose creation may have failed, and those that other clients
+// have deleted.
 type ephemerals struct {
 	paths map[string]struct{}
-	size  int // in the transaction that closes the session
+	size  int // bytes in the transaction that closes the session
 }
 
 // loggedSize is the size of a path in a transaction, with its length field.
 func loggedSize(path string) int { return 4 + len(path) }
 
-// CreateEphemeral creates a znode that vanishes with the session.
+// CreateEphemeral creates an ephemeral znode.
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
 	_, err := s.createEphemeral(ctx, string(key), value, zk.FlagEphemeral)
 	return err
 }
 
-// CreateEphemeralSequential lets the server number a znode that vanishes with
-// the session.
+// CreateEphemeralSequential creates an ephemeral sequential znode.
 func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
 	return s.createEphemeral(ctx, string(prefix), value, zk.FlagEphemeralSequential)
 }
@@ -63,8 +64,8 @@ func (s *session) createEphemeral(ctx context.Context, key string, value []byte,
 	return created, err
 }
 
-// ownerFor returns a session that can own size more bytes of paths, and opens one if all
-// are full.
+// ownerFor returns a session with capacity for size more bytes of paths. It opens an extra
+// session if all are full.
 func (s *session) ownerFor(ctx context.Context, size int) (*session, error) {
 	fits := func(owner *session) bool {
 		return owner.owned.size == 0 || owner.owned.size+size <= s.store.transactionLimit
@@ -78,12 +79,12 @@ func (s *session) ownerFor(ctx context.Context, size int) (*session, error) {
 	s.mu.Lock()
 	server := s.server
 	s.mu.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, max(s.store.setup.Timeout, leastAttempt))
+	ctx, cancel := context.WithTimeout(ctx, max(s.store.setup.Timeout, minAttempt))
 	defer cancel()
-	// At the same server, this session reads what the extra one has written.
+	// Use the same server, so that this session can read the extra session's writes.
 	extra, err := s.store.session(ctx, slices.Index(s.store.setup.Endpoints, server))
 	if err != nil {
-		return nil, driver.Classed(driver.Unavailable, fmt.Errorf("open an extra session for more ephemeral keys than one can own: %w", err))
+		return nil, driver.Classed(driver.Unavailable, fmt.Errorf("open an extra session for further ephemeral keys: %w", err))
 	}
 	s.mu.Lock()
 	closed := s.closed
@@ -99,7 +100,7 @@ func (s *session) ownerFor(ctx context.Context, size int) (*session, error) {
 	return extra, nil
 }
 
-// disown notes that a znode was deleted.
+// disown stops counting a deleted znode.
 func (s *session) disown(path string) {
 	if _, owned := s.owned.paths[path]; owned {
 		delete(s.owned.paths, path)
@@ -110,7 +111,7 @@ func (s *session) disown(path string) {
 	}
 }
 
-// endExtra ends the extra sessions concurrently, once s.closed is set.
+// endExtra ends the extra sessions concurrently. The caller must have set s.closed.
 func (s *session) endExtra(end func(*session) error) {
 	var ending sync.WaitGroup
 	for _, extra := range s.extra {

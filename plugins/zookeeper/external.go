@@ -12,11 +12,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// member is what an endpoint of an external ensemble reports of itself.
+// member is the result of inspecting one endpoint of an external ensemble.
 type member struct {
 	endpoint  string
-	mode      string // empty if it does not serve
-	sessionID int64  // of a trial session; 0 if none was opened
+	mode      string // empty if the server is not ready
+	sessionID int64  // ID of a trial session; 0 if none was opened
 	granted   time.Duration
 	err       error
 }
@@ -35,7 +35,7 @@ func checkAddresses(setup driver.Setup) error {
 }
 
 // inspect fills in the guarantees that depend on an external ensemble, and reports whether
-// that is a single server. Servers that are down are left for Open to report.
+// it is a standalone server. It ignores servers that are down, because Open reports those.
 func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
@@ -46,7 +46,7 @@ func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, 
 	asked := s.setup.Duration(driver.OptionSessionTimeout)
 	if i := slices.IndexFunc(members, func(m member) bool { return m.sessionID != 0 && m.granted != asked }); i >= 0 {
 		clamped := fmt.Sprintf("%s grants a session timeout of %v instead of %v (minSessionTimeout, maxSessionTimeout)", members[i].endpoint, members[i].granted, asked)
-		if asked != defaultSessionTimeout { // the run would be archived under a value that it did not have
+		if asked != defaultSessionTimeout { // otherwise the archive would record a timeout that did not apply
 			return false, fmt.Errorf("%s: set zookeeper.session-timeout=%v", clamped, members[i].granted)
 		}
 		g.Notes = append(g.Notes, clamped)
@@ -59,28 +59,28 @@ func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, 
 		}
 	}
 	if observers > 0 {
-		g.Notes = append(g.Notes, fmt.Sprintf("observers, which do not vote, are %d of the %d endpoints", observers, len(members)))
+		g.Notes = append(g.Notes, fmt.Sprintf("%d of the %d endpoints are observers, which do not vote", observers, len(members)))
 	}
 	if i := slices.IndexFunc(members, func(m member) bool { return m.mode != "" }); i >= 0 && !alone {
 		g.FailureDetection = s.configuredDetection(ctx, members[i].endpoint)
 	}
-	if !s.setup.Bool("sync") { // the operator has said so
+	if !s.setup.Bool("sync") { // the user has declared that the servers do not fsync
 		g.Durability = driver.DurableMemory
 		return alone, nil
 	}
 	if i := slices.IndexFunc(members, func(m member) bool { return m.err != nil }); i >= 0 {
-		err = fmt.Errorf("%s does not tell: %w", members[i].endpoint, members[i].err)
+		err = fmt.Errorf("probe %s: %w", members[i].endpoint, members[i].err)
 	} else {
-		g.Durability, err = s.whereKept(ctx)
+		g.Durability, err = s.probeDurability(ctx)
 	}
 	if err != nil {
 		g.Durability = driver.NotKnown
-		g.Notes = append(g.Notes, fmt.Sprintf("whether the servers sync their logs is not known: %v", err))
+		g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers fsync their logs: %v", err))
 	}
 	return alone, nil
 }
 
-// members asks all endpoints for their role, and opens a trial session at each.
+// members queries the role of every endpoint, and opens a trial session on each.
 func (s *store) members(ctx context.Context) []member {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin/2)
 	defer cancel()
@@ -112,8 +112,9 @@ func checkMembers(members []member) error {
 	for _, m := range members {
 		endpoints, causes = append(endpoints, m.endpoint), append(causes, m.err)
 		for _, other := range members {
-			// Two addresses of one server are fine. Its session IDs count up from a base that
-			// has the server's start time above the lowest 16 bits.
+			// Two addresses of one server are fine, and are recognised by their close
+			// session IDs. A server's IDs count up from a base that holds its start time
+			// above the lowest 16 bits.
 			apart := max(m.sessionID-other.sessionID, other.sessionID-m.sessionID) >= 1<<15
 			if m.mode == "standalone" && m.sessionID != 0 && other.sessionID != 0 && apart {
 				return fmt.Errorf("%s is a standalone server and shares no data with %s: name the servers of one ensemble", m.endpoint, other.endpoint)
@@ -126,11 +127,12 @@ func checkMembers(members []member) error {
 	return nil
 }
 
-// configuredDetection reads the failure detection by the word conf. It is empty where that
-// is not whitelisted: the admin server does not report syncLimit.
+// configuredDetection reads the failure detection settings with the conf command. It
+// returns "" if conf is not whitelisted, because the admin server does not report
+// syncLimit.
 func (s *store) configuredDetection(ctx context.Context, endpoint string) string {
-	answer, _ := s.ask(ctx, endpoint, "conf")
-	settings := fields(answer)
+	resp, _ := s.ask(ctx, endpoint, "conf")
+	settings := fields(resp)
 	ticks, _ := strconv.Atoi(settings["syncLimit"])
 	tick, _ := strconv.Atoi(settings["tickTime"])
 	if ticks <= 0 || tick <= 0 {

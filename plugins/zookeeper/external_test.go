@@ -20,8 +20,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper/zookeepertest"
 )
 
-// outside makes of a deployed ensemble one that was there before.
-func outside(t *testing.T, deployed *drivertest.Deployment, options map[string]string) driver.Setup {
+// asExternal returns a setup that treats a deployed ensemble as an external one.
+func asExternal(t *testing.T, deployed *drivertest.Deployment, options map[string]string) driver.Setup {
 	t.Helper()
 	setup := deployed.Setup
 	setup.External = true
@@ -40,14 +40,14 @@ func refused(t *testing.T, want string, setup driver.Setup) {
 	}
 }
 
-// promises fails unless of an ensemble that others have started is known what is
-// wanted, and why if it is not known.
-func promises(t *testing.T, setup driver.Setup, kept driver.Durability, reads driver.Consistency, note string) {
+// checkGuarantees checks the durability, read consistency and note reported for an
+// external ensemble.
+func checkGuarantees(t *testing.T, setup driver.Setup, durability driver.Durability, reads driver.Consistency, note string) {
 	t.Helper()
 	setup.Reads = driver.Linearizable
 	g, err := Driver().Guarantees(t.Context(), setup)
-	if err != nil || g.Durability != kept || g.Reads != reads || !strings.Contains(strings.Join(g.Notes, "; "), note) {
-		t.Errorf("%+v, %v; want %s, %s reads, %q", g, err, kept, reads, note)
+	if err != nil || g.Durability != durability || g.Reads != reads || !strings.Contains(strings.Join(g.Notes, "; "), note) {
+		t.Errorf("%+v, %v; want %s, %s reads, %q", g, err, durability, reads, note)
 	}
 }
 
@@ -61,12 +61,12 @@ func TestTLS(t *testing.T) {
 		return quick("tls-ca", ca, "tls-cert", certificate, "tls-key", key)
 	}
 	t.Run("right", func(t *testing.T) {
-		drivertest.Run(t, Driver(), outside(t, deployed, with(files.CA, files.Certificate, files.Key)), drivertest.EveryRequest...)
+		drivertest.Run(t, Driver(), asExternal(t, deployed, with(files.CA, files.Certificate, files.Key)), drivertest.EveryRequest...)
 	})
-	promises(t, outside(t, deployed, with(files.CA, files.Certificate, files.Key)), driver.DurableFsync, driver.Linearizable, "")
-	refused(t, "certificate signed by unknown authority", outside(t, deployed, with(others.CA, files.Certificate, files.Key)))
-	refused(t, "zookeeper.tls-cert and zookeeper.tls-key", outside(t, deployed, with(files.CA, others.Certificate, others.Key)))
-	refused(t, "zookeeper at "+deployed.Endpoints()[0]+": it speaks TLS: set the option zookeeper.tls-ca", outside(t, deployed, quick()))
+	checkGuarantees(t, asExternal(t, deployed, with(files.CA, files.Certificate, files.Key)), driver.DurableFsync, driver.Linearizable, "")
+	refused(t, "certificate signed by unknown authority", asExternal(t, deployed, with(others.CA, files.Certificate, files.Key)))
+	refused(t, "zookeeper.tls-cert and zookeeper.tls-key", asExternal(t, deployed, with(files.CA, others.Certificate, others.Key)))
+	refused(t, "zookeeper at "+deployed.Endpoints()[0]+": the server requires TLS: set the option zookeeper.tls-ca", asExternal(t, deployed, quick()))
 }
 
 func TestPasswords(t *testing.T) {
@@ -82,17 +82,17 @@ func TestPasswords(t *testing.T) {
 	}
 	options := quick("credentials", file)
 	write("bench:right\n")
-	drivertest.Run(t, Driver(), outside(t, deployed, options), drivertest.EveryRequest...)
+	drivertest.Run(t, Driver(), asExternal(t, deployed, options), drivertest.EveryRequest...)
 	// A session that reconnects authenticates again.
-	again := open(t, outside(t, deployed, options)).must(t, 0)
-	again.breakOff(false)
+	again := open(t, asExternal(t, deployed, options)).must(t, 0)
+	again.abort(false)
 	if err := again.Create(t.Context(), []byte("/benchctl/again"), nil); err != nil {
 		t.Error(err)
 	}
-	promises(t, outside(t, deployed, options), driver.DurableMemory, driver.Linearizable, "")
+	checkGuarantees(t, asExternal(t, deployed, options), driver.DurableMemory, driver.Linearizable, "")
 	write("bench:wrong\n")
-	refused(t, "it refuses the user or password, or lets this user write nothing below /benchctl: see the option zookeeper.credentials", outside(t, deployed, options))
-	refused(t, "it needs a user and password to write below /benchctl: see the option zookeeper.credentials", outside(t, deployed, quick()))
+	refused(t, "the password is wrong, or the user may not write below /benchctl: see the option zookeeper.credentials", asExternal(t, deployed, options))
+	refused(t, "a user and password are required to write below /benchctl: see the option zookeeper.credentials", asExternal(t, deployed, quick()))
 }
 
 func TestUnreachable(t *testing.T) {
@@ -101,8 +101,8 @@ func TestUnreachable(t *testing.T) {
 	refused(t, "no ZooKeeper server serves at 127.0.0.1:1: dial tcp 127.0.0.1:1: connect: connection refused", setup)
 }
 
-// A server that takes few connections of one address ends those beyond.
-func TestMoreSessionsThanAServerTakes(t *testing.T) {
+// A server closes connections that exceed its limit per address.
+func TestReportsConnectionLimit(t *testing.T) {
 	t.Parallel()
 	few := drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
@@ -112,31 +112,32 @@ func TestMoreSessionsThanAServerTakes(t *testing.T) {
 		return nodes, err
 	}}
 	deployed := deploy(t, few, driver.Setup{Options: quick()})
-	store := open(t, outside(t, deployed, quick()))
+	store := open(t, asExternal(t, deployed, quick()))
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for number := range 3 {
 		store.must(t, number)
 	}
 	_, err := store.Session(ctx, 3)
-	want := "it closes connections without an answer: it has probably reached its limit of connections from one address (maxClientCnxns, 60 by default; this is session 4)"
+	want := "the server closes connections without a response: it has probably reached its limit of connections per address (maxClientCnxns, 60 by default; this is session 4)"
 	if err == nil || err.Error() != want {
 		t.Errorf("%v\nwant %s", err, want)
 	}
 }
 
-// What a JVM is told elsewhere than by the option sync is no less true.
-func TestServersThatAreToldNotToSync(t *testing.T) {
+// The declared durability must reflect forceSync in JVM flags and in the environment, not
+// only the option sync.
+func TestDurabilityFollowsJVMFlags(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	for name, test := range map[string]struct {
 		flags, env string
 		want       driver.Durability
 	}{
-		"nowhere":       {want: driver.DurableFsync},
-		"by a flag":     {flags: "-Xss1m -Dzookeeper.forceSync=no", want: driver.DurableMemory},
-		"by a variable": {env: "-Dzookeeper.forceSync=no", want: driver.DurableMemory},
-		"and to":        {flags: "-Dzookeeper.forceSync=no", env: "-Dzookeeper.forceSync=yes", want: driver.DurableFsync},
+		"nowhere":                 {want: driver.DurableFsync},
+		"by a flag":               {flags: "-Xss1m -Dzookeeper.forceSync=no", want: driver.DurableMemory},
+		"by a variable":           {env: "-Dzookeeper.forceSync=no", want: driver.DurableMemory},
+		"variable overrides flag": {flags: "-Dzookeeper.forceSync=no", env: "-Dzookeeper.forceSync=yes", want: driver.DurableFsync},
 	} {
 		setup := driver.Setup{Nodes: 1, Reads: driver.Linearizable, Env: map[string]string{"_JAVA_OPTIONS": test.env}}
 		var err error
@@ -149,14 +150,14 @@ func TestServersThatAreToldNotToSync(t *testing.T) {
 	}
 }
 
-// The name of the folder must not reach a file or a class path of Java's.
-func TestAFolderOfAnyName(t *testing.T) {
+// The node directory's name must not appear in a Java properties file or class path.
+func TestSpecialCharactersInNodeDirectory(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	for _, folder := range []string{"größe", "a b", `q"uo'te`, "$HOME", `back\slash`, "co:lon", "日本", "*"} {
-		t.Run(folder, func(t *testing.T) {
+	for _, dirName := range []string{"größe", "a b", `q"uo'te`, "$HOME", `back\slash`, "co:lon", "日本", "*"} {
+		t.Run(dirName, func(t *testing.T) {
 			t.Parallel()
-			dir := filepath.Join(t.TempDir(), folder)
+			dir := filepath.Join(t.TempDir(), dirName)
 			if err := os.Mkdir(dir, 0o700); err != nil {
 				t.Fatal(err)
 			}
@@ -176,14 +177,15 @@ func TestAFolderOfAnyName(t *testing.T) {
 				}
 				return err
 			}); err != nil || found != 1 {
-				t.Errorf("%d logs of transactions in %s, %v", found, dir, err)
+				t.Errorf("found %d transaction logs in %s, want 1: %v", found, dir, err)
 			}
 		})
 	}
 }
 
-// A server that answers no word but srvr, as servers are by default, is asked over HTTP.
-func TestServersAreAskedOverHTTP(t *testing.T) {
+// By default a server allows only the srvr command, so the driver must fall back to the
+// admin server.
+func TestFallsBackToAdminServer(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -202,8 +204,8 @@ func TestServersAreAskedOverHTTP(t *testing.T) {
 		}
 	}()
 	_, port, _ := net.SplitHostPort(listener.Addr().String())
-	said := map[string]string{}
-	admin := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, said[r.URL.Path]) }))
+	responses := map[string]string{}
+	admin := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, responses[r.URL.Path]) }))
 	defer admin.Close()
 	s, err := newStore(driver.Setup{Endpoints: []string{listener.Addr().String()}})
 	if err != nil {
@@ -214,13 +216,13 @@ func TestServersAreAskedOverHTTP(t *testing.T) {
 	for _, c := range []struct{ configuration, monitor, want string }{
 		{`{"client_port": ` + port + `}`, wrote + `2100000}`, "fsync"},
 		{`{"client_port": -1, "secure_client_port": ` + port + `}`, wrote + `0}`, "memory"},
-		{`{"client_port": 1}`, wrote + `1}`, "that is another server"},
-		{`{"client_port": ` + port + `}`, `{"packets_sent": 1}`, "it publishes no metrics of its log"},
-		{`<html>`, ``, "that is no ZooKeeper"},
+		{`{"client_port": 1}`, wrote + `1}`, "the admin port belongs to another server"},
+		{`{"client_port": ` + port + `}`, `{"packets_sent": 1}`, "the server publishes no transaction log metrics"},
+		{`<html>`, ``, "not a ZooKeeper admin server"},
 	} {
-		said["/commands/configuration"], said["/commands/monitor"] = c.configuration, c.monitor
-		kept, err := s.whereKept(t.Context())
-		if got := fmt.Sprint(kept, err); !strings.Contains(got, c.want) {
+		responses["/commands/configuration"], responses["/commands/monitor"] = c.configuration, c.monitor
+		durability, err := s.probeDurability(t.Context())
+		if got := fmt.Sprint(durability, err); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}

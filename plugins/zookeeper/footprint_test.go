@@ -22,7 +22,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// outcome collects everything about a run that went other than well.
+// outcome collects a run's failures, violations and warnings.
 type outcome struct {
 	problems []string
 	verdicts int
@@ -50,7 +50,7 @@ func (o *outcome) Verdict(_ int, v record.Verdict) error {
 
 func (o *outcome) Finished(f protocol.Finished) error {
 	for _, warning := range f.Warnings {
-		if !strings.Contains(warning, "load generator") && !strings.Contains(warning, "too busy") { // about this machine
+		if !strings.Contains(warning, "load generator") && !strings.Contains(warning, "too busy") { // these depend on the test machine's load
 			o.problems = append(o.problems, warning)
 		}
 	}
@@ -76,7 +76,7 @@ func runAndClean(t *testing.T, setup driver.Setup, each int64, ops ...sample.Op)
 	return o.problems
 }
 
-// snapshot describes a znode and all below it.
+// snapshot records the state of a znode and its descendants.
 func snapshot(t *testing.T, admin *zk.Conn, znode string, into map[string]string) map[string]string {
 	t.Helper()
 	value, stat, err := admin.Get(znode)
@@ -97,11 +97,11 @@ func snapshot(t *testing.T, admin *zk.Conn, znode string, into map[string]string
 func TestAnExternalServer(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()
-	// A small jute.maxbuffer brings the limits of a transaction within reach.
+	// A small jute.maxbuffer makes the transaction size limit easy to reach.
 	options := quick("sync", "false", "tick-time", "1s", "session-timeout", "20s")
 	options["jvm-flags"] += " -Djute.maxbuffer=4096"
-	deployed := deploy(t, Driver(), driver.Setup{Timeout: endless, Options: options})
-	setup := outside(t, deployed, options)
+	deployed := deploy(t, Driver(), driver.Setup{Timeout: hangThreshold, Options: options})
+	setup := asExternal(t, deployed, options)
 	with := func(option, value string) driver.Setup {
 		changed := setup
 		changed.Options = maps.Clone(setup.Options)
@@ -110,7 +110,7 @@ func TestAnExternalServer(t *testing.T) {
 	}
 
 	t.Run("many ephemeral keys leave a log that the server can read", func(t *testing.T) {
-		const keys = 400 // their paths are more than twice jute.maxbuffer, in a list too
+		const keys = 400 // their paths total more than twice jute.maxbuffer, also in a list response
 		problems := runAndClean(t, setup, keys, sample.OpCreateEphemeral)
 		if len(problems) != 1 || !strings.Contains(problems[0], "the driver opened extra sessions") {
 			t.Errorf("%q", problems)
@@ -166,7 +166,7 @@ func TestAnExternalServer(t *testing.T) {
 	t.Run("two addresses of one server", func(t *testing.T) {
 		twice := setup
 		twice.Endpoints = []string{setup.Endpoints[0], newProxy(t, setup.Endpoints[0]).address}
-		promises(t, twice, driver.DurableMemory, driver.Linearizable, "")
+		checkGuarantees(t, twice, driver.DurableMemory, driver.Linearizable, "")
 	})
 
 	t.Run("TLS to a plain port", func(t *testing.T) {
@@ -217,7 +217,7 @@ func TestAnExternalServer(t *testing.T) {
 				t.Fatal(settings, err)
 			}
 			state := fields(settings)
-			maps.DeleteFunc(state, func(name, _ string) bool { return strings.HasSuffix(name, "Size") }) // of the data directories
+			maps.DeleteFunc(state, func(name, _ string) bool { return strings.HasSuffix(name, "Size") }) // sizes of the data directories
 			return snapshot(t, admin, "/", state)
 		}
 		file := filepath.Join(t.TempDir(), "credentials")

@@ -15,15 +15,16 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// mainClass runs a server alone or as one of an ensemble, as its configuration
-// says.
+// mainClass runs a standalone server or an ensemble member, depending on the
+// configuration.
 const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 
-// syncLimit is the number of ticks after which followers give up a silent leader.
+// syncLimit is the number of ticks after which followers give up on an unresponsive
+// leader.
 const syncLimit = 5
 
-// Ports of a node: for clients and, in an ensemble, for the leader and for
-// elections.
+// Ports returns the number of ports per node: the client port and, in an ensemble, the
+// quorum and election ports.
 func (zookeeper) Ports(_ context.Context, setup driver.Setup) (int, error) {
 	if setup.Nodes == 1 {
 		return 1, nil
@@ -31,7 +32,7 @@ func (zookeeper) Ports(_ context.Context, setup driver.Setup) (int, error) {
 	return 3, nil
 }
 
-// Provision describes each node by a configuration file of its own.
+// Provision returns the command line and configuration files of each node.
 func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	java, jars, err := installed()
 	if err != nil {
@@ -63,8 +64,8 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 	return nodes, nil
 }
 
-// arguments name the node's folder by a dot: it is where the server runs, and
-// whatever its name has in it stands in no class path and no file.
+// arguments returns the JVM's arguments. They refer to the node's directory as ".", so
+// that special characters in its name never reach a class path or a configuration file.
 func arguments(setup driver.Setup, jars string, places []driver.Place) []string {
 	forceSync := "yes"
 	if !setup.Bool("sync") {
@@ -80,10 +81,10 @@ func arguments(setup driver.Setup, jars string, places []driver.Place) []string 
 		"-Dzookeeper.jmx.log4j.disable=true",
 		"-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
 		"-XX:+ExitOnOutOfMemoryError",
-		"-XX:-UsePerfData", // leaves no file outside of the node's folder
+		"-XX:-UsePerfData", // avoids a file outside the node's directory
 	}
 	if !slices.ContainsFunc(places, mayBeIPv6) {
-		args = append(args, "-Djava.net.preferIPv4Stack=true") // which disables IPv6
+		args = append(args, "-Djava.net.preferIPv4Stack=true") // disables IPv6
 	}
 	args = append(args, strings.Fields(setup.Option("jvm-flags"))...)
 	return append(args, mainClass, "zoo.cfg")
@@ -94,15 +95,15 @@ func mayBeIPv6(place driver.Place) bool {
 	return place.Host != "" && net.ParseIP(place.Host).To4() == nil
 }
 
-// configuration is the zoo.cfg of the node at an index. What it does not set
-// is as ZooKeeper has it by default.
+// configuration returns the zoo.cfg of the node at index. All other settings keep
+// ZooKeeper's defaults.
 func configuration(setup driver.Setup, places []driver.Place, index int) string {
 	var b strings.Builder
 	set := func(key string, value any) { fmt.Fprintf(&b, "%s=%v\n", key, value) }
 	set("tickTime", setup.Duration("tick-time").Milliseconds())
 	set("initLimit", 10)
 	set("syncLimit", syncLimit)
-	set("dataDir", "./data") // in the node's folder, whose name Java's files would spell otherwise
+	set("dataDir", "./data") // relative, because Java could misread special characters in the full path
 	set("clientPortAddress", places[index].Host)
 	set("clientPort", places[index].Ports[0])
 	set("maxClientCnxns", 0) // all threads come from one address
@@ -115,8 +116,8 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	return b.String()
 }
 
-// Settings for the logging libraries that different releases come with: only
-// warnings, to standard output.
+// These configure the logging libraries of different releases to print only warnings and
+// errors, to standard output.
 const (
 	logback = `<configuration>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
@@ -132,8 +133,8 @@ log4j.appender.out.layout.ConversionPattern=%d{ISO8601} %-5p %c{1} - %m%n
 `
 )
 
-// installed returns the Java runtime and the class path of what is installed
-// here, or what is to be installed.
+// installed returns the Java runtime and ZooKeeper's class path, or an error that explains
+// what to install.
 func installed() (java, jars string, err error) {
 	if java, err = findJava(); err != nil {
 		return "", "", err
@@ -146,7 +147,7 @@ func findJava() (string, error) {
 	if home := os.Getenv("JAVA_HOME"); home != "" {
 		java := filepath.Join(home, "bin", "java")
 		if _, err := os.Stat(java); err != nil {
-			return "", fmt.Errorf("$JAVA_HOME is %s, where there is no runtime (%w): name the folder of one, or unset it and have java on PATH", home, err)
+			return "", fmt.Errorf("$JAVA_HOME is %s, which contains no Java runtime (%w): correct it, or unset it and put java on PATH", home, err)
 		}
 		return java, nil
 	}
@@ -157,33 +158,33 @@ func findJava() (string, error) {
 	return java, nil
 }
 
-// debianJars is where Debian's package has its libraries.
+// debianJars is the directory of the Debian package's libraries.
 const debianJars = "/usr/share/java"
 
-// findJars returns the class path of a release, or of Debian's package, whose
-// main library names the others and lacks only one that writes logs.
+// findJars returns the class path of a release or of Debian's package. Debian's main jar
+// references all its dependencies except a logger.
 func findJars() (string, error) {
 	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
 		if strings.ContainsRune(home, os.PathListSeparator) {
-			return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, and a class path cannot hold a folder with %q in its name: move the release elsewhere", home, os.PathListSeparator)
+			return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, but a directory on the class path cannot contain %q: move the release elsewhere", home, os.PathListSeparator)
 		}
-		for _, folder := range []string{filepath.Join(home, "lib"), home} {
-			if hasServer(folder) {
+		for _, dirName := range []string{filepath.Join(home, "lib"), home} {
+			if hasServer(dirName) {
 				return filepath.Join(home, "lib", "*") + string(os.PathListSeparator) + filepath.Join(home, "*"), nil
 			}
 		}
-		return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, where there is no zookeeper-*.jar: name the folder of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", home)
+		return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, which contains no zookeeper-*.jar: set it to the directory of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", home)
 	}
 	main := filepath.Join(debianJars, "zookeeper.jar")
 	if _, err := os.Stat(main); err != nil {
-		return "", errors.New("ZooKeeper's libraries are missing: install Debian's package with `apt-get install zookeeper`, or set ZOOKEEPER_HOME to the folder of an unpacked release")
+		return "", errors.New("ZooKeeper's libraries are missing: install Debian's package with `apt-get install zookeeper`, or set ZOOKEEPER_HOME to the directory of an unpacked release")
 	}
 	return main + string(os.PathListSeparator) + filepath.Join(debianJars, "slf4j-simple.jar"), nil
 }
 
-// hasServer reports whether a folder has ZooKeeper's main library in it.
-func hasServer(folder string) bool {
-	entries, err := os.ReadDir(folder)
+// hasServer reports whether a directory contains ZooKeeper's main jar.
+func hasServer(dirName string) bool {
+	entries, err := os.ReadDir(dirName)
 	return err == nil && slices.ContainsFunc(entries, func(e os.DirEntry) bool {
 		return strings.HasPrefix(e.Name(), "zookeeper-") && strings.HasSuffix(e.Name(), ".jar")
 	})

@@ -16,16 +16,16 @@ import (
 // endpoints, and then sleeps for a second. So the provider does not report rounds, and
 // operations wait for a connection in awaitConnection instead of in the library's queue.
 
-// leastAttempt is the least time that a server gets to answer a new connection. It does
-// not shrink with the operation timeout, or a session might never reconnect.
-const leastAttempt = time.Second
+// minAttempt is the minimum time that a server gets to respond to a new connection. It
+// does not shrink with the operation timeout, or a session might never reconnect.
+const minAttempt = time.Second
 
-// hostProvider gives the client library the endpoints of a session in turn.
+// hostProvider gives the client library a session's endpoints in round-robin order.
 type hostProvider struct {
 	session *session
 	mu      sync.Mutex
 	next    int
-	tried   int // endpoints since the last success or pause
+	tried   int // endpoints tried since the last success or pause
 }
 
 // Init ignores the library's shuffled list of endpoints.
@@ -54,7 +54,8 @@ func (h *hostProvider) Next() (endpoint string, flush bool) {
 		endpoint = s.store.setup.Endpoints[h.next]
 		h.next = (h.next + 1) % h.Len()
 		h.tried++
-		// Two rounds include a pause, in which the probes of live servers return.
+		// Skip for at most two rounds. They include a pause, during which the probes of
+		// live servers return.
 		if _, silent := s.store.silent.Load(endpoint); !silent || skipped == 2*h.Len() {
 			return endpoint, flush || s.stuck.Load()
 		}
@@ -81,7 +82,7 @@ func (s *session) suspect(endpoint string) {
 	go func() {
 		defer s.store.silent.Delete(endpoint)
 		for silent := true; silent && s.life.Err() == nil; {
-			ctx, cancel := context.WithTimeout(s.life, leastAttempt)
+			ctx, cancel := context.WithTimeout(s.life, minAttempt)
 			_, err := s.store.ask(ctx, endpoint, "srvr")
 			silent = timedOut(err) || ctx.Err() != nil
 			cancel()
@@ -103,10 +104,10 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 	if s.reached {
 		limit = min(limit, setup.Timeout)
 	}
-	if s.line != nil {
-		s.line.Close() // the library leaves it open when the session has expired
+	if s.socket != nil {
+		s.socket.Close() // the library leaves it open when the session has expired
 	}
-	deadline := time.Now().Add(max(limit, leastAttempt))
+	deadline := time.Now().Add(max(limit, minAttempt))
 	ctx, cancel := context.WithDeadline(s.life, deadline)
 	defer cancel()
 	s.cancelDial = cancel
@@ -118,7 +119,7 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.dialed = refusal(err)
+	s.dialed = explainTLS(err)
 	switch {
 	case err != nil:
 		return nil, err
@@ -126,15 +127,15 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 		conn.Close()
 		return nil, net.ErrClosed
 	}
-	s.line, s.server = newLine(conn, deadline, &s.granted), address
-	s.line.ended = func(err error) {
+	s.socket, s.server = newConnection(conn, deadline, &s.granted), address
+	s.socket.ended = func(err error) {
 		s.online.Store(false)
 		s.readEnded(err)
 		if timedOut(err) {
 			s.suspect(address)
 		}
 	}
-	return s.line, nil
+	return s.socket, nil
 }
 
 // awaitConnection waits until the session is connected, or a round of endpoints has failed.
@@ -160,10 +161,10 @@ func (s *session) wakeWaiters() {
 	s.changed = make(chan struct{})
 }
 
-// breakOff aborts the operation in flight by closing its connection. The session resumes
-// at the next endpoint. An operation that has still not returned was queued just as the
+// abort aborts the operation in flight by closing its connection, and the session resumes
+// at the next endpoint. If the guard calls again, the operation was queued just as the
 // connection broke, and only flushing the library's queue releases it.
-func (s *session) breakOff(again bool) {
+func (s *session) abort(again bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if again {
@@ -172,6 +173,6 @@ func (s *session) breakOff(again bool) {
 	}
 	if s.online.Swap(false) || again {
 		s.suspect(s.server)
-		s.line.Close()
+		s.socket.Close()
 	}
 }

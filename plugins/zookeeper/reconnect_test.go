@@ -25,7 +25,7 @@ type proxy struct {
 	state   atomic.Int32
 }
 
-// unlessPaused discards what is written while its proxy is paused.
+// unlessPaused is a writer that discards data while its proxy is paused.
 type unlessPaused struct {
 	io.Writer
 	proxy *proxy
@@ -38,7 +38,8 @@ func (u unlessPaused) Write(p []byte) (int, error) {
 	return u.Writer.Write(p)
 }
 
-// listen handles each connection to a new address, and then closes it.
+// listen starts a server that passes each connection to handle and then closes it. It
+// returns the server's address.
 func listen(t *testing.T, handle func(net.Conn)) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -122,9 +123,10 @@ func TestReconnectPolicy(t *testing.T) {
 	}
 	resumesAt(second)
 
-	// An election that outlasts the timeout and the guard's second attempt to abort.
+	// Simulate an election that outlasts the timeout and the guard's second attempt to
+	// abort.
 	second.state.Store(electing)
-	s.breakOff(false)
+	s.abort(false)
 	for end := time.Now().Add(1200 * time.Millisecond); time.Now().Before(end); {
 		if err := s.Set(t.Context(), key, nil); !errors.Is(err, driver.ErrUnavailable) && !errors.Is(err, driver.ErrTimeout) {
 			t.Fatalf("set without a server: %v", err)

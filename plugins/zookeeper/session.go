@@ -20,9 +20,9 @@ import (
 // session is one ZooKeeper session on one connection.
 type session struct {
 	store  *store
-	number int // of those of the store
+	number int // index among the store's sessions
 	hosts  *hostProvider
-	synced bool // reads are linearizable
+	synced bool // each read is preceded by a sync
 
 	conn   atomic.Pointer[zk.Conn]
 	guard  *driver.Guard
@@ -32,23 +32,23 @@ type session struct {
 
 	granted atomic.Int64 // the session timeout that the server chose, in nanoseconds
 	owned   ephemerals
-	extra   []*session // own the ephemeral znodes that do not fit in this session; appended to under mu
+	extra   []*session // own the ephemeral znodes that do not fit in this session; appends need mu
 
-	life    context.Context // of dials and probes; it outlasts the request to close the session
+	life    context.Context // context of dials and probes; cancelled only after the close request was sent
 	release context.CancelFunc
 
 	mu          sync.Mutex
-	line        *line // beneath conn
+	socket      *connection // the network connection that conn uses
 	server      string
 	cancelDial  context.CancelFunc
 	established chan struct{} // closed when conn first has a session
-	changed     chan struct{} // closed when it connects, or a round of endpoints has failed
+	changed     chan struct{} // closed when the session connects, or a round of endpoints has failed
 	reached     bool
 	lost        bool
 	closed      bool
 	abandoned   bool
 	dialed      error // why the last dial failed
-	hungUp      bool  // a server ended the connection on which no session was open yet
+	hungUp      bool  // a server closed the connection before the first session was opened
 	watches     map[*watch]struct{}
 	done        chan struct{}
 }
@@ -62,7 +62,7 @@ func newSession(s *store, first int) *session {
 	}
 	opened.hosts = &hostProvider{session: opened, next: first % len(s.setup.Endpoints)}
 	opened.life, opened.release = context.WithCancel(context.Background())
-	opened.guard = driver.NewGuard(s.setup.Timeout, opened.breakOff)
+	opened.guard = driver.NewGuard(s.setup.Timeout, opened.abort)
 	return opened
 }
 
@@ -71,8 +71,8 @@ func (s *session) zk() *zk.Conn { return s.conn.Load() }
 
 var silent = log.New(io.Discard, "", 0)
 
-// connect starts a connection, which reconnects by itself from then on, and
-// waits until it has a session.
+// connect starts a connection and waits until it has a session. From then on, the client
+// library reconnects automatically.
 func (s *session) connect(ctx context.Context) error {
 	conn, _, err := zk.Connect(s.store.setup.Endpoints, s.store.setup.Duration(driver.OptionSessionTimeout),
 		zk.WithHostProvider(s.hosts), zk.WithDialer(s.dial), zk.WithEventCallback(s.event),
@@ -84,11 +84,11 @@ func (s *session) connect(ctx context.Context) error {
 	s.conn.Store(conn)
 	closed := s.closed
 	s.mu.Unlock()
-	if closed { // meanwhile, by a caller that found no connection to close
+	if closed { // a concurrent Close or Abandon found no connection to close
 		conn.Close()
 		return net.ErrClosed
 	}
-	failed := time.NewTicker(lookEvery)
+	failed := time.NewTicker(pollInterval)
 	defer failed.Stop()
 	slow := time.NewTicker(diagnoseEvery)
 	defer slow.Stop()
@@ -125,7 +125,7 @@ func (s *session) dialError() error {
 	return s.dialed
 }
 
-// event hears of the connection and of what is watched.
+// event handles the client library's connection and watch events.
 func (s *session) event(e zk.Event) {
 	switch {
 	case e.Type == zk.EventSession:
@@ -164,20 +164,20 @@ func (s *session) stateChanged(state zk.State) {
 			s.store.Tell(driver.SessionLost, s.server, "")
 		}
 	case zk.StateExpired:
-		s.store.Tell(driver.SessionExpired, s.server, "its ephemeral keys are gone")
+		s.store.Tell(driver.SessionExpired, s.server, "the session's ephemeral keys were deleted")
 	}
 }
 
-// pause waits a moment before something is tried again.
+// pause waits briefly before a retry.
 func (s *session) pause(ctx context.Context) {
 	select {
 	case <-ctx.Done():
 	case <-s.done:
-	case <-time.After(lookEvery):
+	case <-time.After(pollInterval):
 	}
 }
 
-// errOffline is the cause of an operation that was never sent.
+// errOffline marks an operation that was never sent.
 var errOffline = errors.New("no server accepts the session")
 
 // begin is called before every operation, and end after it.
@@ -218,7 +218,7 @@ func (s *session) Create(ctx context.Context, key, value []byte) error {
 	return err
 }
 
-// CreateSequential lets the server number a znode.
+// CreateSequential creates a persistent sequential znode.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
 	return s.create(ctx, string(prefix), value, zk.FlagSequence)
 }
@@ -236,7 +236,7 @@ func (s *session) create(ctx context.Context, key string, value []byte, flags in
 	return created, s.end(err)
 }
 
-// Set writes whatever version the znode has.
+// Set writes an existing znode, regardless of its version.
 func (s *session) Set(ctx context.Context, key, value []byte) error {
 	if err := s.begin(ctx); err != nil {
 		return err
@@ -245,7 +245,7 @@ func (s *session) Set(ctx context.Context, key, value []byte) error {
 	return s.end(err)
 }
 
-// SetAll writes all znodes in one multi, whatever versions they have.
+// SetAll writes all znodes in one multi request, regardless of their versions.
 func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	if err := s.begin(ctx); err != nil {
 		return err
@@ -258,15 +258,14 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return s.end(err)
 }
 
-// Get reads a znode from the session's server, where reads are linearizable
-// after a sync.
+// Get reads a znode from the session's server. It syncs first if the setup asks for
+// linearizable reads.
 func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 	value, _, err := s.GetVersion(ctx, key)
 	return value, err
 }
 
-// GetVersion returns the version of the znode's data, which begins at 0 when
-// the key is created.
+// GetVersion returns the znode's value and data version, which starts at 0.
 func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
 	if err := s.begin(ctx); err != nil {
 		return nil, 0, err
@@ -283,7 +282,8 @@ func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, er
 	return value, int64(stat.Version), nil
 }
 
-// sync makes the server catch up with the leader, if reads are to.
+// sync makes the server catch up with the leader, if the setup asks for linearizable
+// reads.
 func (s *session) sync(znode string) error {
 	if !s.synced {
 		return nil
@@ -295,7 +295,7 @@ func (s *session) sync(znode string) error {
 	return err
 }
 
-// CompareAndSet writes if the znode's data still has the version.
+// CompareAndSet writes a znode if it still has the given data version.
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (int64, error) {
 	if err := s.begin(ctx); err != nil {
 		return 0, err
@@ -307,7 +307,7 @@ func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version 
 	return int64(stat.Version), nil
 }
 
-// Delete removes a znode. One that has others below it stays, as Conflict.
+// Delete deletes a znode. It fails with a conflict if the znode has children.
 func (s *session) Delete(ctx context.Context, key []byte) error {
 	if err := s.begin(ctx); err != nil {
 		return err
@@ -320,9 +320,9 @@ func (s *session) Delete(ctx context.Context, key []byte) error {
 	return s.end(err)
 }
 
-// Sync returns once the session's server has applied all that was acknowledged
-// before. It is a transaction that only checks: ZooKeeper's own sync does not
-// wait, at the leader, for what a follower has acknowledged.
+// Sync returns once the session's server has applied all previously acknowledged writes.
+// It sends a check-only transaction, because on the leader ZooKeeper's own sync does not
+// wait for writes that a follower has acknowledged.
 func (s *session) Sync(ctx context.Context) error {
 	if err := s.begin(ctx); err != nil {
 		return err
@@ -334,7 +334,7 @@ func (s *session) Sync(ctx context.Context) error {
 	return s.end(err)
 }
 
-// Close ends the session, and with it its ephemeral keys.
+// Close ends the session, which deletes its ephemeral keys.
 func (s *session) Close() error {
 	s.mu.Lock()
 	closed := s.closed
@@ -354,18 +354,17 @@ func (s *session) Close() error {
 	return nil
 }
 
-// disconnect ends an attempt to connect, which the client library does not do when it is
-// closed.
+// disconnect aborts any connection attempt, which closing the client library does not do.
 func (s *session) disconnect() {
 	s.release()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.line != nil {
-		s.line.Close()
+	if s.socket != nil {
+		s.socket.Close()
 	}
 }
 
-// classify gives an error of the client library its class.
+// classify converts an error of the client library to a driver error.
 func classify(err error) error {
 	switch {
 	case err == nil:

@@ -13,9 +13,9 @@ import (
 // znodeOverhead is an estimate of the heap that a znode takes beyond its path and data.
 const znodeOverhead = 300
 
-// Space estimates how much of the smallest heap the data takes. ZooKeeper keeps all data
-// in memory and has no limit of its own: a server whose heap is full fails. The limit is
-// unknown where the servers do not publish their heap and data size.
+// Space estimates how much of the smallest server heap the data occupies. ZooKeeper keeps
+// all data in memory and has no quota, so a server crashes when its heap is full. The
+// limit is unknown if the servers do not publish their heap and data size.
 func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	heap, endpoint := s.smallestHeap(ctx)
 	if heap == 0 {
@@ -30,14 +30,15 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	return driver.Space{Used: data + znodes*znodeOverhead, Limit: heap / 4 * 3, Setting: "three quarters of the JVM heap, -Xmx"}, nil
 }
 
-// heapOf is the heap of one server.
-type heapOf struct {
+// serverHeap caches the heap size of one server.
+type serverHeap struct {
 	once     sync.Once
 	bytes    int64
 	endpoint string
 }
 
-// smallestHeap asks the servers once. It returns 0 if none publishes its heap and metrics.
+// smallestHeap returns the smallest heap size and its endpoint, querying the servers only
+// on the first call. It returns 0 if no server publishes its heap size and metrics.
 func (s *store) smallestHeap(ctx context.Context) (bytes int64, endpoint string) {
 	s.heap.once.Do(func() {
 		ctx, cancel := context.WithTimeout(ctx, driver.AskWithin/10)

@@ -17,26 +17,27 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-const lookEvery = 50 * time.Millisecond
+const pollInterval = 50 * time.Millisecond
 
-// store is an ensemble. Every session has a connection of its own.
+// store holds the client settings for one ensemble. Each session has its own connection.
 type store struct {
 	driver.Incidents
 	setup          driver.Setup
 	tls            *tls.Config
 	user, password string
-	acl            []zk.ACL // of what the sessions create
+	acl            []zk.ACL // ACL of the znodes that sessions create
 	adminPort      int
 	silent         sync.Map // the set of endpoints that sessions skip: see suspect
-	// transactionLimit is the most bytes of paths in one transaction.
+	// transactionLimit is the maximum total size of the paths in one transaction, in
+	// bytes.
 	transactionLimit int
-	heap             heapOf
+	heap             serverHeap
 }
 
-// newStore is not connected yet.
+// newStore returns a store without connecting to the ensemble.
 func newStore(setup driver.Setup) (*store, error) {
 	s := &store{setup: setup, acl: zk.WorldACL(zk.PermAll), adminPort: adminPort}
-	s.transactionLimit = min(largestValue(setup), usualRequest-requestOverhead)
+	s.transactionLimit = min(largestValue(setup), defaultMaxRequest-requestOverhead)
 	var err error
 	if s.tls, err = setup.TLS(); err != nil {
 		return nil, err
@@ -50,21 +51,22 @@ func newStore(setup driver.Setup) (*store, error) {
 	return s, nil
 }
 
-// Open returns once the ensemble serves writes.
+// Open returns once the ensemble accepts writes.
 func (zookeeper) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {
 		return nil, err
 	}
-	if err := setup.Await(ctx, name, "ZooKeeper server", s.knock); err != nil {
+	if err := setup.Await(ctx, name, "ZooKeeper server", s.checkReady); err != nil {
 		return nil, err
 	}
 	return s, nil
 }
 
-// knock opens a session and tries each permission that a run needs on the key prefix. A
-// wrong password shows only there: the server accepts any, as an identity without rights.
-func (s *store) knock(ctx context.Context) error {
+// checkReady opens a session and tries each permission that a run needs on the key prefix.
+// Only this reveals a wrong password: the server accepts any password, as an identity
+// without permissions.
+func (s *store) checkReady(ctx context.Context) error {
 	opened, err := s.session(ctx, 0)
 	if err != nil {
 		return err
@@ -76,20 +78,20 @@ func (s *store) knock(ctx context.Context) error {
 	if err == nil {
 		err = cmp.Or(opened.Delete(ctx, key), opened.Sync(ctx))
 		if errors.Is(err, zk.ErrNoAuth) {
-			return driver.Refused(fmt.Errorf("the ACL of %s must grant create, read and delete, and lacks read or delete", root))
+			return driver.Refused(fmt.Errorf("the ACL of %s must grant create, read and delete, but read or delete is missing", root))
 		}
 	}
 	if errors.Is(err, zk.ErrNoAuth) {
 		if s.user == "" {
-			return driver.Refused(fmt.Errorf("it needs a user and password to write below %s: see the option zookeeper.credentials", root))
+			return driver.Refused(fmt.Errorf("a user and password are required to write below %s: see the option zookeeper.credentials", root))
 		}
-		return driver.Refused(fmt.Errorf("it refuses the user or password, or lets this user write nothing below %s: see the option zookeeper.credentials", root))
+		return driver.Refused(fmt.Errorf("the password is wrong, or the user may not write below %s: see the option zookeeper.credentials", root))
 	}
 	return err
 }
 
-// Session connects to one server: sessions go to them in turn, and to the next
-// one when theirs is lost.
+// Session opens a session. Sessions are spread round-robin over the servers, and fail over
+// to the next server.
 func (s *store) Session(ctx context.Context, thread int) (driver.Session, error) {
 	return s.session(ctx, thread)
 }
@@ -123,27 +125,29 @@ func dial(ctx context.Context, address string, config *tls.Config) (net.Conn, er
 	return secured, nil
 }
 
-// refusal makes a refused error of one that lies in TLS.
-func refusal(err error) error {
+// explainTLS marks a TLS error with driver.Refused and names the relevant options. It
+// returns other errors unchanged.
+func explainTLS(err error) error {
 	if err != nil && (strings.Contains(err.Error(), "tls: ") || strings.Contains(err.Error(), "x509: ")) {
-		text, _, _ := strings.Cut(err.Error(), " (possibly because of ") // says nothing more
+		text, _, _ := strings.Cut(err.Error(), " (possibly because of ") // the rest adds no information
 		return driver.Refused(fmt.Errorf("%s: see the options zookeeper.tls-ca, zookeeper.tls-cert and zookeeper.tls-key", text))
 	}
 	return err
 }
 
-// Version returns the product and version in the first answer to srvr.
+// Version returns the product name and version from the first server that responds to
+// srvr.
 func (s *store) Version(ctx context.Context) (string, error) {
-	err := errors.New("no endpoint serves")
+	err := errors.New("no endpoint is ready")
 	for _, endpoint := range s.setup.Endpoints {
 		if _, silent := s.silent.Load(endpoint); silent {
 			continue
 		}
 		ctx, cancel := context.WithTimeout(ctx, driver.AskWithin/time.Duration(len(s.setup.Endpoints)))
-		answer, failed := s.ask(ctx, endpoint, "srvr")
+		resp, failed := s.ask(ctx, endpoint, "srvr")
 		cancel()
 		err = cmp.Or(failed, err)
-		first, _, _ := strings.Cut(answer, "\n")
+		first, _, _ := strings.Cut(resp, "\n")
 		if product, version, ok := strings.Cut(first, " version: "); ok {
 			version, _, _ = strings.Cut(version, ",")
 			version, _, _ = strings.Cut(version, "-")
@@ -151,9 +155,9 @@ func (s *store) Version(ctx context.Context) (string, error) {
 		}
 	}
 	if s.setup.External {
-		return "", nil // an ensemble may be set to answer no such words
+		return "", nil // an external ensemble may have disabled four-letter commands
 	}
-	return "", fmt.Errorf("no server says its version: %w", err)
+	return "", fmt.Errorf("get the server version: %w", err)
 }
 
 func (s *store) ask(ctx context.Context, endpoint, word string) (string, error) {
@@ -168,9 +172,9 @@ func (s *store) ask(ctx context.Context, endpoint, word string) (string, error) 
 	if _, err := conn.Write([]byte(word)); err != nil {
 		return "", err
 	}
-	answer, err := io.ReadAll(conn)
-	return string(answer), err
+	resp, err := io.ReadAll(conn)
+	return string(resp), err
 }
 
-// Close has nothing to release: connections are the sessions'.
+// Close does nothing, because the sessions own all connections.
 func (s *store) Close() error { return nil }

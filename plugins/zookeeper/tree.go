@@ -10,16 +10,16 @@ import (
 	"github.com/go-zookeeper/zk"
 )
 
-// A directory is a znode that was made to be a parent. It has dirMark as its
-// value; one that has directories below it also has a child called dirSign, so
-// that List need look into children only where there may be more below. The key
-// prefix may belong to the operator, so it gets no sign and neither do its parents.
+// A directory is a znode that the driver created as a parent. Its value is dirMark. A
+// directory with subdirectories also has a child named dirSign, so that List needs to
+// descend only where that marker exists. The key prefix and its parents may belong to the
+// cluster's operator, so they never get the marker.
 const (
 	dirMark = "\x00benchctl directory"
 	dirSign = "benchctl.tree"
 )
 
-// makeParent makes a directory, and those above it.
+// makeParent creates a directory and its parents.
 func (s *session) makeParent(dir string) error {
 	if dir == "/" || s.made[dir] {
 		return nil
@@ -44,7 +44,8 @@ func (s *session) makeParent(dir string) error {
 	return nil
 }
 
-// makeRoot makes the key prefix unless it exists, which needs no permission on its parent.
+// makeRoot creates the key prefix if it is missing. An existing prefix needs no permission
+// on its parent.
 func (s *session) makeRoot() error {
 	root := s.store.setup.Root()
 	exists, _, err := s.zk().Exists(root)
@@ -54,7 +55,8 @@ func (s *session) makeRoot() error {
 	return s.makeMissing(root)
 }
 
-// makeMissing makes a directory and its missing parents, and touches none that exists.
+// makeMissing creates a directory and its missing parents, without modifying existing
+// ones.
 func (s *session) makeMissing(dir string) error {
 	_, err := s.zk().Create(dir, []byte(dirMark), zk.FlagPersistent, s.store.acl)
 	if errors.Is(err, zk.ErrNoNode) {
@@ -68,14 +70,14 @@ func (s *session) makeMissing(dir string) error {
 	return err
 }
 
-// deep reports whether a directory with these children may have directories in it.
+// deep reports whether a directory with these children may have subdirectories.
 func (s *session) deep(dir string, children []string) bool {
 	root := s.store.setup.Root()
 	return dir == "/" || dir == root || strings.HasPrefix(root, dir+"/") || slices.Contains(children, dirSign)
 }
 
-// List returns the znodes below a directory: one request, and where there are
-// directories in it one for every znode there, and so on below.
+// List returns the keys below a directory. This takes one request if there are no
+// subdirectories. Otherwise it takes another request for each child, recursively.
 func (s *session) List(ctx context.Context, prefix []byte) ([]string, error) {
 	if err := s.begin(ctx); err != nil {
 		return nil, err
@@ -114,18 +116,19 @@ func (s *session) list(dir string, keys []string) ([]string, error) {
 		if child == dirSign || znode == "/zookeeper" {
 			continue
 		}
-		if keys, err = s.look(znode, keys); err != nil {
+		if keys, err = s.visit(znode, keys); err != nil {
 			return nil, err
 		}
 	}
 	return keys, nil
 }
 
-// look adds a znode that is a key, and what lies below it.
-func (s *session) look(znode string, keys []string) ([]string, error) {
+// visit appends a znode to keys unless it is a directory, and then appends the keys below
+// it.
+func (s *session) visit(znode string, keys []string) ([]string, error) {
 	value, stat, err := s.zk().Get(znode)
 	if errors.Is(err, zk.ErrNoNode) {
-		return keys, nil // deleted meanwhile
+		return keys, nil // deleted concurrently
 	}
 	if err != nil {
 		return nil, err

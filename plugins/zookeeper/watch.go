@@ -13,42 +13,41 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// watchBuffer is how many changes may wait for their reader.
+// watchBuffer is the capacity of a watch's event channel.
 const watchBuffer = 1024
 
-// watch follows the znodes below a directory with one-shot watches: one on the
-// children of each directory and one on the data of each key. Each has to be
-// set again after it fired, by reading anew; the counters that ZooKeeper keeps
-// (of a directory's creations and deletions, of a key's changes) then tell
-// what happened between two looks, which is reported as missed.
+// watch follows the znodes below a directory with one-shot watches: one on the children of
+// each directory, and one on the data of each key. After a watch fires, the znode is read
+// again, which sets a new watch. ZooKeeper's child and data versions show how many changes
+// happened between two reads, and those are reported as missed.
 type watch struct {
 	session *session
 	dirs    map[string]*dirSeen
 	keys    map[string]*keySeen
-	missed  int // not reported yet
+	missed  int // missed changes that have not been reported yet
 
-	looking map[string]zk.EventType // the paths of the look under way
-	prolong func() error            // the first look, by the time of one operation; nil after it
+	refreshing map[string]zk.EventType // paths that the current refresh reads
+	prolong    func() error            // restarts the operation timeout during the initial read; nil afterwards
 
 	mu    sync.Mutex
 	dirty map[string]zk.EventType // paths whose watch has fired
-	all   bool                    // everything is to be read again
+	all   bool                    // all znodes must be read again
 	wake  chan struct{}
 }
 
-// dirSeen is a directory as it was when last looked at.
+// dirSeen is the state of a directory when it was last read.
 type dirSeen struct {
 	children map[string]bool
-	changes  int32 // creations and deletions of children, since its creation
+	changes  int32 // Cversion: number of child creations and deletions
 }
 
-// keySeen is a key as it was when last looked at.
+// keySeen is the state of a key when it was last read.
 type keySeen struct {
-	created int64 // the transaction that created it
-	version int32 // changes of its data since
+	created int64 // Czxid: the transaction that created the key
+	version int32 // number of data changes since its creation
 }
 
-// Watch reports changes below a directory from its return on.
+// Watch reports the changes below a directory that happen after it returns.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	dir := strings.TrimSuffix(string(prefix), "/")
 	w := &watch{
@@ -58,7 +57,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	s.mu.Lock()
 	s.watches[w] = struct{}{}
 	s.mu.Unlock()
-	// Events of the first look are what is there already.
+	// The initial read finds the existing keys, which are not reported as events.
 	if err := w.first(ctx, dir); err != nil {
 		w.end()
 		return nil, err
@@ -78,9 +77,10 @@ func (w *watch) end() {
 	delete(w.session.watches, w)
 }
 
-// first makes the directory if it is missing, as what is not there cannot be
-// watched for children, and looks at all that is below. That takes a request for each
-// key, so each has the time of an operation: else many keys could not be watched.
+// first creates the directory if it is missing, because only an existing znode can have a
+// child watch, and reads everything below it. That takes one request per key, so each
+// request gets its own operation timeout. Otherwise large directories could not be
+// watched.
 func (w *watch) first(ctx context.Context, dir string) error {
 	s := w.session
 	if err := s.begin(ctx); err != nil {
@@ -88,7 +88,7 @@ func (w *watch) first(ctx context.Context, dir string) error {
 	}
 	w.prolong = func() error {
 		if s.guard.End() != nil {
-			return zk.ErrConnectionClosed // by the guard
+			return zk.ErrConnectionClosed // the guard has closed it
 		}
 		s.guard.Begin(ctx)
 		return nil
@@ -98,13 +98,13 @@ func (w *watch) first(ctx context.Context, dir string) error {
 		err = s.makeParent(dir)
 	}
 	if err == nil {
-		_, err = w.lookDir(dir)
+		_, err = w.readDir(dir)
 	}
 	w.missed, w.prolong = 0, nil
 	return s.end(err)
 }
 
-// touched notes that a watch has fired, or was lost.
+// touched records that a watch has fired or was lost.
 func (w *watch) touched(e zk.Event) {
 	w.mu.Lock()
 	if e.Type == zk.EventNotWatching {
@@ -123,7 +123,8 @@ func (w *watch) signal() {
 	}
 }
 
-// follow looks again wherever a watch fired, until ctx ends.
+// follow refreshes the znodes whose watches fire and sends the resulting events, until ctx
+// is cancelled.
 func (w *watch) follow(ctx context.Context, events chan<- driver.WatchEvent) {
 	for {
 		select {
@@ -133,7 +134,7 @@ func (w *watch) follow(ctx context.Context, events chan<- driver.WatchEvent) {
 			return
 		case <-w.wake:
 		}
-		for _, e := range w.look(ctx) {
+		for _, e := range w.refresh(ctx) {
 			select {
 			case events <- e:
 			case <-ctx.Done():
@@ -143,9 +144,9 @@ func (w *watch) follow(ctx context.Context, events chan<- driver.WatchEvent) {
 	}
 }
 
-// look reads what has changed and returns the events that explain it. What is
-// lost to a broken connection stays to be looked at.
-func (w *watch) look(ctx context.Context) []driver.WatchEvent {
+// refresh reads the dirty znodes and returns events for their changes. A znode that cannot
+// be read stays dirty.
+func (w *watch) refresh(ctx context.Context) []driver.WatchEvent {
 	w.mu.Lock()
 	dirty, all := w.dirty, w.all
 	w.dirty, w.all = map[string]zk.EventType{}, false
@@ -160,15 +161,15 @@ func (w *watch) look(ctx context.Context) []driver.WatchEvent {
 			}
 		}
 	}
-	w.looking = dirty
+	w.refreshing = dirty
 	paths := make([]string, 0, len(dirty))
 	for znode := range dirty {
 		paths = append(paths, znode)
 	}
-	slices.Sort(paths) // directories before what lies in them
+	slices.Sort(paths) // directories sort before their children
 	var events []driver.WatchEvent
 	for _, znode := range paths {
-		seen, err := w.lookAt(znode, dirty[znode])
+		seen, err := w.read(znode, dirty[znode])
 		events = append(events, seen...)
 		if err != nil && ctx.Err() == nil {
 			w.mu.Lock()
@@ -185,18 +186,18 @@ func (w *watch) look(ctx context.Context) []driver.WatchEvent {
 	return events
 }
 
-func (w *watch) lookAt(znode string, why zk.EventType) ([]driver.WatchEvent, error) {
+func (w *watch) read(znode string, why zk.EventType) ([]driver.WatchEvent, error) {
 	if w.dirs[znode] != nil {
-		return w.lookDir(znode)
+		return w.readDir(znode)
 	}
 	if w.keys[znode] != nil {
-		return w.lookKey(znode, why)
+		return w.readKey(znode, why)
 	}
 	return nil, nil
 }
 
-// lookDir reads a directory's children, and those that are new.
-func (w *watch) lookDir(dir string) ([]driver.WatchEvent, error) {
+// readDir reads a directory's list of children, and then each new child.
+func (w *watch) readDir(dir string) ([]driver.WatchEvent, error) {
 	names, stat, _, err := w.session.zk().ChildrenW(dir)
 	if err != nil && !errors.Is(err, zk.ErrNoNode) {
 		return nil, err
@@ -210,7 +211,7 @@ func (w *watch) lookDir(dir string) ([]driver.WatchEvent, error) {
 	if err == nil {
 		now.changes = stat.Cversion
 	} else {
-		now.changes = before.changes // it is gone, with all that was in it
+		now.changes = before.changes // the directory and its contents were deleted
 	}
 	for _, name := range names {
 		now.children[name] = true
@@ -236,10 +237,10 @@ func (w *watch) lookDir(dir string) ([]driver.WatchEvent, error) {
 			explained++
 			seen, err = w.appeared(znode, first)
 		case w.keys[znode] != nil && w.keys[znode].created == 0:
-			seen, err = w.lookKey(znode, zk.EventNodeCreated)
+			seen, err = w.readKey(znode, zk.EventNodeCreated)
 		}
 		events = append(events, seen...)
-		if err != nil { // what is new from here on is new again at the next look
+		if err != nil { // forget the unread children, so that the next refresh finds them as new
 			for _, later := range names[i:] {
 				if !before.children[later] {
 					delete(now.children, later)
@@ -255,7 +256,7 @@ func (w *watch) lookDir(dir string) ([]driver.WatchEvent, error) {
 	return events, nil
 }
 
-// gone forgets a znode that is no longer there.
+// gone forgets a deleted znode, and returns a deletion event if it was a key.
 func (w *watch) gone(znode string) []driver.WatchEvent {
 	if w.dirs[znode] != nil {
 		delete(w.dirs, znode)
@@ -267,15 +268,15 @@ func (w *watch) gone(znode string) []driver.WatchEvent {
 	delete(w.keys, znode)
 	e := driver.WatchEvent{Type: driver.Deleted, Key: znode}
 	w.mu.Lock()
-	if w.dirty[znode] == zk.EventNodeDataChanged || w.looking[znode] == zk.EventNodeDataChanged {
-		e.Missed = 1 // at least: its watch fired for a change before the deletion
+	if w.dirty[znode] == zk.EventNodeDataChanged || w.refreshing[znode] == zk.EventNodeDataChanged {
+		e.Missed = 1 // a lower bound: the watch fired for a change before the deletion
 	}
 	delete(w.dirty, znode)
 	w.mu.Unlock()
 	return []driver.WatchEvent{e}
 }
 
-// appeared sets a watch on a znode that is new.
+// appeared reads a new znode and sets a watch on it.
 func (w *watch) appeared(znode string, first bool) ([]driver.WatchEvent, error) {
 	if path.Base(znode) == dirSign {
 		return nil, nil
@@ -287,13 +288,13 @@ func (w *watch) appeared(znode string, first bool) ([]driver.WatchEvent, error) 
 	}
 	value, stat, _, err := w.session.zk().GetW(znode)
 	switch {
-	case errors.Is(err, zk.ErrNoNode): // and gone again, as its directory will tell
+	case errors.Is(err, zk.ErrNoNode): // already deleted again; the directory's watch will report that
 		w.keys[znode] = &keySeen{}
 		return []driver.WatchEvent{{Type: driver.Created, Key: znode}}, nil
 	case err != nil:
 		return nil, err
 	case string(value) == dirMark:
-		return w.lookDir(znode)
+		return w.readDir(znode)
 	}
 	w.keys[znode] = &keySeen{created: stat.Czxid, version: stat.Version}
 	if first {
@@ -302,8 +303,8 @@ func (w *watch) appeared(znode string, first bool) ([]driver.WatchEvent, error) 
 	return created(znode, value, stat.Version), nil
 }
 
-// created is the events of a key that has had some changes since its creation.
-// What it was created with is known only if there were none.
+// created returns the events for a new key that has already changed the given number of
+// times. Its initial value is known only if it has not changed.
 func created(znode string, value []byte, changes int32) []driver.WatchEvent {
 	if changes == 0 {
 		return []driver.WatchEvent{{Type: driver.Created, Key: znode, Value: value}}
@@ -314,12 +315,11 @@ func created(znode string, value []byte, changes int32) []driver.WatchEvent {
 	}
 }
 
-// lookKey reads a key whose watch has fired. That it was deleted, its
-// directory tells.
-func (w *watch) lookKey(znode string, why zk.EventType) ([]driver.WatchEvent, error) {
+// readKey reads a key whose watch has fired. Deletions are reported by readDir.
+func (w *watch) readKey(znode string, why zk.EventType) ([]driver.WatchEvent, error) {
 	value, stat, _, err := w.session.zk().GetW(znode)
 	if errors.Is(err, zk.ErrNoNode) {
-		if why == zk.EventNodeDataChanged { // kept until the directory is looked at
+		if why == zk.EventNodeDataChanged { // keep it dirty until its directory is read
 			w.mu.Lock()
 			w.dirty[znode] = why
 			w.mu.Unlock()
@@ -332,8 +332,8 @@ func (w *watch) lookKey(znode string, why zk.EventType) ([]driver.WatchEvent, er
 	before := w.keys[znode]
 	w.keys[znode] = &keySeen{created: stat.Czxid, version: stat.Version}
 	if stat.Czxid != before.created {
-		// It was deleted and created again: two changes that its directory
-		// counts among those that it cannot explain.
+		// The key was deleted and created again. readDir counts both changes as missed,
+		// but the creation is reported here.
 		w.missed--
 		return created(znode, value, stat.Version), nil
 	}

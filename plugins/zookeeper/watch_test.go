@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// delayed holds back what is written to it.
+// delayed is a writer that delays each write.
 type delayed struct {
 	io.Writer
 	by time.Duration
@@ -21,7 +21,7 @@ func (d delayed) Write(p []byte) (int, error) {
 	return d.Writer.Write(p)
 }
 
-// distant returns an address from which requests take so long to a server.
+// distant returns the address of a proxy that delays each request to a server.
 func distant(t *testing.T, server string, by time.Duration) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -47,7 +47,7 @@ func distant(t *testing.T, server string, by time.Duration) string {
 	return listener.Addr().String()
 }
 
-func TestAWatchOfMoreKeysThanOneTimeoutReads(t *testing.T) {
+func TestInitialWatchReadMayExceedTimeout(t *testing.T) {
 	t.Parallel()
 	const keys = 30
 	setup := deploy(t, Driver(), driver.Setup{Timeout: 5 * time.Second, Options: quick()}).Setup
@@ -62,7 +62,7 @@ func TestAWatchOfMoreKeysThanOneTimeoutReads(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := writer.Set(t.Context(), []byte("/w/9"), []byte("new")); err != nil { // which was read last
+	if err := writer.Set(t.Context(), []byte("/w/9"), []byte("new")); err != nil { // the watch read this key last
 		t.Fatal(err)
 	}
 	if e := <-events; e.Type != driver.Changed || e.Key != "/w/9" {

@@ -1,6 +1,6 @@
-// Package zookeeper is the driver of Apache ZooKeeper. A key is the znode of
-// the same path. The servers that it deploys are Java processes, from Debian's
-// package or from an unpacked release.
+// Package zookeeper is the driver for Apache ZooKeeper. A key is stored as the znode with
+// the same path. Deployed servers are Java processes from Debian's package or from an
+// unpacked release.
 package zookeeper
 
 import (
@@ -18,12 +18,12 @@ import (
 
 const (
 	name    = "zookeeper"
-	version = "0.1.0" // of the driver
+	version = "0.1.0" // the driver's version
 
 	defaultSessionTimeout = 10 * time.Second
 )
 
-// Driver returns the driver.
+// Driver returns the ZooKeeper driver.
 func Driver() driver.Driver { return zookeeper{} }
 
 type zookeeper struct{}
@@ -35,12 +35,12 @@ func (zookeeper) Info() driver.Info {
 		Summary: "Apache ZooKeeper, from Debian's package or $ZOOKEEPER_HOME",
 		Options: append([]driver.Option{
 			{Name: "heap", Type: driver.String, Default: "512m", Help: "heap of each server's JVM (-Xms and -Xmx)"},
-			{Name: "jvm-flags", Type: driver.String, Help: "more flags for each JVM, separated by spaces"},
+			{Name: "jvm-flags", Type: driver.String, Help: "additional flags for each JVM, separated by spaces"},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged (forceSync)"},
 			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "how long a server waits for more writes to share an fsync (flushDelay)"},
-			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "transactions after which a server takes a snapshot (snapCount)"},
+			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "the unit of the servers' timeouts (tickTime)"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "silence of a client after which its session and ephemeral keys vanish"},
+			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "a session and its ephemeral keys expire this long after the client's last request or ping"},
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
 		WatchCoalesces: true, // see Guarantees
@@ -53,7 +53,8 @@ func (zookeeper) Info() driver.Info {
 func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
 		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1,
-		// One-shot watches see the state when they are set again, not all that led to it.
+		// A one-shot watch sees only the latest state when it is set again, not the
+		// intermediate changes.
 		WatchCoalesces: true,
 	}
 	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
@@ -65,15 +66,15 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	case tick < 100*time.Millisecond:
 		return g, errors.New("zookeeper.tick-time should be at least 100ms")
 	case !setup.External && (timeout < 2*tick || timeout > 20*tick):
-		return g, fmt.Errorf("zookeeper.session-timeout should be 2 to 20 times zookeeper.tick-time (%v), which the servers hold it to", tick)
+		return g, fmt.Errorf("zookeeper.session-timeout should be 2 to 20 times zookeeper.tick-time (%v), the range that the servers allow", tick)
 	case setup.Int("snap-count") < 2 || setup.Int("snap-count") > math.MaxInt32:
-		return g, fmt.Errorf("zookeeper.snap-count should be at least 2 and at most %d, as servers take it", math.MaxInt32)
+		return g, fmt.Errorf("zookeeper.snap-count should be at least 2 and at most %d", math.MaxInt32)
 	case setup.Duration("flush-delay") < 0:
 		return g, errors.New("zookeeper.flush-delay should not be negative")
 	}
 	for _, option := range []string{"tick-time", "flush-delay", driver.OptionSessionTimeout} {
-		if d := setup.Duration(option); d%time.Millisecond != 0 || d > longest {
-			return g, fmt.Errorf("zookeeper.%s should be whole milliseconds and at most %v, as servers take it", option, longest)
+		if d := setup.Duration(option); d%time.Millisecond != 0 || d > maxDuration {
+			return g, fmt.Errorf("zookeeper.%s should be whole milliseconds and at most %v", option, maxDuration)
 		}
 	}
 	if !setup.External {
@@ -101,9 +102,9 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		g.Notes = append(g.Notes, "each read is a sync and a read, two requests")
 	}
 	if setup.Reads == driver.Linearizable && !alone {
-		// docs/stores/zookeeper.md has what was measured.
+		// docs/stores/zookeeper.md has the measurements behind this.
 		g.Reads = driver.Sequential
-		g.Notes = append(g.Notes, "reads are not declared linearizable: at the leader a sync does not wait for what a follower has acknowledged a moment ago",
+		g.Notes = append(g.Notes, "reads are not declared linearizable: on the leader, a sync does not wait for writes that a follower has just acknowledged",
 			"--reads sequential gives the same guarantee with one request")
 	}
 	if setup.Reads == driver.Sequential {
@@ -112,14 +113,14 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	return g, nil
 }
 
-// failureDetection describes how long followers wait for a silent leader.
+// failureDetection describes how long followers wait for an unresponsive leader.
 func failureDetection(ticks int, tick time.Duration) string {
 	return fmt.Sprintf("sync limit %v (%d ticks of %v)", time.Duration(ticks)*tick, ticks, tick)
 }
 
-// longest is the longest of the times that servers are told: some are an int of
-// milliseconds, and many such are added up.
-const longest = 24 * time.Hour
+// maxDuration limits the duration options. Servers store some of them as 32-bit
+// milliseconds and add several together.
+const maxDuration = 24 * time.Hour
 
 // synced reports whether the servers sync a write before they acknowledge it.
 func synced(setup driver.Setup) bool {
@@ -129,27 +130,28 @@ func synced(setup driver.Setup) bool {
 	return setup.Bool("sync")
 }
 
-// The largest request that servers take, unless they are told otherwise, and that the
-// client library sends.
+// The largest request that servers accept by default, and the largest that the client
+// library can send.
 const (
-	usualRequest = 1<<20 - 1
-	mostRequest  = 1536 << 10
+	defaultMaxRequest = 1<<20 - 1
+	clientMaxRequest  = 1536 << 10
 )
 
-// requestOverhead is left free in a request or transaction for its header and key.
+// requestOverhead is the space reserved in a request or transaction for its header and
+// key.
 const requestOverhead = 1023
 
-// largestValue is of a request, which has a key and what belongs to it, too.
+// largestValue returns the largest value that fits in one request.
 func largestValue(setup driver.Setup) int {
-	request := usualRequest
+	request := defaultMaxRequest
 	if n, err := strconv.ParseInt(property(setup, "jute.maxbuffer"), 0, 64); err == nil {
-		request = int(min(n, mostRequest))
+		request = int(min(n, clientMaxRequest))
 	}
 	return max(1, request-requestOverhead)
 }
 
-// property returns what a JVM's flags set a property to. Of those that it is given the
-// last counts.
+// property returns the value that the JVM flags give a system property. The last flag
+// wins.
 func property(setup driver.Setup, name string) (value string) {
 	for _, flag := range strings.Fields(setup.Option("jvm-flags") + " " + setup.Env["_JAVA_OPTIONS"]) {
 		if given, ok := strings.CutPrefix(strings.Trim(flag, `"'`), "-D"+name+"="); ok {

@@ -21,21 +21,21 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain lets the test's own binary serve disks that lose power.
+// TestMain lets the test binary serve the simulated disks of the power-loss tests.
 func TestMain(m *testing.M) {
 	drivertest.Commands(Driver())
 	goleak.VerifyTestMain(m)
 }
 
-// endless is what an operation takes at least that nothing ends: more than the
-// timeouts of the tests, also on a busy machine.
-const endless = 20 * time.Second
+// hangThreshold is the duration above which an operation counts as hung. It exceeds the
+// tests' timeouts even on a busy machine.
+const hangThreshold = 20 * time.Second
 
-// quick has short timeouts.
+// quick returns options with short timeouts, plus the given pairs of names and values.
 func quick(more ...string) map[string]string {
 	options := map[string]string{
 		"tick-time": "500ms", "session-timeout": "6s", "heap": "128m",
-		"jvm-flags": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", // compiles and collects for seconds, not for hours
+		"jvm-flags": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", // tuned for a short-lived JVM
 	}
 	for i := 0; i < len(more); i += 2 {
 		options[more[i]] = more[i+1]
@@ -43,7 +43,7 @@ func quick(more ...string) map[string]string {
 	return options
 }
 
-// deploy starts an ensemble where ZooKeeper is installed.
+// deploy starts an ensemble, or skips the test if ZooKeeper is not installed.
 func deploy(t testing.TB, d driver.Driver, setup driver.Setup) *drivertest.Deployment {
 	t.Helper()
 	drivertest.Needs(t, Driver())
@@ -118,8 +118,8 @@ func TestTreesAreListed(t *testing.T) {
 	}
 }
 
-// TestAWatchCountsItsGaps makes changes as fast as eight sessions can.
-func TestAWatchCountsItsGaps(t *testing.T) {
+// Eight sessions write as fast as they can, so that the watch has to miss changes.
+func TestWatchCountsMissedChanges(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Options: quick()})
 	store := open(t, deployed.Setup)
@@ -132,7 +132,7 @@ func TestAWatchCountsItsGaps(t *testing.T) {
 	var group sync.WaitGroup
 	for i := range writers {
 		s := store.must(t, i+1)
-		group.Go(func() { // creations and changes only: all of them can be counted
+		group.Go(func() { // no deletions, so every change can be counted
 			key := fmt.Appendf(nil, "/w/%d", i)
 			if err := s.Create(t.Context(), key, nil); err != nil {
 				t.Error(err)
@@ -165,16 +165,16 @@ func TestAWatchCountsItsGaps(t *testing.T) {
 	t.Logf("%d seen, %d missed", seen, missed)
 }
 
-func TestTheLeaderIsKilled(t *testing.T) {
+func TestSessionSurvivesLeaderFailure(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: 2 * time.Second, Options: quick("session-timeout", "10s")})
-	all := outside(t, deployed, quick())
-	promises(t, all, driver.DurableFsync, driver.Sequential, "")
+	all := asExternal(t, deployed, quick())
+	checkGuarantees(t, all, driver.DurableFsync, driver.Sequential, "")
 	if g, err := Driver().Guarantees(t.Context(), all); err != nil || g.FailureDetection != "sync limit 2.5s (5 ticks of 500ms)" {
 		t.Errorf("%+v, %v", g, err)
 	}
 	all.Endpoints, all.Nodes = all.Endpoints[:1], 1
-	promises(t, all, driver.NotKnown, driver.Sequential, "there are 3 servers, and 1 of them among the endpoints")
+	checkGuarantees(t, all, driver.NotKnown, driver.Sequential, "the endpoints include 1 of the 3 voting servers")
 	store := open(t, deployed.Setup)
 	incidents := make(chan driver.Incident, 100)
 	store.Notify(func(i driver.Incident) { incidents <- i })
@@ -202,10 +202,10 @@ func TestTheLeaderIsKilled(t *testing.T) {
 		for {
 			began := time.Now()
 			err := s.Create(t.Context(), fmt.Appendf(nil, "/w/%d", i), nil)
-			if took := time.Since(began); took > endless {
+			if took := time.Since(began); took > hangThreshold {
 				t.Errorf("an operation with a timeout of 2 s took %v", took)
 			}
-			if err == nil || errors.Is(err, driver.ErrExists) { // an answer that was lost
+			if err == nil || errors.Is(err, driver.ErrExists) { // an earlier attempt succeeded, but its response was lost
 				break
 			}
 			if !errors.Is(err, driver.ErrUnavailable) && !errors.Is(err, driver.ErrTimeout) {
@@ -216,7 +216,7 @@ func TestTheLeaderIsKilled(t *testing.T) {
 			}
 		}
 		if _, err := s.Get(t.Context(), fmt.Appendf(nil, "/e/%d", i)); err != nil {
-			t.Errorf("session %d: its ephemeral key: %v", i, err)
+			t.Errorf("session %d: get ephemeral key: %v", i, err)
 		}
 	}
 	for range sessions {
@@ -226,7 +226,7 @@ func TestTheLeaderIsKilled(t *testing.T) {
 				t.Errorf("%+v", e)
 			}
 		case <-time.After(time.Minute):
-			t.Fatal("the watch does not go on")
+			t.Fatal("the watch did not resume")
 		}
 	}
 	if i := <-incidents; i.Kind != driver.SessionLost || !slices.Contains(deployed.Setup.Endpoints, i.Node) {
@@ -234,7 +234,7 @@ func TestTheLeaderIsKilled(t *testing.T) {
 	}
 }
 
-func TestWithoutServersOperationsEndInTime(t *testing.T) {
+func TestOperationsTimeOutWithoutServers(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Timeout: time.Second, Options: quick()})
 	store := open(t, deployed.Setup)
@@ -245,7 +245,7 @@ func TestWithoutServersOperationsEndInTime(t *testing.T) {
 	for range 4 {
 		began := time.Now()
 		err := s.Create(t.Context(), []byte("/a"), nil)
-		if took := time.Since(began); (!errors.Is(err, driver.ErrUnavailable) && !errors.Is(err, driver.ErrTimeout)) || took > endless {
+		if took := time.Since(began); (!errors.Is(err, driver.ErrUnavailable) && !errors.Is(err, driver.ErrTimeout)) || took > hangThreshold {
 			t.Errorf("%v after %v", err, took)
 		}
 	}
@@ -254,12 +254,12 @@ func TestWithoutServersOperationsEndInTime(t *testing.T) {
 	}
 	for deadline := time.Now().Add(time.Minute); s.Set(t.Context(), []byte("/benchctl"), nil) != nil; {
 		if time.Now().After(deadline) {
-			t.Fatal("it does not serve again")
+			t.Fatal("the session did not recover after the restart")
 		}
 	}
 }
 
-func TestASessionThatExpires(t *testing.T) {
+func TestSessionResumesAfterServerRestart(t *testing.T) {
 	t.Parallel()
 	deployed := deploy(t, Driver(), driver.Setup{Options: quick()})
 	store := open(t, deployed.Setup)
@@ -273,7 +273,7 @@ func TestASessionThatExpires(t *testing.T) {
 	if err := s.CreateEphemeral(t.Context(), []byte("/w/mine"), nil); err != nil {
 		t.Fatal(err)
 	}
-	// The server is suspended for longer than the session may be silent.
+	// Stop the server for a few seconds, so that the sessions lose their connections.
 	if err := deployed.KillNode(t.Context(), deployed.Names()[0]); err != nil {
 		t.Fatal(err)
 	}
@@ -281,8 +281,8 @@ func TestASessionThatExpires(t *testing.T) {
 	if err := deployed.StartNode(t.Context(), deployed.Names()[0]); err != nil {
 		t.Fatal(err)
 	}
-	// A server that comes back gives sessions their timeout anew; one is ended
-	// as the server would end it.
+	// A restarted server resets all session timeouts, so the sessions can resume. Another
+	// client opens and closes a session meanwhile.
 	other, _, err := zk.Connect(deployed.Endpoints(), time.Second, zk.WithLogger(silent))
 	if err != nil {
 		t.Fatal(err)
@@ -290,7 +290,7 @@ func TestASessionThatExpires(t *testing.T) {
 	other.Close()
 	for deadline := time.Now().Add(time.Minute); ; {
 		err := s.Create(t.Context(), []byte("/w/later"), nil)
-		if err == nil || errors.Is(err, driver.ErrExists) { // an answer that was lost
+		if err == nil || errors.Is(err, driver.ErrExists) { // an earlier attempt succeeded, but its response was lost
 			err = observer.Sync(t.Context())
 		}
 		if err == nil {
@@ -314,12 +314,12 @@ func TestASessionThatExpires(t *testing.T) {
 				return
 			}
 		case <-deadline:
-			t.Fatal("the watch does not go on")
+			t.Fatal("the watch did not resume")
 		}
 	}
 }
 
-func TestWhatIsMissingIsNamed(t *testing.T) {
+func TestReportsMissingJavaOrJars(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	t.Setenv("JAVA_HOME", "")
 	setup := driver.Setup{Nodes: 1, Options: quick()}
@@ -332,7 +332,7 @@ func TestWhatIsMissingIsNamed(t *testing.T) {
 	}
 	t.Setenv("PATH", filepath.Dir(java))
 	t.Setenv("ZOOKEEPER_HOME", filepath.Dir(java))
-	if _, err := Driver().(driver.Provisioner).Provision(t.Context(), setup, nil); err == nil || !strings.Contains(err.Error(), "there is no zookeeper-*.jar: name the folder of an unpacked release") {
+	if _, err := Driver().(driver.Provisioner).Provision(t.Context(), setup, nil); err == nil || !strings.Contains(err.Error(), "contains no zookeeper-*.jar: set it to the directory of an unpacked release") {
 		t.Error(err)
 	}
 	if err := os.WriteFile(filepath.Join(filepath.Dir(java), "zookeeper-3.9.9.jar"), nil, 0o644); err != nil {
@@ -343,7 +343,7 @@ func TestWhatIsMissingIsNamed(t *testing.T) {
 	}
 }
 
-func TestSetupsThatAreRefused(t *testing.T) {
+func TestRejectsInvalidSetups(t *testing.T) {
 	for want, setup := range map[string]driver.Setup{
 		"zookeeper runs on 1, 3, 5 or 7 nodes": {Nodes: 4},
 		"not stale":                            {Nodes: 1, Reads: driver.Stale},
@@ -370,8 +370,8 @@ func TestSetupsThatAreRefused(t *testing.T) {
 	}
 }
 
-// TestAbandonedWhileItOpens has a server that accepts a connection and answers
-// nothing: the client library waits for the session, and must not for ever.
+// The server accepts a connection but never responds. Abandon must stop the client library
+// from waiting for a session forever.
 func TestAbandonedWhileItOpens(t *testing.T) {
 	before := goleak.IgnoreCurrent()
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
@@ -392,7 +392,7 @@ func TestAbandonedWhileItOpens(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	if _, err := conn.Read(make([]byte, 4)); err != nil { // it asks for a session
+	if _, err := conn.Read(make([]byte, 4)); err != nil { // wait for the session request
 		t.Fatal(err)
 	}
 	if err := opened.Abandon(); err != nil {

@@ -1,5 +1,5 @@
-// Package zookeepertest protects the ZooKeeper servers that tests deploy, with
-// TLS and with a password.
+// Package zookeepertest enables TLS and password authentication on ZooKeeper servers that
+// tests deploy.
 package zookeepertest
 
 import (
@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TLS returns a driver whose servers speak TLS with their clients, and ask them
-// for a certificate of the same authority.
+// TLS returns a driver whose servers use TLS for client connections and require a client
+// certificate from the same CA.
 func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 	return drivertest.Provisioned{Driver: d, By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		var pair []byte
@@ -44,7 +44,7 @@ func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 				"ssl.trustStore.location=" + files.CA,
 				"ssl.clientAuth=need",
 			}, "\n") + "\n"
-			if i := slices.Index(n.Command, "-cp"); i > 0 { // Debian's class path lacks a part of Netty that TLS needs
+			if i := slices.Index(n.Command, "-cp"); i > 0 { // Debian's class path omits a Netty jar that TLS needs
 				n.Command[i+1] += string(os.PathListSeparator) + "/usr/share/java/netty-codec.jar"
 			}
 			n.Ready = driver.Probe{Address: n.Endpoint}
@@ -53,14 +53,14 @@ func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 	}}
 }
 
-// RequirePassword makes /benchctl, below which benchctl writes, a znode that is
-// one user's only. config is how TLS reaches the servers, nil without TLS.
+// RequirePassword creates /benchctl, the default key prefix, with an ACL for only one
+// user. config is the client's TLS configuration, or nil without TLS.
 func RequirePassword(t testing.TB, servers []string, config *tls.Config, user, password string) {
 	t.Helper()
 	dial := net.DialTimeout
 	if config != nil {
 		dial = func(network, address string, within time.Duration) (net.Conn, error) {
-			return tls.DialWithDialer(&net.Dialer{Timeout: 10 * within}, network, address, config) // which is short for TLS
+			return tls.DialWithDialer(&net.Dialer{Timeout: 10 * within}, network, address, config) // the library's timeout is too short for TLS
 		}
 	}
 	admin, _, err := zk.Connect(servers, 10*time.Second, zk.WithDialer(dial), zk.WithLogger(log.New(io.Discard, "", 0)))
@@ -70,7 +70,7 @@ func RequirePassword(t testing.TB, servers []string, config *tls.Config, user, p
 	defer admin.Close()
 	for deadline := time.Now().Add(time.Minute); ; {
 		_, err := admin.Create("/benchctl", nil, 0, zk.DigestACL(zk.PermAll, user, password))
-		if err == nil || errors.Is(err, zk.ErrNodeExists) { // an answer that was lost
+		if err == nil || errors.Is(err, zk.ErrNodeExists) { // an earlier attempt succeeded, but its response was lost
 			return
 		}
 		if time.Now().After(deadline) {

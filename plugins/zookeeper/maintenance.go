@@ -7,8 +7,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// ReplaceMember waits until the others have acknowledged a write: they have all that was
-// acknowledged before then. A server with the number of the lost one is sent it when it comes.
+// ReplaceMember waits until the other servers have acknowledged a write, which proves that
+// they have all earlier writes. The replacement keeps the lost server's ID, and receives
+// the data when it joins.
 func (d zookeeper) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
 	setup.Endpoints = slices.DeleteFunc(slices.Clone(setup.Endpoints), func(other string) bool { return other == endpoint })
 	others, err := d.Open(ctx, setup)

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-func TestANewMemberTakesThePlaceOfALostOne(t *testing.T) {
+func TestReplaceMember(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
 	drivertest.ReplacesMembers(t, Driver(), driver.Setup{})
