@@ -15,7 +15,7 @@ import (
 	servers "github.com/benchctl/benchctl/core/node"
 )
 
-// TestMain lets the test's own binary run a node, as the plugin's does.
+// TestMain lets the test binary run a node, like the plugin binary.
 func TestMain(m *testing.M) {
 	drivertest.Commands(Driver())
 	goleak.VerifyTestMain(m)
@@ -34,7 +34,7 @@ type rig struct {
 func deploy(t testing.TB, nodes int, options ...string) *rig {
 	t.Helper()
 	d := Driver()
-	given := map[string]string{"heartbeat": "1s", "election": "1s", "session-timeout": "3s"} // for a busy machine
+	given := map[string]string{"heartbeat": "1s", "election": "1s", "session-timeout": "3s"} // long enough for a busy machine
 	for i := 0; i < len(options); i += 2 {
 		given[options[i]] = options[i+1]
 	}
@@ -120,7 +120,7 @@ func each(t *testing.T, test func(t *testing.T, r *rig)) {
 	}
 }
 
-func TestSetupsThatAreRefused(t *testing.T) {
+func TestRejectsInvalidSetups(t *testing.T) {
 	options := func(pairs ...string) map[string]string {
 		given := map[string]string{}
 		for i := 0; i < len(pairs); i += 2 {
@@ -150,31 +150,29 @@ func TestSetupsThatAreRefused(t *testing.T) {
 	}
 }
 
-// Nodes that others have started tell how they keep their logs.
-func TestWhatNodesTellOfTheirLogs(t *testing.T) {
+func TestDurabilityOfExternalCluster(t *testing.T) {
 	t.Parallel()
 	for sync, want := range map[string]driver.Durability{"true": driver.DurableFsync, "false": driver.DurableMemory} {
-		outside := deploy(t, 3, "placement", processes, "sync", sync).setup
-		outside.External = true
-		outside.Options = maps.Clone(outside.Options)
-		outside.Options["sync"] = "true" // as it is by default
-		g, err := Driver().Guarantees(t.Context(), outside)
+		external := deploy(t, 3, "placement", processes, "sync", sync).setup
+		external.External = true
+		external.Options = maps.Clone(external.Options)
+		external.Options["sync"] = "true" // the default, which makes the driver query the nodes
+		g, err := Driver().Guarantees(t.Context(), external)
 		if err != nil || g.Durability != want || len(g.Notes) > 0 {
 			t.Errorf("sync=%s: %+v, %v", sync, g, err)
 		}
 		if sync == "false" {
 			continue
 		}
-		outside.Endpoints = outside.Endpoints[:1]
-		g, err = Driver().Guarantees(t.Context(), outside)
-		if err != nil || g.Durability != driver.NotKnown || !strings.Contains(fmt.Sprint(g.Notes), "the cluster has 3 members, and 3 of them should be the endpoints, not 1") {
+		external.Endpoints = external.Endpoints[:1]
+		g, err = Driver().Guarantees(t.Context(), external)
+		if err != nil || g.Durability != driver.NotKnown || !strings.Contains(fmt.Sprint(g.Notes), "the cluster has 3 members, but the endpoint count is 1") {
 			t.Errorf("one of three: %+v, %v", g, err)
 		}
 	}
 }
 
-// TestWhoLeadsIsSaid asks the nodes who leads, ends that one and asks again.
-func TestWhoLeadsIsSaid(t *testing.T) {
+func TestReportsNewLeader(t *testing.T) {
 	for _, placement := range []string{embedded, processes} {
 		t.Run(placement, func(t *testing.T) {
 			r := deploy(t, 3, "placement", placement)
@@ -187,7 +185,7 @@ func TestWhoLeadsIsSaid(t *testing.T) {
 			}
 			next, err := r.Leader(t.Context())
 			if err != nil || next == first {
-				t.Errorf("%s leads, and then %s (%v)", first, next, err)
+				t.Errorf("leader before: %s, after: %s (%v); want a different leader", first, next, err)
 			}
 			if err := r.StartNode(t.Context(), first); err != nil {
 				t.Error(err)

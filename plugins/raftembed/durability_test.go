@@ -44,8 +44,8 @@ func TestRestartOfAllNodesKeepsEveryAcknowledgedKey(t *testing.T) {
 	}
 }
 
-// fillWhileRunning creates keys from several sessions until the function has
-// ended the nodes, and returns those that were acknowledged.
+// fillWhileRunning creates keys from several sessions until end has stopped the nodes, and
+// returns the acknowledged keys.
 func fillWhileRunning(t *testing.T, r *rig, end func()) []string {
 	t.Helper()
 	const sessions, enough = 4, 200
@@ -83,7 +83,7 @@ func expectKeys(t *testing.T, r *rig, keys []string) {
 	s := r.session(0)
 	for _, key := range keys {
 		if got, err := s.Get(t.Context(), []byte(key)); string(got) != key || err != nil {
-			t.Fatalf("of %d acknowledged keys %s is %q, %v", len(keys), key, got, err)
+			t.Fatalf("one of %d acknowledged keys is wrong: %s = %q, %v", len(keys), key, got, err)
 		}
 	}
 }
@@ -95,17 +95,17 @@ type registerInput struct {
 	value string
 }
 
-// registerOutput is what was answered. Of a write whose answer was lost it is
-// not known whether it took effect.
+// registerOutput is an operation's result. unknown marks a write whose response was lost,
+// and which may or may not have taken effect.
 type registerOutput struct {
 	value   string
 	status  string // "ok", "exists", "not-found"
 	unknown bool
 }
 
-// register is a key that is absent ("") or has a value. A write that is
-// unknown may take effect at any time after its call, or never: its return
-// lies at the end of time, and both outcomes are accepted.
+// register models a key that is absent ("") or has a value. A write with an unknown result
+// may take effect at any time after its call, or never. So its return time is infinite,
+// and the model accepts both outcomes.
 var register = porcupine.NondeterministicModel{
 	Partition: func(history []porcupine.Operation) [][]porcupine.Operation {
 		byKey := map[string][]porcupine.Operation{}
@@ -162,7 +162,7 @@ func (h *recorder) add(client int, call int64, in registerInput, out registerOut
 	h.history = append(h.history, porcupine.Operation{ClientId: client, Input: in, Call: call, Output: out, Return: end})
 }
 
-// known returns how many operations were answered.
+// known returns the number of operations with a known result.
 func (h *recorder) known() (n int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -174,7 +174,7 @@ func (h *recorder) known() (n int) {
 	return n
 }
 
-// client returns the number of a client that has no operation under way.
+// client returns a new client ID, which has no operation in flight.
 func (h *recorder) client() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -211,7 +211,7 @@ func TestHistoryUnderFailuresIsLinearizable(t *testing.T) {
 	}
 }
 
-// load executes random operations on few keys and records them.
+// load executes random operations on a few keys and records them.
 func (h *recorder) load(t *testing.T, s *session, random *rand.Rand, over *atomic.Bool) {
 	client := h.client()
 	for n := 0; !over.Load(); n++ {
@@ -228,7 +228,7 @@ func (h *recorder) load(t *testing.T, s *session, random *rand.Rand, over *atomi
 		case errors.Is(err, driver.ErrNotFound):
 			out.status = "not-found"
 		case err != nil && in.op == sample.OpGet:
-			continue // a read without an answer says nothing
+			continue // a failed read does not constrain the history
 		case err != nil:
 			out.unknown = true
 		default:
@@ -236,7 +236,7 @@ func (h *recorder) load(t *testing.T, s *session, random *rand.Rand, over *atomi
 		}
 		h.add(client, call, in, out)
 		if out.unknown {
-			client = h.client() // the old one is still waiting, for all we know
+			client = h.client() // in the history, the old client's operation is still in flight
 		}
 		time.Sleep(time.Millisecond)
 	}
@@ -261,8 +261,7 @@ func (h *recorder) do(ctx context.Context, s *session, in registerInput) (out re
 	return out, err
 }
 
-// disturb kills each node and starts it again, twice, so that leaders are among
-// them.
+// disturb kills and restarts each node twice, so that it also kills leaders.
 func disturb(t *testing.T, r *rig) {
 	t.Helper()
 	probe := r.session(0)

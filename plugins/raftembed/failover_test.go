@@ -12,10 +12,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-func TestASessionLeavesASilentNode(t *testing.T) {
+func TestSessionFailsOverFromUnresponsiveNode(t *testing.T) {
 	t.Parallel()
 	r := deploy(t, 1, "placement", processes, "sync", "false", "heartbeat", "50ms", "election", "50ms")
-	// The kernel accepts connections for a listener that nobody serves, as for a paused process.
+	// The kernel accepts connections for a listener that never calls Accept, as it does
+	// for a paused process.
 	silent, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -60,7 +61,7 @@ func TestFailureDetectionIsTheHeartbeatTimeout(t *testing.T) {
 func TestUnusableEndpointsAreRefused(t *testing.T) {
 	web := httptest.NewUnstartedServer(http.NotFoundHandler())
 	web.Config.ConnState = func(conn net.Conn, state http.ConnState) {
-		if state == http.StateNew { // it would wait for the end of a line
+		if state == http.StateNew { // otherwise the server would wait for a line break
 			_, _ = conn.Write([]byte("HTTP/1.1 400 Bad Request\r\n\r\n"))
 		}
 	}

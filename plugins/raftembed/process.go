@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 )
 
-// formatPeers and parsePeers write the members as name=raft/client,…
+// formatPeers and parsePeers convert the member list to and from name=raft/client,…
 func formatPeers(peers []raftstore.Peer) string {
 	var parts []string
 	for _, p := range peers {
@@ -35,8 +35,8 @@ func parsePeers(text string) ([]raftstore.Peer, error) {
 	return peers, nil
 }
 
-// Commands has node, which runs a node as a process: `benchctl-plugin-raftembed
-// node -h` lists its flags.
+// Commands returns the node subcommand, which runs one node as a process. See
+// `benchctl-plugin-raftembed node -h`.
 func (*raftembed) Commands() []driver.Command {
 	return []driver.Command{{Name: "node", Run: runNode}}
 }
@@ -44,14 +44,14 @@ func (*raftembed) Commands() []driver.Command {
 func runNode(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("node", flag.ContinueOnError)
 	name := flags.String("name", "", "name of this node, one of -peers")
-	dir := flags.String("dir", "", "folder for the log and snapshots")
+	dir := flags.String("dir", "", "directory for the log and snapshots")
 	members := flags.String("peers", "", "all nodes: name=raft-address/client-address,…")
-	role := flags.String("role", "", "address at which it says whether it leads; none: nowhere")
+	role := flags.String("role", "", "address that reports whether this node is the leader; empty: disabled")
 	sync := flags.Bool("sync", true, "fsync the log before a write is acknowledged")
-	heartbeat := flags.Duration("heartbeat", 500*time.Millisecond, "silence of the leader after which a node doubts it")
-	election := flags.Duration("election", 500*time.Millisecond, "time after which a candidate tries again")
-	threshold := flags.Int("snapshot-threshold", 100_000, "log entries after which a snapshot is taken")
-	withParent := flags.Bool("with-parent", false, "end when the process that started this one has ended")
+	heartbeat := flags.Duration("heartbeat", 500*time.Millisecond, "how long a follower waits for the leader before it starts an election")
+	election := flags.Duration("election", 500*time.Millisecond, "how long a candidate waits before it starts another election")
+	threshold := flags.Int("snapshot-threshold", 100_000, "number of log entries between snapshots")
+	withParent := flags.Bool("with-parent", false, "exit when the parent process exits")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func runNode(ctx context.Context, args []string) error {
 	}
 	i := slices.IndexFunc(peers, func(p raftstore.Peer) bool { return p.Name == *name })
 	if i < 0 || *dir == "" {
-		return fmt.Errorf("-name %q should be one of -peers, and -dir a folder", *name)
+		return fmt.Errorf("-name %q must be one of -peers, and -dir is required", *name)
 	}
 	if *withParent {
 		plugin.ExitWithParent()

@@ -1,9 +1,9 @@
-// Package raftembed is the driver of a key-value store made for benchctl on
-// hashicorp/raft: what a Go service gets that embeds Raft, with one, three,
-// five or seven nodes, each with a durable log of its own, speaking over
-// loopback TCP. By default all nodes live in the plugin's process; with
-// placement=processes each is a process of the plugin's own binary that is
-// reached over TCP, as etcd and ZooKeeper are.
+// Package raftembed is the driver for a key-value store that was written for benchctl on
+// hashicorp/raft. It stands for a typical Go service that embeds Raft. A cluster has one,
+// three, five or seven nodes, which each have a durable log and communicate over TCP. By
+// default all nodes run in the plugin's process. With placement=processes, each node is a
+// separate process of the plugin binary that clients reach over TCP, like etcd and
+// ZooKeeper.
 package raftembed
 
 import (
@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 )
 
-// version is the driver's.
+// version is the driver's version.
 const version = "0.1.0"
 
 // The values of the option placement.
@@ -28,7 +28,7 @@ const (
 	processes = "processes"
 )
 
-// Driver returns the driver.
+// Driver returns the raftembed driver.
 func Driver() driver.Driver { return &raftembed{} }
 
 type raftembed struct{ inside raftstore.Nodes }
@@ -40,12 +40,12 @@ func (*raftembed) Info() driver.Info {
 		StoreVersion: "hashicorp/raft 1.8.0",
 		Summary:      "a key-value store on hashicorp/raft, embedded or as processes",
 		Options: []driver.Option{
-			{Name: "placement", Type: driver.String, Default: embedded, Allowed: []string{embedded, processes}, Help: "where nodes live: in the plugin's process, or each in one of its own"},
+			{Name: "placement", Type: driver.String, Default: embedded, Allowed: []string{embedded, processes}, Help: "where nodes run: in the plugin's process, or each in a separate process"},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged"},
-			{Name: "heartbeat", Type: driver.Duration, Default: "500ms", Help: "silence of the leader after which a node doubts it"},
-			{Name: "election", Type: driver.Duration, Default: "500ms", Help: "time after which a candidate tries again"},
-			{Name: "snapshot-threshold", Type: driver.Int, Default: "100000", Help: "log entries after which a node takes a snapshot"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "silence of a client after which its ephemeral keys vanish"},
+			{Name: "heartbeat", Type: driver.Duration, Default: "500ms", Help: "how long a follower waits for the leader before it starts an election"},
+			{Name: "election", Type: driver.Duration, Default: "500ms", Help: "how long a candidate waits before it starts another election"},
+			{Name: "snapshot-threshold", Type: driver.Int, Default: "100000", Help: "number of log entries between snapshots"},
+			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "ephemeral keys expire this long after their client's last keep-alive"},
 		},
 		Session: (*session)(nil),
 	}
@@ -80,7 +80,7 @@ func (*raftembed) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 		switch syncs, err := client.Syncs(ctx); {
 		case err != nil:
 			g.Durability = driver.NotKnown
-			g.Notes = append(g.Notes, fmt.Sprintf("whether the nodes sync their logs is not known: %v", err))
+			g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the nodes fsync their logs: %v", err))
 		case !syncs:
 			g.Durability = driver.DurableMemory
 		}
@@ -88,7 +88,7 @@ func (*raftembed) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 	if separate(setup) {
 		g.Connections = 1
 	} else {
-		g.Notes = append(g.Notes, "nodes and load generator share one process; writes go to the leader by a call, without a network")
+		g.Notes = append(g.Notes, "nodes and load generator share one process; writes reach the leader by a function call, without a network")
 	}
 	return g, nil
 }
@@ -114,7 +114,7 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 		}
 		peers = append(peers, p)
 	}
-	// Where a node says whether it leads is its last port.
+	// A node reports its role on its last port.
 	role := func(place driver.Place) string { return place.Address(len(place.Ports) - 1) }
 	leads := func(place driver.Place) driver.Probe {
 		return driver.Probe{Address: role(place), Expect: raftstore.Leads}
@@ -152,7 +152,7 @@ func (d *raftembed) StartNode(_ context.Context, name string) error { return d.i
 func (d *raftembed) StopNode(_ context.Context, name string) error  { return d.inside.Stop(name) }
 func (d *raftembed) KillNode(_ context.Context, name string) error  { return d.inside.Kill(name) }
 
-// Open waits until there is a leader that has finished its barrier.
+// Open waits until a leader has applied all entries of earlier terms.
 func (d *raftembed) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	client := raftstore.Client{
 		Nodes: &d.inside, Timeout: setup.Timeout,
@@ -166,7 +166,7 @@ func (d *raftembed) Open(ctx context.Context, setup driver.Setup) (driver.Store,
 		return nil, fmt.Errorf("raftembed at %s: %w", strings.Join(setup.Endpoints, ", "), driver.Refused(err))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("no raftembed leader serves at %s: %w: are they running, and enough of them?", strings.Join(setup.Endpoints, ", "), err)
+		return nil, fmt.Errorf("no raftembed leader is ready at %s: %w: check that a majority of the nodes is running", strings.Join(setup.Endpoints, ", "), err)
 	}
 	return &store{client}, nil
 }

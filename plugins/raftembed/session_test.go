@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 )
 
-func TestErrorsOfTheStoreAreClassed(t *testing.T) {
+func TestClassifiesStoreErrors(t *testing.T) {
 	cases := map[string]struct {
 		err   error
 		class sample.Status
@@ -26,15 +26,15 @@ func TestErrorsOfTheStoreAreClassed(t *testing.T) {
 		"a wait's":    {context.DeadlineExceeded, sample.Timeout, "context deadline exceeded"},
 	}
 	for name, c := range cases {
-		err := classed(c.err)
+		err := classify(c.err)
 		if got := driver.Classify(err); got != c.class || err.Error() != c.text {
 			t.Errorf("%s: %v, %q; want %v, %q", name, got, err, c.class, c.text)
 		}
 	}
-	if err := classed(nil); err != nil {
-		t.Errorf("of none: %v", err)
+	if err := classify(nil); err != nil {
+		t.Errorf("classify(nil) = %v", err)
 	}
-	if !errors.Is(classed(context.Canceled), context.Canceled) {
-		t.Error("the end of a context is lost")
+	if !errors.Is(classify(context.Canceled), context.Canceled) {
+		t.Error("classify dropped context.Canceled")
 	}
 }

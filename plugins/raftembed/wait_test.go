@@ -9,8 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestAWaitGoesOnAtAnotherNode kills the node of the session that waits.
-func TestAWaitGoesOnAtAnotherNode(t *testing.T) {
+func TestAwaitSurvivesFailover(t *testing.T) {
 	for _, placement := range []string{embedded, processes} {
 		t.Run(placement, func(t *testing.T) {
 			t.Parallel()
@@ -22,19 +21,19 @@ func TestAWaitGoesOnAtAnotherNode(t *testing.T) {
 	}
 }
 
-// until fails the test if something does not come true.
+// until waits for a condition, and fails the test after a minute.
 func until(t *testing.T, what string, holds func() bool) {
 	t.Helper()
 	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
-			t.Fatalf("%s: not within a minute", what)
+			t.Fatalf("timed out waiting until %s", what)
 		}
 	}
 }
 
-// TestAnAbandonedSessionLeavesNothing but its keys; TestMain looks for what it
-// has left running.
-func TestAnAbandonedSessionLeavesNothing(t *testing.T) {
+// An abandoned session leaves only its keys behind, until they expire. TestMain checks for
+// leaked goroutines.
+func TestAbandonLeavesOnlyKeys(t *testing.T) {
 	each(t, func(t *testing.T, r *rig) {
 		dying, observer := r.session(0), r.session(1)
 		events, err := dying.Watch(t.Context(), []byte("/e/"))
@@ -48,15 +47,15 @@ func TestAnAbandonedSessionLeavesNothing(t *testing.T) {
 		if err := errors.Join(dying.Abandon(), dying.Abandon(), dying.Close()); err != nil {
 			t.Fatal(err)
 		}
-		for range events { // it is closed
+		for range events { // abandoning the session closes the channel
 		}
 		if _, err := observer.Get(t.Context(), []byte(key)); err != nil {
-			t.Errorf("the key of a session that was abandoned: %v", err)
+			t.Errorf("get the abandoned session's key: %v", err)
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		if err := observer.AwaitAbsent(ctx, []byte(key)); err != nil {
-			t.Errorf("the key of a session that was abandoned stays: %v", err)
+			t.Errorf("the abandoned session's key did not expire: %v", err)
 		}
 	})
 }

@@ -1,9 +1,9 @@
-// Package raftembedtest plants a bug in the raftembed nodes that tests deploy. No program
-// that is shipped links it.
+// Package raftembedtest plants a bug in the raftembed nodes that tests deploy. No released
+// binary links it.
 package raftembedtest
 
 import "github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 
-// AnswerWhenDeposed has the nodes of this process answer reads without asking a majority
-// whether they still lead, also when they do no longer and have not heard of it.
+// AnswerWhenDeposed makes the nodes of this process serve reads without confirming their
+// leadership with a majority, so that a deposed leader returns stale data.
 func AnswerWhenDeposed() { raftstore.AnswerWhenDeposed() }

@@ -5,19 +5,19 @@ import (
 	"time"
 )
 
-// Client is how sessions reach a cluster: the nodes of this process by calls,
-// or those of Endpoints over TCP.
+// Client opens sessions with a cluster. It calls the nodes in this process directly, or
+// connects to Endpoints over TCP.
 type Client struct {
 	Nodes          *Nodes
-	Endpoints      []string      // the nodes' addresses for clients; nil to call Nodes
-	Timeout        time.Duration // of one operation
-	SessionTimeout time.Duration // silence of a session after which its ephemeral keys vanish
-	Local          bool          // reads are those of the session's own node
+	Endpoints      []string      // the nodes' client addresses; nil to call Nodes directly
+	Timeout        time.Duration // timeout of one operation
+	SessionTimeout time.Duration // ephemeral keys expire this long after a session's last keep-alive
+	Local          bool          // serve reads from the session's own node instead of the leader
 }
 
-// Ready waits until there is a leader that has finished its barrier. If ctx ends
-// before, it returns the error of the last try. It returns immediately if a server speaks
-// another protocol.
+// Ready waits until a leader has applied all entries of earlier terms. If ctx is cancelled
+// first, it returns the error of the last attempt. It returns immediately if a server
+// speaks another protocol.
 func (c *Client) Ready(ctx context.Context) error {
 	to := c.requester(0)
 	defer to.close()
@@ -29,12 +29,12 @@ func (c *Client) Ready(ctx context.Context) error {
 	}
 }
 
-// Session opens a session, which says nothing to the cluster before its first
-// operation. Sessions go to the nodes in turn, by their index.
+// Session opens a session, which does not contact the cluster until its first operation.
+// index selects the session's node, round-robin.
 func (c *Client) Session(index int) *Session {
 	dial := func() requester { return c.requester(index) }
 	s := &Session{requester: dial(), dial: dial, timeout: c.SessionTimeout}
-	s.living, s.leave = context.WithCancel(context.Background())
+	s.lifetime, s.leave = context.WithCancel(context.Background())
 	if c.Local {
 		s.local = local
 	}
@@ -48,16 +48,15 @@ func (c *Client) requester(index int) requester {
 	return &direct{nodes: c.Nodes, index: index, timeout: c.Timeout, proposal: newProposal()}
 }
 
-// requester carries the commands of one session to the cluster. do is called
-// by one goroutine at a time; the result's slices are valid until its next
-// call.
+// requester sends one session's commands to the cluster. Only one goroutine may call do at
+// a time, and the result's slices are valid until the next call.
 type requester interface {
 	do(ctx context.Context, c *command) result
-	// watch hands over the changes of keys with a prefix that come after a
-	// revision, until ctx ends.
+	// watch calls take with the changes below prefix that follow a revision, until ctx is
+	// cancelled.
 	watch(ctx context.Context, prefix string, after int64, take func(changes []change, missed int) bool)
-	// await returns once the session's node, or one after it, has seen what a
-	// command awaits, or with the error of ctx.
+	// await blocks until a node has seen the key in the awaited state, or ctx is
+	// cancelled. It fails over to other nodes.
 	await(ctx context.Context, c *command) error
 	close()
 }

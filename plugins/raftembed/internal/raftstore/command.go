@@ -5,8 +5,8 @@ import (
 	"errors"
 )
 
-// kind is what a request asks for. Those up to lastWrite change the state and
-// go through the log; the numbers are stored there.
+// kind is the type of a command. Kinds up to lastWrite change the state and go through the
+// log, which stores their numbers.
 type kind byte
 
 const (
@@ -41,12 +41,12 @@ func (k kind) writes() bool { return k <= lastWrite }
 
 func (k kind) awaits() bool { return k == kindAwaitPresent || k == kindAwaitAbsent }
 
-// command is a request as it stands in the log and on the wire.
+// command is a request, as stored in the log and sent on the wire.
 type command struct {
 	kind    kind
 	key     []byte
-	value   []byte // set all: the keys and values, see appendPairs
-	version int64  // compare-and-set: the one that the key must have; watch and waits: after which to begin
+	value   []byte // for kindSetAll, the keys and values; see appendPairs
+	version int64  // for compare-and-set, the expected version; for watches and waits, the starting revision
 	session uint64 // owner of ephemeral keys
 }
 
@@ -62,8 +62,8 @@ func appendCommand(b []byte, c *command) []byte {
 	return binary.AppendUvarint(b, c.session)
 }
 
-// readCommand reads one command and returns what follows it. The command's
-// slices lie in b.
+// readCommand decodes one command and returns the remaining bytes. The command's slices
+// point into b.
 func readCommand(b []byte) (c command, rest []byte, err error) {
 	if len(b) == 0 || kind(b[0]) < kindCreate || kind(b[0]) > lastKind {
 		return c, nil, errCommand
@@ -88,7 +88,7 @@ func appendBytes(b, value []byte) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(value))), value...)
 }
 
-// appendPairs appends keys and values in turn.
+// appendPairs appends each key followed by its value.
 func appendPairs(b []byte, keys, values [][]byte) []byte {
 	for i, key := range keys {
 		b = appendBytes(appendBytes(b, key), values[i])
@@ -99,7 +99,7 @@ func appendPairs(b []byte, keys, values [][]byte) []byte {
 // pair is a key and its new value.
 type pair struct{ key, value []byte }
 
-// readPairs is the inverse of appendPairs. The pairs lie in b.
+// readPairs is the inverse of appendPairs. The pairs point into b.
 func readPairs(b []byte) (pairs []pair, err error) {
 	for len(b) > 0 {
 		var p pair

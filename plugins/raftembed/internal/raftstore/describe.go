@@ -6,38 +6,38 @@ import (
 	"time"
 )
 
-// Where a node has its log when it says so, as it describes itself.
+// The durability values in the response to kindDescribe.
 const (
-	keptFsync  = "fsync"
-	keptMemory = "memory"
+	durabilityFsync  = "fsync"
+	durabilityMemory = "memory"
 )
 
-// describe says how the node keeps its log, and how many members the cluster has.
+// describe returns the node's durability and the number of cluster members.
 func (n *node) describe() result {
-	kept := keptFsync
+	kept := durabilityFsync
 	if !n.Sync {
-		kept = keptMemory
+		kept = durabilityMemory
 	}
 	return result{version: int64(len(n.Peers)), value: []byte(kept)}
 }
 
-// Syncs asks every member of a cluster that others have started whether it syncs its
-// log before it says that it has an entry.
+// Syncs reports whether every member of an external cluster fsyncs its log before it
+// acknowledges an entry.
 func (c *Client) Syncs(ctx context.Context) (bool, error) {
 	for _, endpoint := range c.Endpoints {
 		to, err := dial(ctx, endpoint)
 		if err != nil {
 			return false, err
 		}
-		said, err := to.request(ctx, time.Now().Add(c.Timeout), &command{kind: kindDescribe}, 0)
+		described, err := to.request(ctx, time.Now().Add(c.Timeout), &command{kind: kindDescribe}, 0)
 		to.close()
 		switch {
 		case err != nil:
-			return false, fmt.Errorf("%s does not tell: %w", endpoint, err)
-		case string(said.value) != keptFsync:
+			return false, fmt.Errorf("probe %s: %w", endpoint, err)
+		case string(described.value) != durabilityFsync:
 			return false, nil
-		case said.version != int64(len(c.Endpoints)):
-			return false, fmt.Errorf("the cluster has %d members, and %d of them should be the endpoints, not %d", said.version, said.version, len(c.Endpoints))
+		case described.version != int64(len(c.Endpoints)):
+			return false, fmt.Errorf("the cluster has %d members, but the endpoint count is %d", described.version, len(c.Endpoints))
 		}
 	}
 	return true, nil

@@ -9,49 +9,49 @@ import (
 	"time"
 )
 
-// dialed is a connection to the client port of a node.
-type dialed struct {
+// clientConn is a connection to a node's client port.
+type clientConn struct {
 	address string
 	conn    net.Conn
 	r       *bufio.Reader
 	in, out []byte
-	under   context.Context // whose end interrupts the connection
+	bound   context.Context // cancelling this context closes the connection
 	release func() bool
 }
 
-// dial connects within the time of ctx, which may end afterwards.
-func dial(ctx context.Context, address string) (*dialed, error) {
+// dial connects to a node. ctx limits only the dial, not the connection's lifetime.
+func dial(ctx context.Context, address string) (*clientConn, error) {
 	var dialer net.Dialer
 	conn, err := dialer.DialContext(ctx, "tcp", address)
 	if err != nil {
 		return nil, err
 	}
-	return &dialed{address: address, conn: conn, r: bufio.NewReaderSize(conn, 16<<10)}, nil
+	return &clientConn{address: address, conn: conn, r: bufio.NewReaderSize(conn, 16<<10)}, nil
 }
 
-func (d *dialed) close() {
+func (d *clientConn) close() {
 	if d.release != nil {
 		d.release()
 	}
 	d.conn.Close()
 }
 
-// bind has the end of ctx break the connection. It returns false if the context
-// before has ended and broken it.
-func (d *dialed) bind(ctx context.Context) bool {
-	if d.under == ctx {
+// bind makes the cancellation of ctx close the connection. It returns false if the
+// previously bound context has already closed it.
+func (d *clientConn) bind(ctx context.Context) bool {
+	if d.bound == ctx {
 		return true
 	}
 	if d.release != nil && !d.release() {
 		return false
 	}
-	d.under, d.release = ctx, context.AfterFunc(ctx, func() { d.conn.Close() })
+	d.bound, d.release = ctx, context.AfterFunc(ctx, func() { d.conn.Close() })
 	return true
 }
 
-// request sends a command and waits for its result. ctx should outlive the
-// request, as its end breaks the connection; the deadline is the request's.
-func (d *dialed) request(ctx context.Context, deadline time.Time, c *command, flags byte) (result, error) {
+// request sends a command and waits for its result until deadline. ctx should outlive the
+// request, because cancelling it closes the connection.
+func (d *clientConn) request(ctx context.Context, deadline time.Time, c *command, flags byte) (result, error) {
 	if err := d.send(ctx, deadline, c, flags); err != nil {
 		return result{}, d.reason(ctx, err)
 	}
@@ -62,7 +62,7 @@ func (d *dialed) request(ctx context.Context, deadline time.Time, c *command, fl
 	return readResult(d.in)
 }
 
-func (d *dialed) send(ctx context.Context, deadline time.Time, c *command, flags byte) error {
+func (d *clientConn) send(ctx context.Context, deadline time.Time, c *command, flags byte) error {
 	d.bind(ctx)
 	if err := d.conn.SetDeadline(deadline); err != nil {
 		return err
@@ -72,8 +72,8 @@ func (d *dialed) send(ctx context.Context, deadline time.Time, c *command, flags
 	return err
 }
 
-// reason tells a timeout and a cancellation from a lost connection.
-func (d *dialed) reason(ctx context.Context, err error) error {
+// reason distinguishes a timeout or cancellation from a lost connection.
+func (d *clientConn) reason(ctx context.Context, err error) error {
 	var timeout net.Error
 	switch {
 	case ctx.Err() != nil:

@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// direct carries commands by a call to the leader in the same process, which
-// is what a program gets that embeds Raft and runs on the leader. Local reads
-// and watches are served by the node at the session's index.
+// direct sends commands by calling the leader in the same process, like a program that
+// embeds Raft and runs on the leader. The node at the session's index serves local reads
+// and watches.
 type direct struct {
 	nodes    *Nodes
 	index    int
-	timeout  time.Duration // of one operation
-	leading  *node         // as far as is known
+	timeout  time.Duration // timeout of one operation
+	leading  *node         // last known leader
 	proposal *proposal
 }
 

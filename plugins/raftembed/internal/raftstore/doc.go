@@ -1,20 +1,17 @@
-// Package raftstore is a replicated key-value store on hashicorp/raft: what a
-// Go service gets that embeds Raft. Its nodes live in the caller's process
-// (Nodes) or each in one of its own (Serve); a Client opens sessions with
-// either.
+// Package raftstore is a replicated key-value store on hashicorp/raft. It stands for a
+// typical Go service that embeds Raft. Its nodes run in the caller's process (Nodes) or
+// each in a separate process (Serve). A Client opens sessions with either kind.
 //
-// A write that is acknowledged is in the log of a majority, fsynced if
-// Config.Sync, and applied by the leader. Reads are linearizable, or with
-// Client.Local those of the session's own node, in order and perhaps late.
-// Whether a key is present, its version, its number and the end of a session
-// are decided by the state machine from the log alone, without clock or
-// randomness. Watches and waits outlive the loss of a node.
+// An acknowledged write is in the log of a majority, fsynced if Config.Sync is set, and
+// applied by the leader. Reads are linearizable. With Client.Local they are served by the
+// session's own node instead, and are monotonic but may be stale. The state machine
+// derives key existence, versions, sequence numbers and session expiry from the log alone,
+// without a clock or randomness. Watches and waits survive the loss of a node.
 //
-// An operation whose answer is lost is not tried again: it fails, and whether
-// it took effect is not known. Members are fixed at the first start. There are
-// no passwords and no TLS. The package knows nothing of benchctl: plugins/raftembed
-// makes a driver of it.
+// An operation whose response is lost is not retried: it fails, and may or may not have
+// taken effect. Membership is fixed at the first start. There is no authentication and no
+// TLS. The package does not depend on benchctl; plugins/raftembed wraps it in a driver.
 //
-// docs/format/raft-protocol.md has the frames between clients and nodes and the
-// entries of the log, docs/format/raft-log.md the files of the log.
+// docs/format/raft-protocol.md describes the wire protocol and the log entries, and
+// docs/format/raft-log.md describes the log files.
 package raftstore

@@ -30,7 +30,7 @@ func page(t *testing.T) string {
 	return string(data)
 }
 
-// section returns what stands under a heading of the page.
+// section returns the text under a heading of the page.
 func section(t *testing.T, heading string) string {
 	t.Helper()
 	_, text, found := strings.Cut(page(t), "\n## "+heading+"\n")
@@ -41,7 +41,7 @@ func section(t *testing.T, heading string) string {
 	return text
 }
 
-// blocks returns the lines of the page's examples of a kind.
+// blocks returns the lines of the page's code blocks of the given kind.
 func blocks(t *testing.T, kind string) (lines []string) {
 	t.Helper()
 	for _, block := range regexp.MustCompile("(?s)```"+kind+"\n(.*?)```").FindAllStringSubmatch(page(t), -1) {
@@ -53,7 +53,7 @@ func blocks(t *testing.T, kind string) (lines []string) {
 	return lines
 }
 
-// bytesOf reads the bytes at the beginning of a line; remarks follow two spaces.
+// bytesOf decodes the hexadecimal bytes at the start of a line. Two spaces begin a remark.
 func bytesOf(t *testing.T, line string) []byte {
 	t.Helper()
 	digits, _, _ := strings.Cut(line, "  ")
@@ -64,9 +64,9 @@ func bytesOf(t *testing.T, line string) []byte {
 	return b
 }
 
-// TestTheExchangesOfThePage plays them with a cluster in which nothing has
-// happened yet, and then looks at its state.
-func TestTheExchangesOfThePage(t *testing.T) {
+// The test replays the documented requests against a new cluster, and compares the
+// responses and the final state with the page.
+func TestDocumentedExchanges(t *testing.T) {
 	t.Parallel()
 	r := deploy(t, 1, served)
 	conn, err := net.Dial("tcp", r.client.Endpoints[0])
@@ -100,7 +100,8 @@ func TestTheExchangesOfThePage(t *testing.T) {
 	}
 }
 
-// send sends a request, if there is one, which must be as we would write it.
+// send checks that a documented request matches the client's encoding, and sends it. It
+// does nothing if request is empty.
 func send(t *testing.T, conn net.Conn, request []byte) {
 	t.Helper()
 	if len(request) == 0 {
@@ -122,7 +123,7 @@ func send(t *testing.T, conn net.Conn, request []byte) {
 	}
 }
 
-// rows returns the first two cells of a table whose first is a number.
+// rows returns the first two cells of each table row that begins with a number.
 func rows(text string) (names []string) {
 	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| (\S+) \|`).FindAllStringSubmatch(text, -1) {
 		names = append(names, row[1]+" "+row[2])
@@ -130,7 +131,7 @@ func rows(text string) (names []string) {
 	return names
 }
 
-func TestThePageHasEveryKindAndClass(t *testing.T) {
+func TestDocsListEveryKindAndClass(t *testing.T) {
 	kinds := []struct {
 		kind kind
 		name string
@@ -163,7 +164,7 @@ func TestThePageHasEveryKindAndClass(t *testing.T) {
 	}
 }
 
-func TestThePageHasEveryLimit(t *testing.T) {
+func TestDocsListEveryLimit(t *testing.T) {
 	limits := section(t, "Limits and times")
 	for what, limit := range map[string]any{
 		"content of a frame":               maxFrame,
@@ -174,7 +175,7 @@ func TestThePageHasEveryLimit(t *testing.T) {
 		"bytes of keys and values in them": historyBytes,
 		"pause between two tries":          retryEvery,
 		"two looks for silent sessions":    expiryEvery,
-		"a silent session to be closed":    ownWithin,
+		"a silent session to be closed":    internalTimeout,
 		"for the answer of another node":   peerTimeout,
 		"two looks whether a snapshot":     snapshotEvery,
 		"snapshots that are kept":          snapshotsKept,
@@ -190,9 +191,9 @@ func TestThePageHasEveryLimit(t *testing.T) {
 	}
 }
 
-// TestThePageHasTheMessagesBetweenNodes checks the names of their members against
-// the library's types, and their numbers against what it sends.
-func TestThePageHasTheMessagesBetweenNodes(t *testing.T) {
+// The test checks the documented field names against the library's types, and the message
+// type numbers against the bytes that the library sends.
+func TestDocsListPeerMessages(t *testing.T) {
 	header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("node-1"), Addr: []byte("127.0.0.1:24001")}
 	vote := &raft.RequestVoteRequest{RPCHeader: header, Term: 7, LastLogIndex: 300, LastLogTerm: 6}
 	messages := []struct {
@@ -225,7 +226,7 @@ func TestThePageHasTheMessagesBetweenNodes(t *testing.T) {
 		sent := sentBy(t, m.send)
 		row := fmt.Sprintf("| %s | %s |%s|%s|", strconv.Itoa(int(sent[0])), m.name, members(m.request), members(m.answer))
 		if !strings.Contains(between, row) {
-			t.Errorf("the page lacks: %s", row)
+			t.Errorf("the page is missing the row: %s", row)
 		}
 		if m.name == "RequestVote" && !bytes.Equal(sent, example) {
 			t.Errorf("the library sends % x, the page has % x", sent, example)
@@ -233,7 +234,7 @@ func TestThePageHasTheMessagesBetweenNodes(t *testing.T) {
 	}
 }
 
-// members returns the cell that names a message's members.
+// members returns the table cell that lists a message's fields.
 func members(message any) string {
 	var names []string
 	for _, field := range reflect.VisibleFields(reflect.TypeOf(message)) {
@@ -247,7 +248,7 @@ func members(message any) string {
 	return " " + strings.Join(names, ", ") + " "
 }
 
-// sentBy returns the first of what a node sends for a message, up to its last member.
+// sentBy returns the bytes that a node sends for a message.
 func sentBy(t *testing.T, send func(*raft.NetworkTransport, raft.ServerAddress) error) []byte {
 	t.Helper()
 	to, err := net.Listen("tcp", "127.0.0.1:0")
@@ -268,13 +269,13 @@ func sentBy(t *testing.T, send func(*raft.NetworkTransport, raft.ServerAddress) 
 		t.Fatal(err)
 	}
 	sent := make([]byte, 1<<10)
-	n, err := conn.Read(sent) // a small message comes whole
+	n, err := conn.Read(sent) // a small message arrives in one read
 	if err != nil {
 		t.Fatal(err)
 	}
 	conn.Close()
 	if err := <-ended; err == nil {
-		t.Error("a message that was not answered has not failed")
+		t.Error("an unanswered message did not fail")
 	}
 	return slices.Clone(sent[:n])
 }

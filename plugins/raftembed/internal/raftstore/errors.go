@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// Class is how a command ended. The numbers are part of the protocol.
+// Class is the outcome of a command. The numbers are part of the protocol.
 type Class byte
 
 // Success, and the classes of failures.
@@ -14,13 +14,14 @@ const (
 	OK          Class = iota
 	Exists            // the key is present and must not be
 	NotFound          // the key is absent and must be present
-	Timeout           // no answer in time; whether it took effect is not known
-	Unavailable       // no node could do it, or the connection was lost
-	Conflict          // the key has another version
-	Malformed         // the command is none
+	Timeout           // timed out; the command may or may not have taken effect
+	Unavailable       // no node could execute the command, or the connection was lost
+	Conflict          // the key's version does not match
+	Malformed         // the command is invalid
 )
 
-// classMoved is the answer of a node that was taken for the leader and is not.
+// classMoved is the response to a forwarded command that reached a node which is not the
+// leader.
 const classMoved Class = 99
 
 func (c Class) String() string {
@@ -45,10 +46,10 @@ func (c Class) String() string {
 	return fmt.Sprintf("class %d", byte(c))
 }
 
-// Error is a command that failed.
+// Error describes a failed command.
 type Error struct {
 	Class  Class
-	Detail string // why, unless the class says it all
+	Detail string // the cause; empty if the class is explanation enough
 }
 
 func (e *Error) Error() string {
@@ -58,17 +59,17 @@ func (e *Error) Error() string {
 	return e.Detail
 }
 
-// The failures that a running cluster answers with, without allocating.
+// These errors are common in normal operation, so they are preallocated.
 var (
 	errExists   = &Error{Class: Exists}
 	errNotFound = &Error{Class: NotFound}
 	errConflict = &Error{Class: Conflict}
 )
 
-// errNotLeader says that the command was certainly not executed here.
+// errNotLeader means that this node definitely did not execute the command.
 var errNotLeader = errors.New("not the leader")
 
-// classify makes a result of the error that ended a command.
+// classify converts a command's error to a result.
 func classify(err error) result {
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
@@ -81,7 +82,7 @@ func classify(err error) result {
 	return result{class: Unavailable, detail: err.Error()}
 }
 
-// failure is the error of a result, nil if it has none.
+// failure returns the result's error, or nil on success.
 func (r *result) failure() error {
 	switch {
 	case r.class == OK:

@@ -9,13 +9,12 @@ import (
 
 const expiryEvery = 100 * time.Millisecond
 
-// expire closes the sessions that have given no sign of life for their
-// timeout. Only the leader does so; a new one gives every session a full
-// timeout first.
+// expire closes sessions that have sent no keep-alive within their timeout. Only the
+// leader does this, and a new leader first gives every session a full timeout.
 func (n *node) expire() {
 	tick := time.NewTicker(expiryEvery)
 	defer tick.Stop()
-	var led uint64 // the term in which we were leader at the last look
+	var led uint64 // term in which this node was leader at the previous tick
 	for {
 		select {
 		case <-n.stopping:
@@ -34,8 +33,8 @@ func (n *node) expire() {
 		}
 		for _, id := range n.silent() {
 			p := &proposal{done: make(chan struct{}, 1)}
-			ctx, cancel := context.WithTimeout(context.Background(), ownWithin)
-			// When it fails the session is still there at the next look.
+			ctx, cancel := context.WithTimeout(context.Background(), internalTimeout)
+			// If this fails, the next tick tries again.
 			_, _ = n.execute(ctx, &command{kind: kindCloseSession, session: id}, p)
 			cancel()
 		}

@@ -6,12 +6,11 @@ import (
 	"time"
 )
 
-// connection executes the requests of one client, and forwards to the leader
-// what only the leader can do.
+// connection executes one client's requests, and forwards those that need the leader.
 type connection struct {
 	node     *node
 	proposal *proposal
-	leader   *dialed // to the client port of the leader
+	leader   *clientConn // connection to the leader's client port
 }
 
 func (c *connection) execute(ctx context.Context, command *command, forwarded bool, timeout time.Duration) result {
@@ -24,7 +23,7 @@ func (c *connection) execute(ctx context.Context, command *command, forwarded bo
 		}
 		return result{}
 	}
-	if !command.kind.writes() && (command.version >= local || c.node.answersUnasked()) {
+	if !command.kind.writes() && (command.version >= local || c.node.skipsReadIndex()) {
 		return c.node.readLocal(ctx, timeout, command)
 	}
 	deadline := time.Now().Add(timeout)
@@ -54,8 +53,8 @@ func (c *connection) execute(ctx context.Context, command *command, forwarded bo
 	}
 }
 
-// forward asks the leader; done is false if the command was certainly not
-// executed and may be tried again.
+// forward sends a command to the leader. done is false if the command was definitely not
+// executed and may be retried.
 func (c *connection) forward(ctx context.Context, deadline time.Time, command *command) (r result, done bool) {
 	leader, ok := c.node.leader()
 	if !ok || leader.Name == c.node.Name {

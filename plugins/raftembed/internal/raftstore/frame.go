@@ -9,18 +9,17 @@ import (
 	"time"
 )
 
-// A frame is its length in four bytes, little-endian, and that many bytes. A
-// request is a frame with one byte of flags, eight bytes of timeout
-// (nanoseconds, little-endian) and a command; its answer is a frame with a
-// result. docs/format/raft-protocol.md says which frames follow which.
+// A frame is a four-byte little-endian length followed by that many bytes. A request frame
+// holds one byte of flags, an eight-byte little-endian timeout in nanoseconds, and a
+// command. A response frame holds a result. See docs/format/raft-protocol.md.
 const (
 	maxFrame      = 64 << 20
 	frameHead     = 4 // length
 	requestHead   = 9 // flags and timeout
-	flagForwarded = 1 // by a node that takes the receiver for the leader
+	flagForwarded = 1 // set by a node that forwards a request to the presumed leader
 )
 
-// errFrame is what a peer causes that speaks another protocol.
+// errFrame usually means that the peer speaks another protocol.
 var errFrame = errors.New("invalid frame")
 
 // readFrame reads a frame into b, which grows as needed.
@@ -56,7 +55,7 @@ func appendRequest(b []byte, c *command, flags byte, timeout time.Duration) []by
 	return endFrame(appendCommand(b, c))
 }
 
-// readRequest reads what a frame has of a request. The command lies in b.
+// readRequest decodes the content of a request frame. The command's slices point into b.
 func readRequest(b []byte) (c command, flags byte, timeout time.Duration, err error) {
 	if len(b) < requestHead {
 		return c, 0, 0, errCommand
@@ -65,5 +64,5 @@ func readRequest(b []byte) (c command, flags byte, timeout time.Duration, err er
 	return c, b[0], time.Duration(binary.LittleEndian.Uint64(b[1:])), err
 }
 
-// appendAnswer builds the frame of a result in b.
-func appendAnswer(b []byte, r *result) []byte { return endFrame(appendResult(beginFrame(b), r)) }
+// appendResponse builds the frame of a result in b.
+func appendResponse(b []byte, r *result) []byte { return endFrame(appendResult(beginFrame(b), r)) }

@@ -5,17 +5,17 @@ import (
 	"strings"
 )
 
-// A node keeps the last changes for watches that begin again after a lost
-// connection: so many, and of so many bytes in keys and values.
+// A node keeps its latest changes for watches that resume after a lost connection. These
+// constants limit the number of changes and the total bytes of their keys and values.
 const (
 	historyLength = 1 << 14
 	historyBytes  = 32 << 20
 )
 
-// ChangeKind is what a change does to a key.
+// ChangeKind is the type of a change to a key.
 type ChangeKind string
 
-// The kinds of changes, as they stand in the protocol.
+// The kinds of change. The values are part of the protocol.
 const (
 	Created ChangeKind = "created"
 	Changed ChangeKind = "changed"
@@ -32,8 +32,8 @@ type change struct {
 
 func (c *change) size() int { return len(c.key) + len(c.value) }
 
-// record counts a change, tells those who wait for it, and keeps it, for which
-// older ones may have to go.
+// record assigns a change the next revision, adds it to the history, evicting older
+// changes if necessary, and completes the waits for it.
 func (m *machine) record(c change) {
 	m.revision++
 	c.revision = m.revision
@@ -53,10 +53,10 @@ func (m *machine) record(c change) {
 	}
 }
 
-// changesAfter waits for changes of keys with a prefix that came after a
-// revision, and returns them with the revision up to which it has looked and
-// the number, at most, that were no longer in the history. It returns none when stopped
-// reports true; whoever makes it so calls wake.
+// changesAfter waits for changes below prefix that follow a revision. It also returns the
+// last revision examined, and an upper bound on the changes that were missed because the
+// history no longer has them. It returns early if stopped reports true; the code that
+// makes stopped true must call wake.
 func (m *machine) changesAfter(revision int64, prefix string, stopped func() bool) (found []change, upTo int64, missed int) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
@@ -78,15 +78,15 @@ func (m *machine) changesAfter(revision int64, prefix string, stopped func() boo
 	}
 }
 
-// wake makes every waiting watch look whether it is stopped.
+// wake makes every blocked watch check whether it has been stopped.
 func (m *machine) wake() {
-	m.mu.Lock() // a watch is either before its look or waits
+	m.mu.Lock() // prevents a lost wakeup between a watch's check and its Wait
 	defer m.mu.Unlock()
 	m.changed.Broadcast()
 }
 
-// watch hands over changes until ctx or the node ends or take returns false,
-// and returns the revision up to which it has handed them over.
+// watch passes changes to take until ctx is cancelled, the node stops or take returns
+// false. It returns the last revision delivered.
 func (n *node) watch(ctx context.Context, prefix string, after int64, take func([]change, int) bool) int64 {
 	defer context.AfterFunc(ctx, n.machine.wake)()
 	over := func() bool { return ctx.Err() != nil || n.stopped.Load() }

@@ -11,19 +11,19 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// entry is a key with its value. It is never changed, only replaced, so that
-// readers and snapshots may hold it.
+// entry is a key with its value. Entries are immutable, so readers and snapshots may keep
+// references to them.
 type entry struct {
 	key     string
 	value   []byte
 	version int64  // revision of its last change
-	owner   uint64 // session of an ephemeral key, 0 for others
+	owner   uint64 // session that owns an ephemeral key; 0 for other keys
 }
 
 func before(a, b *entry) bool { return a.key < b.key }
 
-// machine is the replicated state. What it becomes depends on nothing but the
-// commands in their order: no clock, no randomness, no order of a map.
+// machine is the replicated state machine. It must be deterministic: its state depends
+// only on the sequence of commands, never on a clock, randomness or map order.
 type machine struct {
 	mu       sync.RWMutex
 	revision int64 // number of changes so far
@@ -31,18 +31,18 @@ type machine struct {
 	ordered  *btree.BTreeG[*entry]
 	sessions map[uint64]*sessionState
 
-	history []change // ring: revision r stands at r % historyLength
+	history []change // ring buffer; revision r is at index r % historyLength
 	floor   int64    // the history begins after this revision
-	held    int      // bytes of the history
+	held    int      // total size of the history in bytes
 	changed *sync.Cond
 
 	waits map[string][]*wait // by key
 }
 
-// sessionState is what is replicated of a session: when it expires is the
-// leader's to decide and to put into the log.
+// sessionState is the replicated part of a session. The leader decides when a session
+// expires, and writes that decision to the log.
 type sessionState struct {
-	timeout int64 // ns without a sign of life
+	timeout int64 // in nanoseconds
 	keys    map[string]struct{}
 }
 
@@ -111,15 +111,15 @@ func (m *machine) apply(c *command) result {
 		}
 		return m.createEphemeral(c, string(c.key))
 	case kindCreateSequential:
-		e := m.store(m.numbered(c.key), c.value, 0, Created)
+		e := m.store(m.sequentialKey(c.key), c.value, 0, Created)
 		return result{version: e.version, keys: []string{e.key}}
 	case kindCreateEphemeralSequential:
-		key := m.numbered(c.key)
+		key := m.sequentialKey(c.key)
 		r := m.createEphemeral(c, key)
 		r.keys = []string{key}
 		return r
 	case kindOpenSession:
-		m.record(change{}) // a session's number is a revision no change has
+		m.record(change{}) // use up a revision as the session's ID
 		m.sessions[uint64(m.revision)] = &sessionState{timeout: c.version, keys: map[string]struct{}{}}
 		return result{version: m.revision}
 	case kindCloseSession:
@@ -129,7 +129,7 @@ func (m *machine) apply(c *command) result {
 	return result{class: Malformed, detail: errCommand.Error()}
 }
 
-// write decides create, set, put and compare-and-set.
+// write applies create, set, put and compare-and-set.
 func (m *machine) write(c *command, present *entry) result {
 	switch {
 	case c.kind == kindCreate && present != nil:
@@ -145,7 +145,7 @@ func (m *machine) write(c *command, present *entry) result {
 	return result{version: m.store(present.key, c.value, present.owner, Changed).version}
 }
 
-// setAll decides a transaction.
+// setAll applies a transaction.
 func (m *machine) setAll(c *command) result {
 	pairs, err := readPairs(c.value)
 	if err != nil {
@@ -163,10 +163,12 @@ func (m *machine) setAll(c *command) result {
 	return result{version: m.revision}
 }
 
-// numbered returns prefix with the number of the change that will create it.
-func (m *machine) numbered(prefix []byte) string { return fmt.Sprintf("%s%010d", prefix, m.revision+1) }
+// sequentialKey returns prefix followed by the revision that will create the key.
+func (m *machine) sequentialKey(prefix []byte) string {
+	return fmt.Sprintf("%s%010d", prefix, m.revision+1)
+}
 
-// createEphemeral creates a key that is absent, for the command's session.
+// createEphemeral creates an absent key, owned by the command's session.
 func (m *machine) createEphemeral(c *command, key string) result {
 	session := m.sessions[c.session]
 	if session == nil {
@@ -211,7 +213,7 @@ func (m *machine) closeSession(id uint64) {
 	delete(m.sessions, id)
 }
 
-// read answers get and list from this node's state.
+// read serves get and list from this node's state.
 func (m *machine) read(c *command) result {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
@@ -234,10 +236,10 @@ func (m *machine) read(c *command) result {
 		})
 		return r
 	}
-	return result{version: m.revision} // sync: having come here is all
+	return result{version: m.revision} // a sync needs only the revision
 }
 
-// latest returns the number of changes so far.
+// latest returns the current revision.
 func (m *machine) latest() int64 {
 	m.mu.RLock()
 	defer m.mu.RUnlock()

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// script is random log entries, the same for the same seed.
+// script returns random log entries, determined by the seed.
 func script(seed uint64) []*raft.Log {
 	random := rand.New(rand.NewPCG(seed, 0))
 	var logs []*raft.Log
@@ -79,7 +79,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	if !bytes.Equal(image, snapshotOf(t, restored)) {
 		t.Fatal("the restored state differs")
 	}
-	whole.ApplyBatch(logs[200:]) // goes on alike, sessions and their keys included
+	whole.ApplyBatch(logs[200:]) // both machines must stay equal, including sessions and their keys
 	restored.ApplyBatch(logs[200:])
 	if !bytes.Equal(snapshotOf(t, whole), snapshotOf(t, restored)) {
 		t.Error("the states differ after further entries")
@@ -91,7 +91,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	}
 }
 
-func TestAWatchCountsWhatTheHistoryNoLongerHas(t *testing.T) {
+func TestWatchCountsEvictedChanges(t *testing.T) {
 	m := newMachine()
 	for range historyLength + 50 {
 		m.apply(&command{kind: kindPut, key: []byte("/k")})
@@ -107,7 +107,7 @@ func FuzzReadCommand(f *testing.F) {
 		f.Add(log.Data)
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		newMachine().applyAll(data) // must not panic, whatever it is
+		newMachine().applyAll(data) // must not panic on any input
 		c, _, err := readCommand(data)
 		if err != nil {
 			return
@@ -129,7 +129,7 @@ func FuzzReadResult(f *testing.F) {
 		if err != nil {
 			return
 		}
-		changesOf(r) // must not panic, whatever it is
+		changesOf(r) // must not panic on any input
 		again, err := readResult(appendResult(nil, &r))
 		if err != nil {
 			t.Fatal(err)
@@ -145,12 +145,12 @@ func TestTheHistoryIsBoundedInBytes(t *testing.T) {
 	t.Parallel()
 	m := newMachine()
 	big := bytes.Repeat([]byte("x"), 1<<20)
-	const kept = historyBytes/(1<<20) - 1 // as the keys take some, too
+	const kept = historyBytes/(1<<20) - 1 // one less, because the keys count too
 	for range 3 * kept {
 		m.apply(&command{kind: kindPut, key: []byte("/k"), value: big})
 		m.apply(&command{kind: kindOpenSession})
 	}
-	const revisions, gone = 6 * kept, 4*kept - 1 // up to the last change that had to go
+	const revisions, gone = 6 * kept, 4*kept - 1 // gone is the revision of the last evicted change
 	changes, upTo, missed := m.changesAfter(0, "/", func() bool { return false })
 	if len(changes) != kept || missed != gone || upTo != revisions {
 		t.Errorf("%d changes up to %d, %d missed; want %d up to %d, %d missed", len(changes), upTo, missed, kept, revisions, gone)
@@ -168,6 +168,6 @@ func TestTheHistoryIsBoundedInBytes(t *testing.T) {
 		m.apply(&command{kind: kindCreate, key: []byte("/k")})
 	}
 	if want := historyLength * len("/k"); m.held != want {
-		t.Errorf("the history says it holds %d bytes, and it holds %d", m.held, want)
+		t.Errorf("history size = %d bytes, want %d", m.held, want)
 	}
 }

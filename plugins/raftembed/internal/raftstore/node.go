@@ -17,40 +17,40 @@ import (
 )
 
 const (
-	ownWithin     = 5 * time.Second // for what the leader does of its own accord
-	snapshotEvery = 5 * time.Second // a look whether one is due
-	snapshotsKept = 2
-	retryEvery    = 5 * time.Millisecond // while there is no leader
+	internalTimeout = 5 * time.Second // timeout of the leader's own barriers and session expiries
+	snapshotEvery   = 5 * time.Second // interval for checking whether a snapshot is due
+	snapshotsKept   = 2
+	retryEvery      = 5 * time.Millisecond // retry interval while there is no leader
 )
 
 // Peer is one member of a cluster.
 type Peer struct {
 	Name   string
 	Raft   string // address for the other nodes
-	Client string // address for clients; empty for a node that is not served
+	Client string // address for clients; empty if the node has no client port
 }
 
-// Config is all that a node needs to start, or to start again.
+// Config holds the settings for starting or restarting a node.
 type Config struct {
 	Peer                     // the node itself
-	Peers             []Peer // all members, itself included; they count at the first start
-	Dir               string // for its log and snapshots
-	Role              string // address at which it says whether it leads; empty: nowhere
+	Peers             []Peer // all members including this one; they form the cluster at the first start
+	Dir               string // directory for the log and snapshots
+	Role              string // address that reports whether the node is the leader; empty to disable
 	Sync              bool   // fsync the log before a write is acknowledged
 	Heartbeat         time.Duration
 	Election          time.Duration
-	SnapshotThreshold int  // log entries after which a snapshot is taken
-	OwnLog            bool // what Raft says goes to node.log in Dir; otherwise to standard error
+	SnapshotThreshold int  // number of log entries between snapshots
+	OwnLog            bool // write Raft's log messages to node.log in Dir instead of standard error
 }
 
-// node is one member of the cluster that runs.
+// node is a running cluster member.
 type node struct {
 	Config
 	machine   *machine
 	raft      *raft.Raft
 	logs      *segmentlog.Log
 	transport *transport
-	role      net.Listener // nil: nobody is told
+	role      net.Listener // nil if Config.Role is empty
 	log       hclog.Logger
 	logFile   *os.File
 
@@ -59,16 +59,16 @@ type node struct {
 	readers   *readIndex
 
 	mu   sync.Mutex
-	seen map[uint64]time.Time // last sign of life of each session, kept by the leader
+	seen map[uint64]time.Time // time of each session's last keep-alive; maintained by the leader
 
-	led atomic.Bool // known only with deposedAnswers
+	led atomic.Bool // the node has been leader; tracked only with deposedAnswers
 
 	stopping  chan struct{}
 	stopped   atomic.Bool
 	goroutine sync.WaitGroup
 }
 
-// startNode starts a node from what is in its folder.
+// startNode starts a node from the state in its directory.
 func startNode(config Config) (*node, error) {
 	n := &node{
 		Config:    config,
@@ -83,9 +83,9 @@ func startNode(config Config) (*node, error) {
 	}
 	n.readers = newReadIndex(n.raft, n.stopping)
 	if n.role != nil {
-		n.goroutine.Go(func() { n.tellRole(n.role) })
+		n.goroutine.Go(func() { n.serveRole(n.role) })
 	}
-	for _, run := range []func(){n.propose, n.answer, n.expire, n.readers.run} {
+	for _, run := range []func(){n.propose, n.respond, n.expire, n.readers.run} {
 		n.goroutine.Go(run)
 	}
 	return n, nil
@@ -148,7 +148,7 @@ func (n *node) open() error {
 	return err
 }
 
-// stop ends the node in order.
+// stop shuts the node down gracefully.
 func (n *node) stop() error {
 	if n.stopped.Swap(true) {
 		return nil
@@ -156,8 +156,8 @@ func (n *node) stop() error {
 	return n.end()
 }
 
-// kill ends the node as the death of its process would: connections break
-// first, and what is under way stays as it is in the files.
+// kill simulates a crash: it breaks the connections first, and leaves operations in flight
+// unfinished in the files.
 func (n *node) kill() error {
 	if n.stopped.Swap(true) {
 		return nil
@@ -165,9 +165,9 @@ func (n *node) kill() error {
 	return errors.Join(n.transport.Close(), n.end())
 }
 
-// end stops our own goroutines before raft: a request that raft has taken when
-// it is shut down may stay without an answer for ever. While it lives it
-// answers, if only that it leads no longer.
+// end stops the node's own goroutines before it shuts down raft. A request that raft has
+// accepted may never complete after the shutdown, whereas a running raft always responds,
+// if only with an error.
 func (n *node) end() error {
 	close(n.stopping)
 	if n.role != nil {
@@ -184,7 +184,7 @@ func (n *node) closeFiles() error {
 		errs = append(errs, n.transport.Close())
 	}
 	if n.role != nil {
-		n.role.Close() // which it may be already
+		n.role.Close() // may already be closed
 	}
 	if n.logs != nil {
 		errs = append(errs, n.logs.Close())
@@ -195,7 +195,7 @@ func (n *node) closeFiles() error {
 	return errors.Join(errs...)
 }
 
-// leader returns the member that leads, as far as this node knows.
+// leader returns the leader known to this node.
 func (n *node) leader() (Peer, bool) {
 	_, id := n.raft.LeaderWithID()
 	for _, p := range n.Peers {

@@ -5,15 +5,15 @@ import (
 	"testing"
 )
 
-func TestANodeComesBackFromASnapshot(t *testing.T) {
+func TestNodeCatchesUpFromSnapshot(t *testing.T) {
 	t.Parallel()
 	r := deploy(t, 3, called, func(c *Config) { c.SnapshotThreshold = 50 })
 	s := r.session(0)
-	victim := "node-1"
-	if victim == r.leader().Name {
-		victim = "node-2"
+	lagging := "node-1"
+	if lagging == r.leader().Name {
+		lagging = "node-2"
 	}
-	r.kill(victim)
+	r.kill(lagging)
 	var keys []string
 	for i := range 400 {
 		key := fmt.Sprintf("/k/%d", i)
@@ -22,13 +22,13 @@ func TestANodeComesBackFromASnapshot(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, n := range r.nodes.running { // what the victim lacks is no longer in their logs
+	for _, n := range r.nodes.running { // compact away the entries that the killed node has missed
 		if err := n.raft.Snapshot().Error(); err != nil {
 			t.Fatal(err)
 		}
 	}
-	r.start(victim)
-	machine := r.nodes.named(victim).machine
+	r.start(lagging)
+	machine := r.nodes.named(lagging).machine
 	until(t, "the node has every change", func() bool { return machine.latest() >= int64(len(keys)) })
 	for _, key := range keys {
 		if got := machine.read(&command{kind: kindGet, key: []byte(key)}); string(got.value) != key {

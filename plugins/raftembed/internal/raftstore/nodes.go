@@ -9,14 +9,14 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Nodes are members of one cluster that live in this process.
+// Nodes holds the cluster members that run in this process.
 type Nodes struct {
 	mu      sync.Mutex
 	configs map[string]Config
 	running map[string]*node
 }
 
-// Provision says which nodes there are from now on. It starts none.
+// Provision replaces the node configurations. It does not start any node.
 func (ns *Nodes) Provision(configs []Config) {
 	ns.mu.Lock()
 	defer ns.mu.Unlock()
@@ -26,8 +26,7 @@ func (ns *Nodes) Provision(configs []Config) {
 	}
 }
 
-// Start starts a node from what is in its folder. It returns when the node runs,
-// whoever leads.
+// Start starts a node from the state in its directory. It does not wait for a leader.
 func (ns *Nodes) Start(name string) error {
 	ns.mu.Lock()
 	defer ns.mu.Unlock()
@@ -36,7 +35,7 @@ func (ns *Nodes) Start(name string) error {
 		return fmt.Errorf("there is no node %s in this process", name)
 	}
 	if ns.running[name] != nil {
-		return fmt.Errorf("node %s runs already", name)
+		return fmt.Errorf("node %s is already running", name)
 	}
 	n, err := startNode(config)
 	if err != nil {
@@ -46,10 +45,10 @@ func (ns *Nodes) Start(name string) error {
 	return nil
 }
 
-// Stop ends a node in order.
+// Stop shuts a node down gracefully.
 func (ns *Nodes) Stop(name string) error { return ns.end(name, (*node).stop) }
 
-// Kill ends a node as the death of its process would.
+// Kill stops a node as a crash would.
 func (ns *Nodes) Kill(name string) error { return ns.end(name, (*node).kill) }
 
 func (ns *Nodes) end(name string, how func(*node) error) error {
@@ -58,12 +57,12 @@ func (ns *Nodes) end(name string, how func(*node) error) error {
 	delete(ns.running, name)
 	ns.mu.Unlock()
 	if n == nil {
-		return fmt.Errorf("node %s does not run", name)
+		return fmt.Errorf("node %s is not running", name)
 	}
 	return how(n)
 }
 
-// leader returns the node that leads, nil if none does.
+// leader returns the leader, or nil if there is none.
 func (ns *Nodes) leader() *node {
 	ns.mu.Lock()
 	defer ns.mu.Unlock()
@@ -75,7 +74,7 @@ func (ns *Nodes) leader() *node {
 	return nil
 }
 
-// of returns the running node that has an address, nil if there is none.
+// of returns the running node with the given address, or nil.
 func (ns *Nodes) of(address string) *node {
 	ns.mu.Lock()
 	defer ns.mu.Unlock()
@@ -87,7 +86,8 @@ func (ns *Nodes) of(address string) *node {
 	return nil
 }
 
-// at returns the running node at a place in the order of names, or after it.
+// at returns the running node at index, in name order and wrapping around. It returns nil
+// if no node is running.
 func (ns *Nodes) at(index int) *node {
 	ns.mu.Lock()
 	defer ns.mu.Unlock()

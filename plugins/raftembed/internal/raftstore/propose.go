@@ -8,28 +8,28 @@ import (
 )
 
 const (
-	maxBatch = 256 // commands in one log entry
-	inFlight = 4   // log entries that are proposed and not yet applied
+	maxBatch = 256 // maximum commands per log entry
+	inFlight = 4   // maximum log entries that are proposed but not yet applied
 )
 
-// proposal is a command on its way through the log. Its owner may use it again
-// once done has been received from.
+// proposal is a command in flight through the log. Its owner may reuse it after receiving
+// from done.
 type proposal struct {
 	command []byte // encoded
 	result  result
 	err     error
-	done    chan struct{} // of capacity 1
+	done    chan struct{} // has capacity 1
 }
 
-// batch is a log entry on its way, with the proposals in it.
+// batch is a log entry in flight, with the proposals that it contains.
 type batch struct {
 	proposals []*proposal
 	future    raft.ApplyFuture
 }
 
-// propose packs the commands that wait into log entries. While some entries
-// are on their way the next commands gather, so that a busy node writes few
-// large entries and an idle one does not wait.
+// propose packs waiting commands into log entries. Commands accumulate while earlier
+// entries are in flight, so a busy node writes few large entries and an idle node adds no
+// delay.
 func (n *node) propose() {
 	defer close(n.waiting)
 	var packed []byte
@@ -37,7 +37,7 @@ func (n *node) propose() {
 		var first *proposal
 		select {
 		case <-n.stopping:
-			n.refuse()
+			n.rejectQueued()
 			return
 		case first = <-n.proposals:
 		}
@@ -58,14 +58,14 @@ func (n *node) propose() {
 		case n.waiting <- b:
 		case <-n.stopping:
 			b.finish(raft.ErrRaftShutdown)
-			n.refuse()
+			n.rejectQueued()
 			return
 		}
 	}
 }
 
-// refuse answers the proposals that came too late.
-func (n *node) refuse() {
+// rejectQueued fails the proposals that are still queued at shutdown.
+func (n *node) rejectQueued() {
 	for {
 		select {
 		case p := <-n.proposals:
@@ -77,8 +77,8 @@ func (n *node) refuse() {
 	}
 }
 
-// answer hands the results of applied entries to their proposers.
-func (n *node) answer() {
+// respond delivers the results of applied entries to their proposers.
+func (n *node) respond() {
 	for b := range n.waiting {
 		b.finish(b.future.Error())
 	}
@@ -98,9 +98,9 @@ func (b batch) finish(err error) {
 	}
 }
 
-// execute executes a command as the leader. errNotLeader is returned before
-// anything was done; any other error leaves open whether a write took effect,
-// and p is then not the caller's any more.
+// execute executes a command on the leader. errNotLeader means that nothing was done.
+// After any other error a write may or may not have taken effect, and the caller must not
+// reuse p.
 func (n *node) execute(ctx context.Context, c *command, p *proposal) (result, error) {
 	if n.stopped.Load() || n.raft.State() != raft.Leader {
 		return result{}, errNotLeader

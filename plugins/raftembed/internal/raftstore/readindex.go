@@ -7,27 +7,27 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// readIndex makes reads of the leader's state linearizable. A write is
-// acknowledged once the leader of its time has applied it. So a read of this
-// node's state sees all that was acknowledged before it began if
+// readIndex makes reads of the leader's state linearizable. A write is acknowledged only
+// after the leader at that time has applied it. So a read of this node's state sees all
+// writes acknowledged before the read began if
 //
-//   - this node had applied everything committed in earlier terms (a barrier
+//   - this node has applied everything committed in earlier terms (a barrier
 //     at the beginning of its term), and
-//   - a majority confirmed after the read began that this node still leads, so
-//     that nobody else can have acknowledged anything in the meantime.
+//   - a majority confirmed after the read began that this node is still the
+//     leader, so that no other node can have acknowledged a write meanwhile.
 //
-// The confirmation is shared by all reads that wait for it together.
+// Concurrent reads share one confirmation.
 type readIndex struct {
 	raft     *raft.Raft
 	stopping <-chan struct{}
 
 	mu      sync.Mutex
 	next    *confirmation
-	begin   chan struct{} // of capacity 1: somebody waits for next
-	settled uint64        // the term whose barrier has passed
+	begin   chan struct{} // has capacity 1; signals that a read is waiting for next
+	settled uint64        // the latest term whose barrier has completed
 }
 
-// confirmation is one round of asking the majority.
+// confirmation is one round of confirming leadership with a majority.
 type confirmation struct {
 	done chan struct{}
 	err  error
@@ -65,7 +65,7 @@ func (r *readIndex) run() {
 			return
 		case <-r.begin:
 		}
-		round := r.take() // whoever comes from now on waits for the next round
+		round := r.take() // reads that arrive from now on wait for the next round
 		round.finish(r.confirm())
 	}
 }
@@ -86,7 +86,7 @@ func (c *confirmation) finish(err error) {
 func (r *readIndex) confirm() error {
 	term := r.raft.CurrentTerm()
 	if term != r.settled {
-		if err := r.raft.Barrier(ownWithin).Error(); err != nil {
+		if err := r.raft.Barrier(internalTimeout).Error(); err != nil {
 			return errNotLeader
 		}
 		if r.raft.CurrentTerm() != term {

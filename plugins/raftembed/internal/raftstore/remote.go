@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// remote carries commands over TCP to the processes of nodes: to the one at
-// the session's index, or to the next that can be reached.
+// remote sends commands over TCP to the node at the session's index, or to the next
+// reachable node.
 type remote struct {
 	endpoints []string
 	index     int
-	timeout   time.Duration // of one operation
-	conn      *dialed
+	timeout   time.Duration // timeout of one operation
+	conn      *clientConn
 }
 
 func (r *remote) close() {
@@ -46,7 +46,7 @@ func (r *remote) do(ctx context.Context, c *command) result {
 	return answer
 }
 
-// await asks one node after the other until one has seen what is awaited.
+// await sends a wait to one node after another, until one of them completes it.
 func (r *remote) await(ctx context.Context, c *command) error {
 	if r.conn != nil && !r.conn.bind(ctx) {
 		r.close()
@@ -107,7 +107,7 @@ func (r *remote) watch(ctx context.Context, prefix string, after int64, take fun
 	}
 }
 
-// stream hands over changes from one node until the connection ends.
+// stream passes the changes from one node to take until the connection ends.
 func (r *remote) stream(ctx context.Context, prefix string, after int64, take func([]change, int) bool) int64 {
 	var forever time.Time
 	if r.conn.send(ctx, forever, &command{kind: kindWatch, key: []byte(prefix), version: after}, 0) != nil {

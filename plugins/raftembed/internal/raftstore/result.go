@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-// result is what a command came to.
+// result is the outcome of a command.
 type result struct {
 	class   Class
-	version int64 // of the key; of a new session its number
+	version int64 // the key's version, or a new session's ID
 	value   []byte
 	keys    []string
-	detail  string // with Timeout, Unavailable and Malformed, why
+	detail  string // the cause of Timeout, Unavailable or Malformed
 }
 
 func appendResult(b []byte, r *result) []byte {
@@ -29,7 +29,7 @@ func appendResult(b []byte, r *result) []byte {
 	return append(b, r.detail...)
 }
 
-// readResult reads a result; its value lies in b.
+// readResult decodes a result. Its value points into b.
 func readResult(b []byte) (r result, err error) {
 	if len(b) == 0 {
 		return r, errCommand
@@ -59,7 +59,7 @@ func readResult(b []byte) (r result, err error) {
 	return r, err
 }
 
-// resultOf makes of changes what a watch is sent.
+// resultOf encodes changes as a result, for sending to a watcher.
 func resultOf(changes []change, missed int) result {
 	r := result{detail: strconv.Itoa(missed)}
 	for _, c := range changes {
@@ -70,7 +70,7 @@ func resultOf(changes []change, missed int) result {
 	return r
 }
 
-// changesOf is the inverse of resultOf. The changes have memory of their own.
+// changesOf is the inverse of resultOf. The changes do not share memory with r.
 func changesOf(r result) (changes []change, missed int) {
 	missed, _ = strconv.Atoi(r.detail)
 	values := bytes.Clone(r.value)

@@ -17,22 +17,22 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// The ways in which sessions reach the nodes, which live in the test's process.
+// How sessions reach the nodes, which always run in the test's process.
 const (
 	called = "called"
 	served = "served" // over TCP
 )
 
-// patience keeps a machine that stands still for seconds from electing leaders
-// that no test asks for. Nobody waits that long: see elect.
-const patience = 30 * time.Second
+// testElectionTimeout is so long that a stall of the test machine causes no unwanted
+// election. Tests do not wait for it, because they call elect.
+const testElectionTimeout = 30 * time.Second
 
 // rig is a cluster under test.
 type rig struct {
 	t        testing.TB
 	nodes    Nodes
 	configs  []Config
-	services map[string]*service // of nodes that are served
+	services map[string]*service // client services, by node name
 	client   Client
 }
 
@@ -58,7 +58,7 @@ func deploy(t testing.TB, nodes int, way string, change ...func(*Config)) *rig {
 	for i, p := range peers {
 		config := Config{
 			Peer: p, Peers: peers, Dir: places[i].Dir, Sync: true,
-			Heartbeat: patience, Election: patience, SnapshotThreshold: 100_000, OwnLog: true,
+			Heartbeat: testElectionTimeout, Election: testElectionTimeout, SnapshotThreshold: 100_000, OwnLog: true,
 		}
 		for _, f := range change {
 			f(&config)
@@ -85,7 +85,7 @@ func deploy(t testing.TB, nodes int, way string, change ...func(*Config)) *rig {
 	return r
 }
 
-// named returns a node that runs.
+// named returns the running node with the given name, or nil.
 func (ns *Nodes) named(name string) *node {
 	ns.mu.Lock()
 	defer ns.mu.Unlock()
@@ -126,7 +126,7 @@ func (r *rig) session(index int) *Session {
 	return s
 }
 
-// elect tells a node to stand for election at once.
+// elect makes a node start an election immediately.
 func (r *rig) elect() {
 	r.t.Helper()
 	n := r.nodes.at(0)
@@ -138,7 +138,7 @@ func (r *rig) elect() {
 	r.leader()
 }
 
-// leader returns the node that leads.
+// leader waits for a leader and returns it.
 func (r *rig) leader() (n *node) {
 	r.t.Helper()
 	until(r.t, "a node leads", func() bool {
@@ -148,7 +148,7 @@ func (r *rig) leader() (n *node) {
 	return n
 }
 
-// each runs a test in every way and on one and three nodes.
+// each runs a test with direct calls and over TCP, on one and on three nodes.
 func each(t *testing.T, test func(t *testing.T, r *rig)) {
 	for _, way := range []string{called, served} {
 		for _, nodes := range []int{1, 3} {
@@ -160,17 +160,17 @@ func each(t *testing.T, test func(t *testing.T, r *rig)) {
 	}
 }
 
-// until fails the test if something does not come true.
+// until waits for a condition, and fails the test after a minute.
 func until(t testing.TB, what string, holds func() bool) {
 	t.Helper()
 	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
-			t.Fatalf("%s: not within a minute", what)
+			t.Fatalf("timed out waiting until %s", what)
 		}
 	}
 }
 
-// classOf returns the class of what an operation returned.
+// classOf returns the class of an operation's error.
 func classOf(err error) Class {
 	if err == nil {
 		return OK

@@ -7,15 +7,15 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// What a node says to whoever connects to Config.Role.
+// The responses that a node sends on Config.Role.
 const (
 	Leads   = "leader"
 	Follows = "follower"
 )
 
-// tellRole says in a line to everyone who connects whether the node leads, until the
-// listener is closed.
-func (n *node) tellRole(listener net.Listener) {
+// serveRole writes the node's role as one line to each connection, until the listener is
+// closed.
+func (n *node) serveRole(listener net.Listener) {
 	for {
 		conn, err := listener.Accept()
 		if err != nil {
@@ -25,7 +25,7 @@ func (n *node) tellRole(listener net.Listener) {
 		if n.raft.State() == raft.Leader {
 			role = Leads
 		}
-		_, _ = io.WriteString(conn, role+"\n") // who does not read it has no use for it
+		_, _ = io.WriteString(conn, role+"\n") // the client may already have disconnected
 		conn.Close()
 	}
 }

@@ -9,8 +9,9 @@ import (
 	"sync"
 )
 
-// Serve runs a node and answers its clients, at Config.Client, until ctx ends or the node's log
-// takes no more: it could acknowledge nothing, and goes on when it is started again.
+// Serve runs a node and serves clients at Config.Client until ctx is cancelled or the log
+// becomes unwritable. In that case the node could not acknowledge anything, and has to be
+// restarted.
 func Serve(ctx context.Context, config Config) error {
 	n, err := startNode(config)
 	if err != nil {
@@ -29,7 +30,7 @@ func Serve(ctx context.Context, config Config) error {
 	return errors.Join(err, n.stop())
 }
 
-// service answers the clients of a node.
+// service serves a node's clients.
 type service struct {
 	node     *node
 	listener net.Listener
@@ -38,7 +39,7 @@ type service struct {
 	serving  sync.WaitGroup
 }
 
-// serve accepts clients until stop.
+// serve accepts clients until stop is called.
 func serve(n *node, address string) (*service, error) {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
@@ -54,7 +55,7 @@ func serve(n *node, address string) (*service, error) {
 			s.mu.Lock()
 			s.conns[conn] = struct{}{}
 			s.mu.Unlock()
-			s.serving.Go(func() { s.answer(conn) })
+			s.serving.Go(func() { s.handle(conn) })
 		}
 	})
 	return s, nil
@@ -71,8 +72,8 @@ func (s *service) stop() {
 	s.serving.Wait()
 }
 
-// answer serves one connection. A connection that ends cancels what it asked.
-func (s *service) answer(conn net.Conn) {
+// handle serves one connection. Closing the connection cancels its pending request.
+func (s *service) handle(conn net.Conn) {
 	ctx, cancel := context.WithCancel(context.Background())
 	c := &connection{node: s.node, proposal: newProposal()}
 	defer func() {
@@ -103,21 +104,21 @@ func (s *service) answer(conn net.Conn) {
 			continue
 		}
 		answer := c.execute(ctx, &command, flags&flagForwarded != 0, timeout)
-		out = appendAnswer(out, &answer)
+		out = appendResponse(out, &answer)
 		if _, err := conn.Write(out); err != nil {
 			return
 		}
 	}
 }
 
-// await answers once a wait is over. Until then a client says nothing: what can
-// be read is its next request, or its end.
+// await responds when a wait completes. The client sends nothing until then, so a read
+// returns only for its next request or when it disconnects.
 func (s *service) await(ctx context.Context, conn net.Conn, r *bufio.Reader, c *command) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	heard := make(chan struct{})
+	peeked := make(chan struct{})
 	go func() {
-		defer close(heard)
+		defer close(peeked)
 		if _, err := r.Peek(1); err != nil {
 			cancel()
 		}
@@ -126,24 +127,24 @@ func (s *service) await(ctx context.Context, conn net.Conn, r *bufio.Reader, c *
 	if err := s.node.await(ctx, c); err != nil {
 		answer = classify(err)
 	}
-	if _, err := conn.Write(appendAnswer(nil, &answer)); err != nil {
+	if _, err := conn.Write(appendResponse(nil, &answer)); err != nil {
 		conn.Close()
 	}
-	<-heard
+	<-peeked
 }
 
-// stream sends changes until the client goes.
+// stream sends changes until the client disconnects.
 func (s *service) stream(ctx context.Context, conn net.Conn, c *command) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	go func() { // a client that watches sends no more: what can be read is its end
+	go func() { // a watching client sends nothing more, so this read detects a disconnect
 		_, _ = conn.Read(make([]byte, 1))
 		cancel()
 	}()
 	var out []byte
 	s.node.watch(ctx, string(c.key), c.version, func(changes []change, missed int) bool {
 		r := resultOf(changes, missed)
-		out = appendAnswer(out, &r)
+		out = appendResponse(out, &r)
 		_, err := conn.Write(out)
 		return err == nil
 	})

@@ -7,22 +7,22 @@ import (
 	"time"
 )
 
-// local, added to a revision as the version of a get or list, asks for the
-// state of the node that the session is connected to, one no older than that.
+// A get or list whose version is local plus a revision is served by the session's own
+// node, once that node has reached the revision.
 const local = 1
 
-// Session is one client of a cluster. One goroutine uses it at a time; waits and
-// watches excepted, an operation takes no longer than the client's timeout. What
-// it returns is valid until the next call. Failures are an *Error, those of waits
-// also the error of their context.
+// Session is one client of a cluster. It is not safe for concurrent use. Except for waits
+// and watches, every operation is limited by the client's timeout. Returned slices are
+// valid until the next call. Errors are of type *Error, but waits may also return their
+// context's error.
 type Session struct {
 	requester
-	dial    func() requester // for keep-alives and watches, which go beside the operations
-	timeout time.Duration    // of the session, without a sign of life
-	local   int64            // for reads of the own node: local and the revision that the session has seen; else 0
+	dial    func() requester // opens a separate requester for keep-alives or a watch
+	timeout time.Duration    // the session timeout
+	local   int64            // with local reads, the constant local plus the latest revision seen; otherwise 0
 
-	living context.Context // ends with the session
-	leave  context.CancelFunc
+	lifetime context.Context // cancelled when the session ends
+	leave    context.CancelFunc
 
 	mu     sync.Mutex
 	id     uint64 // 0 until the session owns an ephemeral key
@@ -30,8 +30,8 @@ type Session struct {
 	closed bool
 }
 
-// do notes what the session has seen, so that a read of its own node never shows
-// an older state.
+// do executes a command and records the revision seen, so that local reads never go back
+// in time.
 func (s *Session) do(ctx context.Context, c *command) result {
 	r := s.requester.do(ctx, c)
 	if s.local > 0 {
@@ -40,14 +40,14 @@ func (s *Session) do(ctx context.Context, c *command) result {
 	return r
 }
 
-// write executes a command of which nothing but its success matters.
+// write executes a command and returns only its error.
 func (s *Session) write(ctx context.Context, c *command) error {
 	r := s.do(ctx, c)
 	return r.failure()
 }
 
-// number executes a command that gives a key its number, and returns the key.
-func (s *Session) number(ctx context.Context, c *command) (string, error) {
+// createSequential executes a command that creates a sequential key, and returns the key.
+func (s *Session) createSequential(ctx context.Context, c *command) (string, error) {
 	r := s.do(ctx, c)
 	if err := r.failure(); err != nil {
 		return "", err
@@ -55,12 +55,12 @@ func (s *Session) number(ctx context.Context, c *command) (string, error) {
 	return r.keys[0], nil
 }
 
-// Create writes a key that is absent; else it fails with Exists.
+// Create writes a new key. It fails with Exists if the key exists.
 func (s *Session) Create(ctx context.Context, key, value []byte) error {
 	return s.write(ctx, &command{kind: kindCreate, key: key, value: value})
 }
 
-// Set writes a key that is present; else it fails with NotFound.
+// Set writes an existing key. It fails with NotFound if the key does not exist.
 func (s *Session) Set(ctx context.Context, key, value []byte) error {
 	return s.write(ctx, &command{kind: kindSet, key: key, value: value})
 }
@@ -70,7 +70,7 @@ func (s *Session) Put(ctx context.Context, key, value []byte) error {
 	return s.write(ctx, &command{kind: kindPut, key: key, value: value})
 }
 
-// Delete removes a key that is present; else it fails with NotFound.
+// Delete deletes a key. It fails with NotFound if the key does not exist.
 func (s *Session) Delete(ctx context.Context, key []byte) error {
 	return s.write(ctx, &command{kind: kindDelete, key: key})
 }
@@ -87,20 +87,20 @@ func (s *Session) List(ctx context.Context, prefix []byte) ([]string, error) {
 	return r.keys, r.failure()
 }
 
-// CompareAndSet writes a key that has a version, and returns its new one; with
-// another version it fails with Conflict.
+// CompareAndSet writes a key if it has the given version, and returns the new version.
+// Otherwise it fails with Conflict.
 func (s *Session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (int64, error) {
 	r := s.do(ctx, &command{kind: kindCompareAndSet, key: key, value: value, version: version})
 	return r.version, r.failure()
 }
 
-// CreateSequential creates the key that is prefix and the number of the change,
-// in ten digits or more.
+// CreateSequential creates a key that consists of prefix and the write's revision, padded
+// to ten digits.
 func (s *Session) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	return s.number(ctx, &command{kind: kindCreateSequential, key: prefix, value: value})
+	return s.createSequential(ctx, &command{kind: kindCreateSequential, key: prefix, value: value})
 }
 
-// CreateEphemeral is Create of a key that vanishes with the session.
+// CreateEphemeral is like Create, but the key is deleted when the session ends.
 func (s *Session) CreateEphemeral(ctx context.Context, key, value []byte) error {
 	if err := s.open(ctx); err != nil {
 		return err
@@ -108,23 +108,23 @@ func (s *Session) CreateEphemeral(ctx context.Context, key, value []byte) error 
 	return s.write(ctx, &command{kind: kindCreateEphemeral, key: key, value: value, session: s.id})
 }
 
-// CreateEphemeralSequential is CreateSequential of a key that vanishes with the
-// session.
+// CreateEphemeralSequential is like CreateSequential, but the key is deleted when the
+// session ends.
 func (s *Session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
 	if err := s.open(ctx); err != nil {
 		return "", err
 	}
-	return s.number(ctx, &command{kind: kindCreateEphemeralSequential, key: prefix, value: value, session: s.id})
+	return s.createSequential(ctx, &command{kind: kindCreateEphemeralSequential, key: prefix, value: value, session: s.id})
 }
 
-// SetAll sets every key to the value at its place, with no other command in
-// between. If one is absent it fails with NotFound and sets none.
+// SetAll atomically sets keys[i] to values[i]. If any key is absent, it fails with
+// NotFound and changes nothing.
 func (s *Session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return s.write(ctx, &command{kind: kindSetAll, value: appendPairs(nil, keys, values)})
 }
 
-// Sync returns once the leader has confirmed that it leads: what was
-// acknowledged before is then in its state.
+// Sync returns once the leader has confirmed its leadership, which means that it has
+// applied all previously acknowledged writes.
 func (s *Session) Sync(ctx context.Context) error {
 	return s.write(ctx, &command{kind: kindSync})
 }
@@ -133,14 +133,13 @@ func (s *Session) Sync(ctx context.Context) error {
 type Change struct {
 	Kind   ChangeKind
 	Key    string
-	Value  []byte // after the change; not to be changed
-	Missed int    // changes, at most, that were missed just before it
+	Value  []byte // the new value; the caller must not modify it
+	Missed int    // upper bound on the changes missed just before this one
 }
 
-// Watch returns the changes of keys with a prefix that come after its return, in
-// their order, until ctx or the session ends. When its node is lost it goes on at
-// another from the revision that it has seen; only changes that the other has no
-// longer in its history are missed, and then counted.
+// Watch returns the subsequent changes below prefix, in order, until ctx is cancelled or
+// the session ends. If its node fails, the watch resumes on another node from the last
+// revision seen. Changes that are no longer in that node's history are counted as missed.
 func (s *Session) Watch(ctx context.Context, prefix []byte) (iter.Seq[Change], error) {
 	r := s.do(ctx, &command{kind: kindSync})
 	if err := r.failure(); err != nil {
@@ -150,7 +149,7 @@ func (s *Session) Watch(ctx context.Context, prefix []byte) (iter.Seq[Change], e
 	return func(yield func(Change) bool) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		defer context.AfterFunc(s.living, cancel)()
+		defer context.AfterFunc(s.lifetime, cancel)()
 		to := s.dial()
 		defer to.close()
 		missed := 0
@@ -168,17 +167,18 @@ func (s *Session) Watch(ctx context.Context, prefix []byte) (iter.Seq[Change], e
 	}, nil
 }
 
-// AwaitPresent returns once a key was present at a moment since the call.
+// AwaitPresent returns once a key has existed at any time since the call.
 func (s *Session) AwaitPresent(ctx context.Context, key []byte) error {
 	return s.wait(ctx, kindAwaitPresent, key)
 }
 
-// AwaitAbsent returns once a key was absent at a moment since the call.
+// AwaitAbsent returns once a key has been absent at any time since the call.
 func (s *Session) AwaitAbsent(ctx context.Context, key []byte) error {
 	return s.wait(ctx, kindAwaitAbsent, key)
 }
 
-// wait begins after all that was acknowledged before it.
+// wait syncs first, so that it never observes a state older than the writes acknowledged
+// before the call.
 func (s *Session) wait(ctx context.Context, kind kind, key []byte) error {
 	for {
 		r := s.do(ctx, &command{kind: kindSync})

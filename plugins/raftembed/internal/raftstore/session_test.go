@@ -16,7 +16,7 @@ func TestOperations(t *testing.T) {
 	each(t, func(t *testing.T, r *rig) {
 		ctx := t.Context()
 		a, b := []byte("/d/a"), []byte("/d/b")
-		// More sessions than nodes, so that some speak to followers.
+		// Use more sessions than nodes, so that some connect to followers.
 		for thread := range 4 {
 			s := r.session(thread)
 			v := []byte(fmt.Sprint("v", thread))
@@ -83,8 +83,8 @@ func TestEphemeralKeysLiveAsLongAsTheirSession(t *testing.T) {
 		if got, err := observer.List(ctx, []byte("/e/")); !slices.Equal(got, []string{"/e/1", "/e/2"}) || err != nil {
 			t.Errorf("after close: %v, %v", got, err)
 		}
-		dying.leave() // no sign of life from now on
-		until(t, "the key of a client that died has vanished", func() bool {
+		dying.leave() // stops the keep-alives
+		until(t, "the key of the dead client has expired", func() bool {
 			got, err := observer.List(ctx, []byte("/e/"))
 			return slices.Equal(got, []string{"/e/2"}) && err == nil
 		})
@@ -93,12 +93,12 @@ func TestEphemeralKeysLiveAsLongAsTheirSession(t *testing.T) {
 		}
 		time.Sleep(living.timeout * 3 / 2)
 		if got, err := observer.List(ctx, []byte("/e/")); !slices.Equal(got, []string{"/e/2"}) || err != nil {
-			t.Errorf("of a session that lives: %v, %v", got, err)
+			t.Errorf("keys of the live session: %v, %v", got, err)
 		}
 	})
 }
 
-func TestSequentialKeysAreUniqueAndGrow(t *testing.T) {
+func TestSequentialKeysAreUniqueAndIncreasing(t *testing.T) {
 	each(t, func(t *testing.T, r *rig) {
 		const sessions, keys = 6, 50
 		all := make([][]string, sessions)
@@ -120,11 +120,11 @@ func TestSequentialKeysAreUniqueAndGrow(t *testing.T) {
 		seen := map[string]bool{}
 		for i, mine := range all {
 			if !slices.IsSorted(mine) {
-				t.Errorf("session %d: keys do not grow: %v", i, mine)
+				t.Errorf("session %d: keys are not increasing: %v", i, mine)
 			}
 			for _, key := range mine {
 				if seen[key] {
-					t.Errorf("%s was given twice", key)
+					t.Errorf("duplicate key %s", key)
 				}
 				seen[key] = true
 			}
@@ -157,10 +157,10 @@ func TestWatchSeesEveryChangeInOrder(t *testing.T) {
 			if err := errors.Join(writer.Create(ctx, key, nil), writer.Put(ctx, []byte("/other"), nil), writer.Set(ctx, key, nil), writer.Delete(ctx, key)); err != nil {
 				t.Fatal(err)
 			}
-			if i == n/2 && len(r.configs) > 1 { // goes on over the loss of the leader
+			if i == n/2 && len(r.configs) > 1 { // the watch must survive the loss of the leader
 				r.kill(r.leader().Name)
 				r.elect()
-				for writer.Sync(ctx) != nil { // the connection that was lost costs one operation
+				for writer.Sync(ctx) != nil { // the lost connection fails one operation
 					time.Sleep(10 * time.Millisecond)
 				}
 			}
@@ -178,31 +178,31 @@ func TestWatchSeesEveryChangeInOrder(t *testing.T) {
 			}
 		}
 		cancel()
-		for range events { // it ends
+		for range events { // cancelling ends the watch
 		}
 	})
 }
 
-// scripted is a requester whose watch is told what it hands over.
+// scripted is a fake requester whose watch delivers scripted changes.
 type scripted struct {
 	requester
-	told func(take func([]change, int) bool)
+	deliver func(take func([]change, int) bool)
 }
 
 func (s *scripted) do(context.Context, *command) result { return result{} }
 
 func (s *scripted) watch(_ context.Context, _ string, _ int64, take func([]change, int) bool) {
-	s.told(take)
+	s.deliver(take)
 }
 
 func (s *scripted) close() {}
 
-func TestAWatchTellsAllThatItMissed(t *testing.T) {
-	to := &scripted{told: func(take func([]change, int) bool) {
-		take(nil, 3) // none of its keys is among those that are left
+func TestWatchAccumulatesMissedChanges(t *testing.T) {
+	to := &scripted{deliver: func(take func([]change, int) bool) {
+		take(nil, 3) // missed changes, but none for the watched prefix
 		take([]change{{kind: Created, key: "/a"}, {kind: Deleted, key: "/a"}}, 2)
 	}}
-	s := &Session{requester: to, dial: func() requester { return to }, living: t.Context()}
+	s := &Session{requester: to, dial: func() requester { return to }, lifetime: t.Context()}
 	changes, err := s.Watch(t.Context(), []byte("/"))
 	if err != nil {
 		t.Fatal(err)
@@ -213,7 +213,7 @@ func TestAWatchTellsAllThatItMissed(t *testing.T) {
 	}
 }
 
-func TestReadsOfTheOwnNodeSeeOwnWritesInTheEnd(t *testing.T) {
+func TestLocalReadsAreMonotonic(t *testing.T) {
 	t.Parallel()
 	r := deploy(t, 3, served)
 	r.client.Local = true
@@ -230,7 +230,7 @@ func TestReadsOfTheOwnNodeSeeOwnWritesInTheEnd(t *testing.T) {
 		}
 		got, _, err := reader.Get(t.Context(), []byte("/k"))
 		if classOf(err) == NotFound && last < 0 {
-			continue // late, which is allowed
+			continue // a stale read, which is allowed
 		}
 		now := 0
 		if _, scanErr := fmt.Sscan(string(got), &now); err != nil || scanErr != nil {

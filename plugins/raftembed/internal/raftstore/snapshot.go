@@ -16,17 +16,18 @@ import (
 // snapshotFormat is the first byte of a snapshot.
 const snapshotFormat = 1
 
-// maxString bounds a key or value in a snapshot, against a damaged file.
+// maxString limits the length of a key or value in a snapshot, to guard against corrupt
+// files.
 const maxString = 64 << 20
 
-// snapshot is the state at one moment. The entries are shared with the machine.
+// snapshot is a point-in-time copy of the state. It shares its entries with the machine.
 type snapshot struct {
 	revision int64
 	entries  *btree.BTreeG[*entry]
-	sessions map[uint64]int64 // timeouts
+	sessions map[uint64]int64 // timeouts by session ID
 }
 
-// Snapshot fixes the state as it is; writing it out does not hold the machine.
+// Snapshot captures the current state. Persisting the snapshot does not block the machine.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	m.mu.Lock() // cloning marks the tree's nodes as shared
 	defer m.mu.Unlock()
@@ -76,10 +77,10 @@ func (s *snapshot) write(to io.Writer) error {
 	return w.Flush()
 }
 
-// Release has nothing to do: the entries belong to the garbage collector.
+// Release does nothing, because a snapshot holds only memory.
 func (s *snapshot) Release() {}
 
-// Restore replaces the state by a snapshot's.
+// Restore replaces the state with a snapshot.
 func (m *machine) Restore(from io.ReadCloser) error {
 	defer from.Close()
 	r := snapshotReader{r: bufio.NewReaderSize(from, 1<<16)}
@@ -88,7 +89,7 @@ func (m *machine) Restore(from io.ReadCloser) error {
 	defer m.changed.Broadcast()
 	m.clear()
 	if format := r.number(); format != snapshotFormat && r.err == nil {
-		return fmt.Errorf("snapshot has format %d, this store knows %d", format, snapshotFormat)
+		return fmt.Errorf("unsupported snapshot format %d, want %d", format, snapshotFormat)
 	}
 	m.revision = int64(r.number())
 	m.floor = m.revision
@@ -116,7 +117,7 @@ func (m *machine) Restore(from io.ReadCloser) error {
 	return nil
 }
 
-// snapshotReader keeps the first error.
+// snapshotReader decodes a snapshot and remembers the first error.
 type snapshotReader struct {
 	r   *bufio.Reader
 	err error
@@ -137,7 +138,7 @@ func (r *snapshotReader) number() uint64 {
 func (r *snapshotReader) bytes() []byte {
 	n := r.number()
 	if r.err == nil && n > maxString {
-		r.err = fmt.Errorf("a string of %d bytes", n)
+		r.err = fmt.Errorf("key or value of %d bytes is too long", n)
 	}
 	if r.err != nil {
 		return nil

@@ -9,12 +9,12 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// peerTimeout is how long another node may take for a message.
+// peerTimeout is the timeout of a message to another node.
 const peerTimeout = 10 * time.Second
 
-// transport handles no heartbeat once it is closed. The library handles them beside its
-// main loop and does not wait for them when it is shut down: one with a new term would
-// write to a closed log, at which the library panics.
+// transport ignores heartbeats once it is closed. The library handles heartbeats outside
+// its main loop and does not wait for them at shutdown. A heartbeat with a new term would
+// then write to the closed log, which makes the library panic.
 type transport struct {
 	*raft.NetworkTransport
 	handling sync.RWMutex
@@ -38,15 +38,15 @@ func (t *transport) Close() error {
 	return t.NetworkTransport.Close()
 }
 
-// newTransport speaks with other nodes, in the library's own way.
+// newTransport returns the library's standard transport on top of layer.
 func newTransport(layer *streams, log hclog.Logger) *raft.NetworkTransport {
 	return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: layer, MaxPool: 3, Timeout: peerTimeout, Logger: log, MsgpackUseNewTimeFormat: true,
 	})
 }
 
-// streams is the TCP layer between the nodes. Unlike the library's own it ends
-// every connection when it is closed, as the death of a process would.
+// streams is the TCP layer between nodes. Unlike the library's own layer, it closes every
+// connection when it is closed, as a crash would.
 type streams struct {
 	net.Listener
 
@@ -68,7 +68,7 @@ func (s *streams) Dial(address raft.ServerAddress, timeout time.Duration) (net.C
 	return s.track(net.DialTimeout("tcp", string(address), timeout))
 }
 
-// Accept takes a connection of another node.
+// Accept accepts a connection from another node.
 func (s *streams) Accept() (net.Conn, error) { return s.track(s.Listener.Accept()) }
 
 func (s *streams) track(conn net.Conn, err error) (net.Conn, error) {
@@ -85,7 +85,7 @@ func (s *streams) track(conn net.Conn, err error) (net.Conn, error) {
 	return &stream{conn, s}, nil
 }
 
-// Close ends the listener and all connections.
+// Close closes the listener and all connections.
 func (s *streams) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -97,7 +97,7 @@ func (s *streams) Close() error {
 	return s.Listener.Close()
 }
 
-// stream is a connection that its layer knows of.
+// stream is a connection that streams tracks.
 type stream struct {
 	net.Conn
 	of *streams

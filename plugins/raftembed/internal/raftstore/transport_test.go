@@ -20,17 +20,17 @@ func TestCloseWaitsForAHeartbeat(t *testing.T) {
 	var handled atomic.Bool
 	own.SetHeartbeatHandler(func(raft.RPC) {
 		close(arrived)
-		time.Sleep(50 * time.Millisecond) // as a slow disk takes
+		time.Sleep(50 * time.Millisecond) // simulates a slow disk
 		handled.Store(true)
 	})
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	sending.Go(func() {
 		heartbeat := raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte("leader")}, Term: 1}
-		_ = own.AppendEntries("self", own.LocalAddr(), &heartbeat, &raft.AppendEntriesResponse{}) // it gets no answer
+		_ = own.AppendEntries("self", own.LocalAddr(), &heartbeat, &raft.AppendEntriesResponse{}) // the handler never responds
 	})
 	<-arrived
 	if err := own.Close(); err != nil || !handled.Load() {
-		t.Errorf("closed with %v; the heartbeat was handled by then: %v", err, handled.Load())
+		t.Errorf("Close returned %v with heartbeat handled = %v; want nil and true", err, handled.Load())
 	}
 }

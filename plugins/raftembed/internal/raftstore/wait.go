@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// wait is for a key to be present or absent.
+// wait is a pending wait for a key to be present or absent.
 type wait struct {
 	key     string
 	present bool
-	over    chan struct{} // closed when it was seen so
+	over    chan struct{} // closed when the key reaches that state
 }
 
-// await begins a wait, which may be over at once.
+// await registers a wait, which may complete immediately.
 func (m *machine) await(key string, present bool) *wait {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -23,7 +23,7 @@ func (m *machine) await(key string, present bool) *wait {
 	return w
 }
 
-// seen ends the waits for a key to be present or absent. The lock is held.
+// seen completes the waits that a key's state satisfies. The caller holds the lock.
 func (m *machine) seen(key string, present bool) {
 	m.drop(key, func(w *wait) bool {
 		if w.present == present {
@@ -33,7 +33,7 @@ func (m *machine) seen(key string, present bool) {
 	})
 }
 
-// forget takes a wait back that may be over or not.
+// forget removes a wait, whether or not it has completed.
 func (m *machine) forget(w *wait) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -52,8 +52,8 @@ func (m *machine) drop(key string, which func(*wait) bool) {
 	m.waits[key] = waits
 }
 
-// reach waits until the state is no older than a revision, or stopped reports
-// true; whoever makes it so calls wake.
+// reach blocks until the machine has reached a revision or stopped reports true. The code
+// that makes stopped true must call wake.
 func (m *machine) reach(revision int64, stopped func() bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
@@ -62,8 +62,8 @@ func (m *machine) reach(revision int64, stopped func() bool) {
 	}
 }
 
-// await returns once a key was as awaited in this node's state, in one no older
-// than the command says.
+// await blocks until this node has reached the command's revision and has then seen the
+// key in the awaited state.
 func (n *node) await(ctx context.Context, c *command) error {
 	if err := n.reach(ctx, c.version); err != nil {
 		return err
@@ -80,8 +80,8 @@ func (n *node) await(ctx context.Context, c *command) error {
 	}
 }
 
-// readLocal answers from this node's state, whoever leads, once that is no older
-// than what the session has seen.
+// readLocal serves a read from this node's state, even on a follower. It first waits until
+// the node has reached the last revision that the session has seen.
 func (n *node) readLocal(ctx context.Context, within time.Duration, c *command) result {
 	if seen := c.version - local; n.machine.latest() < seen {
 		ctx, cancel := context.WithTimeout(ctx, within)
@@ -93,7 +93,7 @@ func (n *node) readLocal(ctx context.Context, within time.Duration, c *command) 
 	return n.machine.read(c)
 }
 
-// reach waits until this node's state is no older than a revision.
+// reach blocks until this node has reached a revision.
 func (n *node) reach(ctx context.Context, revision int64) error {
 	defer context.AfterFunc(ctx, n.machine.wake)()
 	n.machine.reach(revision, func() bool { return ctx.Err() != nil || n.stopped.Load() })

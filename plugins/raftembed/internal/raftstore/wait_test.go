@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// waiting returns how many keys are waited for at a node.
+// waiting returns the number of keys with pending waits.
 func (m *machine) waiting() int {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
@@ -41,7 +41,7 @@ func TestAWaitUsesTheConnectionOfItsSession(t *testing.T) {
 		return len(at.conns)
 	}
 
-	// One that is given up is forgotten, and costs no other operation.
+	// A cancelled wait is removed, and does not make another operation fail.
 	for range 3 {
 		ctx, cancel := context.WithCancel(t.Context())
 		put(ctx, "/before")
@@ -50,13 +50,13 @@ func TestAWaitUsesTheConnectionOfItsSession(t *testing.T) {
 		until(t, "the node knows of the wait", func() bool { return n.machine.waiting() == 1 })
 		cancel()
 		if err := <-ended; !errors.Is(err, context.Canceled) {
-			t.Errorf("a wait that was cancelled came to %v", err)
+			t.Errorf("a cancelled wait returned %v", err)
 		}
 		until(t, "the node has forgotten the wait", func() bool { return n.machine.waiting() == 0 })
 	}
 	put(t.Context(), "/after")
 
-	// One that comes to its end leaves the connection to the next operation.
+	// A completed wait leaves the connection open for the next operation.
 	for i := range 3 {
 		ctx, cancel := context.WithCancel(t.Context())
 		key := fmt.Sprint("/b", i)
@@ -71,18 +71,18 @@ func TestAWaitUsesTheConnectionOfItsSession(t *testing.T) {
 		}
 		put(ctx, "/after")
 		cancel()
-		put(t.Context(), "/after") // dials anew, without an error
+		put(t.Context(), "/after") // must reconnect without an error
 	}
 }
 
-func TestAStateThatIsRestoredEndsWaits(t *testing.T) {
+func TestRestoreCompletesWaits(t *testing.T) {
 	whole, m := newMachine(), newMachine()
 	for _, key := range []string{"/a", "/b"} {
 		whole.apply(&command{kind: kindCreate, key: []byte(key)})
 	}
 	m.apply(&command{kind: kindCreate, key: []byte("/c")})
 	ends := []*wait{m.await("/a", true), m.await("/c", false)}
-	goesOn := []*wait{m.await("/d", true), m.await("/d", true)}
+	pending := []*wait{m.await("/d", true), m.await("/d", true)}
 	if err := m.Restore(io.NopCloser(bytes.NewReader(snapshotOf(t, whole)))); err != nil {
 		t.Fatal(err)
 	}
@@ -90,24 +90,24 @@ func TestAStateThatIsRestoredEndsWaits(t *testing.T) {
 		select {
 		case <-w.over:
 		default:
-			t.Errorf("the wait for %s goes on", w.key)
+			t.Errorf("the wait for %s did not complete", w.key)
 		}
-		m.forget(w) // does no harm
+		m.forget(w) // must be safe after completion
 	}
-	m.forget(goesOn[0])
+	m.forget(pending[0])
 	m.apply(&command{kind: kindCreate, key: []byte("/d")})
 	select {
-	case <-goesOn[0].over:
-		t.Error("a wait that was forgotten has ended")
+	case <-pending[0].over:
+		t.Error("a removed wait completed")
 	default:
 	}
-	<-goesOn[1].over
+	<-pending[1].over
 	if left := m.waiting(); left != 0 {
-		t.Errorf("%d keys are waited for by nobody", left)
+		t.Errorf("%d keys still have waits", left)
 	}
 }
 
-func TestATransactionIsDecidedAsAWhole(t *testing.T) {
+func TestTransactionIsAtomic(t *testing.T) {
 	m := newMachine()
 	keys := [][]byte{[]byte("/a"), []byte("/b")}
 	for _, key := range keys {

@@ -6,7 +6,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// keptBuffer is the largest buffer that is kept for the next append.
+// keptBuffer is the size of the largest buffer that is reused for the next append.
 const keptBuffer = 4 << 20
 
 // StoreLog appends an entry, durably.
@@ -14,10 +14,9 @@ func (l *Log) StoreLog(log *raft.Log) error { return l.StoreLogs([]*raft.Log{log
 
 // StoreLogs appends entries, durably.
 //
-// Entries that do not follow the last one are the first after a snapshot from
-// elsewhere. Those before the gap are of no use then and are deleted, so that
-// the log never has gaps; raft need not care, and the log is no
-// raft.MonotonicLogStore.
+// A gap after the last entry means that the node has installed a snapshot from the leader.
+// The entries before the gap are then obsolete and are deleted, so the log never has gaps.
+// Because Log handles this itself, it does not implement raft.MonotonicLogStore.
 func (l *Log) StoreLogs(logs []*raft.Log) error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -27,8 +26,8 @@ func (l *Log) StoreLogs(logs []*raft.Log) error {
 	return l.commit()
 }
 
-// Write appends entries and returns before they are durable: Wait waits for
-// that. They can be read at once.
+// Write appends entries without waiting until they are durable; use Wait for that. The
+// entries can be read immediately.
 func (l *Log) Write(logs []*raft.Log) error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -57,12 +56,12 @@ func (l *Log) append(logs []*raft.Log) error {
 	}
 	for _, log := range logs {
 		if log.Index != next {
-			return fmt.Errorf("segmentlog: entry %d is appended in the place of %d", log.Index, next)
+			return fmt.Errorf("segmentlog: cannot append entry %d, the next index is %d", log.Index, next)
 		}
 		next++
 		size += entrySize(log)
 	}
-	if err := l.room(size); err != nil {
+	if err := l.reserve(size); err != nil {
 		return err
 	}
 	at, number, stamp := l.end, l.active().number, l.stamp()
@@ -98,7 +97,7 @@ func (l *Log) DeleteRange(from, to uint64) error {
 	case to >= last:
 		last = from - 1
 	default:
-		return fmt.Errorf("segmentlog: entries %d to %d are not at an end of %d to %d", from, to, first, last)
+		return fmt.Errorf("segmentlog: cannot delete entries %d to %d from the middle of %d to %d", from, to, first, last)
 	}
 	if err := l.appendBounds(first, last); err != nil {
 		return err
@@ -110,7 +109,7 @@ func (l *Log) DeleteRange(from, to uint64) error {
 }
 
 func (l *Log) appendBounds(first, last uint64) error {
-	if err := l.room(paddedSize(16)); err != nil {
+	if err := l.reserve(paddedSize(16)); err != nil {
 		return err
 	}
 	l.buffer = seal(appendBounds(begin(l.buffer), first, last), 0, l.active().number, kindBounds, l.stamp())
@@ -123,13 +122,14 @@ func (l *Log) appendBounds(first, last uint64) error {
 	return nil
 }
 
-// room makes sure that the last segment has room, and that the buffer is empty.
-func (l *Log) room(size int) error {
+// reserve empties the buffer, and starts a new segment if size bytes do not fit in the
+// current one.
+func (l *Log) reserve(size int) error {
 	if err := l.failed(); err != nil {
 		return err
 	}
 	if size > maxRecord {
-		return fmt.Errorf("segmentlog: %d bytes in one append", size)
+		return fmt.Errorf("segmentlog: append of %d bytes is too large", size)
 	}
 	if l.buffer = l.buffer[:0]; cap(l.buffer) > keptBuffer {
 		l.buffer = nil
@@ -146,7 +146,7 @@ func (l *Log) room(size int) error {
 	return nil
 }
 
-// write writes the buffer behind the last record.
+// write writes the buffer after the last record.
 func (l *Log) write() error {
 	if _, err := l.active().file.WriteAt(l.buffer, int64(l.end)); err != nil {
 		return l.fail(err)
@@ -154,12 +154,12 @@ func (l *Log) write() error {
 	before := l.end
 	l.moveEnd(before + uint32(len(l.buffer)))
 	if half := uint32(l.options.SegmentBytes / 2); before <= half && l.end > half {
-		l.tasks.Go(func() { _ = l.ensureSpare() }) // whoever needs it will see why there is none
+		l.tasks.Go(func() { _ = l.ensureSpare() }) // on failure, takeSpare tries again and reports the error
 	}
 	return nil
 }
 
-// commit makes durable what has been written, as far as is wanted.
+// commit syncs the written records, unless NoSync is set.
 func (l *Log) commit() error {
 	if l.options.NoSync {
 		l.settle(l.mark())
@@ -181,15 +181,15 @@ func (l *Log) moveEnd(end uint32) {
 	l.written.Store(l.mark().position)
 }
 
-// mark is the end of what has been written.
+// mark returns the end of the written records.
 func (l *Log) mark() mark {
 	return mark{uint64(l.active().number)<<32 | uint64(l.end), l.last()}
 }
 
-// stamp is what a record says of the durability of those before it.
+// stamp returns the durable offset to store in a new record's header.
 func (l *Log) stamp() uint32 {
 	if l.options.NoSync {
 		return 0
 	}
-	return uint32(l.durable().position) // rolling over syncs: it is in this segment
+	return uint32(l.durable().position) // a rollover syncs, so the position is in the current segment
 }

@@ -32,7 +32,7 @@ func BenchmarkAppend(b *testing.B) {
 	}
 }
 
-// BenchmarkRaft runs what raft itself measures of a store.
+// BenchmarkRaft runs hashicorp/raft's standard store benchmarks.
 func BenchmarkRaft(b *testing.B) {
 	logs := map[string]func(*testing.B, raft.LogStore){
 		"FirstIndex": raftbench.FirstIndex, "LastIndex": raftbench.LastIndex, "GetLog": raftbench.GetLog,

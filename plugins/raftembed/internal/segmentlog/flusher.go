@@ -6,25 +6,25 @@ import (
 	"sync/atomic"
 )
 
-// mark is a place in the log.
+// mark is a position in the log.
 type mark struct {
-	position uint64 // the segment's number, then the offset in it
-	index    uint64 // of the last entry before it
+	position uint64 // segment number in the high 32 bits, offset in the low 32 bits
+	index    uint64 // index of the last entry before the position
 }
 
-// flusher syncs in the background, and knows what is durable.
+// flusher syncs in the background and tracks the durable position.
 type flusher struct {
 	wanted  chan struct{}
 	closing chan struct{}
-	broken  chan error    // of capacity 1: why nothing more is written
+	broken  chan error    // has capacity 1; receives the first write or sync error
 	busy    sync.Mutex    // held while a file is synced; taken after Log.writing
-	written atomic.Uint64 // position
-	synced  atomic.Uint64 // to.index
+	written atomic.Uint64 // position of the end of the written records
+	synced  atomic.Uint64 // copy of to.index
 
-	state   sync.Mutex // guards what follows
+	state   sync.Mutex // guards the fields below
 	changed *sync.Cond
 	to      mark
-	err     error // after a failed write nothing is known of the file any more
+	err     error // permanent, because the file's state is unknown after a failed write
 }
 
 func newFlusher() *flusher {
@@ -62,7 +62,7 @@ func (l *Log) flushWanted() {
 	}
 }
 
-// settle notes that what is before a mark is durable.
+// settle records that everything before a mark is durable.
 func (f *flusher) settle(to mark) {
 	f.state.Lock()
 	defer f.state.Unlock()
@@ -79,7 +79,7 @@ func (f *flusher) durable() mark {
 	return f.to
 }
 
-// fail keeps the first error, and returns the one it is given.
+// fail records the first error, and returns its argument.
 func (f *flusher) fail(err error) error {
 	f.state.Lock()
 	defer f.state.Unlock()
@@ -99,14 +99,14 @@ func (f *flusher) failed() error {
 	return f.err
 }
 
-// Broken tells once that a write or sync has failed, after which nothing more is written until
-// the log is opened again.
+// Broken returns a channel that receives the first write or sync error. After that, the
+// log rejects writes until it is reopened.
 func (l *Log) Broken() <-chan error { return l.broken }
 
 // Synced returns the index up to which all entries are durable.
 func (l *Log) Synced() uint64 { return l.synced.Load() }
 
-// Wait returns once an entry that has been written is durable, or deleted.
+// Wait blocks until a written entry is durable or has been deleted.
 func (l *Log) Wait(index uint64) error {
 	if l.synced.Load() >= index {
 		return nil

@@ -1,12 +1,10 @@
-// Package segmentlog keeps what a Raft node must not lose, its log, term and
-// vote, in append-only files. It implements raft.LogStore and
-// raft.StableStore.
+// Package segmentlog stores a Raft node's log, term and vote in append-only files. It
+// implements raft.LogStore and raft.StableStore.
 //
-// Everything is a record at the end of the last segment: entries, the deletion
-// of entries, and the values of the stable store, which each new segment
-// repeats. So everything is durable after one sync of one file, and what a
-// crash leaves is always a beginning of what was written. Segments whose
-// entries have all been deleted from the front are used again.
+// Entries, deletions of entries and stable-store values are all appended as records to the
+// last segment, and each new segment repeats the current values. So one sync of one file
+// makes everything durable, and a crash always leaves a prefix of the written records.
+// Once all entries of the oldest segment are deleted, its file is reused.
 package segmentlog
 
 import (
@@ -21,28 +19,28 @@ import (
 )
 
 var (
-	// errNotFound has the text by which raft knows it.
+	// raft recognises errNotFound by its text.
 	errNotFound = errors.New("not found")
 	errClosed   = errors.New("segmentlog: closed")
 )
 
-// Options of a log; the zero value means the defaults.
+// Options configures a log. The zero value selects the defaults.
 type Options struct {
 	SegmentBytes int64 // size of a segment; 8 MiB if 0
-	NoSync       bool  // leave it to the operating system when appends reach the disk
+	NoSync       bool  // do not fsync appends
 }
 
 // Log is an open log.
 type Log struct {
-	folder  string
-	dir     *os.File // locked
+	dirPath string
+	dir     *os.File // holds the directory's flock
 	options Options
 
-	writing sync.Mutex // held by whoever appends; guards what follows
+	writing sync.Mutex // held while appending; guards the two fields below
 	buffer  []byte
-	end     uint32 // of the last segment's records
+	end     uint32 // offset of the end of the last segment's records
 
-	mu        sync.RWMutex // guards what follows; writers hold writing too
+	mu        sync.RWMutex // guards the fields below; writers also hold writing
 	segments  []*segment   // oldest first
 	first     uint64       // index of positions[0]
 	positions []position
@@ -50,22 +48,22 @@ type Log struct {
 	values    map[string][]byte
 
 	spareMu sync.Mutex
-	spare   bool // there is a spare file
+	spare   bool // a spare file exists
 
 	*flusher
 	tasks sync.WaitGroup
 }
 
-// position is where an entry's record is.
+// position locates an entry's record.
 type position struct{ segment, offset, size uint32 }
 
-// Open opens the log in a folder, or begins one.
-func Open(folder string, options Options) (*Log, error) {
+// Open opens the log in a directory, creating it if necessary.
+func Open(dirPath string, options Options) (*Log, error) {
 	if options.SegmentBytes == 0 {
 		options.SegmentBytes = 8 << 20
 	}
 	l := &Log{
-		folder: folder, options: options,
+		dirPath: dirPath, options: options,
 		recent: newRecent(), values: map[string][]byte{},
 		flusher: newFlusher(),
 	}
@@ -76,9 +74,9 @@ func Open(folder string, options Options) (*Log, error) {
 	return l, nil
 }
 
-func (l *Log) path(name string) string { return filepath.Join(l.folder, name) }
+func (l *Log) path(name string) string { return filepath.Join(l.dirPath, name) }
 
-// add and keep change what is known of the entries.
+// add and keep update the in-memory index of entries.
 func (l *Log) add(index uint64, p position) {
 	if len(l.positions) == 0 {
 		l.first = index
@@ -98,11 +96,11 @@ func (l *Log) keep(first, last uint64) {
 	l.recent.keep(l.first, l.first+uint64(len(l.positions)))
 }
 
-// last is the index of the newest entry, or the one before first.
+// last returns the index of the newest entry, or first-1 if the log is empty.
 func (l *Log) last() uint64 { return max(l.first+uint64(len(l.positions)), 1) - 1 }
 
-// Close ends the log. Its last record says that all before it is durable, so
-// that damage is told from a write that was cut off.
+// Close closes the log. It appends a final record that marks all earlier records as
+// durable, so that recovery can distinguish corruption from a torn write.
 func (l *Log) Close() error {
 	l.writing.Lock()
 	err := l.failed()

@@ -34,10 +34,10 @@ func reopen(t *testing.T, l *Log) *Log {
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	return open(t, l.folder, l.options)
+	return open(t, l.dirPath, l.options)
 }
 
-// abandon ends the log as the death of its process would.
+// abandon closes the log as a crash would.
 func (l *Log) abandon() {
 	l.writing.Lock()
 	l.fail(errClosed)
@@ -75,7 +75,7 @@ func remove(t *testing.T, l *Log, from, to uint64) {
 	}
 }
 
-// expect compares the log with entries that follow each other.
+// expect checks that the log holds exactly the given consecutive entries.
 func expect(t *testing.T, l *Log, want []*raft.Log) {
 	t.Helper()
 	first, _ := l.FirstIndex()
@@ -99,13 +99,13 @@ func expect(t *testing.T, l *Log, want []*raft.Log) {
 		}
 	}
 	for _, index := range []uint64{first - 1, last + 1} {
-		if err := l.GetLog(index, new(raft.Log)); err != raft.ErrLogNotFound { //nolint:errorlint // raft compares so
+		if err := l.GetLog(index, new(raft.Log)); err != raft.ErrLogNotFound { //nolint:errorlint // raft compares with ==
 			t.Errorf("entry %d: %v", index, err)
 		}
 	}
 }
 
-func TestEntriesComeBackAsTheyWere(t *testing.T) {
+func TestEntriesRoundTrip(t *testing.T) {
 	l := open(t, t.TempDir(), small)
 	expect(t, l, nil)
 	logs := []*raft.Log{
@@ -117,7 +117,7 @@ func TestEntriesComeBackAsTheyWere(t *testing.T) {
 	}
 	store(t, l, logs)
 	expect(t, l, logs)
-	logs[0].Data, logs[2].Data = []byte{}, []byte{} // nil is not told from empty
+	logs[0].Data, logs[2].Data = []byte{}, []byte{} // nil data is read back as empty
 	l = reopen(t, l)
 	expect(t, l, logs)
 }
@@ -143,7 +143,7 @@ func TestSegmentsRollOverAndAreUsedAgain(t *testing.T) {
 			l = reopen(t, l)
 		}
 	}
-	files, _ := filepath.Glob(filepath.Join(l.folder, "*"))
+	files, _ := filepath.Glob(filepath.Join(l.dirPath, "*"))
 	if len(files) > 8 {
 		t.Errorf("%d files are left", len(files))
 	}
@@ -182,7 +182,7 @@ func TestDeletionsSurviveARestart(t *testing.T) {
 				expect(t, l, test.want)
 				if end == "killed" {
 					l.abandon()
-					l = open(t, l.folder, l.options)
+					l = open(t, l.dirPath, l.options)
 				}
 				l = reopen(t, l)
 				expect(t, l, test.want)
@@ -198,12 +198,12 @@ func TestDeletionsSurviveARestart(t *testing.T) {
 	}
 }
 
-func TestEntriesMustFollowEachOther(t *testing.T) {
+func TestEntriesMustBeConsecutive(t *testing.T) {
 	l := open(t, t.TempDir(), small)
 	store(t, l, entries(1, 10, 1))
 	for _, logs := range [][]*raft.Log{entries(10, 11, 2), entries(3, 3, 2), {entry(11, 1), entry(13, 1)}} {
 		if err := l.StoreLogs(logs); err == nil {
-			t.Errorf("entry %d was taken after 10", logs[len(logs)-1].Index)
+			t.Errorf("entry %d was accepted after entry 10", logs[len(logs)-1].Index)
 		}
 	}
 	if err := l.DeleteRange(4, 5); err == nil {
@@ -220,7 +220,7 @@ func TestStableValues(t *testing.T) {
 	if n, err := l.GetUint64([]byte("term")); n != 0 || err == nil || err.Error() != "not found" {
 		t.Errorf("a missing number gives %d, %v", n, err)
 	}
-	for term := range uint64(300) { // through several segments
+	for term := range uint64(300) { // enough to fill several segments
 		if err := l.SetUint64([]byte("term"), term); err != nil {
 			t.Fatal(err)
 		}
@@ -238,33 +238,33 @@ func TestStableValues(t *testing.T) {
 		t.Errorf("the vote is %s, %v", vote, err)
 	}
 	if _, err := l.GetUint64([]byte("vote")); err == nil {
-		t.Error("a value is no number")
+		t.Error("GetUint64 accepted a value that is not a number")
 	}
 }
 
-func TestAFolderHasOneUser(t *testing.T) {
+func TestDirectoryIsLocked(t *testing.T) {
 	l := open(t, t.TempDir(), small)
-	if _, err := Open(l.folder, small); err == nil || !strings.Contains(err.Error(), "in use") {
+	if _, err := Open(l.dirPath, small); err == nil || !strings.Contains(err.Error(), "in use") {
 		t.Errorf("opened twice: %v", err)
 	}
 }
 
-func TestAClosedLogSaysSo(t *testing.T) {
+func TestClosedLogRejectsWrites(t *testing.T) {
 	l := open(t, t.TempDir(), small)
 	store(t, l, entries(1, 3, 1))
 	l.Close()
 	if err := l.StoreLogs(entries(4, 4, 1)); err == nil {
-		t.Error("a closed log takes entries")
+		t.Error("a closed log accepted entries")
 	}
 	if err := l.Close(); err != nil {
 		t.Error(err)
 	}
 }
 
-func TestALogThatFailedTellsWhy(t *testing.T) {
+func TestWriteFailureIsReported(t *testing.T) {
 	l := open(t, t.TempDir(), small)
 	store(t, l, entries(1, 3, 1))
-	l.active().file.Close() // as far as a write can tell, its disk has gone
+	l.active().file.Close() // simulates a disk failure
 	for index := uint64(4); index < 6; index++ {
 		if err := l.StoreLogs(entries(index, index, 1)); !errors.Is(err, os.ErrClosed) {
 			t.Errorf("entry %d: %v", index, err)
@@ -275,7 +275,7 @@ func TestALogThatFailedTellsWhy(t *testing.T) {
 	}
 }
 
-func TestReadersMeetWriters(t *testing.T) {
+func TestConcurrentReadsAndWrites(t *testing.T) {
 	for _, noSync := range []bool{false, true} {
 		l := open(t, t.TempDir(), Options{SegmentBytes: 16 << 10, NoSync: noSync})
 		l.recent.slots = l.recent.slots[:64] // so that the files are read too

@@ -47,7 +47,7 @@ func (l *Log) GetLog(index uint64, log *raft.Log) error {
 	}
 	r, _, ok := readRecord(b, p.segment)
 	if !ok || r.kind != kindEntry {
-		return damaged(l.folder, segmentName(p.segment), fmt.Sprintf("is damaged at byte %d", p.offset))
+		return corruptionError(l.dirPath, segmentName(p.segment), fmt.Sprintf("is corrupt at byte %d", p.offset))
 	}
 	return readEntry(r.payload, log)
 }

@@ -7,11 +7,11 @@ const (
 	recentBytes   = 32 << 20
 )
 
-// recent keeps the last entries in memory: what a leader has appended it soon
-// reads again, once for each follower.
+// recent caches the latest entries, because a leader reads each entry again soon after
+// appending it, once per follower.
 type recent struct {
-	slots       []raft.Log // index i stands at i % len(slots)
-	first, next uint64     // it has first <= index < next
+	slots       []raft.Log // ring buffer; entry i is at i % len(slots)
+	first, next uint64     // the cache holds first <= index < next
 	bytes       int
 }
 
@@ -43,7 +43,7 @@ func (r *recent) forget(index uint64) {
 	*slot = raft.Log{}
 }
 
-// keep forgets what is outside of first <= index < next.
+// keep evicts the entries outside first <= index < next.
 func (r *recent) keep(first, next uint64) {
 	for r.first < r.next && r.first < first {
 		r.forget(r.first)

@@ -9,17 +9,17 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// A record begins with a head, all numbers little-endian:
+// A record begins with a header, in which all numbers are little-endian:
 //
-//	checksum  4 bytes  CRC-32C of all that follows, begun with the segment's number
-//	length    4 bytes  of the payload
-//	synced    4 bytes  up to where the segment was durable when this was written
+//	checksum  4 bytes  CRC-32C of the rest of the record, seeded with the segment number
+//	length    4 bytes  length of the payload
+//	synced    4 bytes  durable offset of the segment when the record was written
 //	kind      1 byte
 //	          3 bytes  zero
 //
-// The payload follows, padded with zeros to a multiple of eight bytes. As the
-// checksum begins with the segment's number, what is left in a file from its
-// earlier use is never taken for a record.
+// The payload follows, padded with zeros to a multiple of eight bytes. Because the
+// checksum is seeded with the segment number, leftovers in a reused file are never
+// mistaken for records.
 const (
 	headSize  = 16
 	alignment = 8
@@ -29,9 +29,9 @@ const (
 type kind byte
 
 const (
-	kindBegin  kind = iota + 1 // the first of a segment: format, where the previous segment ends
+	kindBegin  kind = iota + 1 // first record of a segment: the format, and the previous segment's end offset
 	kindEntry                  // an entry of the Raft log
-	kindBounds                 // of the entries before, those outside the bounds are deleted
+	kindBounds                 // deletes all earlier entries outside the given bounds
 	kindValue                  // a key of the stable store with its value
 )
 
@@ -48,7 +48,7 @@ var (
 
 func checksum(segment uint32, b []byte) uint32 { return crc32.Update(segment, castagnoli, b) }
 
-// paddedSize is the room that a record takes.
+// paddedSize returns the size of a record with the given payload size.
 func paddedSize(payload int) int {
 	return (headSize + payload + alignment - 1) &^ (alignment - 1)
 }
@@ -69,8 +69,8 @@ func seal(b []byte, start int, segment uint32, k kind, synced uint32) []byte {
 	return b
 }
 
-// readRecord reads the record at the beginning of b, and returns its size; ok
-// is false if there is none. The payload lies in b.
+// readRecord decodes the record at the start of b and returns its size. ok is false if
+// there is no valid record. The payload points into b.
 func readRecord(b []byte, segment uint32) (r record, size int, ok bool) {
 	if len(b) < headSize {
 		return r, 0, false
@@ -89,8 +89,8 @@ func readRecord(b []byte, segment uint32) (r record, size int, ok bool) {
 	return r, size, true
 }
 
-// The payload of an entry begins with its index, term, time, length of the
-// data and type; data and extensions follow.
+// An entry's payload begins with its index, term, time, data length and type. The data and
+// extensions follow.
 const entryHead = 8 + 8 + 8 + 4 + 1
 
 func entrySize(log *raft.Log) int {
@@ -98,7 +98,7 @@ func entrySize(log *raft.Log) int {
 }
 
 func appendEntry(b []byte, log *raft.Log) []byte {
-	var at int64 // 0: no time
+	var at int64 // 0 stands for the zero time
 	if !log.AppendedAt.IsZero() {
 		at = log.AppendedAt.UnixNano()
 	}
@@ -111,7 +111,7 @@ func appendEntry(b []byte, log *raft.Log) []byte {
 	return append(b, log.Extensions...)
 }
 
-// readEntry reads an entry into log; its slices lie in b.
+// readEntry decodes an entry into log. The entry's slices point into b.
 func readEntry(b []byte, log *raft.Log) error {
 	if len(b) < entryHead {
 		return errMalformed

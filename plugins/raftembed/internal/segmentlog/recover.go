@@ -11,20 +11,20 @@ import (
 )
 
 func (l *Log) open() error {
-	if err := os.MkdirAll(l.folder, 0o700); err != nil {
+	if err := os.MkdirAll(l.dirPath, 0o700); err != nil {
 		return err
 	}
 	var err error
-	if l.dir, err = os.Open(l.folder); err != nil {
+	if l.dir, err = os.Open(l.dirPath); err != nil {
 		return err
 	}
 	if err := unix.Flock(int(l.dir.Fd()), unix.LOCK_EX|unix.LOCK_NB); err != nil {
-		return fmt.Errorf("%s is in use: %w", l.folder, err)
+		return fmt.Errorf("%s is in use: %w", l.dirPath, err)
 	}
 	if info, err := os.Stat(l.path(spareName)); err == nil {
 		l.spare = info.Size() == l.options.SegmentBytes
 	}
-	numbers, err := segmentNumbers(l.folder)
+	numbers, err := segmentNumbers(l.dirPath)
 	if err != nil {
 		return err
 	}
@@ -59,26 +59,26 @@ func (l *Log) load(number uint32, last bool) error {
 	if !last {
 		return nil
 	}
-	if damage(content, end, number) {
-		return damaged(l.folder, name, fmt.Sprintf("is damaged at byte %d", end))
+	if isCorrupt(content, end, number) {
+		return corruptionError(l.dirPath, name, fmt.Sprintf("is corrupt at byte %d", end))
 	}
-	// What follows was written by nobody who got an answer. It must not turn
-	// up again behind the next, perhaps shorter, record.
+	// The remaining bytes belong to a write that was never acknowledged. Zero them, so
+	// that they cannot reappear after a shorter record is written over them.
 	if len(bytes.TrimLeft(content[end:], "\x00")) > 0 {
 		if err := zero(file, int64(end), int64(len(content))); err != nil {
 			return err
 		}
 	}
-	// What a killed process has written may still be on its way to the disk.
+	// The writes of a killed process may still be only in the page cache.
 	return l.flush()
 }
 
-// replay takes the records of a segment and returns where they end.
+// replay applies a segment's records and returns their end offset.
 func (l *Log) replay(content []byte, number uint32) (end int, err error) {
 	for {
 		r, size, ok := readRecord(content[end:], number)
 		if !ok && end == 0 {
-			return 0, damaged(l.folder, segmentName(number), "has no beginning")
+			return 0, corruptionError(l.dirPath, segmentName(number), "has no valid first record")
 		}
 		if !ok {
 			return end, nil
@@ -86,15 +86,15 @@ func (l *Log) replay(content []byte, number uint32) (end int, err error) {
 		if (end == 0) != (r.kind == kindBegin) {
 			return 0, errMalformed
 		}
-		if err := l.take(r, position{number, uint32(end), uint32(size)}); err != nil {
+		if err := l.replayRecord(r, position{number, uint32(end), uint32(size)}); err != nil {
 			return 0, err
 		}
 		end += size
 	}
 }
 
-// take replays one record.
-func (l *Log) take(r record, p position) error {
+// replayRecord applies one record.
+func (l *Log) replayRecord(r record, p position) error {
 	switch r.kind {
 	case kindBegin:
 		version, previousEnd, err := readBegin(r.payload)
@@ -102,10 +102,10 @@ func (l *Log) take(r record, p position) error {
 			return err
 		}
 		if version != format {
-			return fmt.Errorf("%s has format %d, this program knows %d", l.path(segmentName(p.segment)), version, format)
+			return fmt.Errorf("%s has unsupported format %d, want %d", l.path(segmentName(p.segment)), version, format)
 		}
 		if len(l.segments) > 1 && previousEnd != l.end {
-			return damaged(l.folder, segmentName(p.segment-1), fmt.Sprintf("is damaged at byte %d", l.end))
+			return corruptionError(l.dirPath, segmentName(p.segment-1), fmt.Sprintf("is corrupt at byte %d", l.end))
 		}
 	case kindEntry:
 		var log raft.Log
@@ -113,7 +113,7 @@ func (l *Log) take(r record, p position) error {
 			return err
 		}
 		if len(l.positions) > 0 && log.Index != l.last()+1 {
-			return damaged(l.folder, segmentName(p.segment), fmt.Sprintf("has entry %d after %d", log.Index, l.last()))
+			return corruptionError(l.dirPath, segmentName(p.segment), fmt.Sprintf("has entry %d after %d", log.Index, l.last()))
 		}
 		l.add(log.Index, p)
 	case kindBounds:
@@ -132,10 +132,10 @@ func (l *Log) take(r record, p position) error {
 	return nil
 }
 
-// damage tells damage from a write that was cut off: behind damage there is a
-// record that was written when the place was already durable. Of a write that
-// was cut off any part may be missing, not just the end.
-func damage(content []byte, end int, number uint32) bool {
+// isCorrupt distinguishes corruption at offset end from a torn write. It is corruption if
+// a later record says that the offset was already durable. A later record alone proves
+// nothing, because any part of a torn write may be missing, not just its end.
+func isCorrupt(content []byte, end int, number uint32) bool {
 	for at := end + alignment; at+headSize <= len(content); at += alignment {
 		synced := int64(binary.LittleEndian.Uint32(content[at+8:]))
 		if synced <= int64(end) || synced > int64(at) {

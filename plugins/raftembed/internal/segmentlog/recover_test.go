@@ -20,7 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// saved is the content of a folder.
+// saved holds the files of a directory.
 type saved map[string][]byte
 
 func save(t *testing.T, dir string) saved {
@@ -60,7 +60,7 @@ func TestATornTailIsCut(t *testing.T) {
 	store(t, l, entries(6, 8, 1))
 	to, number := l.end, l.active().number
 	l.abandon()
-	s := save(t, l.folder)
+	s := save(t, l.dirPath)
 	name := segmentName(number)
 	torn := map[string]func(b []byte, at uint32){
 		"zeros": func(b []byte, at uint32) { clear(b[at:to]) },
@@ -78,13 +78,13 @@ func TestATornTailIsCut(t *testing.T) {
 			}
 			kept := uint64(5 + (at-from)/size)
 			if r, _, ok := readRecord(b[min(int(from+(at-from)/size*size), len(b)):], number); ok && r.kind == kindEntry {
-				kept++ // what was torn off is the padding
+				kept++ // only the padding was torn off
 			}
 			l := open(t, s.restore(t, name, b), small)
 			expect(t, l, entries(1, kept, 1))
-			store(t, l, entries(kept+1, kept+1, 2)) // what is behind it must not come back
+			store(t, l, entries(kept+1, kept+1, 2)) // the torn records must not reappear after this one
 			l.abandon()
-			l = open(t, l.folder, small)
+			l = open(t, l.dirPath, small)
 			expect(t, l, append(entries(1, kept, 1), entry(kept+1, 2)))
 			l.abandon()
 			if t.Failed() {
@@ -102,7 +102,7 @@ func TestAHoleInTheLastWriteIsCut(t *testing.T) {
 	store(t, l, entries(6, 8, 1))
 	name := segmentName(l.active().number)
 	l.abandon()
-	s := save(t, l.folder)
+	s := save(t, l.dirPath)
 	s[name][at+20] ^= 1
 	l = open(t, s.restore(t, "", nil), small)
 	expect(t, l, entries(1, 5, 1))
@@ -110,7 +110,7 @@ func TestAHoleInTheLastWriteIsCut(t *testing.T) {
 	expect(t, reopen(t, l), append(entries(1, 5, 1), entry(6, 2)))
 }
 
-func TestDamageIsAnError(t *testing.T) {
+func TestCorruptionIsAnError(t *testing.T) {
 	testenv.WithoutRace(t)
 	l := open(t, t.TempDir(), small)
 	for index := uint64(1); index <= 120; index++ {
@@ -133,7 +133,7 @@ func TestDamageIsAnError(t *testing.T) {
 		t.Fatal("too few segments")
 	}
 	l.Close()
-	s := save(t, l.folder)
+	s := save(t, l.dirPath)
 	for name, end := range end {
 		for at := uint32(0); at < end; at += 7 {
 			b := bytes.Clone(s[name])
@@ -141,10 +141,10 @@ func TestDamageIsAnError(t *testing.T) {
 			l, err := Open(s.restore(t, name, b), small)
 			if err == nil {
 				l.Close()
-				t.Fatalf("bit %d of byte %d of %s is flipped, and nobody minds", at%8, at, name)
+				t.Fatalf("Open did not detect flipped bit %d of byte %d in %s", at%8, at, name)
 			}
-			if text := err.Error(); !strings.Contains(text, name) || !strings.Contains(text, "restore the folder") {
-				t.Fatalf("damage in %s is reported as %v", name, err)
+			if text := err.Error(); !strings.Contains(text, name) || !strings.Contains(text, "restore the directory") {
+				t.Fatalf("corruption in %s is reported as %v", name, err)
 			}
 		}
 	}
@@ -157,7 +157,7 @@ func TestDamageIsAnError(t *testing.T) {
 		}
 		l, err := Open(rest.restore(t, "", nil), small)
 		if err == nil && name != segmentName(1) && name != segmentName(uint32(len(end))) {
-			t.Errorf("%s is missing, and nobody minds", name)
+			t.Errorf("Open did not detect that %s is missing", name)
 		}
 		if err == nil {
 			l.Close()
@@ -165,19 +165,19 @@ func TestDamageIsAnError(t *testing.T) {
 	}
 }
 
-const childFolder = "SEGMENTLOG_TEST_FOLDER"
+const childDir = "SEGMENTLOG_TEST_FOLDER"
 
-// TestMain makes the test's binary a process that appends until it is killed.
+// TestMain lets the test binary act as a child process that appends until it is killed.
 func TestMain(m *testing.M) {
-	if dir := os.Getenv(childFolder); dir != "" {
+	if dir := os.Getenv(childDir); dir != "" {
 		appendForEver(dir)
 	}
 	os.Exit(m.Run())
 }
 
-// appendForEver appends, deletes and overwrites entries, and says on standard
-// output what is durable: + and an index with its term, - and the first index
-// that was deleted at the end, before and after.
+// appendForEver appends, deletes and overwrites entries, and prints its progress: "t TERM"
+// and "+ INDEX TERM" once those are durable, and "< INDEX" before and "- INDEX" after it
+// deletes the entries from INDEX on.
 func appendForEver(dir string) {
 	l, err := Open(dir, Options{SegmentBytes: 32 << 10})
 	check := func(err error) {
@@ -210,11 +210,11 @@ func appendForEver(dir string) {
 
 func TestAKilledProcessLosesNothing(t *testing.T) {
 	dir := t.TempDir()
-	terms := map[uint64]uint64{} // of acknowledged entries
+	terms := map[uint64]uint64{} // terms of acknowledged entries, by index
 	var last, lastTerm uint64
 	for round := range 8 {
 		child := exec.Command(os.Args[0])
-		child.Env = append(os.Environ(), childFolder+"="+dir)
+		child.Env = append(os.Environ(), childDir+"="+dir)
 		out, err := child.StdoutPipe()
 		if err != nil {
 			t.Fatal(err)
@@ -222,11 +222,11 @@ func TestAKilledProcessLosesNothing(t *testing.T) {
 		if err := child.Start(); err != nil {
 			t.Fatal(err)
 		}
-		// It is killed at some moment after it is known to have begun.
+		// Kill the child at a random time after its first append.
 		kill := sync.OnceFunc(func() {
 			time.AfterFunc(rand.N(200*time.Millisecond), func() { child.Process.Kill() })
 		})
-		var deleting uint64 // from here on it is not known
+		var deleting uint64 // first index of a deletion that may or may not have completed
 		for lines := bufio.NewScanner(out); lines.Scan(); {
 			f := strings.Fields(lines.Text())
 			n, err := strconv.ParseUint(f[1], 10, 64)
@@ -259,7 +259,7 @@ func TestAKilledProcessLosesNothing(t *testing.T) {
 			last = have
 		}
 		if have < last || last == 0 {
-			t.Fatalf("round %d: the log ends at %d, acknowledged is %d", round, have, last)
+			t.Fatalf("round %d: the log ends at %d, but %d was acknowledged", round, have, last)
 		}
 		if first > max(last, 160)-150 {
 			t.Fatalf("round %d: the log begins at %d of %d", round, first, last)
@@ -270,12 +270,12 @@ func TestAKilledProcessLosesNothing(t *testing.T) {
 				t.Fatal(err)
 			}
 			if index <= last && log.Term != terms[index] {
-				t.Fatalf("round %d: entry %d has term %d, acknowledged is %d", round, index, log.Term, terms[index])
+				t.Fatalf("round %d: entry %d has term %d, but term %d was acknowledged", round, index, log.Term, terms[index])
 			}
 			terms[index] = log.Term
 		}
 		if term, err := l.GetUint64([]byte("term")); term < lastTerm || err != nil {
-			t.Fatalf("round %d: the term is %d, %v, acknowledged is %d", round, term, err, lastTerm)
+			t.Fatalf("round %d: term = %d, %v, but %d was acknowledged", round, term, err, lastTerm)
 		}
 		last = have
 		l.Close()
@@ -302,7 +302,7 @@ func FuzzOpen(f *testing.F) {
 		if at >= 0 && at < len(content) {
 			content[at] ^= with
 		}
-		for b := content; ; { // the payloads of anything that passes for a record
+		for b := content; ; { // decode the payload of every record with a valid checksum
 			r, size, ok := readRecord(b, 1)
 			if !ok {
 				break

@@ -24,7 +24,7 @@ type segment struct {
 
 func segmentName(number uint32) string { return fmt.Sprintf("%010d%s", number, suffix) }
 
-// segmentNumbers returns the numbers of the segments in a folder, in order.
+// segmentNumbers returns the sorted numbers of the segments in a directory.
 func segmentNumbers(dir string) ([]uint32, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -38,29 +38,29 @@ func segmentNumbers(dir string) ([]uint32, error) {
 		}
 		number, err := strconv.ParseUint(name, 10, 32)
 		if err != nil {
-			return nil, fmt.Errorf("%s is no segment", filepath.Join(dir, e.Name()))
+			return nil, fmt.Errorf("invalid segment name %s", filepath.Join(dir, e.Name()))
 		}
 		numbers = append(numbers, uint32(number))
 	}
 	slices.Sort(numbers)
 	for i, number := range numbers {
 		if number != numbers[0]+uint32(i) {
-			return nil, damaged(dir, segmentName(numbers[0]+uint32(i)), "is missing")
+			return nil, corruptionError(dir, segmentName(numbers[0]+uint32(i)), "is missing")
 		}
 	}
 	return numbers, nil
 }
 
-// damaged is an error that only its reader can mend.
-func damaged(dir, name, what string) error {
+// corruptionError describes data loss that only the operator can repair.
+func corruptionError(dir, name, what string) error {
 	return fmt.Errorf("%s %s: entries that this node has acknowledged are lost; "+
-		"restore the folder from a copy, or remove the node from the cluster and add it with an empty folder",
+		"restore the directory from a backup, or remove the node from the cluster and add it again with an empty directory",
 		filepath.Join(dir, name), what)
 }
 
 func (l *Log) active() *segment { return l.segments[len(l.segments)-1] }
 
-// beginSegment begins a segment, with the values of the stable store.
+// beginSegment starts a new segment, which repeats the stable store's values.
 func (l *Log) beginSegment(number uint32) error {
 	b := seal(appendBegin(begin(nil), l.end), 0, number, kindBegin, 0)
 	for _, key := range slices.Sorted(maps.Keys(l.values)) {
@@ -90,7 +90,7 @@ func (l *Log) dropSegments() error {
 	dropped := slices.Clone(l.segments[:n])
 	l.segments = slices.Delete(l.segments, 0, n)
 	l.mu.Unlock()
-	l.busy.Lock() // one of them may still be synced
+	l.busy.Lock() // the flusher may still be syncing one of these files
 	defer l.busy.Unlock()
 	for _, s := range dropped {
 		if err := l.retire(s); err != nil {
@@ -100,9 +100,9 @@ func (l *Log) dropSegments() error {
 	return nil
 }
 
-// ensureSpare makes a file ready to become the next segment. Its blocks are
-// written, not just reserved: the first write to a reserved block changes the
-// file system's metadata, and each sync would wait for its journal.
+// ensureSpare prepares a file to become the next segment. It writes the blocks instead of
+// just reserving them, because the first write to a reserved block changes file system
+// metadata, and each sync would then wait for the journal.
 func (l *Log) ensureSpare() error {
 	l.spareMu.Lock()
 	defer l.spareMu.Unlock()
@@ -120,7 +120,7 @@ func (l *Log) ensureSpare() error {
 	return nil
 }
 
-// takeSpare makes the spare file the segment with a number, durably.
+// takeSpare writes content to the spare file and durably renames it to the given segment.
 func (l *Log) takeSpare(number uint32, content []byte) (*segment, error) {
 	if err := l.ensureSpare(); err != nil {
 		return nil, err
@@ -147,8 +147,8 @@ func (l *Log) takeSpare(number uint32, content []byte) (*segment, error) {
 	return &segment{number, file}, nil
 }
 
-// retire removes a segment, or keeps its file as the spare one: its blocks are
-// written already.
+// retire deletes a segment, or keeps its file as the spare, because its blocks are already
+// written.
 func (l *Log) retire(s *segment) error {
 	l.spareMu.Lock()
 	defer l.spareMu.Unlock()
@@ -163,7 +163,7 @@ func (l *Log) retire(s *segment) error {
 		return err
 	}
 	l.spare = true
-	return l.dir.Sync() // before anything is written to it
+	return l.dir.Sync() // the rename must be durable before the file is overwritten
 }
 
 func zero(f *os.File, from, to int64) error {

@@ -10,7 +10,7 @@ import (
 func (l *Log) Set(key, value []byte) error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
-	if err := l.room(paddedSize(4 + len(key) + len(value))); err != nil {
+	if err := l.reserve(paddedSize(4 + len(key) + len(value))); err != nil {
 		return err
 	}
 	l.buffer = seal(appendValue(begin(l.buffer), key, value), 0, l.active().number, kindValue, l.stamp())
@@ -26,7 +26,7 @@ func (l *Log) Set(key, value []byte) error {
 	return nil
 }
 
-// Get returns a value, or an error "not found".
+// Get returns a value, or the error "not found".
 func (l *Log) Get(key []byte) ([]byte, error) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
@@ -42,14 +42,14 @@ func (l *Log) SetUint64(key []byte, value uint64) error {
 	return l.Set(key, binary.LittleEndian.AppendUint64(nil, value))
 }
 
-// GetUint64 returns a number, or 0 and an error "not found".
+// GetUint64 returns a number, or 0 and the error "not found".
 func (l *Log) GetUint64(key []byte) (uint64, error) {
 	value, err := l.Get(key)
 	if err != nil {
 		return 0, err
 	}
 	if len(value) != 8 {
-		return 0, fmt.Errorf("segmentlog: %s is no number", key)
+		return 0, fmt.Errorf("segmentlog: the value of %s is not a number", key)
 	}
 	return binary.LittleEndian.Uint64(value), nil
 }

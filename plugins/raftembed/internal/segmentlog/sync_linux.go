@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// syncData makes a file's content durable; without a change of its size that
-// costs no commit of the file system's journal.
+// syncData makes a file's content durable. If the file's size is unchanged, this needs no
+// commit of the file system's journal.
 func syncData(f *os.File) error {
 	for {
 		err := unix.Fdatasync(int(f.Fd()))

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// open makes the session known to the cluster, which a session that owns
-// nothing does not need, and keeps it alive from then on.
+// open registers the session with the cluster and starts its keep-alives. Only a session
+// that owns ephemeral keys needs this.
 func (s *Session) open(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -29,30 +29,30 @@ func (s *Session) keepAlive() {
 	defer tick.Stop()
 	for {
 		select {
-		case <-s.living.Done():
+		case <-s.lifetime.Done():
 			return
 		case <-tick.C:
-			to.do(s.living, &command{kind: kindKeepAlive, session: s.id}) // a failed one is followed by the next
+			to.do(s.lifetime, &command{kind: kindKeepAlive, session: s.id}) // on failure, the next tick tries again
 		}
 	}
 }
 
-// Done is closed when the session has ended.
-func (s *Session) Done() <-chan struct{} { return s.living.Done() }
+// Done returns a channel that is closed when the session ends.
+func (s *Session) Done() <-chan struct{} { return s.lifetime.Done() }
 
-// Close ends the session, and with it its ephemeral keys.
+// Close ends the session and deletes its ephemeral keys.
 func (s *Session) Close() error {
 	return s.end(func() error {
 		return s.write(context.Background(), &command{kind: kindCloseSession, session: s.id})
 	})
 }
 
-// Abandon ends the signs of life, and leaves the rest to the leader.
+// Abandon stops the keep-alives, and leaves it to the leader to expire the session.
 func (s *Session) Abandon() error { return s.end(func() error { return nil }) }
 
-// end ends the session here, once, and then does what is to be done where the
-// cluster knows of it.
-func (s *Session) end(part func() error) error {
+// end closes the session locally, and calls unregister if the cluster knows the session.
+// Later calls do nothing.
+func (s *Session) end(unregister func() error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
@@ -65,5 +65,5 @@ func (s *Session) end(part func() error) error {
 	if s.id == 0 {
 		return nil
 	}
-	return part()
+	return unregister()
 }

@@ -11,7 +11,7 @@ import (
 
 var errFollows = errors.New("the node does not lead")
 
-// operate does what operators ask of this node, and returns when it is done.
+// operate takes a snapshot or transfers leadership, and waits for the result.
 func (n *node) operate(k kind) error {
 	if k == kindSnapshot {
 		if err := n.raft.Snapshot().Error(); !errors.Is(err, raft.ErrNothingNewToSnapshot) {
@@ -25,7 +25,7 @@ func (n *node) operate(k kind) error {
 	return n.raft.LeadershipTransfer().Error()
 }
 
-// MoveLeader has the leader hand over to the node that is least behind.
+// MoveLeader transfers leadership to the most up-to-date follower.
 func (c *Client) MoveLeader(ctx context.Context) error {
 	if c.Endpoints == nil {
 		n := c.Nodes.leader()
@@ -45,20 +45,20 @@ func (c *Client) MoveLeader(ctx context.Context) error {
 	return errors.Join(all...)
 }
 
-// Snapshot has the node at an endpoint write its state, as it does by itself when its log has
-// grown.
+// Snapshot makes the node at endpoint take a snapshot now, without waiting for the
+// threshold.
 func (c *Client) Snapshot(ctx context.Context, endpoint string) error {
 	if c.Endpoints != nil {
 		return c.ask(ctx, endpoint, kindSnapshot)
 	}
 	n := c.Nodes.of(endpoint)
 	if n == nil {
-		return fmt.Errorf("no node runs at %s", endpoint)
+		return fmt.Errorf("no node is running at %s", endpoint)
 	}
 	return n.operate(kindSnapshot)
 }
 
-// ask sends a node what operators ask of it.
+// ask sends a maintenance command to a node.
 func (c *Client) ask(ctx context.Context, endpoint string, k kind) error {
 	to, err := dial(ctx, endpoint)
 	if err != nil {

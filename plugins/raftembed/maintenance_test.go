@@ -9,14 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-func TestANewMemberTakesThePlaceOfALostOne(t *testing.T) {
+func TestReplaceMember(t *testing.T) {
 	t.Parallel()
 	drivertest.ReplacesMembers(t, Driver(), driver.Setup{Options: map[string]string{"placement": "processes"}})
 }
 
-// TestWhatOperatorsDo has each witnessed by what nodes say of who leads, and by the file that a
-// snapshot makes.
-func TestWhatOperatorsDo(t *testing.T) {
+// The test verifies each operation by the leader that the nodes report, and by the
+// snapshot file.
+func TestMaintenanceOperations(t *testing.T) {
 	t.Parallel()
 	for _, placement := range []string{embedded, processes} {
 		t.Run(placement, func(t *testing.T) {
@@ -58,7 +58,7 @@ func TestWhatOperatorsDo(t *testing.T) {
 			if err := s.Create(t.Context(), []byte("/a"), nil); err != nil {
 				t.Fatal(err)
 			}
-			for snapshots() == 0 { // a node that has not heard of the key yet has nothing to write
+			for snapshots() == 0 { // a node that has not applied the write yet has nothing to snapshot
 				if err := driver.Operate(t.Context(), d, deployed.Setup, driver.CapabilitySnapshot, deployed.Endpoints()[0]); err != nil {
 					t.Fatal(err)
 				}

@@ -9,8 +9,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 )
 
-// ReplaceMember waits until the others have acknowledged a write: they have all that was
-// acknowledged before then. A node with the name of the lost one is sent it when it comes.
+// ReplaceMember waits until the other nodes have acknowledged a write, which proves that
+// they have all earlier writes. The replacement keeps the lost node's name, and receives
+// the data when it joins.
 func (d *raftembed) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
 	setup.Endpoints = slices.DeleteFunc(slices.Clone(setup.Endpoints), func(other string) bool { return other == endpoint })
 	others, err := d.Open(ctx, setup)
@@ -27,7 +28,8 @@ func (d *raftembed) ReplaceMember(ctx context.Context, setup driver.Setup, endpo
 	return errors.Join(s.(driver.Putter).Put(ctx, key, nil), s.Delete(ctx, key))
 }
 
-// client reaches the nodes of a setup, which are processes or live in this one.
+// client returns a client for a setup's nodes, whether they are embedded or separate
+// processes.
 func (d *raftembed) client(setup driver.Setup) *raftstore.Client {
 	c := &raftstore.Client{Nodes: &d.inside, Timeout: setup.Timeout}
 	if separate(setup) {
@@ -36,12 +38,12 @@ func (d *raftembed) client(setup driver.Setup) *raftstore.Client {
 	return c
 }
 
-// MoveLeader returns when another node has been told to begin an election.
+// MoveLeader makes the leader transfer its leadership to another node.
 func (d *raftembed) MoveLeader(ctx context.Context, setup driver.Setup) error {
 	return d.client(setup).MoveLeader(ctx)
 }
 
-// Snapshot has a node write its state, in the place of the one that it wrote before.
+// Snapshot makes a node take a snapshot of its state.
 func (d *raftembed) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return d.client(setup).Snapshot(ctx, endpoint)
 }
