@@ -31,11 +31,11 @@ func TestTheRoadOfANewPlugin(t *testing.T) {
 
 	for line, want := range map[string]string{
 		"benchctl plugin new my-kv --module example.com/kv":              "there is a plugin for my-kv already, " + filepath.Join(data, "benchctl/plugins/benchctl-plugin-my-kv") + ": choose another name",
-		"benchctl plugin new KV --module example.com/kv":                 `"KV" cannot be the name of a store: use lower-case letters, digits and hyphens, a letter first`,
+		"benchctl plugin new KV --module example.com/kv":                 `invalid store name "KV": use lower-case letters, digits and hyphens, starting with a letter`,
 		"benchctl plugin new kv":                                         "name the path of the plugin's module with --module, such as example.com/kv",
-		"benchctl plugin new kv --module example.com/kv --output .":      "the folder . is not empty: name another, or empty it first",
+		"benchctl plugin new kv --module example.com/kv --output .":      "the directory . is not empty: choose another, or empty it first",
 		"benchctl plugin new kv --module example.com/kv --source /":      "/ is not the folder of benchctl's source: name the one with its go.mod",
-		"benchctl plugin new kv --module example.com/kv --output go.mod": "a plugin cannot be written to go.mod: open go.mod: not a directory",
+		"benchctl plugin new kv --module example.com/kv --output go.mod": "write the plugin to go.mod: open go.mod: not a directory",
 	} {
 		if _, stderr, code, err := s.run(line); err != nil || code != exitUsage || strings.TrimSpace(stderr) != "benchctl: "+want {
 			t.Errorf("%s\nexits with %d, %v:\n%s\nwant %s", line, code, err, stderr, want)

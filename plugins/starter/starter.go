@@ -1,7 +1,6 @@
-// Package starter has the module that a new plugin begins with: a driver with what it
-// must have, on a stand-in for the store, and all that is round it. mystore is that
-// driver, and what it may have beside is in optional: both are compiled and tested here,
-// and written with other names.
+// Package starter generates the Go module for a new plugin. The directory mystore holds a
+// minimal driver for a placeholder store, and optional holds stubs of the optional
+// interfaces. Both are compiled and tested here, and are copied with the new store's name.
 package starter
 
 import (
@@ -24,34 +23,34 @@ import (
 //go:embed mystore optional/optional.go files
 var embedded embed.FS
 
-// Plugin is one that is to be begun.
+// Plugin describes the plugin to generate.
 type Plugin struct {
-	Name    string // of the store, as Info.Name has to be
-	Module  string // its path
-	Version string // of benchctl that is required
-	Source  string // the folder that benchctl is required from, if it is not published
+	Name    string // the store's name, used as Info.Name
+	Module  string // the module path
+	Version string // the benchctl version to require
+	Source  string // directory of benchctl's source, if that version is not published
 }
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
-// Check finds what is wrong with the names.
+// Check validates the store name and the module path.
 func (p Plugin) Check() error {
 	switch {
 	case !namePattern.MatchString(p.Name):
-		return fmt.Errorf("%q cannot be the name of a store: use lower-case letters, digits and hyphens, a letter first", p.Name)
+		return fmt.Errorf("invalid store name %q: use lower-case letters, digits and hyphens, starting with a letter", p.Name)
 	case token.IsKeyword(p.Package()) || p.Package() == "main" || p.Package() == "plugin":
-		return fmt.Errorf("a package cannot be called %s, which has a meaning in Go: choose another name for the store", p.Package())
+		return fmt.Errorf("the package name %s is reserved in Go: choose another name for the store", p.Package())
 	}
 	if err := module.CheckImportPath(p.Module); err != nil {
-		return fmt.Errorf("%q is no module path: name one such as example.com/%s", p.Module, p.Name)
+		return fmt.Errorf("invalid module path %q: want a path such as example.com/%s", p.Module, p.Name)
 	}
 	return nil
 }
 
-// Package is the name of the driver's package.
+// Package returns the name of the driver's package.
 func (p Plugin) Package() string { return strings.ReplaceAll(p.Name, "-", "") }
 
-// written are the files by what they are made of, in the order in which they are read.
+// written maps each template to its generated file, in the suggested reading order.
 var written = []struct{ from, to string }{
 	{"files/README.md.tmpl", "README.md"},
 	{"mystore/driver.go", "driver.go"},
@@ -67,14 +66,14 @@ var written = []struct{ from, to string }{
 	{"files/ci.yml.tmpl", ".github/workflows/test.yml"},
 }
 
-// Write writes the module into a folder, which it makes unless it is there and empty,
-// and returns the files' names.
+// Write generates the module in dir, which must be missing or empty, and returns the names
+// of the files.
 func (p Plugin) Write(dir string) ([]string, error) {
 	switch entries, err := os.ReadDir(dir); {
 	case err == nil && len(entries) > 0:
-		return nil, fmt.Errorf("the folder %s is not empty: name another, or empty it first", dir)
+		return nil, fmt.Errorf("the directory %s is not empty: choose another, or empty it first", dir)
 	case err != nil && !os.IsNotExist(err):
-		return nil, fmt.Errorf("a plugin cannot be written to %s: %w", dir, err)
+		return nil, fmt.Errorf("write the plugin to %s: %w", dir, err)
 	}
 	imported := strconv.Quote(p.Module)
 	if path.Base(p.Module) != p.Package() {
@@ -94,7 +93,7 @@ func (p Plugin) Write(dir string) ([]string, error) {
 			return nil, err
 		}
 		text := []byte(content)
-		if strings.HasSuffix(name, ".go") { // other names may come in another order
+		if strings.HasSuffix(name, ".go") { // the new names may change the order of imports
 			if text, err = format.Source([]byte(renamed.Replace(content))); err != nil {
 				return nil, err
 			}
@@ -107,7 +106,7 @@ func (p Plugin) Write(dir string) ([]string, error) {
 	return names, nil
 }
 
-// content is what a file says, with the names of the store that it was written for.
+// content returns a file's content. Go files still use the placeholder store's names.
 func (p Plugin) content(from string) (string, error) {
 	text, err := embedded.ReadFile(from)
 	switch {
@@ -116,7 +115,7 @@ func (p Plugin) content(from string) (string, error) {
 	case from == "optional/optional.go":
 		return commented(string(text)), nil
 	case strings.HasSuffix(from, ".go"):
-		// A main that is ignored here is no binary of benchctl's.
+		// The build tag keeps the template's main package out of benchctl's own binaries.
 		return strings.TrimPrefix(string(text), "//go:build ignore\n\n"), nil
 	}
 	parsed, err := template.New(from).Parse(string(text))
@@ -128,13 +127,13 @@ func (p Plugin) content(from string) (string, error) {
 	return filled.String(), err
 }
 
-// commented makes comments of a file's code, all but its package.
+// commented comments out all code in a file except the package clause.
 func commented(code string) string {
 	clause, rest, _ := strings.Cut(code, "\n\n")
-	_, rest, _ = strings.Cut(rest, ")\n\n") // the imports, which editors add
+	_, rest, _ = strings.Cut(rest, ")\n\n") // drop the imports, which editors add as needed
 	var text strings.Builder
 	text.WriteString(clause + "\n\n")
-	explained := false // the line before is a comment of the code's own
+	explained := false // the previous line was already a comment
 	for line := range strings.Lines(rest) {
 		comment := strings.HasPrefix(line, "//")
 		if !comment && explained && line != "\n" {

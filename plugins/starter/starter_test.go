@@ -12,15 +12,15 @@ import (
 	"testing"
 )
 
-func TestNamesThatCannotBe(t *testing.T) {
+func TestRejectsInvalidNames(t *testing.T) {
 	for want, p := range map[string]Plugin{
 		"": {Name: "my-kv", Module: "example.com/kv"},
-		`"Kv" cannot be the name of a store: use lower-case letters, digits and hyphens, a letter first`:    {Name: "Kv", Module: "example.com/kv"},
-		`"../kv" cannot be the name of a store: use lower-case letters, digits and hyphens, a letter first`: {Name: "../kv", Module: "example.com/kv"},
-		"a package cannot be called range, which has a meaning in Go: choose another name for the store":    {Name: "range", Module: "example.com/kv"},
-		"a package cannot be called main, which has a meaning in Go: choose another name for the store":     {Name: "main", Module: "example.com/kv"},
-		`"https://example.com/kv" is no module path: name one such as example.com/kv`:                       {Name: "kv", Module: "https://example.com/kv"},
-		`"a b" is no module path: name one such as example.com/kv`:                                          {Name: "kv", Module: "a b"},
+		`invalid store name "Kv": use lower-case letters, digits and hyphens, starting with a letter`:    {Name: "Kv", Module: "example.com/kv"},
+		`invalid store name "../kv": use lower-case letters, digits and hyphens, starting with a letter`: {Name: "../kv", Module: "example.com/kv"},
+		"the package name range is reserved in Go: choose another name for the store":                    {Name: "range", Module: "example.com/kv"},
+		"the package name main is reserved in Go: choose another name for the store":                     {Name: "main", Module: "example.com/kv"},
+		`invalid module path "https://example.com/kv": want a path such as example.com/kv`:               {Name: "kv", Module: "https://example.com/kv"},
+		`invalid module path "a b": want a path such as example.com/kv`:                                  {Name: "kv", Module: "a b"},
 	} {
 		got := ""
 		if err := p.Check(); err != nil {
@@ -32,8 +32,8 @@ func TestNamesThatCannotBe(t *testing.T) {
 	}
 }
 
-// TestWhatIsWritten looks for the names of the template, and at each file of Go.
-func TestWhatIsWritten(t *testing.T) {
+// The generated files must contain no placeholders, and the Go files must parse.
+func TestGeneratedFiles(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new")
 	p := Plugin{Name: "my-kv", Module: "example.com/some/plugin", Version: "v1.2.3"}
 	names, err := p.Write(dir)
@@ -46,7 +46,7 @@ func TestWhatIsWritten(t *testing.T) {
 			t.Fatal(err)
 		}
 		if left := regexp.MustCompile(`my-?store|starter|replace|\{\{|go:build`).Find(text); left != nil {
-			t.Errorf("%s says %s", name, left)
+			t.Errorf("%s still contains %s", name, left)
 		}
 		if filepath.Ext(name) != ".go" {
 			continue
@@ -55,13 +55,13 @@ func TestWhatIsWritten(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if _, err := p.Write(dir); err == nil || err.Error() != "the folder "+dir+" is not empty: name another, or empty it first" {
-		t.Errorf("a second time: %v", err)
+	if _, err := p.Write(dir); err == nil || err.Error() != "the directory "+dir+" is not empty: choose another, or empty it first" {
+		t.Errorf("second write: %v", err)
 	}
 }
 
-// TestEveryOptionalInterfaceIsThere compares optional.go with core/driver.
-func TestEveryOptionalInterfaceIsThere(t *testing.T) {
+// optional.go must have a stub for every optional interface in core/driver.
+func TestEveryOptionalInterfaceHasAStub(t *testing.T) {
 	optional, err := embedded.ReadFile("optional/optional.go")
 	if err != nil {
 		t.Fatal(err)
@@ -90,8 +90,8 @@ func TestEveryOptionalInterfaceIsThere(t *testing.T) {
 	}
 }
 
-// The module needs the Go that this one does.
-func TestTheVersionOfGo(t *testing.T) {
+// The generated module must require the same Go version as benchctl.
+func TestGoVersionMatches(t *testing.T) {
 	mine, err := os.ReadFile("../../go.mod")
 	if err != nil {
 		t.Fatal(err)
@@ -102,6 +102,6 @@ func TestTheVersionOfGo(t *testing.T) {
 	}
 	line := regexp.MustCompile(`(?m)^go .*$`)
 	if string(line.Find(mine)) != string(line.Find(theirs)) {
-		t.Errorf("%s, and benchctl has %s", line.Find(theirs), line.Find(mine))
+		t.Errorf("the template has %q, but benchctl has %q", line.Find(theirs), line.Find(mine))
 	}
 }

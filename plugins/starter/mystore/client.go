@@ -9,16 +9,16 @@ import (
 	"sync"
 )
 
-// This file stands in for the client library of my-store and for its servers, so that
-// the plugin runs from its first minute on. Replace it: dial connects, and session.go
-// calls your client instead.
+// This file is a placeholder for my-store's client library and servers, so that the plugin
+// works from the start. Replace it with a real client: connect in dial, and call your
+// client from session.go.
 
 var (
-	errPresent = errors.New("the key is there")
-	errAbsent  = errors.New("there is no such key")
+	errPresent = errors.New("key already exists")
+	errAbsent  = errors.New("key not found")
 )
 
-// server is the only one.
+// server is the placeholder's in-memory data, shared by all clients.
 var server = struct {
 	sync.Mutex
 	values map[string][]byte
@@ -34,7 +34,7 @@ func (c *client) create(_ context.Context, key, value []byte) error {
 	if _, present := server.values[string(key)]; present {
 		return errPresent
 	}
-	server.values[string(key)] = bytes.Clone(value) // the slices are the caller's
+	server.values[string(key)] = bytes.Clone(value) // copy, because the caller reuses its slices
 	return nil
 }
 

@@ -1,4 +1,4 @@
-// Package mystore is benchctl's driver of my-store.
+// Package mystore is the benchctl driver for my-store.
 package mystore
 
 import (
@@ -11,51 +11,51 @@ import (
 
 const (
 	name = "my-store"
-	port = 7000 // that its servers usually have
+	port = 7000 // the servers' default port
 )
 
-// Driver returns the driver, which main serves and tests try.
+// Driver returns the driver. Both main and the tests use it.
 func Driver() driver.Driver { return mystore{} }
 
 type mystore struct{}
 
-// Info says what the driver is, without a store at hand.
+// Info describes the driver. It must not need a running store.
 func (mystore) Info() driver.Info {
 	return driver.Info{
 		Name:    name,
 		Version: "0.1.0",
 		Summary: "my-store, for now a map in the plugin's own process",
-		Session: (*session)(nil), // its methods tell what the store can do
+		Session: (*session)(nil), // benchctl detects capabilities from this type's methods
 		// Options: append(driver.ExternalOptions(name), driver.Option{Name: "quorum", Type: driver.Int, Default: "2", Help: "…"}),
 	}
 }
 
-// Guarantees says what a setup promises, which is archived and printed beside every
-// figure, or why the setup is impossible.
+// Guarantees returns a setup's guarantees, or an error if the setup is invalid. The
+// guarantees are archived and printed with every result.
 func (mystore) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	err := cmp.Or(setup.CheckEndpoints(port), setup.CheckReads(name, driver.Linearizable))
 	if err == nil && setup.Nodes != 1 {
 		err = fmt.Errorf("%s runs on one node, not %d", name, setup.Nodes)
 	}
 	return driver.Guarantees{
-		Durability: driver.DurableMemory, // or DurableFsync, or NotKnown if the servers do not tell
+		Durability: driver.DurableMemory, // or DurableFsync, or NotKnown if the servers do not report it
 		HeldBy:     driver.Primary,
 		Reads:      driver.Linearizable,
-		Notes:      []string{"a stand-in for the store, in the load generator's own process"},
+		Notes:      []string{"a placeholder for the store, in the load generator's own process"},
 	}, err
 }
 
-// Open connects to the servers at setup.Endpoints: those that were named with
-// --endpoints, or that Provision describes.
+// Open connects to the servers at setup.Endpoints, which come from --endpoints or from
+// Provision.
 func (mystore) Open(_ context.Context, setup driver.Setup) (driver.Store, error) {
 	return &store{setup}, nil
 }
 
-// store is what the sessions of a run share.
+// store holds the state that a run's sessions share.
 type store struct{ setup driver.Setup }
 
-// Session connects one thread of a run. Its number, which is left out here, spreads
-// sessions over the nodes.
+// Session opens the session of one thread. The second argument, unused here, is the
+// session's index. Use it to spread sessions over the nodes.
 func (s *store) Session(ctx context.Context, _ int) (driver.Session, error) {
 	client, err := dial(ctx, s.setup.Endpoints)
 	if err != nil {

@@ -8,14 +8,15 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestMain lets the test's own binary be a node, if the driver has a command for one.
+// TestMain lets the test binary run a node, if the driver has a subcommand for that.
 func TestMain(m *testing.M) {
 	drivertest.Commands(Driver())
 	os.Exit(m.Run())
 }
 
-// TestConformance puts the driver through all that it must do. One case alone:
-// go test -run TestConformance/create
+// TestConformance runs the conformance suite. To run a single case:
+//
+//	go test -run TestConformance/create
 func TestConformance(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{})
 }

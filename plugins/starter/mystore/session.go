@@ -7,35 +7,35 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session is one client of the store, used by one thread. Its guard ends an operation
-// that takes longer than it may: leave it out if the store's client does that itself.
+// session is one client of the store, used by one thread. Its guard enforces the operation
+// timeout. Omit the guard if the store's client has its own timeout.
 type session struct {
 	client *client
 	guard  *driver.Guard
 }
 
-// Create writes a new key, and fails if it is there.
+// Create writes a new key, and fails if the key exists.
 func (s *session) Create(ctx context.Context, key, value []byte) error {
 	return s.ended(s.client.create(s.guard.Begin(ctx), key, value))
 }
 
-// Set writes a key that is there, and fails if it is not.
+// Set writes an existing key, and fails if the key does not exist.
 func (s *session) Set(ctx context.Context, key, value []byte) error {
 	return s.ended(s.client.update(s.guard.Begin(ctx), key, value))
 }
 
-// Get reads a key, and fails if it is not there.
+// Get reads a key, and fails if the key does not exist.
 func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 	value, err := s.client.read(s.guard.Begin(ctx), key)
 	return value, s.ended(err)
 }
 
-// Delete removes a key, and fails if it is not there.
+// Delete deletes a key, and fails if the key does not exist.
 func (s *session) Delete(ctx context.Context, key []byte) error {
 	return s.ended(s.client.remove(s.guard.Begin(ctx), key))
 }
 
-// List returns all keys that begin with a prefix, whole and in ascending order.
+// List returns the full names of all keys that begin with prefix, in ascending order.
 func (s *session) List(ctx context.Context, prefix []byte) ([]string, error) {
 	keys, err := s.client.keys(s.guard.Begin(ctx), prefix)
 	return keys, s.ended(err)
@@ -47,18 +47,18 @@ func (s *session) Close() error {
 	return s.client.close()
 }
 
-// ended gives what an operation failed of its class, by which it is counted.
+// ended finishes an operation and classifies its error. benchctl counts errors by class.
 func (s *session) ended(err error) error {
 	over := s.guard.End()
 	switch {
 	case err == nil:
 		return nil
-	case over != nil: // it took too long, or the run was stopped
+	case over != nil: // the operation timed out, or the run was stopped
 		return over
 	case errors.Is(err, errPresent):
 		return driver.ErrExists
 	case errors.Is(err, errAbsent):
 		return driver.ErrNotFound
 	}
-	return err // of the class other; driver.Classed gives it another
+	return err // counted as "other"; use driver.Classed to assign another class
 }

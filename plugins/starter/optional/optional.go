@@ -7,18 +7,17 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// All that a store may also do. benchctl finds out by the methods which of it yours can:
-// take the comment marks from those that it offers, and have them ask the store. Each
-// lets more workloads run, and is tried by cases of the conformance suite that were
-// skipped before. `go doc github.com/benchctl/benchctl/core/driver Watcher`, and so on,
-// is what a method promises.
+// These are the optional interfaces. benchctl detects them by their methods, so uncomment
+// and implement the ones that your store supports. Each enables more workloads and more
+// conformance tests. For a method's contract, run for example `go doc
+// github.com/benchctl/benchctl/core/driver Watcher`.
 
-// Putter: write a key whether or not it is there.
+// Putter: write a key whether or not it exists.
 func (s *session) Put(ctx context.Context, key, value []byte) error {
 	return errors.ErrUnsupported
 }
 
-// CompareAndSetter: write a key if nobody has written it since it was read.
+// CompareAndSetter: write a key only if it has not changed since it was read.
 func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, version int64, err error) {
 	return nil, 0, errors.ErrUnsupported
 }
@@ -27,23 +26,24 @@ func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version 
 	return 0, errors.ErrUnsupported
 }
 
-// Transactor: set several keys at one moment, or none.
+// Transactor: set several keys atomically.
 func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return errors.ErrUnsupported
 }
 
-// SequentialCreator: create a key under a number that the store gives.
+// SequentialCreator: create a key with a sequence number that the store assigns.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (key string, err error) {
 	return "", errors.ErrUnsupported
 }
 
-// EphemeralCreator: create a key that vanishes with the session. Such a driver has the
-// option driver.OptionSessionTimeout.
+// EphemeralCreator: create a key that is deleted when its session ends. The driver must
+// also declare the option driver.OptionSessionTimeout.
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
 	return errors.ErrUnsupported
 }
 
-// EphemeralSequentialCreator: both of these in one key. Locks and elections need it.
+// EphemeralSequentialCreator: create a key that is both ephemeral and sequential. Locks
+// and elections need it.
 func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (key string, err error) {
 	return "", errors.ErrUnsupported
 }
@@ -53,7 +53,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return nil, errors.ErrUnsupported
 }
 
-// Awaiter: wait until a key is there, or is not. Locks, elections and barriers need it.
+// Awaiter: wait until a key is present or absent. Locks, elections and barriers need it.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
 	return errors.ErrUnsupported
 }
@@ -62,12 +62,12 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	return errors.ErrUnsupported
 }
 
-// Syncer: wait until the session sees all that was acknowledged.
+// Syncer: wait until the session sees all acknowledged writes.
 func (s *session) Sync(ctx context.Context) error {
 	return errors.ErrUnsupported
 }
 
-// Abandoner: leave the session as a client that dies.
+// Abandoner: drop the session without cleanup, as a crashed client would.
 func (s *session) Abandon() error {
 	return errors.ErrUnsupported
 }
@@ -100,25 +100,24 @@ func (mystore) CheckEndpoint(ctx context.Context, setup driver.Setup, endpoint s
 	return errors.ErrUnsupported
 }
 
-// Versioner: say which version the servers run, to be archived with every run.
+// Versioner: report the server version, which is archived with every run.
 func (s *store) Version(ctx context.Context) (string, error) {
 	return "my-store 1.0.0", nil
 }
 
-// Cleaner: remove what a run has written to a cluster that others own, where it is
-// more than the keys, or can be done at once.
+// Cleaner: remove a run's data from an external cluster. Implement it if the driver writes
+// more than the keys, or if the store can delete in bulk.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	return errors.ErrUnsupported
 }
 
-// Notifier: tell of sessions that were lost. driver.Incidents does it for a store that
-// embeds it.
+// Notifier: report lost sessions. A store can embed driver.Incidents to implement it.
 func (s *store) Notify(tell func(driver.Incident)) {}
 
 // Provisioner: start the store's nodes on this machine, so that every run has a fresh
 // cluster and `benchctl run --store my-store --nodes 1,3` works.
 func (mystore) Ports(ctx context.Context, setup driver.Setup) (int, error) {
-	return 1, nil // of each node
+	return 1, nil // ports per node
 }
 
 func (mystore) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
@@ -135,12 +134,12 @@ func (mystore) Provision(ctx context.Context, setup driver.Setup, places []drive
 	return nodes, nil
 }
 
-// Initiator: make one store of the nodes, once all of them serve.
+// Initiator: form a cluster from the nodes, once all of them are ready.
 func (mystore) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
 	return errors.ErrUnsupported
 }
 
-// NodeController: nodes that live in the plugin's own process.
+// NodeController: control nodes that run in the plugin's own process.
 func (mystore) StartNode(ctx context.Context, node string) error {
 	return errors.ErrUnsupported
 }
@@ -153,34 +152,34 @@ func (mystore) KillNode(ctx context.Context, node string) error {
 	return errors.ErrUnsupported
 }
 
-// Commander: commands of the plugin's binary, such as one that runs a node.
+// Commander: add subcommands to the plugin binary, such as one that runs a node.
 func (mystore) Commands() []driver.Command {
 	return nil
 }
 
-// What operators do to the store, so that workloads can do it while they measure.
+// Maintenance operations, which workloads can trigger during a measurement.
 
-// LeaderMover: have a node lead that did not.
+// LeaderMover: transfer leadership to another node.
 func (mystore) MoveLeader(ctx context.Context, setup driver.Setup) error {
 	return errors.ErrUnsupported
 }
 
-// Compactor: take away the history of the store.
+// Compactor: discard the store's old revisions.
 func (mystore) Compact(ctx context.Context, setup driver.Setup) error {
 	return errors.ErrUnsupported
 }
 
-// Defragmenter: have a node give back the room of what was deleted.
+// Defragmenter: make a node reclaim the disk space of deleted data.
 func (mystore) Defragment(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return errors.ErrUnsupported
 }
 
-// Snapshotter: take a copy of a node's data.
+// Snapshotter: take a snapshot of a node's data.
 func (mystore) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return errors.ErrUnsupported
 }
 
-// MemberReplacer: have the other nodes expect a new one in the place of one that was lost.
+// MemberReplacer: prepare the cluster for a new, empty node that succeeds a lost one.
 func (mystore) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return errors.ErrUnsupported
 }

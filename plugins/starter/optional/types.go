@@ -1,5 +1,5 @@
-// Package mystore is what a driver may also have, which a new plugin is given as
-// comments. Here it is compiled, so that it stays right.
+// Package mystore holds stubs of the optional driver interfaces, which a new plugin
+// receives as comments. They are compiled here so that they stay correct.
 package mystore
 
 import "github.com/benchctl/benchctl/core/driver"
