@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/input"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -42,7 +43,7 @@ What the archive has already is not brought in again.`,
   benchctl import results.csv --published 'A paper, table 2'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			runs, err := a.given(cmd.Context(), args, exchange.Format(as), source)
+			runs, err := a.readImport(cmd.Context(), args, exchange.Format(as), source)
 			if err != nil {
 				return err
 			}
@@ -65,7 +66,7 @@ What the archive has already is not brought in again.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&as, "format", "", "`FORMAT`: benchfmt or csv (default csv if FILE ends so, else benchfmt)")
+	cmd.Flags().StringVar(&as, "format", "", "`FORMAT`: benchfmt or csv (default: detected from the file's name and content)")
 	cmd.Flags().StringVar(&source, "published", "", "where the figures were published, or the `NAME` of some that benchctl carries")
 	jsonFlag(cmd, &asJSON)
 	return cmd
@@ -74,8 +75,10 @@ What the archive has already is not brought in again.`,
 // workloadsOf returns the distinct workloads of imported runs.
 func workloadsOf(runs []archive.External) []record.Workload {
 	var loads []record.Workload
+	seen := map[string]bool{}
 	for _, r := range runs {
-		if !slices.ContainsFunc(loads, func(w record.Workload) bool { return w.SHA256 == r.Load.SHA256 }) {
+		if !seen[r.Load.SHA256] {
+			seen[r.Load.SHA256] = true
 			loads = append(loads, r.Load)
 		}
 	}
@@ -97,85 +100,79 @@ func (i imported) String() string {
 	return fmt.Sprintf("imported %s into %s%s", format.Count(len(i.Runs), "run"), i.Archive, known)
 }
 
-// given reads the runs of files, or those of figures that benchctl carries.
-func (a *app) given(ctx context.Context, files []string, as exchange.Format, source string) ([]archive.External, error) {
-	loads, err := a.loads(ctx)
-	if err != nil {
-		return nil, err
-	}
-	switch set, known := published.Find(source); {
+// readImport reads the runs of files, or of a bundled set of published results.
+func (a *app) readImport(ctx context.Context, files []string, as exchange.Format, source string) ([]archive.External, error) {
+	set, known := published.Find(source)
+	switch names := published.Names(); {
 	case len(files) == 0 && source == "":
-		return nil, usagef("name the files to import, or with --published figures that benchctl carries: %s", strings.Join(published.Names(), ", "))
+		return nil, usagef("name the files to import, or use --published with one of: %s", strings.Join(names, ", "))
 	case len(files) == 0 && as != "":
-		return nil, usagef("--format is that of a file: name one, or leave it out")
+		return nil, usagef("--format applies to files: name a file, or omit the flag")
 	case len(files) == 0 && !known:
-		return nil, usagef("--published %q is none of the figures that benchctl carries%s: %s; name a FILE if they are in one", source, spelling.Meant(source, published.Names()), strings.Join(published.Names(), ", "))
-	case len(files) == 0:
-		return exchange.ReadPublished(set, loads)
+		return nil, usagef("--published %s is not a bundled result set%s: choose from %s, or name a FILE", input.Quote(source), spelling.Meant(source, names), strings.Join(names, ", "))
 	}
-	var all []archive.External
-	for _, file := range files {
-		runs, err := a.readFigures(file, as, source, loads)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, runs...)
-	}
-	return all, nil
-}
-
-// readFigures reads a file, and says what of it has no place.
-func (a *app) readFigures(file string, as exchange.Format, source string, loads exchange.Loads) ([]archive.External, error) {
-	f, err := os.Open(file)
-	if err != nil {
-		return nil, usagef("read the figures: %w", err)
-	}
-	defer f.Close()
-	if as == "" {
-		as = exchange.Benchfmt
-		if strings.HasSuffix(file, ".csv") {
-			as = exchange.CSV
-		}
-	}
-	origin := record.Origin{Kind: record.External, Source: file}
-	if source != "" {
-		origin = record.Origin{Kind: record.Published, Source: source}
-	}
-	runs, left, err := exchange.Read(file, f, as, origin, loads)
-	if errors.Is(err, exchange.ErrFormat) {
-		return nil, &usageError{err}
-	}
-	if err != nil {
-		return nil, err
-	}
-	if len(left) > 0 {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s: an archive has no place for %s, which is left out", file, strings.Join(left, ", "))})
-	}
-	return runs, nil
-}
-
-// loads finds workloads among those of the archive, if there is one, and those that are
-// shipped.
-func (a *app) loads(ctx context.Context) (exchange.Loads, error) {
-	var archived []record.Workload
-	from, err := a.readArchive(ctx)
-	if err == nil {
-		defer from.Close()
-		archived, err = from.Workloads(ctx)
-	}
-	if err != nil && !errors.Is(err, archive.ErrMissing) {
-		return nil, err
-	}
-	return func(ref string) (record.Workload, bool) {
-		for _, w := range archived {
-			if ref == fmt.Sprintf("%s@%d", w.Name, w.Version) {
-				return w, true
-			}
+	archived := map[string]record.Workload{}
+	loads := func(ref string) (record.Workload, bool) {
+		if w, ok := archived[ref]; ok {
+			return w, true
 		}
 		d, err := workloads.Find(ref)
 		if err != nil {
 			return record.Workload{}, false
 		}
 		return exchange.LoadOf(d), true
-	}, nil
+	}
+	importer := exchange.NewImporter(loads)
+	if err := a.readKnownNames(ctx, archived, importer); err != nil {
+		return nil, err
+	}
+	if len(files) == 0 {
+		return exchange.ReadPublished(set, loads)
+	}
+	for _, file := range files {
+		if err := addImportFile(importer, file, as, source); err != nil {
+			return nil, err
+		}
+	}
+	runs, warnings, err := importer.Runs()
+	report.Notes(a.stderr, "!", warnings)
+	return runs, err
+}
+
+func addImportFile(importer *exchange.Importer, file string, as exchange.Format, source string) error {
+	f, err := os.Open(file)
+	if err != nil {
+		return usagef("import: %w", err)
+	}
+	defer f.Close()
+	origin := record.Origin{Kind: record.External, Source: file}
+	if source != "" {
+		origin = record.Origin{Kind: record.Published, Source: source}
+	}
+	err = importer.Add(file, f, as, origin)
+	if errors.Is(err, exchange.ErrFormat) {
+		return &usageError{err}
+	}
+	return err
+}
+
+// readKnownNames collects the archive's workloads by name@version, and tells the importer
+// the archive's names. It does nothing if there is no archive yet.
+func (a *app) readKnownNames(ctx context.Context, archived map[string]record.Workload, importer *exchange.Importer) error {
+	from, err := a.readArchive(ctx)
+	if errors.Is(err, archive.ErrMissing) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	all, err := from.Workloads(ctx)
+	if err != nil {
+		return err
+	}
+	for _, w := range slices.Backward(all) { // so that the first of a name and version wins
+		archived[fmt.Sprintf("%s@%d", w.Name, w.Version)] = w
+	}
+	return from.Names(ctx, importer.Archived)
 }

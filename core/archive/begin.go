@@ -39,14 +39,16 @@ func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int
 // ErrWorkloadChanged.
 func (a *Archive) Workload(ctx context.Context, w record.Workload) error {
 	doing := fmt.Sprintf("archive workload %s@%d", w.Name, w.Version)
-	return a.commit(ctx, doing, func(tx *sql.Tx) error {
-		present, err := a.hasWorkload(ctx, tx, w)
-		if err != nil || present {
-			return err
-		}
-		_, err = workloadTable.insert(ctx, tx, w)
+	return a.commit(ctx, doing, func(tx *sql.Tx) error { return a.addWorkload(ctx, tx, w) })
+}
+
+func (a *Archive) addWorkload(ctx context.Context, tx *sql.Tx, w record.Workload) error {
+	present, err := a.hasWorkload(ctx, tx, w)
+	if err != nil || present {
 		return err
-	})
+	}
+	_, err = workloadTable.insert(ctx, tx, w)
+	return err
 }
 
 // CheckWorkloads returns the error with which Workload would reject one of the workloads.

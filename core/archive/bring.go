@@ -170,7 +170,12 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	case other != nil:
 		return 0, m.theirs(unreadablef("what %s has of it was changed after it had ended", other.table))
 	}
-	return samples, nil
+	// Older releases imported and sealed summaries that readers reject.
+	err = summaryTable.without("hdr").each(ctx, tx, "where run_id = ?", []any{run}, plausible)
+	if errors.As(err, &bad) {
+		return 0, m.theirs(err)
+	}
+	return samples, err
 }
 
 // bring copies rows of another archive as they are, but for columns that are given

@@ -4,7 +4,9 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"math"
 	"strings"
 	"time"
 
@@ -28,20 +30,9 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", doing, err)
 	}
-	// What runs refer to may be there without them.
-	environments := map[record.Environment]int64{}
-	loads := map[string]bool{}
 	for _, r := range runs {
-		if _, known := environments[*r.Environment]; !known {
-			if environments[*r.Environment], err = a.Environment(ctx, *r.Environment); err != nil {
-				return nil, err
-			}
-		}
-		if !loads[r.Load.SHA256] {
-			if err := a.Workload(ctx, r.Load); err != nil {
-				return nil, err
-			}
-			loads[r.Load.SHA256] = true
+		if err := r.check(); err != nil {
+			return nil, fmt.Errorf("%s: %w", doing, err)
 		}
 	}
 	uid, err := newUID()
@@ -51,6 +42,10 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 	experiment := archivedExperiment{record.Experiment{UID: uid, CreatedAt: time.Now(), Plan: json.RawMessage(`{"version":1,"runs":[]}`), Command: command}, identity}
 	err = a.commitDurably(ctx, doing, func(tx *sql.Tx) error {
 		ids, experiment.ID = nil, 0
+		shared, err := readShared(ctx, tx)
+		if err != nil {
+			return err
+		}
 		for _, r := range runs {
 			var known bool
 			if err := tx.QueryRowContext(ctx, "select exists (select 1 from runs where uid in (?, ?))", r.UID, r.Copied).Scan(&known); err != nil {
@@ -66,7 +61,10 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 				}
 				experiment.ID = id
 			}
-			r.Experiment, r.Run.Environment = experiment.ID, environments[*r.Environment]
+			r.Experiment = experiment.ID
+			if r.Run.Environment, err = shared.add(ctx, a, tx, r); err != nil {
+				return err
+			}
 			id, err := r.insert(ctx, tx, identity)
 			if err != nil {
 				return err
@@ -75,7 +73,95 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 		}
 		return nil
 	})
-	return ids, err
+	if err != nil {
+		return nil, err
+	}
+	return ids, nil
+}
+
+// check rejects a run that could be written but not read back.
+func (r External) check() error {
+	if r.Environment == nil {
+		return fmt.Errorf("run %s has no environment", r.UID)
+	}
+	for _, t := range []time.Time{r.StartedAt, r.EndedAt} {
+		if _, err := time.Parse(timeLayout, stamp(t)); err != nil {
+			return fmt.Errorf("run %s has the time %s, which an archive cannot store", r.UID, stamp(t))
+		}
+	}
+	var total float64 // readers sum the counts as 64-bit integers
+	for _, s := range r.Summaries {
+		if err := plausible(&s); err != nil {
+			return errors.New(err.Error()) // the input is at fault, so the error must not mean a corrupt archive
+		}
+		total += float64(s.Ops) + float64(s.Errors)
+	}
+	if total > math.MaxInt64/2 {
+		return fmt.Errorf("run %s has more operations than an archive can count", r.UID)
+	}
+	return nil
+}
+
+// sharedRows indexes the rows that imported runs refer to.
+type sharedRows struct {
+	environments map[record.Environment]int64
+	workloads    map[string]bool // by SHA-256
+}
+
+func readShared(ctx context.Context, tx *sql.Tx) (sharedRows, error) {
+	shared := sharedRows{map[record.Environment]int64{}, map[string]bool{}}
+	return shared, environmentTable.each(ctx, tx, "order by id desc", nil, func(e *record.Environment) error {
+		key := *e
+		key.ID = 0
+		shared.environments[key] = e.ID
+		return nil
+	})
+}
+
+// add inserts a run's workload and environment if they are new, and returns the
+// environment's id.
+func (s sharedRows) add(ctx context.Context, a *Archive, tx *sql.Tx, r External) (id int64, err error) {
+	if !s.workloads[r.Load.SHA256] {
+		if err := a.addWorkload(ctx, tx, r.Load); err != nil {
+			return 0, err
+		}
+		s.workloads[r.Load.SHA256] = true
+	}
+	e := *r.Environment
+	e.ID = 0
+	if s.environments[e] == 0 {
+		s.environments[e], err = environmentTable.insert(ctx, tx, e)
+	}
+	return s.environments[e], err
+}
+
+// Names passes each distinct name in the archive to take, with its kind: "store",
+// "store_version", "workload", "cpu", "kernel", "filesystem", "phase" or "op"; "label" or
+// "param" for a key; and "label.KEY" or "param.KEY" for a value.
+func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error {
+	const doing = "read names"
+	rows, err := a.reader.QueryContext(ctx, `
+		with pairs as (
+			select 'label' as kind, key, value from (select distinct labels from runs), json_each(labels)
+			union select 'param', key, value from (select distinct params from runs), json_each(params))
+		select 'store', store from runs union select 'store_version', store_version from runs
+		union select 'workload', workload from runs union select 'cpu', cpu from environments
+		union select 'kernel', kernel from environments union select 'filesystem', filesystem from environments
+		union select 'phase', phase from summaries union select 'op', op from summaries
+		union select kind, key from pairs where key is not null
+		union select kind || '.' || key, value from pairs where key is not null and value is not null`)
+	if err != nil {
+		return explain(a.path, doing, err)
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var kind, name string
+		if err := readRow(rows, &kind, &name); err != nil {
+			return explain(a.path, doing, err)
+		}
+		take(kind, name)
+	}
+	return explain(a.path, doing, rows.Err())
 }
 
 // insert adds the rows of a run and returns its id.

@@ -50,6 +50,10 @@ type Row struct {
 // nobody would select by.
 const workloadHash = "workload-sha256"
 
+// Occasion is the key of a point in a history: the experiment of a measured run, and the
+// start time of an imported run, because one import can hold the results of many dates.
+const Occasion = "occasion"
+
 // loadKey is the key of what a workload executes but for its faults.
 const loadKey = "load"
 
@@ -126,6 +130,11 @@ func (r *Run) Value(key string) string {
 		return strconv.FormatInt(r.Experiment, 10)
 	case selection.Started:
 		return r.StartedAt.UTC().Format(time.RFC3339Nano)
+	case Occasion:
+		if r.Origin != nil {
+			return r.Value(selection.Started)
+		}
+		return r.Value("experiment")
 	case workloadHash:
 		return r.WorkloadSHA256
 	}

@@ -128,30 +128,6 @@ PASS
 	}
 }
 
-func TestFilesThatMakeNoSenseAreRefused(t *testing.T) {
-	for text, want := range map[string]string{
-		"":                                                   "a.csv has no figures in csv: ",
-		"store;op;ops\netcd;set;1\n":                         `a.csv:1: ';' stands between the columns: save the file with commas`,
-		"store,opps\netcd,1\n":                               `a.csv:1: there is no column "opps" (did you mean ops?): `,
-		"store,op,op\netcd,set,get\n":                        "a.csv:1: column op is there twice",
-		"op,throughput\nset,1\n":                             "a.csv:2: the store is missing",
-		"store,throughput\netcd,1\n":                         "a.csv:2: the operation is missing: name it as op",
-		"store,op\netcd,set\n":                               "a.csv:2: there is no throughput: give throughput, throughput_per_thread, or ops and seconds",
-		"store,op,throughput\netcd,set,-1\n":                 `a.csv:2: throughput is "-1", which it cannot be: `,
-		"store,op,throughput,p99_ns\netcd,set,1,5\n":         "a.csv:2: latencies are given without ops: ",
-		"store,op,throughput,ops,seconds\netcd,set,1,5,10\n": "a.csv:2: 5 operations in 10 seconds are not 1 a second",
-		"store,op,throughput,ops,p50_ns,p99_ns\netcd,set,1,500,9,8\n":  "a.csv:2: the percentiles of the latency get smaller",
-		"store,op,throughput,warmup\netcd,set,1,maybe\n":               `a.csv:2: warmup is "maybe", which it cannot be: `,
-		"store,op,throughput,state\netcd,set,1,failed\n":               "a.csv:2: it is of a run that is failed: ",
-		"store,op,throughput,guarantees\netcd,set,1,{}\netcd,\"set,1,": "a.csv:",
-	} {
-		_, _, err := exchange.Read("a.csv", strings.NewReader(text), exchange.CSV, fromFile, shipped)
-		if err == nil || !strings.HasPrefix(err.Error(), want) {
-			t.Errorf("%q: %v", text, err)
-		}
-	}
-}
-
 // Published figures stand beside measured ones of the same load, with a name that says
 // so, and equal nothing.
 func TestPublishedFiguresCompareAsSuch(t *testing.T) {

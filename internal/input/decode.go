@@ -1,13 +1,12 @@
 // Package input is the one way in for text that users write: it decodes files
-// as editors and spreadsheets save them, and validates names.
+// as editors and spreadsheets save them, parses numbers and dates, and
+// validates names.
 package input
 
 import (
 	"bytes"
 	"encoding/binary"
-	"errors"
 	"fmt"
-	"io"
 	"unicode/utf16"
 	"unicode/utf8"
 
@@ -56,28 +55,6 @@ func DecodeLegacy(data []byte) (text []byte, guessed bool, err error) {
 		return nil, false, err
 	}
 	return text, true, nil
-}
-
-// NewReader returns a reader of the text of r, as Decode returns it. The first
-// Read consumes all of r, so the caller must limit its size.
-func NewReader(r io.Reader) io.Reader { return &reader{source: r} }
-
-type reader struct {
-	source io.Reader
-	text   *bytes.Reader
-	err    error
-}
-
-func (r *reader) Read(p []byte) (int, error) {
-	if r.text == nil {
-		data, readErr := io.ReadAll(r.source)
-		text, err := Decode(data)
-		r.text, r.err = bytes.NewReader(text), errors.Join(readErr, err)
-	}
-	if r.err != nil {
-		return 0, r.err
-	}
-	return r.text.Read(p)
 }
 
 // normalize does all of Decode's work except validating UTF-8.

@@ -71,8 +71,8 @@ func Quote(s string) string {
 }
 
 // Fold returns a key that is equal for names that look alike: names that differ
-// only in letter case, Unicode normalization, spacing, invisible characters or
-// the style of dashes and quotes. Use it to warn, never to merge names.
+// only in letter case, Unicode normalization, spacing, invisible characters, a
+// final period or the style of dashes and quotes. Use it to warn, never to merge names.
 func Fold(s string) string {
 	s = strings.Map(func(r rune) rune {
 		switch {
@@ -88,7 +88,7 @@ func Fold(s string) string {
 		}
 		return unicode.ToLower(unicode.ToUpper(r))
 	}, norm.NFKC.String(s))
-	return strings.Join(strings.Fields(s), " ")
+	return strings.TrimSuffix(strings.Join(strings.Fields(s), " "), ".")
 }
 
 // LookAlikes finds names that differ but look alike (see Fold). The zero value

@@ -11,6 +11,15 @@ var (
 	YAMLFields = define("number of YAML fields", 5_000, Count)
 )
 
+// Imports. Size and lines count all files of one command, which are held in memory so
+// that they are validated before anything is written.
+var (
+	ImportSize       = define("import size", 64<<20, Bytes)
+	ImportLines      = define("number of imported lines", 200_000, Count)
+	ImportLineLength = define("length of an imported line", 60<<10, Bytes) // benchfmt's reader stops at 64 KiB
+	ImportCount      = define("imported operation count", 1_000_000_000_000, Count)
+)
+
 // Names.
 var (
 	NameLength = define("name length", 1<<10, Bytes)

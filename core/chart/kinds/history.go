@@ -21,7 +21,8 @@ import (
 var ErrHistory = errors.New("history over")
 
 // history shows how what answers the question of a workload went over time, and where
-// its level changed: a point for each experiment or, of one alone, for each run.
+// its level changed: a point for each experiment or date of imported results or, if
+// there is only one, for each run.
 // Options may name a label or another key in the place of time: its values stand in
 // the order in which they were first measured.
 func history(l *comparison.Workload, o Options) (chart.Figure, error) {
@@ -33,7 +34,12 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure(shown.title+" over time", shown.subtitle, l)
 	moments := momentsOf(l.Runs, key)
 	f.XLabel = key + "s in the order of time (UTC)"
-	if key != "experiment" && key != "run" {
+	switch {
+	case key == comparison.Occasion && slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil }):
+		f.XLabel = "measurements in the order of time (UTC)"
+	case key == comparison.Occasion:
+		f.XLabel = "experiments in the order of time (UTC)"
+	case !isTime(key):
 		name := selection.Short(key)
 		f.Title, f.XLabel = shown.title+" over "+name, name+", in the order in which it was first measured"
 	}
@@ -139,11 +145,16 @@ func (c *coverage) lines() []string {
 	return c.gaps
 }
 
+// isTime reports whether the points of a history over a key are named by their time.
+func isTime(key string) bool {
+	return key == comparison.Occasion || key == "experiment" || key == "run"
+}
+
 // recalled is the key of what a history is drawn over.
 func recalled(runs []*comparison.Run, over string) (string, error) {
 	if over == "" {
-		if selection.Varies(runs, "experiment") {
-			return "experiment", nil
+		if selection.Varies(runs, comparison.Occasion) {
+			return comparison.Occasion, nil
 		}
 		return "run", nil
 	}
@@ -199,7 +210,7 @@ func momentsOf(runs []*comparison.Run, key string) []moment {
 		moments = append(moments, m)
 	}
 	slices.SortStableFunc(moments, func(a, b moment) int { return a.first.Compare(b.first) })
-	if key != "experiment" && key != "run" {
+	if !isTime(key) {
 		return moments
 	}
 	first, last := moments[0].first.UTC(), moments[len(moments)-1].first.UTC()
@@ -211,6 +222,8 @@ func momentsOf(runs []*comparison.Run, key string) []moment {
 	switch {
 	case len(days) == 1:
 		layout = "15:04"
+	case len(days) < len(moments) && first.Year() != last.Year():
+		layout = "2006-01-02 15:04"
 	case len(days) < len(moments):
 		layout = "2 Jan 15:04"
 	case first.Year() != last.Year():
@@ -224,11 +237,14 @@ func momentsOf(runs []*comparison.Run, key string) []moment {
 
 // celled are the rows of each series at each moment.
 func celled(l *comparison.Workload, over lines, moments []moment) [][][]*comparison.Row {
+	places := make(map[string]int, len(moments))
+	for j, m := range moments {
+		places[m.value] = j
+	}
 	at := map[*comparison.Run][2]int{}
 	for i, s := range over.series {
 		for _, r := range s.Rows {
-			value := r.Value(over.key)
-			at[r] = [2]int{i, slices.IndexFunc(moments, func(m moment) bool { return m.value == value })}
+			at[r] = [2]int{i, places[r.Value(over.key)]}
 		}
 	}
 	cells := make([][][]*comparison.Row, len(over.series))

@@ -1,0 +1,361 @@
+package exchange
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/limits"
+)
+
+// collector groups the rows of one file into runs.
+type collector struct {
+	*Importer
+	file           string
+	line           int // of the current row
+	decimal        input.Decimal
+	commaSeparated bool
+	once           map[string]bool // kinds of warnings given for this file
+
+	workloads map[string]record.Workload // by reference, as rows write it
+	runs      []*importedRun
+	groups    map[groupKey]*repeats
+	uids      map[string]groupKey // of runs that keep their UID
+	rows      map[rowKey]rowState
+	warmup    map[phaseKey]bool
+}
+
+// groupKey is a digest of the columns that describe a run.
+type groupKey [sha256.Size]byte
+
+// repeats are the runs of one group.
+type repeats struct{ runs []*importedRun }
+
+type rowKey struct {
+	group     *repeats
+	phase, op string
+}
+
+// rowState tracks the rows of one operation in a group.
+type rowState struct {
+	count   int
+	ignored []ignoredCell // of the first row
+}
+
+// ignoredCell is a value in an unknown CSV column.
+type ignoredCell struct{ column, value string }
+
+type phaseKey struct {
+	run  *importedRun
+	name string
+}
+
+// importedRun is a run under construction. Its JSON encoding determines its UID, so the
+// encoding must not change between releases, or importing a file again would duplicate
+// its runs. The unexported fields are applied after the UID is computed.
+type importedRun struct {
+	archive.External
+	keepsUID       bool
+	date           time.Time // from a benchfmt "date" line
+	unknownVersion string    // of a workload whose definition is not known
+}
+
+func (im *Importer) newCollector(file string) *collector {
+	return &collector{
+		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
+		groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
+	}
+}
+
+// take adds a row. Rows that describe the same run belong to it until an operation
+// appears again, which starts the next repeat.
+func (c *collector) take(row cells, ignored ...ignoredCell) error {
+	if state := row["state"]; state != "" && !strings.EqualFold(state, string(record.Complete)) {
+		return fmt.Errorf("the run's state is %s: only complete runs can be imported", input.Quote(state))
+	}
+	in := &cellReader{collector: c, row: row}
+	r, err := in.run()
+	if err != nil {
+		return err
+	}
+	s, err := in.summary(r.Threads)
+	if err != nil {
+		return err
+	}
+	c.checkNames(r, s)
+	group, err := c.groupOf(r)
+	if err != nil {
+		return err
+	}
+	key := rowKey{group, s.Phase, s.Op}
+	state, repeated := c.rows[key]
+	if !repeated {
+		state.ignored = ignored
+	}
+	for i, cell := range ignored {
+		if cell != state.ignored[i] {
+			return fmt.Errorf("this row would become a repeat of an earlier one that differs in the unknown column %s: name the column label.NAME or param.NAME to keep the rows apart, or remove it", input.Quote(cell.column))
+		}
+	}
+	if state.count < len(group.runs) {
+		r = group.runs[state.count]
+	} else {
+		group.runs, c.runs = append(group.runs, r), append(c.runs, r)
+	}
+	state.count++
+	c.rows[key] = state
+	switch warmup, known := c.warmup[phaseKey{r, s.Phase}]; {
+	case !known:
+		c.warmup[phaseKey{r, s.Phase}] = s.Warmup
+		r.Phases = append(r.Phases, record.Phase{Name: s.Phase, Warmup: s.Warmup})
+	case warmup != s.Warmup:
+		return fmt.Errorf("phase %s is a warm-up in one row and measured in another: give the warm-up its own phase name", input.Quote(s.Phase))
+	}
+	r.Summaries = append(r.Summaries, s)
+	return nil
+}
+
+func (c *collector) groupOf(r *importedRun) (*repeats, error) {
+	account := r.Account
+	account.StartedAt = account.StartedAt.UTC()
+	document, err := json.Marshal(account)
+	if err != nil {
+		return nil, err
+	}
+	key := groupKey(sha256.Sum256(append(document, r.unknownVersion...)))
+	if r.keepsUID {
+		if other, seen := c.uids[r.UID]; seen && other != key {
+			return nil, fmt.Errorf("uid %s belongs to an earlier row that describes a different run: correct the row, or clear its uid", input.Quote(r.UID))
+		}
+		c.uids[r.UID] = key
+	}
+	if c.groups[key] == nil {
+		c.groups[key] = &repeats{}
+	}
+	return c.groups[key], nil
+}
+
+// checkNames warns of names that probably split one series in two.
+func (c *collector) checkNames(r *importedRun, s record.Summary) {
+	c.checkLookAlike("store", r.Store)
+	c.checkLookAlike("store_version", r.StoreVersion)
+	c.checkLookAlike("workload", r.Workload)
+	c.checkLookAlike("cpu", r.Environment.CPU)
+	c.checkLookAlike("kernel", r.Environment.Kernel)
+	c.checkLookAlike("filesystem", r.Environment.Filesystem)
+	if r.WorkloadVersion > 0 { // benchctl's own runs of the workload use the built-in names
+		if op, err := sample.ParseOp(input.Fold(s.Op)); err == nil {
+			c.namesOf("op").Add(op.String())
+		}
+	}
+	before := c.warned[lookAlikes]
+	c.checkLookAlike("op", s.Op)
+	if s.Phase == s.Op && c.warned[lookAlikes] > before {
+		c.namesOf("phase").Add(s.Phase) // one warning is enough
+	}
+	c.checkLookAlike("phase", s.Phase)
+}
+
+// all returns the runs. A run's UID follows from its content and from the number of
+// identical runs before it.
+func (c *collector) all(origin record.Origin) ([]archive.External, error) {
+	seen := map[[sha256.Size]byte]int{}
+	all := make([]archive.External, len(c.runs))
+	for i, r := range c.runs {
+		content, err := json.Marshal(r)
+		if err != nil {
+			return nil, err
+		}
+		digest := sha256.Sum256(content)
+		seen[digest]++
+		if !r.keepsUID {
+			r.Copied = r.UID
+			r.UID = uuid.NewHash(sha256.New(), uuid.Nil, fmt.Appendf(content, " %d", seen[digest]), 8).String()
+		}
+		if r.Origin == nil {
+			r.Origin = &origin
+			r.Warnings = append(r.Warnings, originWarning(origin))
+		}
+		if r.unknownVersion != "" {
+			if r.Labels == nil {
+				r.Labels = map[string]string{}
+			}
+			r.Labels["source-version"] = r.unknownVersion
+		}
+		if r.StartedAt.IsZero() {
+			r.StartedAt = cmp.Or(r.date, c.now)
+		}
+		r.EndedAt = r.StartedAt
+		all[i] = r.External
+	}
+	return all, nil
+}
+
+// originWarning is shown with the results of a run that benchctl did not measure.
+func originWarning(o record.Origin) string {
+	if o.Kind == record.Published {
+		return "published in " + o.Source
+	}
+	return "not measured by benchctl, but taken from " + o.Source
+}
+
+// run reads the columns that describe the run.
+func (in *cellReader) run() (*importedRun, error) {
+	r := &importedRun{}
+	r.Store, r.StoreVersion, r.UID = in.name("store"), in.name("store_version"), in.name("uid")
+	if r.Store == "" && in.err == nil {
+		return nil, errors.New("the store is missing")
+	}
+	r.Environment = &record.Environment{
+		CPU: in.name("cpu"), Kernel: in.name("kernel"), Filesystem: in.name("filesystem"),
+		Cores: int(in.integer("cores")), MemoryBytes: in.integer("memory_bytes"),
+	}
+	r.Nodes, r.Threads = int(in.limited("nodes", limits.Nodes)), int(in.limited("threads", limits.Threads))
+	r.LostNodes, r.Fsync = int(in.limited("lost_nodes", limits.Nodes)), time.Duration(in.integer("fsync_ns"))
+	r.Params, r.Labels, r.StartedAt = in.pairs("params"), in.pairs("labels"), in.date("started_at")
+	if r.StartedAt.IsZero() {
+		lenient := cellReader{collector: in.collector, row: in.row}
+		if r.date = lenient.date(dateLabel); lenient.err != nil {
+			in.warnOnce("unreadable dates", "%v; the run gets the time of the import instead", lenient.err)
+		}
+	}
+	decodeCell(in, "warnings", `["text"]`, &r.Warnings)
+	decodeCell(in, "origin", `{"kind":"external","source":"results.csv"}`, &r.Origin)
+	if r.Origin != nil && r.Origin.Kind != record.External && r.Origin.Kind != record.Published {
+		in.reject("origin", `is invalid: "kind" must be external or published`)
+	}
+	r.keepsUID = r.Origin != nil && r.UID != ""
+	if r.Threads == 0 {
+		r.Threads = 1
+		r.Warnings = append(r.Warnings, "the number of threads is not given, and taken for 1")
+	}
+	in.deployment(r)
+	in.workload(r)
+	return r, in.err
+}
+
+// deployment reads the setup and the guarantees, which are unknown unless the row has them.
+func (in *cellReader) deployment(r *importedRun) {
+	setup := driver.Setup{Nodes: r.Nodes}
+	guarantees := driver.Guarantees{Durability: driver.NotKnown, HeldBy: driver.NotKnown, Reads: driver.NotKnown, Connections: -1}
+	decodeCell(in, "setup", `{"nodes":3}`, &setup)
+	decodeCell(in, "guarantees", `{"durability":"fsync","held_by":"majority","reads":"linearizable"}`, &guarantees)
+	if err := guarantees.Check(); err != nil {
+		in.reject("guarantees", fmt.Sprintf("is invalid: %.200s", err))
+	}
+	var err error
+	r.Setup, err = json.Marshal(setup)
+	in.fail("setup", err)
+	r.Guarantees, err = json.Marshal(guarantees)
+	in.fail("guarantees", err)
+}
+
+// workload finds the row's workload. An unknown one gets version 0, which no definition has.
+func (in *cellReader) workload(r *importedRun) {
+	ref := cmp.Or(in.name("workload"), "external")
+	if in.row["workload_version"] != "" && !strings.Contains(ref, "@") {
+		ref += "@" + strconv.FormatInt(in.integer("workload_version"), 10)
+	}
+	name, version, _ := strings.Cut(ref, "@")
+	if name == "" {
+		in.reject("workload", "has no name before the version")
+	}
+	load, known := in.workloads[ref]
+	if !known {
+		load, known = in.loads(ref)
+	}
+	if !known {
+		if folded := input.Fold(name); folded != name {
+			if similar, ok := in.loads(folded); ok {
+				in.namesOf("workload").Add(similar.Name)
+			}
+		}
+		definition, err := json.Marshal(map[string]string{"name": name})
+		in.fail("workload", err)
+		load = record.Workload{
+			Name: name, SHA256: fmt.Sprintf("%x", sha256.Sum256(append([]byte("external "), definition...))), Definition: definition,
+			Source: "# The load of another tool, which benchctl does not know.\n",
+		}
+	}
+	if load.Version == 0 && version != "0" {
+		r.unknownVersion = version
+	}
+	in.workloads[ref], r.Load = load, load
+	r.Workload, r.WorkloadVersion, r.WorkloadSHA256 = load.Name, load.Version, load.SHA256
+}
+
+// summary reads the metrics of a row, and derives the missing ones.
+func (in *cellReader) summary(threads int) (record.Summary, error) {
+	phase, op := in.name("phase"), in.name("op")
+	s := record.Summary{
+		Phase: cmp.Or(phase, op), Op: cmp.Or(op, phase), Warmup: in.boolean("warmup"),
+		Ops: in.limited("ops", limits.ImportCount), Errors: in.limited("errors", limits.ImportCount),
+		Seconds: in.float("seconds"), Throughput: in.float("throughput"), ThroughputPerThread: in.float("throughput_per_thread"),
+		MeanNS: in.integer("mean_ns"), P50NS: in.integer("p50_ns"), P90NS: in.integer("p90_ns"), P95NS: in.integer("p95_ns"),
+		P99NS: in.integer("p99_ns"), P999NS: in.integer("p999_ns"), MaxNS: in.integer("max_ns"),
+		ServiceMeanNS: in.integer("service_mean_ns"), ServiceP50NS: in.integer("service_p50_ns"), ServiceP90NS: in.integer("service_p90_ns"),
+		ServiceP95NS: in.integer("service_p95_ns"), ServiceP99NS: in.integer("service_p99_ns"), ServiceP999NS: in.integer("service_p999_ns"),
+		ServiceMaxNS: in.integer("service_max_ns"), ErrorMeanNS: in.integer("error_mean_ns"), ErrorMaxNS: in.integer("error_max_ns"),
+	}
+	switch {
+	case in.err != nil:
+		return s, in.err
+	case s.Op == "":
+		return s, errors.New("the operation is missing: fill in op, or remove the row if it is a total or a note")
+	}
+	err := cmp.Or(deriveThroughput(&s, threads), checkLatencies(&s))
+	return s, err
+}
+
+func deriveThroughput(s *record.Summary, threads int) error {
+	measured := float64(s.Ops) / s.Seconds // used only if both are given
+	switch {
+	case s.Throughput > 0:
+	case s.ThroughputPerThread > 0:
+		s.Throughput = s.ThroughputPerThread * float64(threads)
+	case s.Ops > 0 && s.Seconds > 0:
+		s.Throughput = measured
+	case s.Errors == 0:
+		return errors.New("the throughput is missing: give throughput, throughput_per_thread, or ops and seconds")
+	}
+	if s.Ops > 0 && s.Seconds > 0 && math.Abs(s.Throughput-measured) > 0.01*measured {
+		return fmt.Errorf("throughput %v contradicts %d operations in %v seconds", s.Throughput, s.Ops, s.Seconds)
+	}
+	s.ThroughputPerThread = s.Throughput / float64(threads)
+	if s.Throughput > 0 {
+		s.Seconds = float64(s.Ops) / s.Throughput // exactly, and 0 if the operations were not counted
+	}
+	if !inRange(s.Throughput) || s.Seconds > maxSeconds {
+		return fmt.Errorf("a throughput of %g per second over %g seconds is out of range", s.Throughput, s.Seconds)
+	}
+	return nil
+}
+
+func checkLatencies(s *record.Summary) error {
+	last := int64(0)
+	for _, ns := range []int64{s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS, s.MaxNS} {
+		switch {
+		case ns == 0:
+		case s.Ops == 0:
+			return errors.New("latencies need the column ops: the number of operations decides which percentiles are meaningful")
+		case ns < last:
+			return errors.New("a higher latency percentile is smaller than a lower one")
+		default:
+			last = ns
+		}
+	}
+	return nil
+}

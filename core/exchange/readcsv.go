@@ -1,0 +1,293 @@
+package exchange
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/limits"
+)
+
+// headerSearch is how many lines at the top of a file may hold the header.
+const headerSearch = 50
+
+// importColumns are the columns of exported summaries, by headerKey.
+var importColumns = func() map[string]described {
+	all := map[string]described{}
+	for _, c := range columnsOf(Summaries) {
+		all[headerKey(c.name)] = c
+	}
+	return all
+}()
+
+// headerKey is equal for spellings of a column name such as p99_ns and "P99 (ns)".
+func headerKey(cell string) string {
+	return strings.Map(func(r rune) rune {
+		if strings.ContainsRune(" _-.()[]", r) {
+			return -1
+		}
+		return r
+	}, input.Fold(cell))
+}
+
+// csvScanner splits text into rows of trimmed cells. It can start at any line, and
+// limits the length of a row that spans lines.
+type csvScanner struct {
+	rest      []byte
+	separator rune
+	line      int // of the last row returned
+	spanned   int // further lines of that row
+	buffer    *bufio.Reader
+}
+
+// next returns the next row that is not empty, or io.EOF.
+func (s *csvScanner) next() ([]string, error) {
+	for len(s.rest) > 0 {
+		s.line, s.spanned = s.line+s.spanned+1, 0
+		line, rest, _ := bytes.Cut(s.rest, []byte("\n"))
+		var row []string
+		switch {
+		case len(bytes.TrimLeft(line, ",; \t")) == 0:
+			s.rest = rest
+		case bytes.IndexByte(line, '"') < 0:
+			row, s.rest = strings.Split(string(line), string(s.separator)), rest
+		default:
+			var err error
+			if row, err = s.quotedRow(); err != nil {
+				return nil, err
+			}
+		}
+		empty := true
+		for i := range row {
+			row[i] = input.Trim(row[i])
+			empty = empty && row[i] == ""
+		}
+		if !empty {
+			return row, nil
+		}
+	}
+	return nil, io.EOF
+}
+
+func (s *csvScanner) quotedRow() ([]string, error) {
+	window := s.rest[:min(len(s.rest), limits.ImportLineLength.Int()+2)]
+	if s.buffer == nil {
+		s.buffer = bufio.NewReader(nil)
+	}
+	s.buffer.Reset(bytes.NewReader(window))
+	in := csv.NewReader(s.buffer)
+	in.Comma, in.TrimLeadingSpace = s.separator, s.separator != '\t'
+	row, err := in.Read()
+	end := int(in.InputOffset())
+	switch {
+	case end > limits.ImportLineLength.Int()+1:
+		return nil, fmt.Errorf("%w; check for an unclosed quote", limits.ImportLineLength.Exceeded())
+	case err != nil:
+		return nil, errors.New(`misplaced or unclosed quote: put the whole cell in quotes, and write a quote inside it as ""`)
+	}
+	s.spanned, s.rest = bytes.Count(s.rest[:end-1], []byte("\n")), s.rest[end:]
+	return row, nil
+}
+
+// csvHeader is the header row of a file.
+type csvHeader struct {
+	cells []string
+	known int        // cells that name a column
+	above int        // lines above it that hold text
+	body  csvScanner // positioned after it
+}
+
+var separatorLine = regexp.MustCompile(`(?i)^"?sep=([,;\t|])"?[,; \t]*\n`)
+
+// findHeader returns the line near the top, and the separator, that name the most columns.
+func findHeader(text []byte) (best csvHeader) {
+	separators, skipped := ",;\t", 0
+	if m := separatorLine.FindSubmatch(text); m != nil {
+		separators, text, skipped = string(m[1]), text[len(m[0]):], 1
+	}
+	for above := 0; len(text) > 0 && skipped < headerSearch; skipped++ {
+		line, rest, _ := bytes.Cut(text, []byte("\n"))
+		for _, separator := range separators {
+			h := csvHeader{above: above, body: csvScanner{rest: rest, separator: separator, line: skipped + 1}}
+			h.cells, _ = (&csvScanner{rest: line, separator: separator}).next() // a line that is not CSV is not the header
+			for _, cell := range h.cells {
+				if _, ok := importColumns[headerKey(cell)]; ok {
+					h.known++
+				}
+			}
+			if h.known > best.known {
+				best = h
+			}
+		}
+		if len(bytes.TrimLeft(line, ",; \t\"")) > 0 {
+			above++
+		}
+		text = rest
+	}
+	return best
+}
+
+// csvColumn says how to read the cells under one cell of the header.
+type csvColumn struct {
+	described        // its name is empty if the column is ignored
+	key       string // of a column label.KEY or param.KEY, whose name is labels or params
+	title     string // as written
+}
+
+// columns resolves the header's cells, up to the last one that has a name.
+func (h csvHeader) columns() ([]csvColumn, error) {
+	absent := maps.Clone(importColumns)
+	var columns []csvColumn
+	seen := map[[2]string]bool{}
+	for _, title := range h.cells {
+		c := csvColumn{described: importColumns[headerKey(title)], title: title}
+		delete(absent, headerKey(title))
+		prefix, key, _ := strings.Cut(title, ".")
+		if prefix = strings.ToLower(prefix); key != "" && (prefix == "label" || prefix == "param") {
+			c.described, c.key = described{prefix + "s", text}, key
+		}
+		if c.name != "" && seen[[2]string{c.name, c.key}] {
+			return nil, fmt.Errorf("column %s appears twice", input.Quote(title))
+		}
+		seen[[2]string{c.name, c.key}] = true
+		columns = append(columns, c)
+	}
+	var names []string
+	for _, c := range absent {
+		names = append(names, c.name)
+	}
+	slices.Sort(names)
+	for i, c := range columns {
+		if c.name != "" || c.title == "" {
+			continue
+		}
+		if key := headerKey(c.title); (key == "date" || key == "timestamp") && !seen[[2]string{"started_at"}] {
+			columns[i].described, seen[[2]string{"started_at"}] = described{"started_at", moment}, true
+			continue
+		}
+		if meant := spelling.Meant(strings.ToLower(c.title), names); meant != "" {
+			return nil, fmt.Errorf("unknown column %s%s: rename or remove it; docs/format/export.md lists the columns and their units", input.Quote(c.title), meant)
+		}
+	}
+	for columns[len(columns)-1].title == "" {
+		columns = columns[:len(columns)-1]
+	}
+	return columns, nil
+}
+
+// readCSV reads any subset of the columns of exported summaries.
+func (c *collector) readCSV(text []byte) error {
+	header := findHeader(text)
+	if header.known == 0 {
+		first, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
+		if len(first) == 0 {
+			return nil
+		}
+		return inFile(c.file, fmt.Errorf("found no header row such as store,op,throughput; the file begins with %s", input.Quote(string(first))))
+	}
+	columns, err := header.columns()
+	if err != nil {
+		return at(c.file, header.body.line, err)
+	}
+	if header.above > 0 {
+		c.warn("titles", "%s:%d: ignored the text above this header row", c.file, header.body.line)
+	}
+	for _, column := range columns {
+		if column.name == "" {
+			c.warn("ignored columns", "%s: ignored the unknown column %s; to keep it, name it label.NAME or param.NAME", c.file, input.Quote(column.title))
+		}
+	}
+	// The first pass finds the decimal mark, which decides how to read numbers such as 1.234.
+	err = c.eachRow(header, len(columns), func(values []string) error {
+		for i, column := range columns {
+			if column.kind == integer || column.kind == float {
+				c.decimal.Observe(values[i])
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	c.commaSeparated = header.body.separator == ','
+	return c.eachRow(header, len(columns), func(values []string) error {
+		row, ignored, err := csvRow(columns, values)
+		if err != nil {
+			return err
+		}
+		return c.take(row, ignored...)
+	})
+}
+
+// eachRow passes the data rows to take, each with at least width cells.
+func (c *collector) eachRow(header csvHeader, width int, take func([]string) error) error {
+	for in := header.body; ; {
+		values, err := in.next()
+		c.line = in.line
+		switch {
+		case errors.Is(err, io.EOF):
+			return nil
+		case err != nil:
+		case slices.Equal(values, header.cells): // files were concatenated
+		case len(values) < width:
+			err = fmt.Errorf("the header has %d columns, but this row has %d; it begins with %s", width, len(values), input.Quote(values[0]))
+		case strings.Join(values[width:], "") != "":
+			err = fmt.Errorf("the header has %d columns, but this row has %d; put quotes around cells that contain %q", width, len(values), in.separator)
+		default:
+			err = take(values)
+		}
+		if err != nil {
+			return at(c.file, in.line, err)
+		}
+	}
+}
+
+// csvRow also returns the cells of the ignored columns that have a name. A column without
+// one is a row number, such as pandas writes.
+func csvRow(columns []csvColumn, values []string) (row cells, ignored []ignoredCell, err error) {
+	row = make(cells, len(columns))
+	for i, column := range columns {
+		switch {
+		case column.name != "" && column.key == "":
+			row[column.name] = escape.FromCSVCell(values[i])
+		case column.name == "" && column.title != "":
+			ignored = append(ignored, ignoredCell{column.title, values[i]})
+		}
+	}
+	for _, name := range []string{"labels", "params"} {
+		pairs := map[string]string{}
+		for i, column := range columns {
+			if column.name == name && column.key != "" && values[i] != "" {
+				pairs[column.key] = escape.FromCSVCell(values[i])
+			}
+		}
+		if len(pairs) == 0 {
+			continue
+		}
+		if row[name] != "" {
+			return nil, nil, fmt.Errorf("use either the column %s or columns named %s.NAME, not both", name, strings.TrimSuffix(name, "s"))
+		}
+		if err := row.setPairs(name, pairs); err != nil {
+			return nil, nil, err
+		}
+	}
+	return row, ignored, nil
+}
+
+// setPairs stores labels or parameters in a cell, as JSON.
+func (row cells) setPairs(column string, pairs map[string]string) error {
+	document, err := json.Marshal(pairs)
+	row[column] = string(document)
+	return err
+}

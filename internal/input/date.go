@@ -1,0 +1,79 @@
+package input
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+var (
+	// timeOfDay matches a time with its optional AM or PM and zone. It skips
+	// the zone name that Go prints after the offset.
+	timeOfDay = regexp.MustCompile(`(?:T|,? )(\d\d?:\d\d)(:\d\d(?:[.,]\d+)?)? ?([AP]M)? ?(?:(?:UTC|GMT)?([+-]\d\d)(?::?(\d\d))?(?: [A-Z]{3,5}\b)?|(Z|UTC|GMT))?`)
+	yearLast  = regexp.MustCompile(`^(\d\d?)([/-])(\d\d?)[/-](\d{4})$`)
+
+	dayLayouts = []string{
+		"2006-1-2", "2006/1/2", "2006.1.2", "20060102", "2.1.2006",
+		"2 Jan 2006", "2 January 2006", "2-Jan-2006", "Jan 2 2006", "January 2 2006",
+		"Mon 2 Jan 2006", "Mon Jan 2 2006", "Monday 2 January 2006", "Monday January 2 2006",
+	}
+
+	errDate = errors.New("is not a recognized date: write it like 2026-03-04 or 2026-03-04T10:00:00+01:00")
+)
+
+// Date parses a date with an optional time and zone, in the spellings of RFC
+// 3339, spreadsheets and common tools. It uses UTC if there is no zone, and
+// reports that as assumedUTC if there is a time. The error is a predicate that
+// follows the quoted text in the caller's message.
+func Date(text string) (t time.Time, assumedUTC bool, err error) {
+	if t, err := time.Parse(time.RFC3339Nano, text); err == nil {
+		return t, false, nil
+	}
+	text = strings.ToUpper(strings.Join(strings.Fields(text), " "))
+	clock, zone := "0:00:00", "Z"
+	layout := "2006-01-02 15:04:05Z07:00"
+	if m := timeOfDay.FindStringSubmatch(text); m != nil {
+		text = strings.Replace(text, m[0], " ", 1)
+		if clock = m[1] + m[2]; m[2] == "" {
+			clock += ":00"
+		}
+		if m[3] != "" {
+			clock, layout = clock+m[3], "2006-01-02 3:04:05PMZ07:00"
+		}
+		if m[4] != "" {
+			zone = m[4] + ":" + (m[5] + "00")[:2]
+		}
+		assumedUTC = m[4] == "" && m[6] == ""
+	}
+	day, err := parseDay(strings.Join(strings.Fields(strings.ReplaceAll(text, ",", " ")), " "))
+	if err != nil {
+		return time.Time{}, false, err
+	}
+	if t, err = time.Parse(layout, day.Format(time.DateOnly)+" "+clock+zone); err != nil {
+		return time.Time{}, false, errDate
+	}
+	return t, assumedUTC, nil
+}
+
+func parseDay(text string) (time.Time, error) {
+	if m := yearLast.FindStringSubmatch(text); m != nil {
+		day, _ := strconv.Atoi(m[1]) // the pattern admits only digits
+		month, _ := strconv.Atoi(m[3])
+		switch {
+		case month > 12:
+			day, month = month, day
+		case day <= 12 && day != month:
+			return time.Time{}, fmt.Errorf("is ambiguous: write %[1]s-%02[2]d-%02[3]d or %[1]s-%02[3]d-%02[2]d", m[4], day, month)
+		}
+		text = fmt.Sprintf("%s-%d-%d", m[4], month, day)
+	}
+	for _, layout := range dayLayouts {
+		if day, err := time.Parse(layout, text); err == nil {
+			return day, nil
+		}
+	}
+	return time.Time{}, errDate
+}
