@@ -36,6 +36,7 @@ func (e *noBaseline) Unwrap() error { return e.error }
 
 func (a *app) compareCommand() *cobra.Command {
 	var by, versus, baseline, layout, margin string
+	var metrics []string
 	var failOn []string
 	var self, asJSON bool
 	cmd := &cobra.Command{
@@ -54,9 +55,14 @@ guarantee that the workload uses, or if only one is called in-process.
 A and B are selections as in ` + "`benchctl runs`" + `, each one word of the shell:
 quote those that are several. --fail-on makes the exit code 6 where a difference
 is surely beyond a threshold: p99>+10%, throughput<-5%, or of one operation or
-phase alone, set p99>+10%. The exit code is 1 if a result of the baseline that a
+phase alone, set p99>+10%. A threshold on the error rate may be in percentage
+points: error-rate>+0.1pp. The exit code is 1 if a result of the baseline that a
 threshold names could not be judged. --self splits runs of the same thing, and says
-how often this machine has them differ. The metrics are ` + strings.Join(comparison.MetricNames(), ", ") + `.`,
+how often this machine has them differ.
+
+The metrics, which --metric and --fail-on accept:
+
+` + metricsHelp(),
 		Example: `  benchctl compare store:etcd store:zookeeper
   benchctl compare 'store:etcd nodes:1' 'store:etcd nodes:3'
   benchctl compare --by store --vs etcd workload:create-set-delete
@@ -66,7 +72,7 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
-			case self && (by != "" || baseline != "" || versus != "" || len(failOn) > 0 || layout != "" || margin != ""):
+			case self && (by != "" || baseline != "" || versus != "" || len(failOn) > 0 || layout != "" || margin != "" || len(metrics) > 0):
 				return usagef("--self goes with --json alone")
 			case self:
 				return a.compareSelf(cmd.Context(), args, asJSON)
@@ -87,6 +93,9 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 			if err != nil {
 				return err
 			}
+			if criteria.Metrics, err = parseMetrics(metrics); err != nil {
+				return err
+			}
 			for _, text := range failOn {
 				threshold, err := comparison.ParseThreshold(text)
 				if err != nil {
@@ -99,11 +108,12 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 				return err
 			}
 			defer from.Close()
-			all, c, err := a.differences(cmd.Context(), from, args, sidesOf{by, versus, baseline})
+			all, c, err := a.differences(cmd.Context(), from, args, sidesOf{by, versus, baseline}, criteria)
 			if err != nil {
 				return a.explained(cmd.Context(), from, err)
 			}
 			a.warnOf(cmd.Context(), from, c.Missing)
+			a.warnOfAbsentMetrics(all, criteria.Metrics)
 			criteria.Judge(all)
 			checked, unjudged := comparison.Check(all, criteria.Thresholds)
 			if err := a.printDifferences(all, c, checked, layout, asJSON); err != nil {
@@ -122,6 +132,7 @@ how often this machine has them differ. The metrics are ` + strings.Join(compari
 	cmd.Flags().BoolVar(&self, "self", false, "split runs of the same thing, and say how often they are reported to differ")
 	cmd.Flags().StringVar(&layout, "format", "", "text or markdown")
 	marginFlag(cmd, &margin)
+	metricFlag(cmd, &metrics, "also compare")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
@@ -143,9 +154,9 @@ func criteriaOf(margin string) (comparison.Criteria, error) {
 type sidesOf struct{ by, versus, baseline string }
 
 // differences compares two selections, two archives, or by keys.
-func (a *app) differences(ctx context.Context, from *archive.Archive, args []string, sides sidesOf) ([]*comparison.Differences, *comparison.Comparison, error) {
+func (a *app) differences(ctx context.Context, from *archive.Archive, args []string, sides sidesOf, criteria comparison.Criteria) ([]*comparison.Differences, *comparison.Comparison, error) {
 	if sides.baseline != "" {
-		return a.against(ctx, sides.baseline, from, args)
+		return a.against(ctx, sides.baseline, from, args, criteria)
 	}
 	if sides.by == "" {
 		first, err := selected(ctx, from, args[:1])
@@ -156,7 +167,7 @@ func (a *app) differences(ctx context.Context, from *archive.Archive, args []str
 		if err != nil {
 			return nil, nil, err
 		}
-		return comparison.Versus(ctx, from, first, second)
+		return criteria.Versus(ctx, from, first, second)
 	}
 	expression, err := selected(ctx, from, args)
 	if err != nil {
@@ -169,7 +180,7 @@ func (a *app) differences(ctx context.Context, from *archive.Archive, args []str
 			return nil, nil, usagef("--by %s", selection.NoKeyOfRuns(name))
 		}
 	}
-	c, err := comparison.Select(ctx, from, expression, comparison.SidedBy(keys...))
+	c, err := comparison.Select(ctx, from, expression, criteria.Needs(keys...))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -193,7 +204,7 @@ func areFiles(words []string) bool {
 }
 
 // against compares the runs of another archive with those of this one.
-func (a *app) against(ctx context.Context, file string, from *archive.Archive, words []string) ([]*comparison.Differences, *comparison.Comparison, error) {
+func (a *app) against(ctx context.Context, file string, from *archive.Archive, words []string, criteria comparison.Criteria) ([]*comparison.Differences, *comparison.Comparison, error) {
 	if sameFile(file, a.archivePath) {
 		return nil, nil, usagef("--baseline %s is the archive itself: name with --archive the one to compare with it", file)
 	}
@@ -209,7 +220,7 @@ func (a *app) against(ctx context.Context, file string, from *archive.Archive, w
 	if err != nil {
 		return nil, nil, err
 	}
-	return comparison.Against(ctx, comparison.Archived{Source: baseline, Name: file}, comparison.Archived{Source: from, Name: a.archivePath}, expression)
+	return criteria.Against(ctx, comparison.Archived{Source: baseline, Name: file}, comparison.Archived{Source: from, Name: a.archivePath}, expression)
 }
 
 func (a *app) printDifferences(all []*comparison.Differences, c *comparison.Comparison, checked []comparison.Checked, layout string, asJSON bool) error {

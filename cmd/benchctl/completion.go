@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
@@ -135,7 +136,7 @@ func (a *app) flagCompletions() map[string]completion {
 		"archive": files("db"), "baseline": files("db"), "data-dir": folders, "plot": files("svg", "png", "pdf"),
 		"store": listed("store", a.stores), "option": a.options, "param": a.params, "resume": a.experiments,
 		"reads": words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale)), "verify": words(verifications()...),
-		"theme": words(slices.Sorted(maps.Keys(themes))...), "over": a.over, "by": listed("by", a.runKeys), "vs": a.sideNames, "fail-on": a.thresholds, "from": files("svg", "png", "pdf"),
+		"theme": words(slices.Sorted(maps.Keys(themes))...), "over": a.over, "by": listed("by", a.runKeys), "vs": a.sideNames, "fail-on": a.thresholds, "metric": listed("metric", words(comparison.MetricNames()...)), "from": files("svg", "png", "pdf"),
 		"nodes": nothing, "threads": nothing, "repeat": nothing, "until-decided": nothing, "margin": nothing, "seed": nothing, "label": nothing, "fault": nothing, "env": nothing, "endpoints": nothing,
 		"duration": nothing, "warmup": words("auto"), "timeout": nothing, "ready-timeout": nothing, "older-than": nothing, "memory": nothing, "sha256": nothing, "title": nothing, "size": nothing, "y-range": nothing, "serve": nothing, "listen": nothing,
 		"hosts": words(experiment.Local), "node-hosts": nothing, "key-prefix": nothing, "distance": nothing,

@@ -24,6 +24,7 @@ import (
 func (a *app) exportCommand() *cobra.Command {
 	var as, of, output string
 	var warmups bool
+	var metrics []string
 	cmd := &cobra.Command{
 		Use:   "export [SELECT] --format FORMAT [-o FILE|FOLDER]",
 		Short: "Write runs in the formats of other programs: " + strings.Join(exportFormats(), ", "),
@@ -50,7 +51,11 @@ those alone that are there already. docs/format/export.md lists columns and unit
 			if as == "" {
 				return usagef("name the format with --format: %s", strings.Join(exportFormats(), ", "))
 			}
-			e := export{app: a, format: exchange.Format(as), of: exchange.Of(of), warmups: warmups, output: output}
+			names, err := parseMetrics(metrics)
+			if err != nil {
+				return err
+			}
+			e := export{app: a, metrics: names, format: exchange.Format(as), of: exchange.Of(of), warmups: warmups, output: output}
 			if err := e.check(); err != nil {
 				return err
 			}
@@ -72,6 +77,7 @@ those alone that are there already. docs/format/export.md lists columns and unit
 	cmd.Flags().StringVar(&as, "format", "", "`FORMAT`: "+strings.Join(exportFormats(), ", ")+" (default: what FILE ends in)")
 	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries), "what of the runs: summaries, seconds or samples")
 	cmd.Flags().BoolVar(&warmups, "warmup", false, "summaries in csv and jsonl of phases that warm up, too")
+	metricFlag(cmd, &metrics, "in benchfmt, also write")
 	cmd.Flags().StringVarP(&output, "output", "o", "", "the `FILE` to write, or of parquet the folder")
 	return cmd
 }
@@ -90,7 +96,8 @@ type export struct {
 	format  exchange.Format
 	of      exchange.Of
 	warmups bool
-	output  string // empty: standard output
+	metrics []string // in addition to the standard ones
+	output  string   // empty: standard output
 }
 
 // check refuses what makes no sense, before anything is read.
@@ -103,6 +110,9 @@ func (e *export) check() error {
 	}
 	if e.warmups && !e.format.LeavesWarmups(e.of) {
 		return usagef("--warmup is for summaries in csv and jsonl: leave it out")
+	}
+	if len(e.metrics) > 0 && e.format != exchange.Benchfmt {
+		return usagef("--metric is only for benchfmt: the other formats have fixed columns")
 	}
 	switch f, isFile := e.environment.stdout.(*os.File); {
 	case e.toFolder() && e.format != exchange.Parquet:
@@ -162,7 +172,7 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 // benchfmt writes the runs that tables and charts compare. What weakens their figures
 // has no place in the format, and is said beside it.
 func (e *export) benchfmt(ctx context.Context, from *archive.Archive, expression *selection.Expression) error {
-	c, err := comparison.Select(ctx, from, expression, comparison.Sided)
+	c, err := comparison.Select(ctx, from, expression, comparison.Criteria{Metrics: e.metrics}.Needs())
 	if err != nil {
 		return err
 	}

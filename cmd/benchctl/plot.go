@@ -23,6 +23,7 @@ func (a *app) plotCommand() *cobra.Command {
 	var output, from, format string
 	var look look
 	var options kinds.Options
+	var metrics []string
 	cmd := &cobra.Command{
 		Use:   "plot KIND|all [SELECT] -o FILE|DIR",
 		Short: "Draw a chart: " + strings.Join(kinds.Names(), ", "),
@@ -82,6 +83,11 @@ what other flags change, into FILE or in its own place.`,
 			if err := checkKindFlags(kind, cmd.Flags().Changed); err != nil {
 				return err
 			}
+			names, err := parseMetrics(metrics)
+			if err != nil {
+				return err
+			}
+			options.Metric = strings.Join(names, ",")
 			theme, err := look.chosen()
 			if err != nil {
 				return err
@@ -102,6 +108,7 @@ what other flags change, into FILE or in its own place.`,
 			}
 			defer archive.Close()
 			needs := kinds.NeedsOf(kind)
+			needs.Metrics = options.Metric
 			needs.Alike = needs.Alike || comparison.SidedBy(strings.Split(options.By, ",")...).Alike
 			load, err := a.toDraw(cmd.Context(), archive, drawn, from, needs)
 			if err != nil {
@@ -130,6 +137,7 @@ what other flags change, into FILE or in its own place.`,
 	cmd.Flags().StringVar(&options.By, "by", "", "the `KEY` that a verdict compares by, or several with commas between (default: what varies first)")
 	cmd.Flags().StringVar(&options.Versus, "vs", "", "the `VALUE` of --by that a verdict compares the others with")
 	marginFlag(cmd, &options.Margin)
+	metricFlag(cmd, &metrics, "draw")
 	cmd.Flags().BoolVar(&options.Published, "published", false, "with what others have published of the same load")
 	cmd.Flags().BoolVar(&options.Floor, "floor", false, "with the time that an fsync takes, and medians as multiples of it")
 	look.flags(cmd.Flags())

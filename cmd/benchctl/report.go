@@ -18,6 +18,7 @@ import (
 
 func (a *app) reportCommand() *cobra.Command {
 	var output, title, versus, margin string
+	var metrics []string
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
@@ -53,12 +54,19 @@ SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used
 			if margin != "" && output == "" {
 				return usagef("--margin needs -o: for verdicts in the terminal, use `benchctl compare`")
 			}
+			names, err := parseMetrics(metrics)
+			if err != nil {
+				return err
+			}
+			if len(names) > 0 && output == "" {
+				return usagef("--metric needs -o: to compare metrics in the terminal, use `benchctl compare`")
+			}
 			var needs comparison.Needs
 			if output != "" || asJSON {
 				needs = kinds.NeedsOf(kinds.All...)
 			}
 			if output != "" {
-				needs.Latency, needs.Costs = true, true
+				needs.Latency, needs.Costs, needs.Metrics = true, true, strings.Join(names, ",")
 			}
 			c, err := comparison.Select(cmd.Context(), from, expression, needs)
 			if err != nil {
@@ -74,7 +82,7 @@ SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used
 			if output == "" {
 				return report.Print(a.stdout, c)
 			}
-			return a.writeReport(cmd.Context(), from, output, title, versus, margin, c)
+			return a.writeReport(cmd.Context(), from, output, title, versus, margin, needs.Metrics, c)
 		},
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
@@ -83,12 +91,13 @@ SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used
 	cmd.Flags().StringVar(&title, "title", "", "a `TITLE` of your own")
 	cmd.Flags().StringVar(&versus, "vs", "", "the `VALUE`, such as a store, that the page compares the others with (default: the first in order)")
 	marginFlag(cmd, &margin)
+	metricFlag(cmd, &metrics, "also compare")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
 
 // writeReport writes the page and its charts into a folder.
-func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, versus, margin string, c *comparison.Comparison) error {
+func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, versus, margin, metrics string, c *comparison.Comparison) error {
 	criteria, err := criteriaOf(margin)
 	if err != nil {
 		return err
@@ -98,9 +107,9 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		return err
 	}
 	criteria.Judge(differences)
-	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Margin: margin, Say: hinted}
+	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Margin: margin, Metric: metrics, Say: hinted}
 	page, err := review.Page(ctx, from, c, differences,
-		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, c.Selection)},
+		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, metrics, c.Selection)},
 		drawing)
 	if err != nil {
 		return err
@@ -128,7 +137,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 }
 
 // reportAgain is the command that writes a page again.
-func (a *app) reportAgain(dir, title, versus, margin, selection string) string {
+func (a *app) reportAgain(dir, title, versus, margin, metrics, selection string) string {
 	words := []string{"benchctl", "report"}
 	if selection != "" {
 		words = append(words, quote(selection))
@@ -142,6 +151,9 @@ func (a *app) reportAgain(dir, title, versus, margin, selection string) string {
 	}
 	if margin != "" {
 		words = append(words, "--margin", quote(margin))
+	}
+	if metrics != "" {
+		words = append(words, "--metric", metrics)
 	}
 	return strings.Join(append(words, "--archive", quote(a.archivePath)), " ")
 }

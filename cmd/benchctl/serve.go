@@ -96,7 +96,7 @@ func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (s
 		return showing{}, err
 	}
 	host, _, _ := net.SplitHostPort(listen) // listenAt has checked it
-	s := &pages.Server{Archive: from, Program: program(), Commands: commands{a}, MarginFlag: "--margin", Names: namesOf(host)}
+	s := &pages.Server{Archive: from, Program: program(), Commands: commands{a}, MarginFlag: "--margin", MetricFlag: "--metric", Names: namesOf(host)}
 	if cache, err := os.UserCacheDir(); err == nil {
 		s.Cache = filepath.Join(cache, "benchctl")
 	}
@@ -216,7 +216,7 @@ func (c commands) Report(selection, versus string) string {
 
 func (c commands) Plot(kind, selection string, o kinds.Options) string {
 	words := []string{"plot", kind, selection}
-	for _, flag := range []struct{ name, value string }{{"--over", o.Over}, {"--by", o.By}, {"--vs", o.Versus}, {"--margin", o.Margin}} {
+	for _, flag := range []struct{ name, value string }{{"--over", o.Over}, {"--by", o.By}, {"--vs", o.Versus}, {"--margin", o.Margin}, {"--metric", o.Metric}} {
 		if flag.value != "" {
 			words = append(words, flag.name, flag.value)
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -226,18 +227,33 @@ func amongAnd(column string, ids []int64) string {
 // all, in the order in which they were archived: counts and throughput, and if
 // latency is asked for, its percentiles.
 func (a *Archive) Figures(ctx context.Context, latency bool, ids ...int64) ([]record.Summary, error) {
+	if latency {
+		return a.FiguresWith(ctx, metric.Percentiles, ids...)
+	}
+	return a.FiguresWith(ctx, nil, ids...)
+}
+
+// FiguresWith is like Figures, but reads the named columns of the summaries table in addition
+// to counts and throughput.
+func (a *Archive) FiguresWith(ctx context.Context, columns []string, ids ...int64) ([]record.Summary, error) {
+	for _, name := range columns {
+		if len(figureTable.only(name).columns) == 0 {
+			return nil, fmt.Errorf("read summaries: unknown column %q", name)
+		}
+	}
+	more := figureTable.only(slices.DeleteFunc(slices.Clone(columns), func(name string) bool { return slices.Contains(metric.Counts, name) })...)
 	return readSound(ctx, a, ids, func(ctx context.Context, ids ...int64) ([]record.Summary, error) {
-		return a.wholeFigures(ctx, latency, ids...)
+		return a.wholeFigures(ctx, more, ids...)
 	})
 }
 
-func (a *Archive) wholeFigures(ctx context.Context, latency bool, ids ...int64) ([]record.Summary, error) {
+func (a *Archive) wholeFigures(ctx context.Context, more table[record.Summary], ids ...int64) ([]record.Summary, error) {
 	const doing = "read summaries"
 	counts, stop := a.countsMeanwhile(ctx, doing, ids)
 	defer stop()
 	columns := "run_id, phase, op, ops, errors, seconds, throughput"
-	if latency {
-		columns += ", coalesce(p50_ns, 0), coalesce(p90_ns, 0), coalesce(p99_ns, 0), coalesce(p999_ns, 0), coalesce(max_ns, 0)"
+	if len(more.columns) > 0 {
+		columns += ", " + more.names()
 	}
 	rows, err := a.reader.QueryContext(ctx, "select "+columns+" from summaries"+amongAnd("run_id", ids)+" warmup = 0 order by rowid", values(ids)...)
 	if err != nil {
@@ -250,10 +266,7 @@ func (a *Archive) wholeFigures(ctx context.Context, latency bool, ids ...int64) 
 	}
 	var s record.Summary
 	var phase, op sql.RawBytes
-	fields := []any{&s.RunID, &phase, &op, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}
-	if latency {
-		fields = append(fields, &s.P50NS, &s.P90NS, &s.P99NS, &s.P999NS, &s.MaxNS)
-	}
+	fields := append([]any{&s.RunID, &phase, &op, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, more.fields(&s)...)
 	words := map[string]string{} // few, and many summaries have the same
 	for rows.Next() {
 		if err := readRow(rows, fields...); err != nil {

@@ -146,20 +146,29 @@ func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 		}
 		return cost.Recovered
 	}
+	m, known := FindMetric(string(f))
 	o := s.Operation(of)
-	if o == nil {
+	switch {
+	case m.fault:
+		return stats.Summarize(m.Values(OfFault(s.Rows, of)))
+	case m.phase:
+		return stats.Summarize(m.Values(s.inPhase(of.Phase)))
+	case o == nil:
 		return stats.Estimate{}
-	}
-	if f == workload.FigurePerThread {
+	case f == workload.FigurePerThread:
 		return o.PerThread
-	}
-	if o.Latency == nil {
+	case !known:
 		return stats.Estimate{}
 	}
-	return map[workload.Figure]stats.Estimate{
-		workload.FigureP50: o.Latency.P50, workload.FigureP90: o.Latency.P90, workload.FigureP99: o.Latency.P99,
-		workload.FigureP999: o.Latency.P999, workload.FigureMax: o.Latency.Max,
-	}[f]
+	if e, standard := o.Latency.of(f); standard {
+		return e
+	}
+	return stats.Summarize(m.Values(o.Rows))
+}
+
+// inPhase returns the series' rows of one phase.
+func (s *Series) inPhase(phase string) []*Row {
+	return slices.DeleteFunc(slices.Clone(s.Rows), func(r *Row) bool { return r.Phase != phase })
 }
 
 // notFound warns of searches that found no rate: they count as none in the median.

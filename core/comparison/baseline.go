@@ -23,13 +23,18 @@ const apartBy = int64(1) << 40
 // Against compares the runs that an expression selects in one archive with those
 // that it selects in another, the baseline.
 func Against(ctx context.Context, baseline, from Archived, e *selection.Expression) ([]*Differences, *Comparison, error) {
+	return Criteria{}.Against(ctx, baseline, from, e)
+}
+
+// Against is like the function Against, but includes the metrics that the criteria name.
+func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selection.Expression) ([]*Differences, *Comparison, error) {
 	var both [2]Measured
 	var missing []selection.Missing
 	for i, archive := range []Archived{baseline, from} {
 		ids, lacking, err := Find(ctx, archive, e)
 		if err == nil {
 			both[i].Latency = true
-			err = both[i].read(ctx, archive.Source, Sided, ids) // Archived would hide Lenient
+			err = both[i].read(ctx, archive.Source, k.Needs(), ids) // Archived would hide Lenient
 		}
 		for n, damaged := range both[i].Damaged {
 			both[i].Damaged[n] = archive.Name + ": " + damaged

@@ -73,9 +73,10 @@ type Workload struct {
 	Params      map[string]Param `json:"params,omitempty"` // of the workload, if they were asked for
 	Details     Details          `json:"-"`                // of single runs, as far as they were asked for
 
-	selected []*Run // complete or not
-	namesake bool   // another workload has the same name and version
-	united   string // names all that it is made of, where they are several
+	selected  []*Run   // complete or not
+	requested []string // metrics; see Needs.Metrics
+	namesake  bool     // another workload has the same name and version
+	united    string   // names all that it is made of, where they are several
 }
 
 // Part is a part of a workload that has figures: an operation in a measured phase.
@@ -159,6 +160,7 @@ type Measured struct {
 	Faults       []record.Fault                   // of these runs, in their order
 	Costs        map[int64]map[string]record.Cost // by run and phase, if they were asked for
 	Latency      bool                             // the summaries have percentiles
+	Metrics      []string                         // compared in addition to the default ones
 	Keep         func(*Row) bool                  // chooses among operations; nil: all
 	Lost         bool                             // runs that have lost nodes are compared too
 	Whatever     bool                             // runs are compared that have ended in whatever way
@@ -320,7 +322,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	runs := runsOf(rows)
 	l := &Workload{
 		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,
-		Keys: selection.Series(runs), Phases: phases(rows),
+		Keys: selection.Series(runs), Phases: phases(rows), requested: m.Metrics,
 		Guarantees: guarantees(runs), Verified: verified(runs),
 	}
 	l.From, l.Until = span(runs)

@@ -1,10 +1,6 @@
 package comparison
 
-import (
-	"slices"
-
-	"github.com/benchctl/benchctl/core/stats"
-)
+import "github.com/benchctl/benchctl/core/stats"
 
 // Cost is what the servers of a series used in a phase: medians of its runs.
 type Cost struct {
@@ -19,7 +15,7 @@ func (c Cost) Known() bool { return c.CPU.N > 0 || c.Memory.N > 0 || c.Written.N
 // Cost returns what the servers of the series used in a phase, if costs were asked
 // for.
 func (s *Series) Cost(phase string) Cost {
-	rows := slices.DeleteFunc(slices.Clone(s.Rows), func(r *Row) bool { return r.Phase != phase })
+	rows := s.inPhase(phase)
 	estimate := func(name string) stats.Estimate {
 		m, _ := FindMetric(name)
 		return stats.Summarize(m.Values(rows))

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -63,9 +64,12 @@ type Cells struct {
 type Cell struct {
 	Estimate   stats.Estimate    `json:"estimate"`
 	Difference *stats.Difference `json:"difference,omitempty"` // nil on the first side, and where one of the two has nothing
-	Adjusted   float64           `json:"-"`                    // p, corrected for how many were compared
-	Unequal    bool              `json:"unequal_guarantees,omitempty"`
-	Verdict    Verdict           `json:"verdict,omitempty"`
+	// Absolute is the same difference in the metric's own unit. Only fractions have it: their
+	// baseline is often zero, which makes the relative Difference infinite.
+	Absolute *stats.Difference `json:"absolute_difference,omitempty"`
+	Adjusted float64           `json:"-"` // p, corrected for how many were compared
+	Unequal  bool              `json:"unequal_guarantees,omitempty"`
+	Verdict  Verdict           `json:"verdict,omitempty"`
 	// OtherTransport is set if one of the two sides is called in-process and the other over sockets.
 	OtherTransport bool `json:"different_transports,omitempty"`
 
@@ -142,7 +146,7 @@ func tabulate(l *Workload, sides []*Side, asked []string) *Differences {
 	}
 	d.Keys = within(sides, asked)
 	blocks := blocksOf(sides)
-	for _, m := range metricsOf(l) {
+	for _, m := range l.Metrics() {
 		if table := tableOf(l, m, d, rows, blocks); len(table.Rows) > 0 {
 			d.Tables = append(d.Tables, table)
 		}
@@ -282,8 +286,8 @@ func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) boo
 		measured, c.partly = measured || some, c.partly || some && values[side] == nil
 		cell := Cell{Estimate: stats.Summarize(numbers(values[side])), ran: len(of[side]) > 0, some: some}
 		if side > 0 && len(values[0]) > 0 && len(values[side]) > 0 {
-			difference := stats.Compare(values[0], values[side])
-			cell.Difference, cell.values = &difference, &[2][]stats.Value{values[0], values[side]}
+			cell.Difference, cell.values = &stats.Difference{}, &[2][]stats.Value{values[0], values[side]}
+			cell.compare(m.Unit, Significance)
 			cell.Confidence, cell.Unsettled = stats.Confidence, under[0].unsettled || under[side].unsettled
 			cell.fixed = m.Name == string(workload.FigureThroughput) && keptUp(of[0]) && keptUp(of[side])
 			cell.Unequal, cell.OtherTransport = under[0].differ(under[side])
@@ -291,4 +295,24 @@ func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) boo
 		c.Cells = append(c.Cells, cell)
 	}
 	return measured
+}
+
+// compare computes the cell's difference from the baseline at a significance level.
+func (c *Cell) compare(unit Unit, level float64) {
+	baseline, side := c.values[0], c.values[1]
+	if unit != Fraction {
+		*c.Difference = stats.CompareAt(baseline, side, level)
+		return
+	}
+	absolute := stats.CompareAbsolute(baseline, side, level)
+	c.Absolute, *c.Difference = &absolute, absolute.RelativeTo(stats.Summarize(numbers(baseline)).Value)
+}
+
+// Change formats the cell's difference and its interval: in percentage points if the metric
+// is a fraction, and otherwise in percent of the baseline.
+func (c Cell) Change() (effect, interval string) {
+	if d := c.Absolute; d != nil {
+		return format.Points(d.Effect), format.PointsInterval(d.Low, d.High)
+	}
+	return format.Change(c.Difference.Effect), format.Changes(c.Difference.Low, c.Difference.High)
 }

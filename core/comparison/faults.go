@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -55,9 +56,7 @@ const endless = 1e18
 func ended(median float64) bool { return median < endless/4 }
 
 // OutageOf is how long no write was acknowledged after a fault, and whether that came to its end.
-func OutageOf(f record.Fault) (ns float64, over bool) {
-	return float64(f.Recovery.Outage), f.Recovery.FirstAck != nil
-}
+func OutageOf(f record.Fault) (ns float64, over bool) { return metric.Outage(f) }
 
 // before is the longest time without an acknowledged write ahead of a fault.
 func before(f record.Fault) (ns float64, known bool) {
@@ -73,7 +72,7 @@ func ofThread(f record.Fault) (ns float64, over bool) {
 func firstAckOf(f record.Fault) (ns float64, over bool) { return timeOf(f.Recovery.FirstAck) }
 
 // RecoveredOf is how long it took until the rate was back after a fault, and whether it was.
-func RecoveredOf(f record.Fault) (ns float64, over bool) { return timeOf(f.Recovery.Recovered) }
+func RecoveredOf(f record.Fault) (ns float64, over bool) { return metric.Recovery(f) }
 
 func timeOf(d *time.Duration) (ns float64, over bool) {
 	if d == nil {

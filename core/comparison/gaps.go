@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -52,6 +53,8 @@ func (m Metric) lackedBy(side string) string {
 		return fmt.Sprintf("the %s did not end in some runs of %s", m.Name, side)
 	case m.phase:
 		return fmt.Sprintf("%s was not recorded in some runs of %s", m.Name, side)
+	case metric.Of(m.Name).Group == metric.ErrorLatency:
+		return fmt.Sprintf("some runs of %s have no %s (no failed operations, or not recorded)", side, m.Name)
 	}
 	return fmt.Sprintf("some runs of %s have no %s (too few successful operations, or not recorded)", side, m.Name)
 }

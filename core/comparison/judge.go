@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -56,6 +57,19 @@ type Criteria struct {
 	// Thresholds are those that will be passed to Check. The tables then show the same
 	// intervals and verdicts as Check uses.
 	Thresholds []Threshold
+	// Metrics are compared in addition to the default ones and those that the thresholds name.
+	Metrics []string
+}
+
+// Needs returns what must be read to judge sides by the criteria. keys, if any, tell the sides apart.
+func (k Criteria) Needs(keys ...string) Needs {
+	names := slices.Clone(k.Metrics)
+	for _, t := range k.Thresholds {
+		names = append(names, t.metric)
+	}
+	needs := SidedBy(keys...)
+	needs.Metrics = strings.Join(names, ",")
+	return needs
 }
 
 // WithMargin returns the criteria for a margin such as "5%". An empty one is the default.
@@ -146,7 +160,8 @@ func (c Compared) conclude(level float64) {
 	case c.values == nil: // a cell that the caller built keeps its interval
 		*d, c.Confidence = d.At(level), cmp.Or(c.Confidence, stats.Confidence)
 	case c.Confidence != 1-level:
-		*d, c.Confidence = stats.CompareAt(c.values[0], c.values[1], level), 1-level
+		c.compare(c.Table.Unit, level)
+		c.Confidence = 1 - level
 	}
 	c.Test, c.RepeatsNeeded = d.Test(), 0
 	switch d.Decide(margin) {

@@ -1,15 +1,18 @@
 package comparison
 
 import (
+	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
-	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Metric is a figure of single runs that sides are compared by: of an operation
-// in a phase, or of a phase.
+// Metric is a result of single runs by which sides are compared. docs/metrics.md lists them.
 type Metric struct {
 	Name   string `json:"metric"`
 	Unit   Unit   `json:"unit"`
@@ -17,6 +20,7 @@ type Metric struct {
 	Help   string `json:"-"`
 	phase  bool   // it is of all operations of a phase together
 	fault  bool   // it is of faults, whose rows have their names in the place of operations
+	always bool   // it is compared without being requested
 	of     func(*Row) (float64, bool)
 }
 
@@ -25,60 +29,74 @@ type Unit string
 
 // The units.
 const (
-	PerSecond   Unit = "1/s"
-	Nanoseconds Unit = "ns"
-	Bytes       Unit = "B"
+	PerSecond   = Unit(metric.PerSecond)
+	Nanoseconds = Unit(metric.Nanoseconds)
+	Bytes       = Unit(metric.Bytes)
+	Fraction    = Unit(metric.Fraction)
 )
 
-// metrics are all of them, in the order in which they are shown.
-var metrics = []Metric{
-	{string(workload.FigureRate), PerSecond, "higher", "the highest arrivals per second that kept the bound", true, false, rateOf},
-	{string(workload.FigureThroughput), PerSecond, "higher", "successful operations per second, all threads together", false, false,
-		func(r *Row) (float64, bool) { return r.Throughput, true }},
-	latencyOf(workload.FigureP50, "median latency", 50, func(r *Row) int64 { return r.P50NS }),
-	latencyOf(workload.FigureP90, "90th percentile of the latency", 90, func(r *Row) int64 { return r.P90NS }),
-	latencyOf(workload.FigureP99, "99th percentile of the latency", 99, func(r *Row) int64 { return r.P99NS }),
-	latencyOf(workload.FigureP999, "99.9th percentile of the latency", 99.9, func(r *Row) int64 { return r.P999NS }),
-	latencyOf(workload.FigureMax, "greatest latency", 0, func(r *Row) int64 { return r.MaxNS }),
-	{Name: string(workload.FigureOutage), Unit: Nanoseconds, Better: "lower", Help: "the longest time after a fault in which no write was acknowledged", fault: true, of: costOfFault(OutageOf)},
-	{Name: string(workload.FigureRecovery), Unit: Nanoseconds, Better: "lower", Help: "from a fault until operations succeeded at the rate before", fault: true, of: costOfFault(RecoveredOf)},
-	{"cpu", Nanoseconds, "lower", "processor time of the servers, an operation", true, false,
-		func(r *Row) (float64, bool) {
-			return perOp(r, func(c record.Cost) (float64, bool) { return c.CPUSeconds * 1e9, true })
-		}},
-	{"memory", Bytes, "lower", "the most memory of each server, added up", true, false,
-		func(r *Row) (float64, bool) { c, known := r.costs[r.Phase]; return float64(c.RSSBytes), known }},
-	{"written", Bytes, "lower", "what the servers wrote to storage, an operation", true, false,
-		func(r *Row) (float64, bool) {
-			return perOp(r, func(c record.Cost) (float64, bool) {
-				if c.WrittenBytes == nil {
-					return 0, false
-				}
-				return float64(*c.WrittenBytes), true
-			})
-		}},
+// metrics are the registry's metrics that sides can be compared by.
+var metrics = func() (all []Metric) {
+	for _, m := range metric.All() {
+		if !m.AnswerOnly {
+			all = append(all, fromRegistry(m))
+		}
+	}
+	return all
+}()
+
+func fromRegistry(m metric.Metric) Metric {
+	of := func(r *Row) (float64, bool) {
+		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run.Run, Offered: r.offered, Costs: r.costs})
+	}
+	if m.Scope == metric.Fault {
+		of = costOfFault(m.OfFault)
+	}
+	return Metric{Name: m.Name, Unit: Unit(m.Unit), Better: m.Better, Help: m.Help,
+		phase: m.Scope == metric.Phase, fault: m.Scope == metric.Fault, always: m.Default, of: of}
 }
 
 // OfFaults reports whether the metric is of faults.
 func (m Metric) OfFaults() bool { return m.fault }
 
-// always are the metrics that sides are compared by whatever the workload asks.
-var always = []string{string(workload.FigureThroughput), string(workload.FigureP50), string(workload.FigureP99), string(workload.FigureOutage), string(workload.FigureRecovery), "cpu", "memory", "written"}
-
-// metricsOf are those of a workload: always the same ones, and what answers its
-// question.
-func metricsOf(l *Workload) []Metric {
+// Metrics returns the metrics by which runs of the workload are compared: the default ones,
+// its `answers`, and those requested in Needs.Metrics.
+func (l *Workload) Metrics() []Metric {
 	return slices.DeleteFunc(slices.Clone(metrics), func(m Metric) bool {
-		return !slices.Contains(always, m.Name) && !l.Answers.Has(workload.Figure(m.Name))
+		return !m.always && !l.Answers.Has(workload.Figure(m.Name)) && !slices.Contains(l.requested, m.Name)
 	})
 }
 
-// FindMetric finds a metric by its name.
+// FindMetric finds a metric by its name or an alias.
 func FindMetric(name string) (Metric, bool) {
+	name = metric.Of(name).Name
 	if i := slices.IndexFunc(metrics, func(m Metric) bool { return m.Name == name }); i >= 0 {
 		return metrics[i], true
 	}
 	return Metric{}, false
+}
+
+// ParseMetrics parses a comma-separated list of metrics. It returns each name once, with
+// aliases resolved.
+func ParseMetrics(list string) ([]string, error) {
+	if list == "" {
+		return nil, nil
+	}
+	var names []string
+	for word := range strings.SplitSeq(list, ",") {
+		m, known := FindMetric(strings.TrimSpace(word))
+		if !known {
+			return nil, errors.New(unknownMetric(word))
+		}
+		if !slices.Contains(names, m.Name) {
+			names = append(names, m.Name)
+		}
+	}
+	return names, nil
+}
+
+func unknownMetric(name string) string {
+	return fmt.Sprintf("unknown metric %.40q%s; the metrics are %s", name, spelling.Meant(name, MetricNames()), strings.Join(MetricNames(), ", "))
 }
 
 // Values returns the metric of rows: one value a run of what is of a phase, and one
@@ -153,32 +171,4 @@ func MetricNames() []string {
 		names[i] = m.Name
 	}
 	return names
-}
-
-func latencyOf(f workload.Figure, help string, percent float64, ns func(*Row) int64) Metric {
-	return Metric{string(f), Nanoseconds, f.Better(), help + " of successful operations", false, false, func(r *Row) (float64, bool) {
-		known := r.Origin == nil || ns(r) > 0 // else its source does not say it
-		return float64(ns(r)), known && r.Ops > 0 && stats.Carries(r.Ops, percent)
-	}}
-}
-
-// rateOf is the rate that a search has found, which is 0 where none kept the bound.
-func rateOf(r *Row) (float64, bool) {
-	switch o := r.offered[r.Phase]; o.Bound {
-	case record.BoundKept:
-		return o.Rate, true
-	case record.BoundBroken:
-		return 0, true
-	}
-	return 0, false
-}
-
-// perOp is a cost of the phase for each of its operations.
-func perOp(r *Row, of func(record.Cost) (float64, bool)) (float64, bool) {
-	c, known := r.costs[r.Phase]
-	if !known || c.Ops == 0 {
-		return 0, false
-	}
-	value, known := of(c)
-	return value / float64(c.Ops), known
 }

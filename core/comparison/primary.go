@@ -35,7 +35,8 @@ func metricOf(f workload.Figure) Metric {
 	if f == workload.FigurePerThread {
 		f = workload.FigureThroughput
 	}
-	return metrics[slices.IndexFunc(metrics, func(m Metric) bool { return m.Name == string(f) })]
+	m, _ := FindMetric(string(f))
+	return m
 }
 
 // asksAbout reports whether the workload's `answers` cover a part of a metric.

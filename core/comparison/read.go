@@ -53,6 +53,9 @@ type Needs struct {
 	Lost    bool // of an experiment, runs that have lost a node where there are no others
 	Alike   bool // workloads that differ in their faults alone are one
 	Alone   bool // a run that is the only one, in whatever way it has ended
+	// Metrics is a comma-separated list of metrics to read and compare in addition to the
+	// default ones. It is not a slice, so that Needs stays comparable.
+	Metrics string
 }
 
 // NoRuns is the error of a selection of which there is nothing.
@@ -183,6 +186,9 @@ func rowsOf(e *selection.Expression) func(*Row) bool {
 
 // read reads the runs with these ids, or all.
 func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int64) error {
+	if err := m.request(needs); err != nil {
+		return err
+	}
 	group, reading := errgroup.WithContext(ctx)
 	group.Go(func() (err error) {
 		if m.Runs, err = from.Compared(reading, ids...); err == nil {
@@ -233,6 +239,9 @@ func Experiment(ctx context.Context, from Source, id int64, needs Needs) (*Compa
 	}
 	whole := func(r record.Run) bool { return r.State == record.Complete && r.LostNodes == 0 }
 	of := Measured{Runs: runs, Latency: needs.Latency, Lost: needs.Lost && !slices.ContainsFunc(runs, whole)}
+	if err := of.request(needs); err != nil {
+		return nil, err
+	}
 	if err := of.readVerified(ctx, from, ids); err != nil {
 		return nil, err
 	}
@@ -257,7 +266,7 @@ func latest(runs []record.Run) []record.Run {
 
 // figures reads what the operations of the runs with these ids came to, or of all.
 func (m *Measured) figures(ctx context.Context, from Source, ids []int64) (err error) {
-	if m.Summaries, err = from.Figures(ctx, m.Latency, ids...); err != nil {
+	if m.Summaries, err = inputsOf(m.Metrics, m.Latency).summaries(ctx, from, ids); err != nil {
 		return err
 	}
 	if slices.ContainsFunc(m.Summaries, func(s record.Summary) bool { return s.Errors > 0 }) {
@@ -267,8 +276,8 @@ func (m *Measured) figures(ctx context.Context, from Source, ids []int64) (err e
 }
 
 // complete reads what few runs differ in: the machines, and the workloads with
-// what answers their questions. Latencies that were not asked for are read where
-// they do.
+// what answers their questions. It then reads what the workloads' `answers` need
+// in addition to the requested metrics.
 func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids []int64) error {
 	environments, err := from.Environments(ctx)
 	if err != nil {
@@ -287,7 +296,7 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 		used[run.WorkloadSHA256] = true
 	}
 	m.Definitions = map[string]*workload.Definition{}
-	latency, offered := m.Latency, needs.Latency // which counts from when an operation should have started
+	have, want := inputsOf(m.Metrics, m.Latency), inputsOf(m.Metrics, m.Latency)
 	for _, w := range workloads {
 		if !used[w.SHA256] {
 			continue
@@ -298,17 +307,16 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 			continue
 		}
 		m.Definitions[w.SHA256] = d
-		answers := d.Answers()
-		latency = latency || slices.ContainsFunc(answers.Figures, workload.Figure.OfLatency)
-		offered = offered || answers.Has(workload.FigureOffered) || answers.Has(workload.FigureRate)
+		for _, f := range d.Answers().Figures {
+			want.add(string(f))
+		}
 	}
-	if latency && !m.Latency {
-		m.Latency = true
-		if m.Summaries, err = from.Figures(ctx, true, ids...); err != nil {
+	if m.Latency = want.percentiles; want.percentiles != have.percentiles || len(want.columns) > len(have.columns) {
+		if m.Summaries, err = want.summaries(ctx, from, ids); err != nil {
 			return err
 		}
 	}
-	if offered {
+	if want.offered || needs.Latency { // latency is measured from the intended start in an open loop
 		if m.Offered, err = from.Offered(ctx, ids...); err != nil {
 			return err
 		}
@@ -322,7 +330,7 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	if err := m.readUnsettled(ctx, from, ids); err != nil {
 		return err
 	}
-	if needs.Costs {
+	if needs.Costs || want.costs {
 		if m.Costs, err = costs(ctx, from, ids); err != nil {
 			return err
 		}

@@ -32,7 +32,7 @@ func (c *Comparison) Self() (all []Alarms, tooFew int) {
 				continue
 			}
 			for _, m := range metrics {
-				if !m.phase && slices.Contains(always, m.Name) {
+				if !m.phase && m.always {
 					all = append(all, l.alarms(s, m)...)
 				}
 			}

@@ -60,6 +60,17 @@ type Latency struct {
 	Max  stats.Estimate `json:"max_ns"`
 }
 
+// of returns a figure, and whether Latency has a field for it. A nil Latency has empty estimates.
+func (l *Latency) of(f workload.Figure) (stats.Estimate, bool) {
+	if l == nil {
+		l = &Latency{}
+	}
+	e, ok := map[workload.Figure]stats.Estimate{
+		workload.FigureP50: l.P50, workload.FigureP90: l.P90, workload.FigureP99: l.P99, workload.FigureP999: l.P999, workload.FigureMax: l.Max,
+	}[f]
+	return e, ok
+}
+
 // Operation finds an operation of the series, or nil.
 func (s *Series) Operation(of Part) *Operation {
 	if i := slices.IndexFunc(s.Operations, func(o Operation) bool { return o.Phase == of.Phase && o.Op == of.Op }); i >= 0 {

@@ -26,6 +26,11 @@ func SidedBy(keys ...string) Needs {
 
 // Versus compares the runs of two selections.
 func Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Differences, *Comparison, error) {
+	return Criteria{}.Versus(ctx, from, a, b)
+}
+
+// Versus compares the runs of two selections, including the metrics that the criteria name.
+func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Differences, *Comparison, error) {
 	var both []int64
 	missing := []selection.Missing{}
 	ids := make([][]int64, 2)
@@ -63,7 +68,7 @@ func Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Di
 	if a.OfOperations() || b.OfOperations() {
 		of.Keep = func(r *Row) bool { return keep[side(r.RunID)](r) }
 	}
-	if err := of.read(ctx, from, Sided, both); err != nil {
+	if err := of.read(ctx, from, k.Needs(), both); err != nil {
 		return nil, nil, err
 	}
 	c, err := of.compare(Sided)

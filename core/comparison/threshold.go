@@ -18,18 +18,20 @@ type Threshold struct {
 	metric string
 	op     string // or the phase; empty: any
 	share  float64
+	points bool // share is an absolute difference of fractions, not one relative to the baseline
 }
 
 // ErrThreshold is the error of a threshold that cannot be read, or judged.
 var ErrThreshold = errors.New("threshold")
 
-var thresholdForm = regexp.MustCompile(`^\s*(?:(\S+)\s+)?([a-z0-9-]+)\s*([<>])\s*([+-]?)\s*([0-9]+(?:\.[0-9]+)?)\s*%\s*$`)
+var thresholdForm = regexp.MustCompile(`^\s*(?:(\S+)\s+)?([a-z0-9._-]+)\s*([<>])\s*([+-]?)\s*([0-9]+(?:\.[0-9]+)?)\s*(%|pp)\s*$`)
 
 // ParseThreshold reads a threshold: an operation or a phase if it is of one
-// alone, a metric, and how much more or less is too much.
+// alone, a metric, and how much more or less is too much: in percent of the baseline, or
+// for a fraction such as the error rate, in percentage points (pp).
 func ParseThreshold(text string) (Threshold, error) {
 	fail := func(why string) (Threshold, error) {
-		return Threshold{}, fmt.Errorf("%w %q: %s: write such as 'p99>+10%%', 'throughput<-5%%' or 'set p99>+10%%'", ErrThreshold, text, why)
+		return Threshold{}, fmt.Errorf("%w %q: %s: write such as 'p99>+10%%', 'throughput<-5%%', 'set p99>+10%%' or 'error-rate>+0.1pp'", ErrThreshold, text, why)
 	}
 	m := thresholdForm.FindStringSubmatch(text)
 	if m == nil {
@@ -39,9 +41,16 @@ func ParseThreshold(text string) (Threshold, error) {
 	if err != nil || math.IsInf(share, 0) {
 		return fail("its percentage is no number")
 	}
-	t := Threshold{text: strings.TrimSpace(text), op: m[1], metric: m[2], share: share / 100}
-	if !slices.Contains(MetricNames(), t.metric) {
-		return fail("the metrics are " + strings.Join(MetricNames(), ", "))
+	named, known := FindMetric(m[2])
+	if !known {
+		return fail(unknownMetric(m[2]))
+	}
+	t := Threshold{text: strings.TrimSpace(text), op: m[1], metric: named.Name, share: share / 100, points: m[6] == "pp"}
+	if t.points && named.Unit != Fraction {
+		return fail(named.Name + " is not a percentage, so it has no percentage points (pp)")
+	}
+	if t.points && share >= 100 {
+		return fail("no difference can exceed 100 percentage points")
 	}
 	if (m[3] == "<") != (m[4] == "-") {
 		return fail("more than is > and +, less than is < and -")
@@ -88,6 +97,12 @@ func (c Checked) Blind() bool {
 
 // Hidden says which difference would have shown, where one beyond the threshold would not.
 func (c Checked) Hidden() string {
+	switch {
+	case c.Threshold.points:
+		return fmt.Sprintf("these repeats detect a difference of %s pp or more in 80 %% of comparisons", format.Number(100*c.Detectable))
+	case math.IsInf(c.Detectable, 1):
+		return "the baseline is zero, and only an increase in nearly every repeat is detected"
+	}
 	return fmt.Sprintf("with so few repeats a difference shows in 80 %% of comparisons from %s on", format.Share(c.Detectable))
 }
 
@@ -128,6 +143,9 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 	}
 	for _, c := range named {
 		d := c.Difference
+		if t.points && c.Absolute != nil {
+			d = c.Absolute
+		}
 		if reason := c.unjudged(); reason != "" {
 			unjudged = append(unjudged, of(c.Of)+c.where()+": "+reason)
 			continue
@@ -143,7 +161,8 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 		if d.Effect < 0 {
 			near = d.High
 		}
-		said := fmt.Sprintf("%s of %s: %s %s", c.Table.Name, c.where(), format.Change(d.Effect), format.Changes(d.Low, d.High))
+		effect, interval := c.Change()
+		said := fmt.Sprintf("%s of %s: %s %s", c.Table.Name, c.where(), effect, interval)
 		if c.Outcome == Differs && t.beyond(near) {
 			checked.Exceeded = append(checked.Exceeded, said)
 		} else {
@@ -176,9 +195,9 @@ func (t Threshold) gaps(d *Differences) []string {
 			gaps = append(gaps, g.Name+": "+g.Reason)
 		}
 	}
-	// Some percentiles are compared only for the workloads that ask for them.
+	// The metric was not read if the caller did not pass the threshold in Criteria.
 	l := d.Workload
-	if m, _ := FindMetric(t.metric); m.phase || l == nil || slices.ContainsFunc(metricsOf(l), func(m Metric) bool { return m.Name == t.metric }) {
+	if m, _ := FindMetric(t.metric); m.phase || l == nil || slices.ContainsFunc(l.Metrics(), func(m Metric) bool { return m.Name == t.metric }) {
 		return gaps
 	}
 	for _, part := range l.Parts {

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -12,20 +13,22 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 )
 
-// The units of benchfmt that are not of a metric.
-const (
-	unitTime   = "ns/op"     // the time of a phase by its operations, as of Go's own benchmarks
-	unitFailed = "failed/op" // the share of operations that failed
-)
+// unitTime is the duration of a phase divided by its operations, as in Go's own benchmarks.
+const unitTime = "ns/op"
+
+var unitFailed = units["error-rate"]
 
 // units are what benchfmt calls metrics: Go's tools know ns and B in them.
-var units = map[string]string{
-	"rate": "found/s", "throughput": "ops/s",
-	"p50": "p50-ns", "p90": "p90-ns", "p99": "p99-ns", "p999": "p999-ns", "max": "max-ns",
-	"cpu": "cpu-ns/op", "memory": "memory-B", "written": "written-B/op",
-}
+var units = func() map[string]string {
+	units := map[string]string{}
+	for _, m := range metric.All() {
+		units[m.Name] = m.Benchfmt
+	}
+	return units
+}()
 
 // WriteBenchfmt writes what is compared as lines that benchstat reads, one for each
 // operation of a run, and returns how many there are. Above them stand, as its
@@ -34,20 +37,24 @@ var units = map[string]string{
 func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err error) {
 	out := bufio.NewWriter(to)
 	w := benchfmt.NewWriter(out)
-	for _, unit := range []string{units["throughput"], units["rate"]} {
-		if err := w.Write(&benchfmt.UnitMetadata{UnitMetadataKey: benchfmt.UnitMetadataKey{Unit: unit, Key: "better"}, OrigUnit: unit, Value: "higher"}); err != nil {
+	exported := make([][]comparison.Metric, len(c.Workloads))
+	for i, l := range c.Workloads {
+		exported[i] = exportedOf(l)
+	}
+	for _, m := range slices.Backward(metric.All()) {
+		written := m.Exported || slices.ContainsFunc(slices.Concat(exported...), func(e comparison.Metric) bool { return e.Name == m.Name })
+		if !written || m.Better != metric.Higher {
+			continue
+		}
+		if err := w.Write(&benchfmt.UnitMetadata{UnitMetadataKey: benchfmt.UnitMetadataKey{Unit: m.Benchfmt, Key: "better"}, OrigUnit: m.Benchfmt, Value: m.Better}); err != nil {
 			return 0, err
 		}
 	}
-	for _, l := range c.Workloads {
-		failed := false
-		for _, r := range l.Rows {
-			failed = failed || r.Errors > 0
-		}
+	for i, l := range c.Workloads {
 		for _, s := range l.Series {
 			config := configOf(l, s)
 			for _, o := range s.Operations {
-				for _, result := range results(o, failed) {
+				for _, result := range results(o, exported[i]) {
 					result.Config = config
 					if err := w.Write(result); err != nil {
 						return lines, err
@@ -60,9 +67,20 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 	return lines, out.Flush()
 }
 
+// exportedOf returns the metrics to write: the standard ones, those that the workload is
+// compared by, and the error rate if any operation failed.
+func exportedOf(l *comparison.Workload) []comparison.Metric {
+	compared := l.Metrics()
+	failed := slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.Errors > 0 })
+	return slices.DeleteFunc(comparison.Metrics(), func(m comparison.Metric) bool {
+		wanted := slices.ContainsFunc(compared, func(c comparison.Metric) bool { return c.Name == m.Name })
+		return !wanted && !metric.Of(m.Name).Exported && (!failed || units[m.Name] != unitFailed)
+	})
+}
+
 // results are the lines of an operation, one a run. A metric that any run lacks is in
 // none of them: the others would be chosen by what they came to.
-func results(o comparison.Operation, failed bool) []*benchfmt.Result {
+func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Result {
 	all := make([]*benchfmt.Result, len(o.Rows))
 	for i, r := range o.Rows {
 		all[i] = &benchfmt.Result{Name: benchmarkName(o.Phase, o.Op), Iters: int(r.Ops)}
@@ -70,18 +88,13 @@ func results(o comparison.Operation, failed bool) []*benchfmt.Result {
 			all[i].Values = append(all[i].Values, benchfmt.Value{Value: 1e9 / r.Throughput, Unit: unitTime})
 		}
 	}
-	for _, m := range comparison.Metrics() {
+	for _, m := range metrics {
 		values := m.Values(o.Rows)
 		if len(values) != len(all) {
 			continue
 		}
 		for i, v := range values {
 			all[i].Values = append(all[i].Values, benchfmt.Value{Value: v, Unit: units[m.Name]})
-		}
-	}
-	for i, r := range o.Rows {
-		if failed && r.Ops+r.Errors > 0 {
-			all[i].Values = append(all[i].Values, benchfmt.Value{Value: float64(r.Errors) / float64(r.Ops+r.Errors), Unit: unitFailed})
 		}
 	}
 	return all

@@ -23,6 +23,17 @@ func Changes(low, high float64) string {
 	return fmt.Sprintf("[%s, %s]", Change(low), Change(high))
 }
 
+// Points formats a difference of two fractions in percentage points: +0.25 pp.
+func Points(difference float64) string { return strings.TrimSuffix(Change(difference), "%") + "pp" }
+
+// PointsInterval formats the interval of such a difference, or returns "" if it is unbounded.
+func PointsInterval(low, high float64) string {
+	if Changes(low, high) == "" {
+		return ""
+	}
+	return fmt.Sprintf("[%s, %s]", Points(low), Points(high))
+}
+
 // Probability writes a probability: 0.031, and below a thousandth that it is.
 func Probability(p float64) string {
 	if p < 0.001 {

@@ -23,13 +23,13 @@ import (
 
 // options reads how a kind of chart is to be made.
 func options(r *http.Request) kinds.Options {
-	return kinds.Options{Over: r.FormValue("over"), By: r.FormValue("by"), Versus: r.FormValue("vs"), Margin: r.FormValue("margin"), Published: r.FormValue("published") != "", Floor: r.FormValue("floor") != ""}
+	return kinds.Options{Over: r.FormValue("over"), By: r.FormValue("by"), Versus: r.FormValue("vs"), Margin: r.FormValue("margin"), Metric: r.FormValue("metric"), Published: r.FormValue("published") != "", Floor: r.FormValue("floor") != ""}
 }
 
 // query is the request for a chart.
 func query(selected string, o kinds.Options) url.Values {
 	values := url.Values{}
-	for name, value := range map[string]string{"select": selected, "over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin} {
+	for name, value := range map[string]string{"select": selected, "over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric} {
 		if value != "" {
 			values.Set(name, value)
 		}
@@ -57,7 +57,30 @@ func kindOf(name string) (kinds.Kind, error) {
 }
 
 // labels are what the fields of kinds are called.
-var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "published": "with what others have published", "floor": "with the time of an fsync"}
+var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "with what others have published", "floor": "with the time of an fsync"}
+
+// metricField offers all metrics, and the list that the request gave.
+func metricField(chosen string) field {
+	f := field{Name: "metric", Label: labels["metric"], Value: chosen, Values: append([]string{""}, comparison.MetricNames()...)}
+	if !slices.Contains(f.Values, chosen) {
+		f.Values = append(f.Values, chosen)
+	}
+	return f
+}
+
+// needsOf returns what must be read for a chart, or an error if a metric is unknown.
+func needsOf(kind kinds.Kind, o kinds.Options) (comparison.Needs, error) {
+	needs := kinds.NeedsOf(kind)
+	needs.Metrics = o.Metric
+	return needs, checkMetrics(o.Metric)
+}
+
+func checkMetrics(list string) error {
+	if _, err := comparison.ParseMetrics(list); err != nil {
+		return mistakef("%s.", err)
+	}
+	return nil
+}
 
 // chart shows one kind of chart, of each workload that is selected.
 func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
@@ -74,11 +97,18 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	text, made := expression.String(), options(r)
+	needs, err := needsOf(kind, made)
+	if err != nil {
+		return err
+	}
 	form := choosing{Action: "/charts/" + kind.Name, Select: text, Button: "Draw", Command: s.Commands.Plot(kind.Name, text, made)}
 	for _, name := range kind.Flags {
 		f := field{Name: name, Label: labels[name], Value: r.FormValue(name)}
 		if name == "published" || name == "floor" {
 			f.Values = []string{"", "yes"}
+		}
+		if name == "metric" {
+			f = metricField(f.Value)
 		}
 		form.Fields = append(form.Fields, f)
 	}
@@ -99,7 +129,7 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	if err := waiting(w, "Drawing…"); err != nil {
 		return err
 	}
-	c, err := comparison.Again(r.Context(), s.Archive, ids, expression, kinds.NeedsOf(kind))
+	c, err := comparison.Again(r.Context(), s.Archive, ids, expression, needs)
 	if err != nil {
 		return explained(err)
 	}
@@ -280,11 +310,15 @@ func (s *Server) picture(w http.ResponseWriter, r *http.Request, name string) er
 	if err != nil {
 		return err
 	}
+	needs, err := needsOf(kind, options(r))
+	if err != nil {
+		return err
+	}
 	var c *comparison.Comparison
 	if run, none := strconv.ParseInt(r.FormValue("run"), 10, 64); none == nil {
-		c, err = comparison.Alone(r.Context(), s.Archive, run, kinds.NeedsOf(kind))
+		c, err = comparison.Alone(r.Context(), s.Archive, run, needs)
 	} else {
-		c, err = comparison.Select(r.Context(), s.Archive, expression, kinds.NeedsOf(kind))
+		c, err = comparison.Select(r.Context(), s.Archive, expression, needs)
 	}
 	if err != nil {
 		return explained(err)

@@ -24,18 +24,22 @@ type compared struct {
 	*comparison.Comparison
 	differences        []*comparison.Differences
 	selected, by, base string
-	margin             string // as the request gave it
+	margin, metric     string // as the request gave them
 }
 
 // read compares the selected runs, as they differ in the keys that a request names, or
 // in what varies first.
 func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (compared, error) {
-	of := compared{selected: e.String(), by: r.FormValue("by"), base: r.FormValue("vs"), margin: r.FormValue("margin")}
+	of := compared{selected: e.String(), by: r.FormValue("by"), base: r.FormValue("vs"), margin: r.FormValue("margin"), metric: r.FormValue("metric")}
 	criteria, err := comparison.WithMargin(of.margin)
 	if err != nil {
 		return of, mistakef("%s.", err)
 	}
+	if err := checkMetrics(of.metric); err != nil {
+		return of, err
+	}
 	needs := kinds.NeedsOf(kinds.All...)
+	needs.Metrics = of.metric
 	needs.Latency, needs.Costs, needs.Alike = true, true, comparison.SidedBy(strings.Split(of.by, ",")...).Alike
 	if of.Comparison, err = comparison.Again(r.Context(), s.Archive, ids, e, needs); err != nil {
 		return of, explained(err)
@@ -68,7 +72,7 @@ func checkBy(keys string) error {
 // address is that of the comparison by other keys or against another side.
 func (c compared) address(path, by, base string) string {
 	query := url.Values{}
-	for name, value := range map[string]string{"select": c.selected, "by": by, "vs": base, "margin": c.margin} {
+	for name, value := range map[string]string{"select": c.selected, "by": by, "vs": base, "margin": c.margin, "metric": c.metric} {
 		if value != "" {
 			query.Set(name, value)
 		}
@@ -120,28 +124,30 @@ func (c compared) choices() []choice {
 
 // page makes the page for a design review of it.
 func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Page, error) {
-	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, By: c.by, Versus: c.base, Margin: c.margin, Inline: inline}
+	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, By: c.by, Versus: c.base, Margin: c.margin, Metric: c.metric, Inline: inline}
 	if inline {
 		d.Link = func(k kinds.Chosen, l *comparison.Workload) []report.Link {
 			k.Options.By, k.Options.Versus = "", ""
 			if k.Name == "verdict" {
-				k.Options.By, k.Options.Versus, k.Options.Margin = c.by, c.base, c.margin
+				k.Options.By, k.Options.Versus, k.Options.Margin, k.Options.Metric = c.by, c.base, c.margin, c.metric
 			}
 			at := query(c.ofWorkload(l), k.Options)
 			return append(files(k.Name, at), report.Link{Name: "Alone", Address: address("/charts/"+k.Name, at)})
 		}
 	}
 	return review.Page(ctx, s.Archive, c.Comparison, c.differences, review.Asked{
-		Versus: c.base, Archive: s.Archive.Path(), Command: s.withMargin(s.Commands.Report(c.selected, c.base), c.margin),
+		Versus: c.base, Archive: s.Archive.Path(), Command: s.withCriteria(s.Commands.Report(c.selected, c.base), c.margin, c.metric),
 	}, d)
 }
 
-// withMargin adds a margin to a command line.
-func (s *Server) withMargin(command, margin string) string {
-	if margin == "" || s.MarginFlag == "" {
-		return command
+// withCriteria adds a margin and metrics to a command line. Valid ones need no quotes.
+func (s *Server) withCriteria(command, margin, metrics string) string {
+	for _, flag := range []struct{ name, value string }{{s.MarginFlag, margin}, {s.MetricFlag, metrics}} {
+		if flag.name != "" && flag.value != "" {
+			command += " " + flag.name + " " + strings.Join(strings.Fields(flag.value), "")
+		}
 	}
-	return command + " " + s.MarginFlag + " " + strings.ReplaceAll(margin, " ", "") // a valid margin needs no quotes
+	return command
 }
 
 // ofWorkload is the selection of one of the workloads.
@@ -172,6 +178,10 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	if _, err := comparison.WithMargin(margin); err != nil {
 		return mistakef("%s.", err)
 	}
+	metrics := r.FormValue("metric")
+	if err := checkMetrics(metrics); err != nil {
+		return err
+	}
 	ids, err := s.find(r.Context(), expression)
 	if err != nil {
 		return err
@@ -182,8 +192,8 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 		form.Command = s.Commands.Compare(text, by, base)
 		form.Fields = []field{{Name: "by", Label: "by", Value: by}}
 	}
-	form.Command = s.withMargin(form.Command, margin)
-	form.Fields = append(form.Fields, field{Name: "margin", Label: "margin", Value: cmp.Or(margin, strings.ReplaceAll(report.Margin(stats.DefaultMargin), " ", ""))})
+	form.Command = s.withCriteria(form.Command, margin, metrics)
+	form.Fields = append(form.Fields, field{Name: "margin", Label: "margin", Value: cmp.Or(margin, strings.ReplaceAll(report.Margin(stats.DefaultMargin), " ", ""))}, metricField(metrics))
 	if err := s.begin(w, frame{Title: "Comparison", Here: "Compare"}); err != nil {
 		return err
 	}

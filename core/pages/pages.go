@@ -42,6 +42,8 @@ type Server struct {
 	Commands Commands
 	// MarginFlag is the flag that gives the equivalence margin to these commands.
 	MarginFlag string
+	// MetricFlag is the flag that adds metrics to them.
+	MetricFlag string
 	Names      []string // of this machine, by which it may be asked beside its addresses
 	Token      string   // that a browser must have; empty: none
 	Cache      string   // folder for pictures that took long; empty: they are drawn again

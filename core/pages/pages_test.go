@@ -61,7 +61,7 @@ func shown(t testing.TB, file, token string) http.Handler {
 			t.Error(err)
 		}
 	})
-	s := &pages.Server{Archive: from, Program: "benchctl", Commands: commands{}, MarginFlag: "--margin", Names: []string{"bench.example"}, Token: token}
+	s := &pages.Server{Archive: from, Program: "benchctl", Commands: commands{}, MarginFlag: "--margin", MetricFlag: "--metric", Names: []string{"bench.example"}, Token: token}
 	return s.Handler(t.Context())
 }
 
@@ -285,6 +285,18 @@ func TestUPlotIsWhatItSaysItIs(t *testing.T) {
 		}
 		if line := fmt.Sprintf("%s: %x", name, sha256.Sum256(content)); !strings.Contains(string(readme), line) {
 			t.Errorf("the README does not say %s", line)
+		}
+	}
+}
+
+func TestMetricsArePartOfAnAddress(t *testing.T) {
+	h := served(t, "")
+	if w := get(h, "http://127.0.0.1:7070/charts/answers?metric=p95"); w.Code != 200 || !strings.Contains(w.Body.String(), "p95 latency") {
+		t.Errorf("%d: %.300s", w.Code, w.Body)
+	}
+	for _, path := range []string{"/compare", "/charts/answers", "/files/answers.svg", "/files/report.html"} {
+		if w := get(h, "http://127.0.0.1:7070"+path+"?metric=p98"); w.Code != 400 || !strings.Contains(w.Body.String(), "unknown metric") {
+			t.Errorf("%s: %d: %.300s", path, w.Code, w.Body)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -60,7 +61,7 @@ func medians(l *comparison.Workload) []string {
 		for _, part := range l.AnsweringOf(f) {
 			if e := s.Answer(f, part); e.N > 0 {
 				all = append(all, fmt.Sprintf("%s: %s %s of %s, the median of %s. Nothing else was selected to compare it with.",
-					s.Name, headings[f], joined(written(f, e)), part.Name, format.Count(e.N, "run")))
+					s.Name, metric.Of(f).Heading, joined(written(f, e)), part.Name, format.Count(e.N, "run")))
 			}
 		}
 	}
@@ -110,29 +111,34 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 			continue
 		}
 		all++
+		effect := cmp.Or(c.Absolute, c.Difference).Effect
 		switch {
 		case c.Outcome == comparison.NotTested:
-			fixed.add(c.Difference.Effect)
+			fixed.add(effect)
 		case c.Outcome == comparison.Equivalent:
-			same.add(c.Difference.Effect)
+			same.add(effect)
 		case c.Verdict == comparison.TooFew:
-			few.add(c.Difference.Effect)
+			few.add(effect)
 			tooFew = c.TooFew()
 		case c.Outcome == comparison.Inconclusive:
-			open.add(c.Difference.Effect)
+			open.add(effect)
 			needed = max(needed, c.RepeatsNeeded)
 		default:
 			of := &lower
-			if c.Difference.Effect > 0 {
+			if effect > 0 {
 				of = &higher
 			}
-			of.add(math.Abs(c.Difference.Effect))
+			of.add(math.Abs(effect))
 			of.p, incomparable = max(of.p, c.Adjusted), cmp.Or(incomparable, c.Incomparable())
 		}
 	}
 	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != t.Name || g.Side != d.Sides[side].Name })
 	if all += len(gaps); all == 0 {
 		return ""
+	}
+	change := format.Change
+	if t.Unit == comparison.Fraction {
+		change = format.Points
 	}
 	var said []string
 	for _, of := range []struct {
@@ -141,14 +147,14 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 	}{{"higher", higher}, {"lower", lower}} {
 		if of.cases > 0 {
 			said = append(said, fmt.Sprintf("%s in %s, by %s (p %s in each, corrected for the number of tests)",
-				of.word, cases(of.cases, all), of.by(func(share float64) string { return format.Number(100*share) + " %" }), atMost(of.p)))
+				of.word, cases(of.cases, all), of.by(func(share float64) string { return strings.TrimPrefix(change(share), "+") }), atMost(of.p)))
 		}
 	}
 	if same.cases > 0 {
-		said = append(said, fmt.Sprintf("equivalent within %s in %s, with %s measured", Margin(d.Margin), cases(same.cases, all), same.by(format.Change)))
+		said = append(said, fmt.Sprintf("equivalent within %s in %s, with %s measured", Margin(d.Margin), cases(same.cases, all), same.by(change)))
 	}
 	if open.cases > 0 {
-		text := fmt.Sprintf("inconclusive in %s, with %s measured", cases(open.cases, all), open.by(format.Change))
+		text := fmt.Sprintf("inconclusive in %s, with %s measured", cases(open.cases, all), open.by(change))
 		if needed > 0 {
 			text += ": " + repeatsNeeded(needed)
 		}
@@ -158,7 +164,7 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 		said = append(said, fmt.Sprintf("not tested in %s, because the workload fixes the rate", cases(fixed.cases, all)))
 	}
 	if few.cases > 0 {
-		said = append(said, fmt.Sprintf("inconclusive in %s, with %s measured: %s", cases(few.cases, all), few.by(format.Change), tooFew))
+		said = append(said, fmt.Sprintf("inconclusive in %s, with %s measured: %s", cases(few.cases, all), few.by(change), tooFew))
 	}
 	if len(gaps) > 0 {
 		example := ""

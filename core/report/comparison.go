@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -141,23 +142,16 @@ func keyed(l *comparison.Workload) (t Table) {
 	return t
 }
 
-// headings are what the columns of figures are called.
-var headings = map[workload.Figure]string{
-	workload.FigureRate: "found/s", workload.FigureOffered: "offered/s", workload.FigureThroughput: "all/s", workload.FigurePerThread: "per thread/s",
-	workload.FigureP50: "p50", workload.FigureP90: "p90", workload.FigureP99: "p99", workload.FigureP999: "p99.9", workload.FigureMax: "max",
-	workload.FigureOutage: "outage", workload.FigureRecovery: "rate back after",
-}
-
 // headed heads the columns of a figure: its own, and that of its interval where
 // it was measured.
 func headed(l *comparison.Workload, f workload.Figure, op string) []Column {
 	switch {
 	case f == workload.FigureOffered:
-		return []Column{{headings[f], true}}
+		return []Column{{metric.Of(f).Heading, true}}
 	case f == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):
 		return []Column{{"achieved/s", true}, {"", false}}
 	}
-	return []Column{{op + headings[f], true}, {"", false}}
+	return []Column{{op + metric.Of(f).Heading, true}, {"", false}}
 }
 
 // written writes a figure, with its interval where it was measured.
@@ -171,10 +165,8 @@ func written(f workload.Figure, e stats.Estimate) []string {
 		return []string{"–", ""}
 	case f == workload.FigureRate && e.Value == 0:
 		return []string{"none", ""}
-	case f.OfTime():
-		return []string{nanoseconds(e.Value), spread(e, nanoseconds)}
 	}
-	return []string{format.Number(e.Value), spread(e, format.Number)}
+	return figure(comparison.Unit(metric.Of(f).Unit), e)
 }
 
 func nanoseconds(ns float64) string { return format.Duration(time.Duration(math.Round(ns))) }
@@ -197,6 +189,11 @@ func lead(l *comparison.Workload) string {
 	}
 	if slices.ContainsFunc(a.Figures, workload.Figure.OfLatency) {
 		of = append(of, "latency of successful operations")
+	}
+	for _, f := range a.Figures {
+		if legend := metric.Of(f).Legend(); legend != "" {
+			of = append(of, legend)
+		}
 	}
 	return strings.Join(of, "; ")
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -67,11 +68,7 @@ func figure(u comparison.Unit, e stats.Estimate) []string {
 	if e.N == 0 {
 		return []string{"–", ""}
 	}
-	write := map[comparison.Unit]func(float64) string{
-		comparison.PerSecond:   format.Number,
-		comparison.Nanoseconds: nanoseconds,
-		comparison.Bytes:       func(bytes float64) string { return format.Size(int64(math.Round(bytes))) },
-	}[u]
+	write := metric.Unit(u).Format
 	return []string{write(e.Value), spread(e, write)}
 }
 
@@ -89,11 +86,12 @@ func differing(c comparison.Cell, side int, margin float64) []string {
 	if !math.IsNaN(c.Adjusted) {
 		p = format.Probability(c.Adjusted)
 	}
+	effect, interval := c.Change()
 	level := ""
-	if d.Known() && c.Confidence > 0 {
+	if interval != "" && c.Confidence > 0 {
 		level = format.Confidence(c.Confidence)
 	}
-	return []string{format.Change(d.Effect), format.Changes(d.Low, d.High), level, p, repeats(*d), said(c, margin)}
+	return []string{effect, interval, level, p, repeats(*d), said(c, margin)}
 }
 
 // repeats says what a difference was computed of.
@@ -175,7 +173,7 @@ func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparis
 const mostSentences = 12
 
 // differences prints tables in one way or the other.
-func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading, metric string, notes func(sign string, notes []string)) error {
+func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading, caption string, notes func(sign string, notes []string)) error {
 	var warnings, detection []string
 	for _, d := range all {
 		for _, note := range d.Workload.FailureDetection() {
@@ -193,7 +191,7 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 			fmt.Fprintln(w)
 		}
 		for _, t := range d.Tables {
-			fmt.Fprintf(w, metric, t.Name, t.Help)
+			fmt.Fprintf(w, caption, t.Name, t.Help)
 			if err := write(Difference(d, t), w); err != nil {
 				return err
 			}

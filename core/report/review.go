@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -129,7 +130,7 @@ func latencies(l *comparison.Workload) Table {
 	t.Columns = append(t.Columns, Column{"op", false})
 	figures := []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 	for _, f := range figures {
-		t.Columns = append(t.Columns, Column{headings[f], true})
+		t.Columns = append(t.Columns, Column{metric.Of(f).Heading, true})
 	}
 	for _, s := range l.Series {
 		for _, part := range l.Parts {

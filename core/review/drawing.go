@@ -21,6 +21,7 @@ type Drawing struct {
 	By        string // keys that verdicts compare by, with commas between; empty: what varies first
 	Versus    string // the side that they compare the others with; empty: the first
 	Margin    string // within which they call sides equivalent, such as 5%; empty: the default
+	Metric    string // comma-separated metrics that they show in addition to the default ones
 	// Inline leaves out the files that lie beside a page.
 	Inline bool
 	// Say writes an error for readers; nil: as it is.
@@ -60,7 +61,7 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 			return nil, err
 		}
 		if chosen.Name == "verdict" {
-			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin = d.By, d.Versus, d.Margin
+			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
 		}
 		figure, err := chosen.Make(l, chosen.Options)
 		if errors.Is(err, kinds.ErrBy) {

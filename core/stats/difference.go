@@ -67,6 +67,24 @@ func CompareAt(a, b []Value, level float64) Difference {
 	return s.apart(numbers(a), numbers(b), level)
 }
 
+// CompareAbsolute compares values that are often zero, such as error rates. The effect and its
+// interval are B minus A, in the unit of the values. It always uses the rank-sum test and
+// ignores blocks: such values are too skewed for the paired t-test, in which one very bad run
+// would hide that all the others are bad too.
+func CompareAbsolute(a, b []Value, level float64) Difference {
+	return scale{base: 1}.apart(numbers(measured(a)), numbers(measured(b)), level)
+}
+
+// RelativeTo converts a result of CompareAbsolute to fractions of a base. Any change from a
+// base of zero is infinite.
+func (d Difference) RelativeTo(base float64) Difference {
+	s := scale{base: math.Abs(base)}
+	for _, v := range []*float64{&d.Effect, &d.Low, &d.High, &d.Spread, &d.Detectable, &d.noise} {
+		*v = s.share(*v)
+	}
+	return d
+}
+
 // compareRanks always uses a rank test, whose null distribution does not depend on the noise.
 func compareRanks(a, b []Value, level float64) Difference {
 	a, b = measured(a), measured(b)
@@ -161,9 +179,9 @@ func (s scale) apart(a, b []float64, level float64) Difference {
 	slices.Sort(b)
 	d.P = rankSum(a, b)
 	before, after := Summarize(a).Value, Summarize(b).Value
-	d.Effect = (after - before) / math.Abs(before)
-	if after == before {
-		d.Effect = 0
+	d.Effect = (after - before) / before
+	if !s.logarithmic {
+		d.Effect = s.share(after - before)
 	}
 	a, b = s.each(a), s.each(b)
 	m := sidesModel(len(a), len(b), level)

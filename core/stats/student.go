@@ -66,3 +66,8 @@ func pairedModel(n int, level float64) model {
 	}
 	return blocksModel(n, level)
 }
+
+// student returns a quantile of Student's t distribution.
+func student(freedom, chance float64) float64 {
+	return moremath.InvCDF(moremath.TDist{V: freedom})(chance)
+}

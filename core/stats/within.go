@@ -16,8 +16,8 @@ const fewestBatches = 4
 // the interval is Student's of the batches' means, which N counts. It is not known
 // of fewer than 16 values.
 //
-// It says how well one run is known by itself, not what the next will show: that
-// takes repeats.
+// Deprecated: benchctl does not print this interval. It omits the variation between runs, and
+// is therefore too narrow for comparing them. Use Summarize on one value per run.
 func BatchMeans(series []float64) Estimate {
 	batches := int(math.Sqrt(float64(len(series))))
 	if batches == 0 {
@@ -33,10 +33,4 @@ func BatchMeans(series []float64) Estimate {
 		e.Low, e.High = e.Value-half, e.Value+half
 	}
 	return e
-}
-
-// student returns what Student's t of so many degrees of freedom is below with a
-// given chance.
-func student(freedom, chance float64) float64 {
-	return moremath.InvCDF(moremath.TDist{V: freedom})(chance)
 }

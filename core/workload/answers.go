@@ -3,6 +3,7 @@ package workload
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
@@ -19,7 +20,7 @@ type Answers struct {
 // Figure is a figure that may be an answer.
 type Figure string
 
-// The figures. Percentiles are of the latency of successful operations.
+// The most common figures. Any name in Figures is valid; docs/metrics.md describes them.
 const (
 	FigureRate       Figure = "rate"    // arrivals a second that a search has found
 	FigureOffered    Figure = "offered" // arrivals a second
@@ -36,37 +37,31 @@ const (
 	FigureRecovery Figure = "recovery"
 )
 
-// Figures are all of them.
-var Figures = load.Words[Figure]{
-	FigureRate, FigureOffered, FigureThroughput, FigurePerThread, FigureP50, FigureP90, FigureP99, FigureP999, FigureMax,
-	FigureOutage, FigureRecovery,
-}
+// Figures are the names of all metrics.
+var Figures = func() (names load.Words[Figure]) {
+	for _, m := range metric.All() {
+		names = append(names, Figure(m.Name))
+	}
+	return names
+}()
 
-// OfLatency reports whether the figure is of the latency of an operation.
-func (f Figure) OfLatency() bool {
-	return slices.Contains([]Figure{FigureP50, FigureP90, FigureP99, FigureP999, FigureMax}, f)
-}
+// OfLatency reports whether the figure is a statistic of the latency of successful operations.
+func (f Figure) OfLatency() bool { return metric.Of(f).Group == metric.Latency }
 
-// OfFaults reports whether the figure is of what faults cost.
-func (f Figure) OfFaults() bool { return f == FigureOutage || f == FigureRecovery }
+// OfFaults reports whether the figure measures the impact of faults.
+func (f Figure) OfFaults() bool { return metric.Of(f).Scope == metric.Fault }
 
 // OfTime reports whether the figure is a duration.
-func (f Figure) OfTime() bool { return f.OfLatency() || f.OfFaults() }
+func (f Figure) OfTime() bool { return metric.Of(f).Unit == metric.Nanoseconds }
 
-// OfPhase reports whether the figure is of all operations of a phase together.
-func (f Figure) OfPhase() bool { return f == FigureRate || f == FigureOffered || f == FigureThroughput }
-
-// Better says which is better of two values of the figure: higher, lower, or
-// neither, which is empty.
-func (f Figure) Better() string {
-	switch {
-	case f.OfTime():
-		return "lower"
-	case f == FigureOffered:
-		return ""
-	}
-	return "higher"
+// OfPhase reports whether the figure covers all operations of a phase together.
+func (f Figure) OfPhase() bool {
+	m := metric.Of(f)
+	return m.Scope == metric.Phase || m.Additive
 }
+
+// Better returns "higher" or "lower", or "" if neither direction is better.
+func (f Figure) Better() string { return metric.Of(f).Better }
 
 // Has reports whether a figure is among the answers.
 func (a Answers) Has(f Figure) bool { return slices.Contains(a.Figures, f) }
@@ -129,10 +124,14 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 		p.Fail(e.At, "answers lacks figures, such as [p50, p99]")
 	}
 	p.eachWord(entries, "figures", func(at place, word string) {
-		if !slices.Contains(Figures, Figure(word)) {
+		m, known := metric.Find(word)
+		if !known {
 			p.Fail(at, "answers: %q is none of %s", word, Figures)
 		}
-		p.answers.Figures = append(p.answers.Figures, Figure(word))
+		if p.answers.Has(Figure(m.Name)) { // under an alias
+			p.Fail(at, "answers: figures has %q twice", m.Name)
+		}
+		p.answers.Figures = append(p.answers.Figures, Figure(m.Name))
 	})
 	p.eachWord(entries, "phases", func(at place, word string) {
 		if !slices.ContainsFunc(p.phases, func(phase phaseDefinition) bool { return phase.name == word && !phase.warmup }) {

@@ -71,7 +71,8 @@ func TestAnswersAreNoPartOfTheIdentity(t *testing.T) {
 func TestMistakesInAnswers(t *testing.T) {
 	for text, want := range map[string]string{
 		"{}":                               "w.yaml:10:1: answers lacks figures, such as [p50, p99]",
-		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is none of rate, offered, throughput, throughput-per-thread, p50, p90, p99, p999, max, outage, recovery`,
+		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is none of rate, offered, throughput, throughput-per-thread, p50, p90, p95, p99, p999, max, mean, `,
+		"{figures: [p50, median]}":         `w.yaml:10:26: answers: figures has "p50" twice`,
 		"{figures: [p99, p99]}":            `w.yaml:10:26: answers: figures has "p99" twice`,
 		"{figures: [p99], phases: [fill]}": `w.yaml:10:36: answers: there is no measured phase "fill"`,
 		"{figures: [p99], ops: [sett]}":    `w.yaml:10:33: answers: `,

@@ -1,11 +1,13 @@
 package kinds
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -17,7 +19,7 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if l.Answers.Figures[0].OfFaults() {
 		subtitle = withoutWrites
 	}
-	f := figure(titleOf(l.Answers.Figures), subtitle, l)
+	f := figure(titleOf(l.Answers.Figures), cmp.Or(legendOf(l.Answers.Figures), subtitle), l)
 	f.Series = legend(l)
 	var without missing
 	for _, figure := range l.Answers.Figures {
@@ -47,20 +49,8 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 func titleOf(figures []workload.Figure) string {
 	var all []string
 	for _, figure := range figures {
-		of := "throughput"
-		switch {
-		case figure == workload.FigureOffered:
-			continue
-		case figure == workload.FigurePerThread:
-			of = "throughput per thread"
-		case figure == workload.FigureRate:
-			of = "rate that was found"
-		case figure.OfFaults():
-			of = "cost of faults"
-		case figure.OfLatency():
-			of = "latency"
-		}
-		if !slices.Contains(all, of) {
+		of := string(metric.Of(figure).Group)
+		if (figure != workload.FigureOffered || len(figures) == 1) && !slices.Contains(all, of) {
 			all = append(all, of)
 		}
 	}
@@ -70,6 +60,47 @@ func titleOf(figures []workload.Figure) string {
 		title = strings.Join(all[:last], ", ") + " and " + title
 	}
 	return strings.ToUpper(title[:1]) + title[1:]
+}
+
+// legendOf explains the figures that the usual subtitles do not cover, or returns "".
+func legendOf(figures []workload.Figure) string {
+	var legends []string
+	for _, f := range figures {
+		if legend := metric.Of(f).Legend(); legend != "" {
+			legends = append(legends, legend)
+		}
+	}
+	return strings.Join(legends, "; ")
+}
+
+// withMetrics returns the workload with the listed metrics in place of its `answers`.
+func withMetrics(l *comparison.Workload, list string) (*comparison.Workload, error) {
+	names, err := comparison.ParseMetrics(list)
+	if err != nil || len(names) == 0 {
+		return l, err
+	}
+	chosen := *l
+	chosen.Answers.Figures = nil
+	for _, name := range names {
+		chosen.Answers.Figures = append(chosen.Answers.Figures, workload.Figure(name))
+	}
+	if slices.ContainsFunc(chosen.Answers.Figures, workload.Figure.OfFaults) {
+		return &chosen, withFaults(l)
+	}
+	return &chosen, nil
+}
+
+// scaleOf returns the y axis of a figure. That of a duration is logarithmic.
+func scaleOf(f workload.Figure) chart.Scale {
+	switch metric.Of(f).Unit {
+	case metric.Nanoseconds:
+		return chart.Scale{Unit: chart.Time, Log: true}
+	case metric.Bytes:
+		return chart.Scale{Unit: chart.Bytes}
+	case metric.Fraction:
+		return chart.Scale{Unit: chart.Share}
+	}
+	return chart.Scale{}
 }
 
 // partsOf lists what a figure of the answers is of: phases, their operations, or faults.
@@ -100,20 +131,6 @@ func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.E
 	return e
 }
 
-// names are what people call figures, and labels what the axes say of them.
-var (
-	names = map[workload.Figure]string{
-		workload.FigureThroughput: "throughput", workload.FigurePerThread: "throughput",
-		workload.FigureP50: "p50", workload.FigureP90: "p90", workload.FigureP99: "p99", workload.FigureP999: "p99.9", workload.FigureMax: "max",
-		workload.FigureOutage: "outage", workload.FigureRecovery: "time until the rate was back",
-	}
-	labels = map[workload.Figure]string{
-		workload.FigureRate: "arrivals/s that were found", workload.FigureThroughput: "ops/s in total", workload.FigurePerThread: "ops/s per thread",
-		workload.FigureP50: "p50 latency", workload.FigureP90: "p90 latency", workload.FigureP99: "p99 latency", workload.FigureP999: "p99.9 latency", workload.FigureMax: "greatest latency",
-		workload.FigureOutage: "outage", workload.FigureRecovery: "time until the rate was back",
-	}
-)
-
 // label is what the axis of a figure says. A rate is one that keeps a bound; throughput of an open loop is what was
 // achieved of the arrivals that were offered.
 func label(l *comparison.Workload, of workload.Figure) string {
@@ -123,16 +140,13 @@ func label(l *comparison.Workload, of workload.Figure) string {
 	case of == workload.FigureRate && l.Bound != "":
 		return "arrivals/s that keep " + l.Bound
 	}
-	return labels[of]
+	return metric.Of(of).Label
 }
 
 // bars is a panel of a figure, with a bar for each part of each series. Flagged ones
 // are ringed.
 func bars(l *comparison.Workload, of workload.Figure, parts []comparison.Part, flags chart.Flags) (panel chart.Panel, measured bool) {
-	panel.YLabel = label(l, of)
-	if of.OfTime() {
-		panel.Y.Unit = chart.Time
-	}
+	panel.YLabel, panel.Y = label(l, of), scaleOf(of)
 	for _, p := range parts {
 		panel.Groups = append(panel.Groups, p.Name)
 	}

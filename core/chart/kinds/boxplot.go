@@ -11,23 +11,20 @@ import (
 
 // boxplot shows how the repeats of each series lie: what answers the question of the
 // workload, or throughput and p99 where that is throughput per thread.
-func boxplot(l *comparison.Workload, _ Options) (chart.Figure, error) {
+func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("Spread of the repeats", "each repeat is a point", l)
 	f.Series = legend(l)
 	figures := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(of workload.Figure) bool { return of == workload.FigureOffered })
 	switch {
 	case slices.Equal(figures, []workload.Figure{workload.FigurePerThread}):
 		figures = append(figures, workload.FigureP99)
-	case len(figures) > mostPanels:
+	case len(figures) > mostPanels && o.Metric == "":
 		latencies := slices.DeleteFunc(slices.Clone(figures), func(of workload.Figure) bool { return !of.OfLatency() })
 		figures = append(slices.DeleteFunc(figures, workload.Figure.OfLatency), foremost(latencies)...)
 	}
 	var without missing
 	for _, of := range figures {
-		panel := chart.Panel{YLabel: label(l, of)}
-		if of.OfTime() {
-			panel.Y = chart.Scale{Unit: chart.Time, Log: true}
-		}
+		panel := chart.Panel{YLabel: label(l, of), Y: scaleOf(of)}
 		boxes := make([][]chart.Box, len(l.Series))
 		medians := make(chart.Estimates, len(l.Series))
 		for _, part := range partsOf(l, of) {

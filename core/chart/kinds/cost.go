@@ -3,19 +3,9 @@ package kinds
 import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
 )
-
-// costs are what servers use, and how the axes say it.
-var costs = []struct {
-	metric, label string
-	scale         chart.Scale
-	per           float64 // what the axis counts in
-}{
-	{"cpu", "processor time an operation", chart.Scale{Unit: chart.Time}, 1},
-	{"memory", "memory, MiB", chart.Scale{}, 1 << 20},
-	{"written", "bytes written an operation", chart.Scale{}, 1},
-}
 
 // cost shows what the servers of each setup used in each phase: processor time and
 // what they wrote for each operation that succeeded, and the most memory of all
@@ -23,22 +13,30 @@ var costs = []struct {
 func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Cost of the servers", "of all nodes together; processor time and bytes are for each operation that succeeded", l)
 	f.Series = legend(l)
-	for _, c := range costs {
-		m, _ := comparison.FindMetric(c.metric)
-		panel := chart.Panel{YLabel: c.label, Y: c.scale}
+	for _, m := range l.Metrics() {
+		if metric.Of(m.Name).Group != metric.Resources {
+			continue
+		}
+		panel, per := chart.Panel{YLabel: metric.Of(m.Name).Label}, 1.0
+		switch {
+		case m.Unit == comparison.Nanoseconds:
+			panel.Y.Unit = chart.Time
+		case m.Name == "memory":
+			panel.YLabel, per = panel.YLabel+", MiB", 1<<20
+		}
 		bars := make(chart.Estimates, len(l.Series))
 		for _, part := range m.Parts(l) {
 			panel.Groups = append(panel.Groups, part.Name)
 			for i, s := range l.Series {
 				var values []float64
 				for _, value := range m.Values(inPhase(s, part.Phase)) {
-					values = append(values, value/c.per)
+					values = append(values, value/per)
 				}
 				bars[i] = append(bars[i], stats.Summarize(values))
 			}
 		}
 		if !anyOf(bars) {
-			f.Missing = append(f.Missing, c.label+": not known of any run")
+			f.Missing = append(f.Missing, panel.YLabel+": not known of any run")
 			continue
 		}
 		panel.Y.Log = apart(bars)

@@ -1,7 +1,6 @@
 package kinds
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -30,7 +30,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	shown := shownOf(l)
+	shown := shownOf(l, o)
 	f := figure(shown.title+" over time", shown.subtitle, l)
 	moments := momentsOf(l.Runs, key)
 	f.XLabel = key + "s in the order of time (UTC)"
@@ -81,9 +81,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 		if !a.of.OfPhase() || len(l.Phases) > 1 {
 			panel.YLabel = a.part.Name + ", " + panel.YLabel
 		}
-		if a.of.OfTime() {
-			panel.Y = chart.Scale{Unit: chart.Time, Log: true}
-		}
+		panel.Y = scaleOf(a.of)
 		f.Panels, of = append(f.Panels, panel), append(of, a.of)
 	}
 	level(f.Panels, of)
@@ -286,4 +284,4 @@ func levelsOf(values []stats.Estimate, of workload.Figure) (levels []chart.Level
 }
 
 // called is what people call a figure of the answers.
-func called(f workload.Figure) string { return cmp.Or(names[f], string(f)) }
+func called(f workload.Figure) string { return metric.Of(f).Short }

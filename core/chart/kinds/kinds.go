@@ -29,11 +29,19 @@ type Kind struct {
 	omits func(*comparison.Workload) []string // warnings of what it does not show
 	fits  func(*comparison.Workload) error    // refuses what it cannot show; nil: it can show all
 	make  func(*comparison.Workload, Options) (chart.Figure, error)
+
+	ofAnswers bool // it shows the workload's `answers`, which Options.Metric replaces
 }
 
 // Make makes a figure of what was measured. What was made of which runs it says in
 // the figure's provenance, but for the program and the selection.
 func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
+	if k.ofAnswers {
+		var err error
+		if l, err = withMetrics(l, o.Metric); err != nil {
+			return chart.Figure{}, err
+		}
+	}
 	f, err := k.make(l, o)
 	if err != nil {
 		return f, err
@@ -106,11 +114,14 @@ type Options struct {
 	Margin    string // within which a verdict calls sides equivalent, such as 5%; empty: the default
 	Published bool   // with what others have published
 	Floor     bool   // with the machine's fsync
+	// Metric is a comma-separated list of metrics. They replace the workload's `answers`, or are
+	// added to a verdict. The comparison must have been read with the same list in Needs.Metrics.
+	Metric string
 }
 
 // given are the options that were given, by name.
 func (o Options) given() map[string]string {
-	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin}
+	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric}
 	if o.Published {
 		given["published"] = "true"
 	}
@@ -124,36 +135,36 @@ func (o Options) given() map[string]string {
 // OptionsOf are the options of a provenance.
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
-	return Options{Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
+	return Options{Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
 }
 
 // All are the kinds, by name.
 var All = []Kind{
 	{Name: "answers", Help: "what answers the question of the workload, as bars with intervals",
-		Flags: []string{"published"}, Needs: []Input{Latency}, make: answers},
+		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers},
 	{Name: "boxplot", Help: "the repeats of each series, as boxes with a point for each",
-		Needs: []Input{Latency}, says: "boxes: quartiles, with a line at the median and whiskers at the least and the greatest", make: boxplot},
+		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, says: "boxes: quartiles, with a line at the median and whiskers at the least and the greatest", make: boxplot},
 	{Name: "cdf", Help: "how the latencies of every operation are distributed, and below which\nshare took longer, on a logarithmic axis", Needs: []Input{Quantiles}, make: cdf},
 	{Name: "cost", Help: "what the servers used: processor time, memory and bytes written", Needs: []Input{Costs}, make: cost},
 	{Name: "fairness", Help: "what each thread did: its share of the operations and its p99 latency,\nwith Jain's index", Needs: []Input{Threads}, fits: severalThreads, make: fairness},
 	{Name: "heatmap", Help: "latency over time: how many operations ended when, and took how long",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "all runs of a series added up", make: heatmap},
 	{Name: "history", Help: "what answers the question of the workload over time or a label,\nwith the places where it changed and regressions marked",
-		Flags: []string{"over"}, Needs: []Input{Latency}, omits: ofSeveralExperiments, make: history},
+		Flags: []string{"over", "metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofSeveralExperiments, make: history},
 	{Name: "latency", Help: "percentiles of every operation", Flags: []string{"floor"}, Needs: []Input{Latency}, make: latency},
 	{Name: "outage", Help: "how long nothing was written after a fault, and until the rate was back,\nas bars with intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
 	{Name: "recovery", Help: "how the outages and recoveries of single faults are distributed", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "a step for each fault", omits: ofIntervals, fits: withFaults, make: recovery},
 	{Name: "replication", Help: "throughput and latency over the number of nodes", Needs: []Input{Latency}, make: replication},
 	{Name: "sweep", Help: "what answers the question of the workload over what was swept:\na parameter of it, the distance between nodes, or else threads or nodes",
-		Flags: []string{"over"}, Needs: []Input{Latency, Params}, make: sweep},
+		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
 	{Name: "threads", Help: "throughput per thread and in total over the number of threads", make: threads},
 	{Name: "throughput", Help: "what one thread does in a second, as bars with intervals", Flags: []string{"published"}, make: throughput},
 	{Name: "timeline", Help: "one run over its seconds: throughput, latency and failures above, below\nprocessor, memory and disk of each node, with events and phases",
 		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50, the others p99", fits: oneRun, make: timeline},
 	{Name: "tradeoff", Help: "latency at throughput, a point for each load", Flags: []string{"over"}, Needs: []Input{Latency}, make: tradeoff},
 	{Name: "verdict", Help: "by how much runs differ from the first of them, with intervals about zero",
-		Flags: []string{"by", "vs", "margin"}, Needs: []Input{Latency, Costs}, says: "by what share they differ, with confidence intervals", make: verdict},
+		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, says: "by what share they differ, with confidence intervals", make: verdict},
 }
 
 // ofIntervals are warnings that do not weaken what shows all that runs did.

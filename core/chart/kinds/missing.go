@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -16,20 +17,24 @@ type missing struct {
 	unstarted []string // no thread executed any
 	unsaid    []string // their sources do not say it
 	endless   []string // what faults cost did not come to its end
+	absent    []string // for any other reason
 }
 
 // add notes that no series has a figure of a part. Of searches that found no rate
 // the warnings speak.
 func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.Part) {
-	name := names[f] + " of " + of.Name
+	name, group := called(f)+" of "+of.Name, metric.Of(f).Group
+	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
 	switch {
-	case f == workload.FigureRate:
+	case f == workload.FigureRate && slices.ContainsFunc(l.Series, searched):
 	case f.OfFaults():
 		m.endless = append(m.endless, name)
-	case !f.OfLatency():
+	case group == metric.Throughput, group == metric.PerThread:
 		m.unstarted = append(m.unstarted, name)
-	default:
+	case group == metric.Latency, group == metric.ServiceTime:
 		m.latency(l, name, of)
+	default:
+		m.absent = append(m.absent, name)
 	}
 }
 
@@ -64,6 +69,7 @@ func (m *missing) lines() []string {
 	say(m.failed, ": in no run, as no operation succeeded")
 	say(m.unsaid, ": not known of figures that come from elsewhere")
 	say(m.endless, ": it did not come to its end in some runs")
+	say(m.absent, ": not every run has a value")
 	say(m.unstarted, ": in no run, as threads executed no operation that is selected")
 	return lines
 }

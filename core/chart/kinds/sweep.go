@@ -29,7 +29,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	name := strings.TrimPrefix(key, selection.ParamPrefix)
-	shown := shownOf(l)
+	shown := shownOf(l, o)
 	f := figure(shown.title+" over "+name, shown.subtitle, l)
 	f.XLabel = name
 	var unit workload.Unit
@@ -56,9 +56,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 		if !a.of.OfPhase() || len(l.Phases) > 1 {
 			panel.YLabel = a.part.Name + ", " + panel.YLabel
 		}
-		if a.of.OfTime() {
-			panel.Y = chart.Scale{Unit: chart.Time, Log: true}
-		}
+		panel.Y = scaleOf(a.of)
 		f.Panels, of = append(f.Panels, panel), append(of, a.of)
 	}
 	level(f.Panels, of)
@@ -83,7 +81,7 @@ type answering struct {
 // shownOf chooses what a sweep shows: what answers the question of the workload.
 // Throughput per thread says little of a sweep, which then has that of all threads
 // together, with p99 latency.
-func shownOf(l *comparison.Workload) shown {
+func shownOf(l *comparison.Workload, o Options) shown {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		s := shown{title: "Throughput", subtitle: "all threads together, and p99 latency of each operation"}
 		for _, phase := range l.Phases {
@@ -115,8 +113,11 @@ func shownOf(l *comparison.Workload) shown {
 			s.figures = append(s.figures, answering{of, p})
 		}
 	}
+	if legend := legendOf(l.Answers.Figures); legend != "" {
+		s.title, s.subtitle = titleOf(l.Answers.Figures), legend
+	}
 	parts := l.Answering()
-	if len(s.figures)+len(parts)*len(latencies) > mostPanels {
+	if len(s.figures)+len(parts)*len(latencies) > mostPanels && o.Metric == "" {
 		latencies = foremost(latencies)
 	}
 	for _, p := range parts {

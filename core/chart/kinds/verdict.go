@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -103,7 +104,7 @@ func verdictName(c comparison.Cell) string {
 func judgement(d *comparison.Differences) []string {
 	var levels []string
 	for _, c := range d.Compared() {
-		if !c.Difference.Known() {
+		if !cmp.Or(c.Absolute, c.Difference).Known() {
 			continue
 		}
 		level := format.Confidence(c.Confidence) + " for secondary metrics"
@@ -167,22 +168,26 @@ func newSides(l *comparison.Workload, d *comparison.Differences, keys []string) 
 	return s
 }
 
-// used are what people call the metrics of servers.
-var used = map[string]string{"cpu": "processor time an operation", "memory": "memory", "written": "bytes written an operation"}
-
 // steep is how many times the greatest of what sides are to each other is the least,
 // from where on a logarithmic axis shows it: there half stands as far off as double.
 const steep = 4
 
 // panel shows the differences in a metric, and counts the verdicts.
 func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
-	panel.YLabel = cmp.Or(used[table.Name], table.Name) + ", " + map[string]string{"higher": "more", "lower": "less"}[table.Better] + " is better"
+	name, margin, absolute := table.Name, s.margin, table.Unit == comparison.Fraction
+	switch m := metric.Of(name); {
+	case absolute:
+		name, margin = m.Label+" in percentage points", 0 // the margin is relative
+	case m.Group == metric.Resources:
+		name = m.Label
+	}
+	panel.YLabel = name + ", " + map[string]string{"higher": "more", "lower": "less"}[table.Better] + " is better"
 	for _, row := range table.Rows {
 		if !slices.Contains(panel.Groups, row.Name) {
 			panel.Groups = append(panel.Groups, row.Name)
 		}
 	}
-	mark := chart.Differences{Shown: chart.Flags{}, Worse: chart.Flags{}, Margin: s.margin}
+	mark := chart.Differences{Shown: chart.Flags{}, Worse: chart.Flags{}, Margin: margin}
 	for range s.legend {
 		n := len(panel.Groups)
 		mark.Estimates = append(mark.Estimates, make([]stats.Estimate, n))
@@ -200,8 +205,8 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 			if cell.Verdict == comparison.Different {
 				s.incomparable[cell.Incomparable()] = true
 			}
-			d := cell.Difference
-			if math.IsNaN(d.Effect) || math.IsInf(d.Effect, 0) || d.Effect <= -1 {
+			d := cmp.Or(cell.Absolute, cell.Difference)
+			if math.IsNaN(d.Effect) || math.IsInf(d.Effect, 0) || d.Effect <= -1 && !absolute {
 				s.nothing++
 				continue
 			}
@@ -214,7 +219,7 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 		}
 	}
 	panel.Y.Unit = chart.Percent
-	if greatest/least >= steep {
+	if greatest/least >= steep && !absolute {
 		panel.Y = chart.Scale{Unit: chart.Ratio, Log: true}
 		mark.Zero = 1
 		for _, values := range mark.Estimates {

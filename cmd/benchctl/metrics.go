@@ -1,0 +1,46 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/report"
+)
+
+// metricFlag adds --metric. verb says what the command does with the metrics.
+func metricFlag(cmd *cobra.Command, metrics *[]string, verb string) {
+	cmd.Flags().StringSliceVar(metrics, "metric", nil, verb+" these `METRICS`, such as p95,error-rate (see benchctl compare --help)")
+}
+
+// parseMetrics checks the values of --metric, and resolves aliases.
+func parseMetrics(words []string) ([]string, error) {
+	names, err := comparison.ParseMetrics(strings.Join(words, ","))
+	if err != nil {
+		return nil, usagef("--metric: %v", err)
+	}
+	return names, nil
+}
+
+// metricsHelp lists the metrics, one per line.
+func metricsHelp() string {
+	var lines []string
+	for _, m := range comparison.Metrics() {
+		lines = append(lines, fmt.Sprintf("  %-13s %s", m.Name, m.Help))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// warnOfAbsentMetrics names the requested metrics that have no table.
+func (a *app) warnOfAbsentMetrics(all []*comparison.Differences, names []string) {
+	for _, d := range all {
+		for _, name := range names {
+			if !slices.ContainsFunc(d.Tables, func(t comparison.Table) bool { return t.Name == name }) {
+				report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s: %s is not compared, because no side has a value in every run", d.Ref, name)})
+			}
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package comparison
+
+import (
+	"context"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// ColumnSource is a Source that can read any columns of summaries. With other sources, metrics
+// that need more than Source.Figures returns have no value.
+type ColumnSource interface {
+	FiguresWith(ctx context.Context, columns []string, ids ...int64) ([]record.Summary, error)
+}
+
+// request notes the metrics that are to be read and compared in addition to the default ones.
+func (m *Measured) request(needs Needs) (err error) {
+	m.Metrics, err = ParseMetrics(needs.Metrics)
+	return err
+}
+
+// inputs is the data that some metrics need in addition to counts and throughput.
+type inputs struct {
+	percentiles    bool     // metric.Percentiles, which are read together
+	columns        []string // other columns of summaries
+	offered, costs bool
+}
+
+func inputsOf(metrics []string, percentiles bool) inputs {
+	in := inputs{percentiles: percentiles}
+	for _, name := range metrics {
+		in.add(name)
+	}
+	return in
+}
+
+func (in *inputs) add(name string) {
+	m := metric.Of(name)
+	in.offered = in.offered || m.Group == metric.Search || m.Group == metric.Arrivals
+	in.costs = in.costs || m.Group == metric.Resources
+	for _, column := range m.Columns {
+		switch {
+		case slices.Contains(metric.Percentiles, column):
+			in.percentiles = true
+		case !slices.Contains(metric.Counts, column) && !slices.Contains(in.columns, column):
+			in.columns = append(in.columns, column)
+		}
+	}
+}
+
+// summaries reads the summaries of the runs with these ids, or of all.
+func (in inputs) summaries(ctx context.Context, from Source, ids []int64) ([]record.Summary, error) {
+	s, ok := from.(ColumnSource)
+	switch {
+	case !ok || len(in.columns) == 0:
+		return from.Figures(ctx, in.percentiles, ids...)
+	case in.percentiles:
+		return s.FiguresWith(ctx, slices.Concat(metric.Percentiles, in.columns), ids...)
+	}
+	return s.FiguresWith(ctx, in.columns, ids...)
+}

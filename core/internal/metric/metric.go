@@ -1,0 +1,156 @@
+// Package metric is the registry of metrics. Tables, thresholds, the `answers` of workloads,
+// charts, exports, shell completion and the web UI all read it.
+//
+// To add a metric, add an entry to registry.go and a row to docs/metrics.md.
+package metric
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// Metric defines one metric.
+type Metric struct {
+	Name    string
+	Aliases []string // accepted as input, never printed
+	Label   string   // of a chart axis
+	Short   string   // in sentences; defaults to Name
+	Heading string   // of a table column; defaults to Short
+	Help    string
+	Group   Group
+	Unit    Unit
+	Better  string // Higher or Lower; empty if neither is better
+	Scope   Scope
+
+	Additive   bool // the values of a phase's operations add up, and `answers` show their sum
+	Default    bool // it is compared without being requested
+	AnswerOnly bool // it can be one of a workload's `answers`, but has no comparison of its own
+
+	Benchfmt string // its unit in Go's benchmark format; defaults to Name-Unit
+	Exported bool   // it is written in that format without being requested
+
+	// Columns are the columns of the archive's summaries table that Value needs. Only Counts
+	// are read unconditionally. Metrics of the group Resources get Input.Costs as well.
+	Columns []string
+	// Value computes the metric for one run, and reports whether the run has a value.
+	Value func(Input) (float64, bool)
+	// OfFault replaces Value if the scope is Fault. It reports whether the time had an end.
+	OfFault func(record.Fault) (float64, bool)
+}
+
+// Input is one operation of one measured phase of a run.
+type Input struct {
+	*record.Summary
+	Run     *record.Run
+	Offered map[string]record.Offered // by phase
+	Costs   map[string]record.Cost    // by phase
+}
+
+// The values of Metric.Better.
+const (
+	Higher = "higher"
+	Lower  = "lower"
+)
+
+// Scope says for what a run has one value of a metric.
+type Scope string
+
+// The scopes.
+const (
+	Operation Scope = "operation"
+	Phase     Scope = "phase"
+	Fault     Scope = "fault" // each kind of fault in a phase
+)
+
+// Group is a family of metrics. Its value is used in chart titles.
+type Group string
+
+// The groups.
+const (
+	Search       Group = "rate that was found"
+	Arrivals     Group = "offered rate"
+	Throughput   Group = "throughput"
+	PerThread    Group = "throughput per thread"
+	Latency      Group = "latency"
+	ServiceTime  Group = "service time"
+	Faults       Group = "cost of faults"
+	Resources    Group = "resource usage"
+	Errors       Group = "error rate"
+	ErrorLatency Group = "latency of failed operations"
+)
+
+// Unit is the unit of a metric's values.
+type Unit string
+
+// The units.
+const (
+	PerSecond   Unit = "1/s"
+	Nanoseconds Unit = "ns"
+	Bytes       Unit = "B"
+	Fraction    Unit = "fraction" // from 0 to 1, printed in percent
+)
+
+// Format formats a value for a table.
+func (u Unit) Format(value float64) string {
+	switch u {
+	case Nanoseconds:
+		return format.Duration(time.Duration(math.Round(value)))
+	case Bytes:
+		return format.Size(int64(math.Round(value)))
+	case Fraction:
+		return format.Number(100*value) + " %"
+	}
+	return format.Number(value)
+}
+
+// Legend explains the metric under a table or chart whose usual caption, which covers
+// throughput, latency and faults, does not. Otherwise it is empty.
+func (m Metric) Legend() string {
+	switch m.Group {
+	case Search, Arrivals, Throughput, PerThread, Latency, Faults:
+		return ""
+	}
+	return m.Short + ": " + m.Help
+}
+
+// All returns the metrics in the order in which they are shown.
+func All() []Metric { return slices.Clone(all) }
+
+// Find finds a metric by its name or an alias.
+func Find(name string) (Metric, bool) {
+	for i := range all {
+		if m := &all[i]; m.Name == name || slices.Contains(m.Aliases, name) {
+			return *m, true
+		}
+	}
+	return Metric{}, false
+}
+
+// Of returns the metric with a name, or the zero Metric.
+func Of[Name ~string](name Name) Metric {
+	m, _ := Find(string(name))
+	return m
+}
+
+// Counts are the columns of summaries that every comparison reads.
+var Counts = []string{"ops", "errors", "seconds", "throughput"}
+
+// Percentiles are the columns of summaries that are read for the standard latency tables and charts.
+var Percentiles = []string{"p50_ns", "p90_ns", "p99_ns", "p999_ns", "max_ns"}
+
+var all = withDefaults(registry)
+
+func withDefaults(metrics []Metric) []Metric {
+	for i := range metrics {
+		m := &metrics[i]
+		m.Short = cmp.Or(m.Short, m.Name)
+		m.Heading = cmp.Or(m.Heading, m.Short)
+		m.Benchfmt = cmp.Or(m.Benchfmt, m.Name+"-"+string(m.Unit))
+	}
+	return metrics
+}
