@@ -63,15 +63,17 @@ func connectWith(lite *sqlite3.SQLiteDriver, path, settings string, connections 
 	return db, nil
 }
 
-// since is what a schema added to the tables before it, in terms of what they
-// had: expressions for its columns, and tables that were empty.
-var since = []struct {
+// addition is what a schema added to the one before it: columns, as expressions of the older
+// columns, and statements that create its new tables empty.
+type addition struct {
 	schema  int64
 	columns map[string][]string
 	tables  []string
-}{
+}
+
+// since lists the additions of all schemas. Those to the table runs come from runColumns.
+var since = withRunColumns([]addition{
 	{2, map[string][]string{
-		"runs":        {"null as position"},
 		"experiments": {"null as owner"},
 	}, nil},
 	{3, map[string][]string{
@@ -80,30 +82,21 @@ var since = []struct {
 			"p99_ns as service_p99_ns", "p999_ns as service_p999_ns", "max_ns as service_max_ns", "rowid",
 		},
 		"phases": {"0 as unstarted"},
-		"runs":   {"0 as watchers"},
 	}, []string{"create temp table verdicts (run_id, phase, property, result, checked, detail, history)"}},
 	{4, map[string][]string{
 		"experiments": {uidOf("a", "created_at",
-			"coalesce((select zero_unix_ns from main.runs where experiment = experiments.id and zero_unix_ns is not null order by id limit 1), seed)")},
-		"runs": {uidOf("b", "started_at", "coalesce(zero_unix_ns, (owner ->> 'started') * 4194304 + (owner ->> 'pid'), seed)"),
-			"null as client_cpu_seconds", "null as client_stalls", "null as client_stalled_ns", "null as client_spilled_bytes"},
+			"coalesce((select zero_unix_ns from main.runs where experiment = experiments.id and zero_unix_ns is not null order by id limit 1), seed)") + " as uid"},
 		"node_seconds": {"1.0 as seconds"},
 	}, nil},
 	{5, map[string][]string{
 		"environments": {"0.0 as cpu_limit", "0 as memory_limit_bytes"},
-		"runs": {
-			"(select e.fsync_ns from main.environments e where e.id = environment) as fsync_ns",
-			"(select count(distinct node) from main.events where run_id = runs.id and kind = 'node-exited' and at_ns >= 0) as lost_nodes",
-		},
 		"phases":       {"null as offered_rate", "null as bound", "null as idle_ns", "null as foreign_cpu_seconds", "null as stolen_cpu_seconds", "null as throttled_ns", "null as pressure_ns"},
 		"node_seconds": {"null as handed_bytes"},
 	}, []string{"create temp table failures (run_id, phase, warmup, op, status, count, first_ns, error)"}},
-	{6, map[string][]string{"runs": {"null as client_hop_ns"}}, nil},
-	{7, map[string][]string{"runs": {"null as seal", "null as origin", "null as pruned_at"}}, nil},
 	{8, nil, []string{`create temp table faults (run_id, fault, phase, action, target, nodes, detail, injected_ns, lifted_ns, undone_ns,
 		outage_ns, thread_outage_ns, outage_before_ns, first_ack_ns, recovered_ns, rate_before, lost_ops, failed, unknown, reads, sessions_lost, sessions_expired,
 		p99_before_ns, p99_during_ns, p99_after_ns, watches_missed, watches_late, watch_delay_ns, watch_delay_before_ns)`}},
-	{9, map[string][]string{"runs": {"null as generators"}}, []string{
+	{9, nil, []string{
 		"create temp table hosts (run_id, process, host, first_thread, threads, environment, round_trips_ns)",
 		"create temp table clocks (run_id, process, at_ns, least_ns, most_ns, round_trip_ns)",
 	}},
@@ -113,7 +106,7 @@ var since = []struct {
 		"node_seconds": {"null as sent_bytes", "null as received_bytes"},
 		"faults":       {"null as lifted_ns", "null as watches_missed", "null as watches_late", "null as watch_delay_ns", "null as watch_delay_before_ns"},
 	}, nil},
-}
+})
 
 // born is the schema that made a table to which a later one added columns.
 var born = map[string]int64{"faults": 8, "hosts": 9}
@@ -123,7 +116,7 @@ var born = map[string]int64{"faults": 8, "hosts": 9}
 func uidOf(variant, began, told string) string {
 	began = "cast(round(unixepoch(" + began + ", 'subsec') * 1000) as integer)"
 	return "format('%08x-%04x-8%03x-" + variant + "%03x-%012x', " + began + " >> 16, " + began + " & 0xffff, id >> 12 & 0xfff, id & 0xfff, " +
-		told + " & 0xffffffffffff) as uid"
+		told + " & 0xffffffffffff)"
 }
 
 // showCurrent makes a connection's own views of the tables of an older schema,

@@ -12,16 +12,10 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// keyColumns are where the keys of a selection stand. Those of parameters,
-// options, variables and labels stand in documents.
-var keyColumns = map[string]string{
-	"store":            "r.store",
-	"nodes":            "nullif(r.nodes, 0)",
-	"threads":          "r.threads",
-	"generators":       "coalesce(r.generators, 1)",
-	"workload":         "r.workload",
-	"workload-version": "r.workload_version",
-	"reads":            "r.setup ->> '$.reads'",
+// keyColumns maps selection keys to SQL expressions. Keys that are a single column of runs
+// are in runColumns; those of parameters, options, variables and labels are in keyDocuments.
+var keyColumns = withRunKeys(map[string]string{
+	"reads": "r.setup ->> '$.reads'",
 	"durability": `case when instr(r.guarantees, '` + unchecked + `') and r.guarantees ->> '$.durability' = 'fsync' then 'not-known'
 		else coalesce(r.guarantees ->> '$.durability', 'not-known') end`,
 	"held-by":    "coalesce(r.guarantees ->> '$.held_by', iif(r.guarantees ->> '$.durability' is null, 'not-known', 'majority'))",
@@ -31,23 +25,14 @@ var keyColumns = map[string]string{
 	"distance":   "r.setup ->> '$.distance'",
 	"paired":     "iif(r.setup ->> '$.paired', 'true', 'false')",
 	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
-	"plugin":     "substr(r.plugin_sha256, 1, 12)",
 	"machine": `(select min(same.id) from environments e join environments same
 		using (cpu, cores, memory_bytes, kernel, os, virtualization, clock_source, cpu_limit, memory_limit_bytes) where e.id = r.environment)`,
-	"filesystem":     "case when r.fsync_ns > 0 then (select e.filesystem from environments e where e.id = r.environment) end",
-	"store-version":  "r.store_version",
-	"plugin-version": "r.plugin_version",
-	"phase":          "s.phase",
-	"op":             "s.op",
-	"state":          "r.state",
-	"run":            "r.id",
-	"experiment":     "r.experiment",
-	"lost":           "r.lost_nodes",
+	"filesystem": "case when r.fsync_ns > 0 then (select e.filesystem from environments e where e.id = r.environment) end",
+	"phase":      "s.phase",
+	"op":         "s.op",
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
-	"started": "r.started_at",
-	"origin":  "coalesce(r.origin ->> '$.kind', 'measured')",
-}
+})
 
 // unchecked was noted of servers that others had started, beside what the setup's
 // options said of them. core/driver reads guarantees of before in the same way.
@@ -185,10 +170,6 @@ func (a *Archive) settled(ctx context.Context, run int64, owner string, state *r
 	}
 	return nil
 }
-
-// comparedTable is runs with what comparisons look at.
-var comparedTable = runTable.only("id", "uid", "experiment", "position", "state", "started_at", "store", "store_version", "plugin_version",
-	"plugin_sha256", "nodes", "threads", "generators", "watchers", "setup", "guarantees", "workload", "workload_version", "workload_sha256", "params", "repeat", "environment", "fsync_ns", "lost_nodes", "labels", "warnings", "client_hop_ns", "origin")
 
 // Compared returns the given runs, or all, with what comparisons look at, in the
 // order of their ids. Runs that have the same documents share them: they must

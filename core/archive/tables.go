@@ -6,65 +6,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// archivedRun is a run with what only the archive needs to know of it.
-type archivedRun struct {
-	record.Run
-	owner string // document of the process that writes it
-	seal  string // SHA-256 of its rows, from when it ended
-}
-
-var runTable = table[archivedRun]{"runs", []column[archivedRun]{
-	{"id", func(r *archivedRun) any { return optional[int64]{at: &r.ID} }},
-	{"uid", func(r *archivedRun) any { return optional[string]{at: &r.UID} }},
-	{"experiment", func(r *archivedRun) any { return &r.Experiment }},
-	{"position", func(r *archivedRun) any { return optional[int]{&r.Position, -1} }},
-	{"state", func(r *archivedRun) any { return &r.State }},
-	{"error", func(r *archivedRun) any { return optional[string]{at: &r.Error} }},
-	{"started_at", func(r *archivedRun) any { return moment{&r.StartedAt} }},
-	{"ended_at", func(r *archivedRun) any { return moment{&r.EndedAt} }},
-	{"zero_unix_ns", func(r *archivedRun) any { return nanoseconds{&r.Zero} }},
-	{"store", func(r *archivedRun) any { return &r.Store }},
-	{"store_version", func(r *archivedRun) any { return &r.StoreVersion }},
-	{"plugin_version", func(r *archivedRun) any { return &r.PluginVersion }},
-	{"plugin_sha256", func(r *archivedRun) any { return &r.PluginSHA256 }},
-	{"nodes", func(r *archivedRun) any { return &r.Nodes }},
-	{"threads", func(r *archivedRun) any { return &r.Threads }},
-	{"generators", func(r *archivedRun) any { return optional[int]{at: &r.Generators} }},
-	{"watchers", func(r *archivedRun) any { return &r.Watchers }},
-	{"setup", func(r *archivedRun) any { return documentIn(&r.Setup) }},
-	{"guarantees", func(r *archivedRun) any { return documentIn(&r.Guarantees) }},
-	{"workload", func(r *archivedRun) any { return &r.Workload }},
-	{"workload_version", func(r *archivedRun) any { return &r.WorkloadVersion }},
-	{"workload_sha256", func(r *archivedRun) any { return &r.WorkloadSHA256 }},
-	{"params", func(r *archivedRun) any { return encodedIn(&r.Params, map[string]string{}) }},
-	{"repeat", func(r *archivedRun) any { return &r.Repeat }},
-	{"seed", func(r *archivedRun) any { return unsigned{&r.Seed} }},
-	{"environment", func(r *archivedRun) any { return &r.Environment }},
-	{"fsync_ns", func(r *archivedRun) any { return optional[time.Duration]{at: &r.Fsync} }},
-	{"lost_nodes", func(r *archivedRun) any { return &r.LostNodes }},
-	{"labels", func(r *archivedRun) any { return encodedIn(&r.Labels, map[string]string{}) }},
-	{"warnings", func(r *archivedRun) any { return encodedIn(&r.Warnings, []string{}) }},
-	{"client_cpu_seconds", func(r *archivedRun) any {
-		return within[record.Client, float64]{&r.Client, func(c *record.Client) *float64 { return &c.CPUSeconds }}
-	}},
-	{"client_stalls", func(r *archivedRun) any {
-		return within[record.Client, int64]{&r.Client, func(c *record.Client) *int64 { return &c.Stalls }}
-	}},
-	{"client_stalled_ns", func(r *archivedRun) any {
-		return within[record.Client, time.Duration]{&r.Client, func(c *record.Client) *time.Duration { return &c.Stalled }}
-	}},
-	{"client_spilled_bytes", func(r *archivedRun) any {
-		return within[record.Client, int64]{&r.Client, func(c *record.Client) *int64 { return &c.SpilledBytes }}
-	}},
-	{"client_hop_ns", func(r *archivedRun) any {
-		return within[record.Client, time.Duration]{&r.Client, func(c *record.Client) *time.Duration { return &c.Hop }}
-	}},
-	{"seal", func(r *archivedRun) any { return optional[string]{at: &r.seal} }},
-	{"origin", func(r *archivedRun) any { return encodedIf[*record.Origin]{&r.Origin} }},
-	{"pruned_at", func(r *archivedRun) any { return moment{&r.PrunedAt} }},
-	{"owner", func(r *archivedRun) any { return &r.owner }},
-}}
-
 // archivedExperiment is an experiment with the process that executes it.
 type archivedExperiment struct {
 	record.Experiment
