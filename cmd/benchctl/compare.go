@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // thresholdExceeded is the error of a comparison that is worse than it may be.
@@ -210,10 +211,10 @@ func (a *app) against(ctx context.Context, file string, from *archive.Archive, w
 	}
 	baseline, err := a.openToRead(ctx, file)
 	if errors.Is(err, archive.ErrMissing) {
-		return nil, nil, &noBaseline{err, file}
+		return nil, nil, &noBaseline{hint.Without(err), file}
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("--baseline: %w", err)
+		return nil, nil, fmt.Errorf("--baseline: %w", hint.Without(err)) // the hints are about --archive
 	}
 	defer baseline.Close()
 	expression, err := selected(ctx, from, words)

@@ -13,9 +13,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -32,37 +36,61 @@ func unplanned(change func(*experiment.Spec)) error {
 	return err
 }
 
-func TestTheCommandLineSaysWhatCoreSaysInItsOwnWords(t *testing.T) {
+func TestHintsNameFlags(t *testing.T) {
 	_, missing := machine.Read(t.Context(), "/nowhere")
 	_, unmade := node.Deploy(t.Context(), node.Deployment{Dir: "/nowhere"})
 	_, changed := experiment.Earlier{Experiment: 3, Complete: []experiment.Completed{{Store: "a", SHA256: "f00"}}}.CheckPlugin("a", experiment.Identity{})
+	fromPlugin := &client.Refused{Plugin: "a", Reason: "nodes 3 is too many: use --nodes 1"}
 	cases := map[string]struct {
 		err  error
 		want string // the end
 	}{
-		"no data folder":     {missing, "/nowhere: no such file or directory: name another with --data-dir"},
-		"no nodes' folder":   {unmade, "no such file or directory: name another with --data-dir"},
-		"no store":           {unplanned(func(s *experiment.Spec) { s.Stores = nil }), "no store: name at least one with --store"},
-		"no repeat":          {unplanned(func(s *experiment.Spec) { s.Repeat = 0 }), "--repeat 0: there must be at least 1"},
-		"few blocks":         {unplanned(func(s *experiment.Spec) { s.UntilDecided = 0.05 }), "--repeat is the most blocks of an experiment that runs until it is decided: 1 blocks cannot be planned for: give from 6, which a verdict takes, to 200"},
-		"no thread":          {unplanned(func(s *experiment.Spec) { s.Threads = []int{0} }), "--threads 0: there must be at least 1"},
-		"no node":            {unplanned(func(s *experiment.Spec) { s.Setups[0].Nodes = []int{0} }), "--nodes 0: there must be at least 1"},
-		"unequal endpoints":  {unplanned(func(s *experiment.Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"x", "y"}} }), "the endpoints of a are 2 nodes, so --nodes can only be 2"},
-		"another's option":   {unplanned(func(s *experiment.Spec) { s.Setups[0].Options = map[string]map[string][]string{"b": nil} }), "--option b.…: store b is not in this experiment, which has a"},
-		"a changed plugin":   {changed, "put that one back, or add --allow-changed-plugin, and the runs are marked by a warning"},
-		"an error of others": {errors.New("give a slow one longer"), "give a slow one longer"},
+		"no data directory": {missing, "/nowhere: no such file or directory; choose another directory with --data-dir"},
+		"no node directory": {unmade, "no such file or directory; choose another directory with --data-dir"},
+		"no store":          {unplanned(func(s *experiment.Spec) { s.Stores = nil }), "no store is given; name at least one with --store"},
+		"no repeat":         {unplanned(func(s *experiment.Spec) { s.Repeat = 0 }), "invalid number of repeats 0: want at least 1; change --repeat"},
+		"few blocks":        {unplanned(func(s *experiment.Spec) { s.UntilDecided = 0.05 }), "want 6 (the minimum for a verdict) to 200; change --repeat"},
+		"no thread":         {unplanned(func(s *experiment.Spec) { s.Threads = []int{0} }), "invalid number of threads 0: want at least 1; change --threads"},
+		"no node":           {unplanned(func(s *experiment.Spec) { s.Setups[0].Nodes = []int{0} }), "invalid number of nodes 0: want at least 1; change --nodes"},
+		"unequal endpoints": {unplanned(func(s *experiment.Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"x", "y"}} }), "so the number of nodes must be 2; change --nodes"},
+		"another's option":  {unplanned(func(s *experiment.Spec) { s.Setups[0].Options = map[string]map[string][]string{"b": nil} }), "uses only a; remove that --option, or add the store to --store"},
+		"a changed plugin":  {changed, "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run"},
+		"a value":           {hint.WithValue(hint.RaiseWorkloadVersion, "4", errors.New("changed")), "changed; choose another archive with --archive, or raise the workload's version to 4"},
+		"several lines":     {hint.With(hint.LongerReadyTimeout, errors.New("its log ends:\nwaiting")), "its log ends:\nwaiting\nhint: allow more time with --ready-timeout"},
+		// A plugin of any release sends its advice in the message, which must arrive unchanged.
+		"a plugin's advice":          {fromPlugin, "plugin a refuses: nodes 3 is too many: use --nodes 1"},
+		"a plugin's advice and ours": {hint.With(hint.LongerReadyTimeout, fromPlugin), "nodes 3 is too many: use --nodes 1; allow more time with --ready-timeout"},
 	}
 	for name, c := range cases {
 		if c.err == nil {
 			t.Errorf("%s: no error", name)
 			continue
 		}
-		if got := hinted(fmt.Errorf("1 of 1 runs failed: %w", c.err)); !strings.HasSuffix(got, ": "+c.want) && !strings.HasSuffix(got, " "+c.want) {
+		if got := hinted(fmt.Errorf("1 of 1 runs failed: %w", c.err)); !strings.HasSuffix(got, " "+c.want) {
 			t.Errorf("%s:\n got %s\nwant %s", name, got, c.want)
 		}
 	}
 	if !errors.As(changed, new(*experiment.Refused)) {
 		t.Error("a changed plugin is no usage error any more")
+	}
+}
+
+func TestEveryRemedyNamesExistingFlags(t *testing.T) {
+	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
+	var hasFlag func(cmd *cobra.Command, name string) bool
+	hasFlag = func(cmd *cobra.Command, name string) bool {
+		return cmd.Flag(name) != nil || slices.ContainsFunc(cmd.Commands(), func(sub *cobra.Command) bool { return hasFlag(sub, name) })
+	}
+	flag := regexp.MustCompile(`--([a-z-]+)`)
+	for remedy, text := range remedies {
+		if text == "" {
+			t.Errorf("remedy %d has no text", remedy)
+		}
+		for _, match := range flag.FindAllStringSubmatch(text, -1) {
+			if !hasFlag(root, match[1]) {
+				t.Errorf("%q names a flag that no command has", text)
+			}
+		}
 	}
 }
 

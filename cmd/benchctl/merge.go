@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 func (a *app) mergeCommand() *cobra.Command {
@@ -65,12 +66,6 @@ interrupted is carried on by the same command.`,
 	return cmd
 }
 
-// otherError is an error of an archive that is an argument: what hints say of the one
-// that --archive names is not meant.
-type otherError struct{ error }
-
-func (otherError) Is(kind error) bool { return kind == archive.ErrArchive }
-
 // others opens the archives that are to come, before anything is changed.
 func (a *app) others(ctx context.Context, paths []string) ([]*archive.Archive, error) {
 	into, _ := os.Stat(a.archivePath)
@@ -85,7 +80,7 @@ func (a *app) others(ctx context.Context, paths []string) ([]*archive.Archive, e
 		}
 		other, err := archive.OpenReadOnly(ctx, path)
 		if err != nil {
-			return others, otherError{err}
+			return others, hint.Without(err) // the hints are about --archive
 		}
 		others = append(others, other)
 	}

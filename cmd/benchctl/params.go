@@ -67,7 +67,7 @@ func (f *runFlags) checkParams(d *workload.Definition) error {
 			case !d.Takes(name):
 				return usagef("%s: %s", p.flag, mistake.Msg)
 			default:
-				return usagef("%s=%s: %s", p.flag, value, strings.TrimPrefix(mistake.Msg, fmt.Sprintf("parameter %s=%s: ", name, value)))
+				return usagef("%s=%s: %s", p.flag, value, mistake.Cause)
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -107,12 +108,13 @@ func helpCommand() *cobra.Command {
 	}
 }
 
-// flagMeant asks for the flag that was meant by one that there is not.
+// flagMeant suggests the closest flag if err is about an unknown long flag.
 func flagMeant(cmd *cobra.Command, err error) string {
-	_, name, unknown := strings.Cut(err.Error(), "unknown flag: --")
-	if !unknown {
+	var unknown *pflag.NotExistError
+	if !errors.As(err, &unknown) || unknown.GetSpecifiedShortnames() != "" {
 		return ""
 	}
+	name := unknown.GetSpecifiedName()
 	var known []string
 	add := func(flag *pflag.Flag) { known = append(known, flag.Name) }
 	cmd.Flags().VisitAll(add)

@@ -25,6 +25,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive/internal/samplestable"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // CommitInterval is the longest that what is known of a run waits to be
@@ -177,7 +178,7 @@ func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 func (a *Archive) NeedsUpgrade() bool { return a.old }
 
 func missing(path, but string) error {
-	return faultf(ErrMissing, "no archive at %s%s; run `benchctl run` first or name one", path, but)
+	return hint.With(hint.CreateArchive, faultf(ErrMissing, "no archive at %s%s", path, but))
 }
 
 func beside(path, suffix string) bool {

@@ -12,6 +12,7 @@ import (
 	"github.com/mattn/go-sqlite3"
 
 	"github.com/benchctl/benchctl/core/internal/owned"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrExists is returned for a backup whose name is taken.
@@ -82,7 +83,7 @@ func (a *Archive) vacant(path string, replace bool) error {
 	case info.IsDir():
 		return &fault{text: fmt.Sprintf("%s is a folder: name a file in it", path), kinds: []error{ErrExists}}
 	case !replace:
-		return &fault{text: fmt.Sprintf("%s is there already: name another file, or allow to replace it", path), kinds: []error{ErrExists}}
+		return hint.With(hint.ReplaceFile, &fault{text: path + " already exists", kinds: []error{ErrExists}})
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Environment archives a machine unless the same one is there, and returns its id.
@@ -70,11 +71,10 @@ func (a *Archive) hasWorkload(ctx context.Context, from queryer, w record.Worklo
 	if err != nil || present || len(archived) == 0 {
 		return present, err
 	}
-	return false, &fault{
-		text: fmt.Sprintf("workload %s@%d is not the one that archive %s has under that name and version; raise its version to %d, or name another archive",
-			w.Name, w.Version, a.path, w.Version+1),
+	return false, hint.WithValue(hint.RaiseWorkloadVersion, fmt.Sprint(w.Version+1), &fault{
+		text:  fmt.Sprintf("workload %s@%d differs from the workload with that name and version in archive %s", w.Name, w.Version, a.path),
 		kinds: []error{ErrWorkloadChanged},
-	}
+	})
 }
 
 // BeginExperiment archives that an experiment starts now, and returns its id.

@@ -8,11 +8,12 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"syscall"
 
 	"github.com/mattn/go-sqlite3"
 	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrArchive matches every error that is the archive's own: it is missing,
@@ -51,7 +52,8 @@ var ErrQuery = errors.New("bad query")
 type fault struct {
 	text  string
 	kinds []error
-	what  string // is damaged, where it is known that something of this archive is
+	doing string // the operation that found corruption, if one did
+	cause error  // the corruption that it found
 }
 
 func (f *fault) Error() string   { return f.text }
@@ -84,7 +86,7 @@ func explain(path, doing string, err error) error {
 	}
 	switch lite.Code {
 	case sqlite3.ErrNotADB:
-		return faultf(ErrNotArchive, "%s is not a benchctl archive: it is no SQLite database; name another file", path)
+		return hint.With(hint.OtherArchive, faultf(ErrNotArchive, "%s is not a benchctl archive: it is not an SQLite database", path))
 	case sqlite3.ErrCorrupt, sqlite3.ErrError, sqlite3.ErrFormat, sqlite3.ErrTooBig, sqlite3.ErrMismatch:
 		// Of its own queries none is wrong, unless tables or documents are.
 		return damaged(path, doing, lite)
@@ -105,7 +107,8 @@ func damaged(path, doing string, what error) error {
 	return &fault{
 		text:  fmt.Sprintf("%s: archive %s is damaged (%v); `benchctl archive verify` says what is affected", doing, path, what),
 		kinds: []error{ErrArchive, ErrDamaged},
-		what:  fmt.Sprintf("%s: %v", doing, what),
+		doing: doing,
+		cause: what,
 	}
 }
 
@@ -116,14 +119,18 @@ func unopened(path string, err error) error {
 	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
-	return faultf(ErrDamaged, "archive %s is so damaged that it cannot be opened (%s), and a repair could read nothing of it: use a backup", path, strings.TrimPrefix(reason(err), "open: "))
+	var known *fault
+	if errors.As(err, &known) && known.cause != nil {
+		err = known.cause
+	}
+	return faultf(ErrDamaged, "archive %s is too corrupt to open or repair (%v); restore a backup", path, err)
 }
 
 // reason returns what is damaged, without what to do about it.
 func reason(err error) string {
 	var known *fault
-	if errors.As(err, &known) && known.what != "" {
-		return known.what
+	if errors.As(err, &known) && known.cause != nil {
+		return fmt.Sprintf("%s: %v", known.doing, known.cause)
 	}
 	return err.Error()
 }
@@ -155,11 +162,11 @@ func checkWritable(path string) error {
 	info, err := os.Stat(folder)
 	switch {
 	case err != nil:
-		return faultf(ErrMissing, "no folder %s for the archive; make it or name an archive elsewhere", folder)
+		return hint.With(hint.CreateArchiveDir, faultf(ErrMissing, "the archive's directory %s does not exist", folder))
 	case !info.IsDir():
-		return faultf(ErrMissing, "%s is not a folder, so there can be no archive in it; name one elsewhere", folder)
+		return hint.With(hint.OtherArchive, faultf(ErrMissing, "%s is not a directory, so it cannot contain an archive", folder))
 	case !writable(folder):
-		return faultf(ErrReadOnly, "folder %s is read-only, and benchctl writes beside archive %s as well; make it writable or name an archive elsewhere", folder, filepath.Base(path))
+		return hint.With(hint.WritableArchive, faultf(ErrReadOnly, "directory %s is read-only, but benchctl must create files next to archive %s", folder, filepath.Base(path)))
 	}
 	switch err := checkFile(path); {
 	case errors.Is(err, os.ErrNotExist):
@@ -167,7 +174,7 @@ func checkWritable(path string) error {
 	case err != nil:
 		return err
 	case !writable(path):
-		return faultf(ErrReadOnly, "archive %s is read-only; make it writable or name another", path)
+		return hint.With(hint.WritableArchive, faultf(ErrReadOnly, "archive %s is read-only", path))
 	}
 	return nil
 }
@@ -176,7 +183,7 @@ func checkWritable(path string) error {
 func checkFile(path string) error {
 	info, err := os.Stat(path)
 	if err == nil && info.IsDir() {
-		return faultf(ErrNotArchive, "%s is not a benchctl archive: it is a folder; name a file", path)
+		return hint.With(hint.OtherArchive, faultf(ErrNotArchive, "%s is not a benchctl archive: it is a directory", path))
 	}
 	return err
 }

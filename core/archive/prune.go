@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"os"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrPruned is returned for samples that were dropped.
@@ -174,8 +176,8 @@ func (a *Archive) incomplete(ctx context.Context, doing string, run, had, found 
 	if at.IsZero() {
 		return a.disagree(doing, "run %d has %d samples, and the chunks of %d are there", run, had, found)
 	}
-	return &fault{
-		text:  fmt.Sprintf("the samples of run %d were dropped on %s, and this needs them: choose runs that have theirs", run, at.Local().Format(time.DateOnly)),
+	return hint.With(hint.ListUnprunedRuns, &fault{
+		text:  fmt.Sprintf("the samples of run %d were dropped on %s: select runs that still have samples", run, at.Local().Format(time.DateOnly)),
 		kinds: []error{ErrPruned},
-	}
+	})
 }

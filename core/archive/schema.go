@@ -15,6 +15,7 @@ import (
 	"github.com/pressly/goose/v3/database"
 	"golang.org/x/sys/unix"
 
+	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/migrations"
 )
 
@@ -67,7 +68,7 @@ func identify(ctx context.Context, path string, db *sql.DB) (int64, error) {
 	case application == 0 && tables == 0:
 		return 0, nil
 	case application != applicationID || versioned == 0:
-		return 0, faultf(ErrNotArchive, "%s is not a benchctl archive: it is the database of another program; name another file", path)
+		return 0, hint.With(hint.OtherArchive, faultf(ErrNotArchive, "%s is not a benchctl archive: it is the database of another program", path))
 	}
 	version, err := appliedSchema(ctx, db)
 	for err == nil {
@@ -154,7 +155,7 @@ func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 		return err
 	}
 	if mode != "wal" {
-		return faultf(ErrReadOnly, "archive %s is on a filesystem that cannot share memory (journal mode %s); name one on a local disk", path, mode)
+		return hint.With(hint.LocalArchive, faultf(ErrReadOnly, "archive %s is on a filesystem that does not support SQLite's write-ahead log (journal mode %s)", path, mode))
 	}
 	tx, err := db.BeginTx(ctx, nil)
 	if err != nil {

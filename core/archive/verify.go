@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Verification is what Verify found.
@@ -41,7 +42,7 @@ func (v Verification) Err(path string) error {
 	if len(v.Problems) == 0 {
 		return nil
 	}
-	return faultf(ErrDamaged, "archive %s is damaged in %d places; what `benchctl archive verify` does not name is sound", path, len(v.Problems))
+	return hint.With(hint.RepairArchive, faultf(ErrDamaged, "archive %s is corrupt in %d places, and intact everywhere else", path, len(v.Problems)))
 }
 
 // Verify checks the file's structure and its references, that its tables are those of

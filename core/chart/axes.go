@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Axes are what somebody wants of a figure's axes instead of what fits it.
@@ -32,7 +33,7 @@ func (f *Figure) SetAxes(a Axes) error {
 		for i := range f.Panels {
 			p := &f.Panels[i]
 			if *a.YLog && !(p.span().high > 0) && !p.span().empty {
-				return errkind.Errorf(ErrAxis, "a logarithmic y axis has no place for values that are not above 0, and %q has no other: leave it linear", p.YLabel)
+				return hint.With(hint.LinearY, errkind.Errorf(ErrAxis, "a logarithmic y axis needs values above 0, and %q has none", p.YLabel))
 			}
 			p.Y.Log = *a.YLog
 		}
@@ -46,12 +47,12 @@ func (f *Figure) SetAxes(a Axes) error {
 func (f *Figure) setX(log bool) error {
 	for i, p := range f.Panels {
 		if p.X == nil {
-			return errkind.Errorf(ErrAxis, "the places of the x axis are words, which have no scale: an x axis of numbers can be chosen")
+			return hint.With(hint.NoXScale, errkind.Errorf(ErrAxis, "the x axis shows categories, and only a numeric axis has a scale"))
 		}
 		axis := *p.X
 		axis.Log = log
 		if log && !(axis.scale().low > 0) {
-			return errkind.Errorf(ErrAxis, "a logarithmic x axis has no place for %s: leave it linear, or select what is above 0", axis.Unit.exact(axis.scale().low))
+			return hint.With(hint.LinearX, errkind.Errorf(ErrAxis, "a logarithmic x axis cannot show %s", axis.Unit.exact(axis.scale().low)))
 		}
 		f.Panels[i].X = &axis
 	}
@@ -62,7 +63,7 @@ func (f *Figure) setX(log bool) error {
 func (f *Figure) setY(text string) error {
 	from, to, ranged := strings.Cut(text, "..")
 	if !ranged || from == "" && to == "" {
-		return errkind.Errorf(ErrAxis, "the range of y %s: write FROM..TO, such as 0..5000 or 1ms..1s, of which one may be left out", text)
+		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "invalid y range %s: want FROM..TO with at least one end, such as 0..5000 or 1ms..1s", text))
 	}
 	set := false
 	for i := range f.Panels {
@@ -78,7 +79,7 @@ func (f *Figure) setY(text string) error {
 		}
 	}
 	if !set {
-		return errkind.Errorf(ErrAxis, "the range of y %s fits no panel: write numbers, such as 0..5000, durations for latencies, such as 1ms..1s, or percentages, such as -20%%..20%%", text)
+		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "y range %s fits no panel: want numbers (0..5000), durations for latencies (1ms..1s) or percentages (-20%%..20%%)", text))
 	}
 	return nil
 }
@@ -86,14 +87,14 @@ func (f *Figure) setY(text string) error {
 func (p *Panel) setRange(from, to *float64, text string) error {
 	p.Y.From, p.Y.To = from, to
 	if from != nil && p.Y.Log && !(*from > 0) {
-		return errkind.Errorf(ErrAxis, "the range of y %s: a logarithmic axis begins above 0: write another range, or make the axis linear", text)
+		return hint.With(hint.PositiveYRange, errkind.Errorf(ErrAxis, "invalid y range %s: a logarithmic axis must start above 0", text))
 	}
 	s, values := p.scale(5), p.span()
 	if !(s.low < s.high) {
-		return errkind.Errorf(ErrAxis, "the range of y %s is empty: write the smaller end first", text)
+		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "y range %s is empty: the smaller end must come first", text))
 	}
 	if !values.empty && (values.high < s.low || values.low > s.high) {
-		return errkind.Errorf(ErrAxis, "the range of y %s holds no value of %q, which are from %s to %s", text, p.YLabel, p.Y.Unit.measured(values.low), p.Y.Unit.measured(values.high))
+		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "y range %s contains no value of %q, which ranges from %s to %s", text, p.YLabel, p.Y.Unit.measured(values.low), p.Y.Unit.measured(values.high)))
 	}
 	return nil
 }

@@ -24,17 +24,17 @@ func TestAxesCanBeChosen(t *testing.T) {
 		"of latencies":       {"six-lines", Axes{Y: "1ms..1s"}, 1e6, 1e9, ""},
 		"logarithmic":        {"six-bars", Axes{YLog: &yes}, 500, 10000, ""},
 		"linear":             {"six-lines", Axes{YLog: &no, XLog: &no}, 0, 250e6, ""},
-		"no range":           {"six-bars", Axes{Y: "5"}, 0, 0, "the range of y 5: write FROM..TO"},
-		"nothing":            {"six-bars", Axes{Y: ".."}, 0, 0, "write FROM..TO"},
-		"an empty range":     {"six-bars", Axes{Y: "9..9"}, 0, 0, "the range of y 9..9 is empty"},
+		"no range":           {"six-bars", Axes{Y: "5"}, 0, 0, "invalid y range 5: want FROM..TO"},
+		"nothing":            {"six-bars", Axes{Y: ".."}, 0, 0, "want FROM..TO"},
+		"an empty range":     {"six-bars", Axes{Y: "9..9"}, 0, 0, "y range 9..9 is empty"},
 		"of no value":        {"six-bars", Axes{Y: "1e9.."}, 0, 0, "is empty"},
-		"beyond all":         {"six-bars", Axes{Y: "1e9..2e9"}, 0, 0, "holds no value"},
+		"beyond all":         {"six-bars", Axes{Y: "1e9..2e9"}, 0, 0, "contains no value"},
 		"a percentage":       {"six-bars", Axes{Y: "-20%..20%"}, 0, 0, "fits no panel"},
 		"another unit":       {"six-bars", Axes{Y: "1s..2s"}, 0, 0, "fits no panel"},
 		"no number":          {"six-bars", Axes{Y: "NaN..Inf"}, 0, 0, "fits no panel"},
-		"logarithm of 0":     {"six-lines", Axes{Y: "0s..1s"}, 0, 0, "begins above 0"},
-		"of nothing above 0": {"all-errors", Axes{YLog: &yes}, 0, 0, "no place for values that are not above 0"},
-		"of words":           {"six-bars", Axes{XLog: &yes}, 0, 0, "are words"},
+		"logarithm of 0":     {"six-lines", Axes{Y: "0s..1s"}, 0, 0, "must start above 0"},
+		"of nothing above 0": {"all-errors", Axes{YLog: &yes}, 0, 0, "needs values above 0"},
+		"of words":           {"six-bars", Axes{XLog: &yes}, 0, 0, "shows categories"},
 	}
 	for name, c := range cases {
 		f := hardCases()[c.figure]
@@ -62,7 +62,7 @@ func TestAxesCanBeChosen(t *testing.T) {
 	}
 	zero := hardCases()["one-point"]
 	zero.Panels[0].X = &Axis{Places: []float64{0}}
-	if err := zero.SetAxes(Axes{XLog: &yes}); !errors.Is(err, ErrAxis) || !strings.Contains(err.Error(), "no place for") {
+	if err := zero.SetAxes(Axes{XLog: &yes}); !errors.Is(err, ErrAxis) || !strings.Contains(err.Error(), "cannot show") {
 		t.Errorf("a logarithmic x axis with 0: %v", err)
 	}
 }
@@ -103,7 +103,7 @@ func TestEveryBarHasItsValueOrNone(t *testing.T) {
 
 func TestAPictureWithoutRoomIsRefused(t *testing.T) {
 	err := hardCases()["eighteen-threads"].Render(nil, PNG, Page.Sized(240, 240))
-	if !errors.Is(err, ErrSmall) || !strings.Contains(err.Error(), "240 by 240 points have no room for 6 panels and 18 names") {
+	if !errors.Is(err, ErrSmall) || !strings.Contains(err.Error(), "240 by 240 points is too small for 6 panels and 18 legend labels") {
 		t.Error(err)
 	}
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Figure is a picture before it is drawn: panels with a common legend, between
@@ -138,8 +139,8 @@ func (f Figure) paint(c vg.CanvasSizer, theme Theme) error {
 func (f Figure) cramped(insides []vg.Rectangle, theme Theme) error {
 	for _, inside := range insides {
 		if size := inside.Size(); size.X < leastWide*theme.scale || size.Y < leastHigh*theme.scale {
-			return errkind.Errorf(ErrSmall, "%g by %g points have no room for %s and %s: make the picture larger, or select less",
-				theme.Width, theme.Height, format.Count(len(f.Panels), "panel"), format.Count(len(f.Series), "name"))
+			return hint.With(hint.LargerChart, errkind.Errorf(ErrSmall, "a chart of %g by %g points is too small for %s and %s",
+				theme.Width, theme.Height, format.Count(len(f.Panels), "panel"), format.Count(len(f.Series), "legend label")))
 		}
 	}
 	return nil

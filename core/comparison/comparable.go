@@ -2,7 +2,6 @@ package comparison
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
@@ -51,16 +50,15 @@ func (u usages) of(op string) usage {
 func (r *Run) usedGuarantees(used usage) (words string, known bool) {
 	g := *r.Guarantees
 	g.Reads = r.reads()
-	// The unused half is replaced by a known value, and is the first or the last clause.
+	writes, reads := g.PromiseParts()
+	// The unused half is replaced by a known value, so that Known judges only the other half.
 	switch used {
 	case usesWrites:
 		g.Reads = driver.Linearizable
-		words = g.Promise()
-		return words[:strings.LastIndex(words, ", ")], g.Known()
+		return writes, g.Known()
 	case usesReads:
 		g.Durability, g.HeldBy = driver.DurableFsync, driver.Majority
-		words = g.Promise()
-		return words[strings.LastIndex(words, ", ")+len(", "):], g.Known()
+		return reads, g.Known()
 	}
 	return g.Promise(), g.Known()
 }

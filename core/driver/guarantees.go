@@ -141,11 +141,17 @@ func (g Guarantees) Check() error {
 // on a majority, linearizable reads". Two setups promise the same if they say the same
 // and it is Known.
 func (g Guarantees) Promise() string {
-	reads := string(g.Reads) + " reads"
+	writes, reads := g.PromiseParts()
+	return writes + ", " + reads
+}
+
+// PromiseParts returns the two clauses of [Guarantees.Promise]: write durability and read
+// consistency.
+func (g Guarantees) PromiseParts() (writes, reads string) {
 	if !g.Reads.known() {
-		reads = "what reads promise is not known"
+		return g.writes(), "what reads promise is not known"
 	}
-	return g.writes() + ", " + reads
+	return g.writes(), string(g.Reads) + " reads"
 }
 
 func (g Guarantees) writes() string {

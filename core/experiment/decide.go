@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // MostBlocks is how many blocks an experiment that runs until it is decided has
@@ -52,7 +53,7 @@ func (s Spec) checkDecided() error {
 		return nil
 	}
 	if _, err := stats.PlanLooks(s.Repeat); err != nil {
-		return errkind.Errorf(ErrNumber, "repeat is the most blocks of an experiment that runs until it is decided: %w", err)
+		return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "when an experiment runs until decided, its repeat count is the maximum number of blocks: %w", err))
 	}
 	return nil
 }

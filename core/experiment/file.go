@@ -259,7 +259,7 @@ func (p *reading) setup(node ast.Node) Setup {
 				setup.Nodes, given = []int{len(urls)}, true
 			}
 			if len(setup.Nodes) != 1 || setup.Nodes[0] != len(urls) {
-				p.Fail(store.At, "the endpoints of %s are %s, so the setup's nodes can only be %d", store.Name, count(len(urls), "node"), len(urls))
+				p.Fail(store.At, "store %s has %s, so the number of nodes must be %d", store.Name, count(len(urls), "endpoint"), len(urls))
 			}
 		}
 	}

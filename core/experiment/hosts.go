@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Local is the name of the machine that benchctl is on.
@@ -37,7 +38,7 @@ func (t Terms) checkDivided(r Run) error {
 		return nil
 	}
 	if why := r.load.Undivided(); why != "" {
-		return errkind.Errorf(ErrHosts, "workload %s: %s: name one host, this machine", r.Workload, why)
+		return hint.With(hint.LocalLoad, errkind.Errorf(ErrHosts, "workload %s: %s", r.Workload, why))
 	}
 	return r.CheckGenerators(len(t.Hosts))
 }
@@ -46,7 +47,7 @@ func (t Terms) checkDivided(r Run) error {
 // may be more than the plan has names of hosts: pods have one together.
 func (r Run) CheckGenerators(n int) error {
 	if r.Threads < n {
-		return errkind.Errorf(ErrHosts, "%s cannot be divided among %d load generators: use more threads, or fewer hosts", count(r.Threads, "thread"), n)
+		return hint.With(hint.FewerHosts, errkind.Errorf(ErrHosts, "%s cannot be divided among %d load generators", count(r.Threads, "thread"), n))
 	}
 	return nil
 }
@@ -59,11 +60,11 @@ func (p *Plan) CheckReach(r Run, g driver.Guarantees) error {
 	}
 	switch distant := p.distant(); {
 	case p.led() && g.Connections == 0 && g.SharedConnections == 0:
-		return refuse("%s is inside of the load generator, where no other one reaches it: name one host, this machine, or take an option with which its nodes are processes", r.where())
+		return hint.With(hint.SeparateNodes, refuse("%s runs inside the load generator, so other load generators cannot reach it", r.where()))
 	case p.led() && r.Networked():
-		return refuse("%s lives on a network on this machine, which no other load generator reaches: name one host, this machine", r.where())
+		return hint.With(hint.LocalLoad, refuse("%s runs on an emulated network on this machine, so other load generators cannot reach it", r.where()))
 	case distant != "" && len(r.Endpoints)+len(r.NodeHosts) == 0:
-		return refuse("nodes on this machine listen on its loopback interface, where %s does not reach them: name hosts for the nodes too, or endpoints", distant)
+		return hint.With(hint.ReachableNodes, refuse("nodes on this machine listen on the loopback interface, so %s cannot reach them", distant))
 	}
 	return nil
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Terms are what holds for all runs of an experiment.
@@ -172,16 +173,16 @@ var (
 
 func (s Spec) check() error {
 	if len(s.Stores) == 0 {
-		return errkind.Errorf(ErrNoStore, "no store: name at least one")
+		return hint.With(hint.NameStore, errkind.Errorf(ErrNoStore, "no store is given"))
 	}
-	if err := checkNumber("repeat", s.Repeat, maxRepeat); err != nil {
+	if err := checkNumber("repeats", hint.ChangeRepeat, s.Repeat, maxRepeat); err != nil {
 		return err
 	}
 	if err := s.checkDecided(); err != nil {
 		return err
 	}
 	for _, threads := range s.Threads {
-		if err := checkNumber("threads", threads, protocol.MaxThreads); err != nil {
+		if err := checkNumber("threads", hint.ChangeThreads, threads, protocol.MaxThreads); err != nil {
 			return err
 		}
 	}
@@ -196,19 +197,19 @@ func (s Spec) check() error {
 	return nil
 }
 
-func checkNumber(of string, n, most int) error {
+func checkNumber(of string, remedy hint.Remedy, n, most int) error {
 	switch {
 	case n < 1:
-		return errkind.Errorf(ErrNumber, "%s %d: there must be at least 1", of, n)
+		return hint.With(remedy, errkind.Errorf(ErrNumber, "invalid number of %s %d: want at least 1", of, n))
 	case n > most:
-		return errkind.Errorf(ErrNumber, "%s %d: there may be at most %d", of, n, most)
+		return hint.With(remedy, errkind.Errorf(ErrNumber, "invalid number of %s %d: want at most %d", of, n, most))
 	}
 	return nil
 }
 
 func (s Spec) checkSetup(setup Setup) error {
 	for _, nodes := range setup.Nodes {
-		if err := checkNumber("nodes", nodes, protocol.MaxNodes); err != nil {
+		if err := checkNumber("nodes", hint.ChangeNodes, nodes, protocol.MaxNodes); err != nil {
 			return err
 		}
 	}
@@ -217,7 +218,7 @@ func (s Spec) checkSetup(setup Setup) error {
 			return err
 		}
 		if len(setup.Nodes) != 1 || setup.Nodes[0] != len(endpoints) {
-			return errkind.Errorf(ErrEndpoints, "the endpoints of %s are %s, so the setup's nodes can only be %d", store, count(len(endpoints), "node"), len(endpoints))
+			return hint.With(hint.ChangeNodes, errkind.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d", store, count(len(endpoints), "endpoint"), len(endpoints)))
 		}
 	}
 	if err := setup.checkNetwork(); err != nil {
@@ -225,7 +226,7 @@ func (s Spec) checkSetup(setup Setup) error {
 	}
 	for store := range setup.Options {
 		if !slices.Contains(s.Stores, store) {
-			return errkind.Errorf(ErrOption, "option %s.…: store %s is not in this experiment, which has %s", store, store, strings.Join(s.Stores, ", "))
+			return hint.With(hint.ChangeOption, errkind.Errorf(ErrOption, "an option is set for store %s, but the experiment uses only %s", store, strings.Join(s.Stores, ", ")))
 		}
 	}
 	if _, taken := s.Labels[selection.SetupLabel]; taken && setup.Name != "" {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Earlier is what there is already of an experiment that is resumed. The zero
@@ -61,9 +62,9 @@ func (e Earlier) CheckPlugin(store string, identity Identity) (warning string, e
 			store, short(identity.SHA256), strings.Join(others, ", ")), nil
 	}
 	refused := &Refused{fmt.Sprintf(
-		"plugin %s (sha256 %s) is not the binary that complete runs of experiment %d used (%s): put that one back, or allow another, and the runs are marked by a warning",
+		"plugin %s (sha256 %s) differs from the binary that the complete runs of experiment %d used (%s)",
 		store, short(identity.SHA256), e.Experiment, strings.Join(others, ", "))}
-	return "", errkind.Errorf(ErrChangedPlugin, "%w", refused)
+	return "", hint.With(hint.AllowChangedPlugin, errkind.Errorf(ErrChangedPlugin, "%w", refused))
 }
 
 func short(sha256 string) string { return fmt.Sprintf("%.12s…", sha256) }

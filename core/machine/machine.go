@@ -21,6 +21,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrDataFolder is the kind of error of a data folder that cannot be used.
@@ -68,7 +69,7 @@ func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 	e.CPULimit, e.MemoryLimitBytes = here.limits(e.MemoryBytes)
 	err := CheckName(dataDir)
 	if err != nil {
-		return e, errkind.Errorf(ErrDataFolder, "look at the data folder: %w: name another data folder", err)
+		return e, hint.With(hint.OtherDataDir, errkind.Errorf(ErrDataFolder, "invalid data directory: %w", err))
 	}
 	dir, err := filepath.Abs(dataDir)
 	if err == nil {
@@ -78,7 +79,7 @@ func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 		e.Filesystem, err = filesystem(dir)
 	}
 	if err != nil {
-		return e, errkind.Errorf(ErrDataFolder, "look at the data folder %s: %w: name another data folder", dataDir, err)
+		return e, hint.With(hint.OtherDataDir, errkind.Errorf(ErrDataFolder, "cannot use data directory %s: %w", dataDir, err))
 	}
 	return e, nil
 }
@@ -98,7 +99,7 @@ func CheckName(dir string) error {
 func checkFolder(dir string) error {
 	info, err := os.Stat(dir)
 	if err == nil && !info.IsDir() {
-		return errors.New("it is no folder")
+		return errors.New("not a directory")
 	}
 	return err
 }
@@ -124,10 +125,10 @@ func Fsync(dir, probe string) (time.Duration, error) {
 	for i := range times {
 		start := time.Now()
 		if _, err := file.Write(block); err != nil {
-			return 0, errkind.Errorf(ErrDataFolder, "write to the data folder %s: %w: free space there, or name another data folder", dir, err)
+			return 0, hint.With(hint.FreeDataDir, errkind.Errorf(ErrDataFolder, "write to data directory %s: %w", dir, err))
 		}
 		if err := file.Sync(); err != nil {
-			return 0, fmt.Errorf("sync in the data folder %s: %w", dir, err)
+			return 0, fmt.Errorf("sync in data directory %s: %w", dir, err)
 		}
 		times[i] = time.Since(start)
 	}
@@ -137,5 +138,5 @@ func Fsync(dir, probe string) (time.Duration, error) {
 
 // Unwritable is the error of a data folder in which nothing can be made.
 func Unwritable(dir string, err error) error {
-	return errkind.Errorf(ErrDataFolder, "write to the data folder %s: %w: name another data folder", filepath.Clean(dir), err)
+	return hint.With(hint.OtherDataDir, errkind.Errorf(ErrDataFolder, "write to data directory %s: %w", filepath.Clean(dir), err))
 }

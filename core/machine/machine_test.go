@@ -4,10 +4,12 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 func TestEnvironment(t *testing.T) {
@@ -28,7 +30,8 @@ func TestEnvironment(t *testing.T) {
 	if _, err := machine.Fsync("/nowhere", "/nowhere"); !errors.Is(err, machine.ErrDataFolder) {
 		t.Errorf("fsync in a folder that is not there: %v", err)
 	}
-	if _, err := machine.Read(t.Context(), "/nowhere"); !errors.Is(err, machine.ErrDataFolder) || !strings.HasSuffix(err.Error(), ": name another data folder") {
+	otherDir := []hint.Hint{{Remedy: hint.OtherDataDir}}
+	if _, err := machine.Read(t.Context(), "/nowhere"); !errors.Is(err, machine.ErrDataFolder) || !slices.Equal(hint.Of(err), otherDir) {
 		t.Errorf("a folder that is not there: %v", err)
 	}
 	file := filepath.Join(t.TempDir(), "größe")
@@ -37,7 +40,7 @@ func TestEnvironment(t *testing.T) {
 	}
 	for _, place := range []string{file, "/dev/null", filepath.Join(file, "below")} {
 		_, err := machine.Read(t.Context(), place)
-		if !errors.Is(err, machine.ErrDataFolder) || !strings.HasPrefix(err.Error(), "look at the data folder "+place+": ") || !strings.HasSuffix(err.Error(), ": name another data folder") {
+		if !errors.Is(err, machine.ErrDataFolder) || !strings.HasPrefix(err.Error(), "cannot use data directory "+place+": ") || !slices.Equal(hint.Of(err), otherDir) {
 			t.Errorf("%s, which is no folder: %v", place, err)
 		}
 	}

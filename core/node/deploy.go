@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/variables"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ReadyWithin is how long nodes may take until they serve, if nothing else is
@@ -104,7 +105,7 @@ func (d Deployment) initiate(ctx context.Context, c *Cluster) error {
 	}
 	err := d.Initiate(ctx, setup, places)
 	if err != nil && ctx.Err() != nil {
-		return errkind.Errorf(ErrNotReady, "the nodes serve, but were no store in time (%w; %w): give a slow one longer", context.Cause(ctx), err)
+		return hint.With(hint.LongerReadyTimeout, errkind.Errorf(ErrNotReady, "the nodes started but did not form a cluster in time (%w; %w)", context.Cause(ctx), err))
 	}
 	return err
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // Host is the address at which the nodes of this machine listen.
@@ -53,7 +54,7 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 			}
 			path, err := on.MakeFolder(ctx, f)
 			if err != nil {
-				return errkind.Errorf(machine.ErrDataFolder, "make a folder for the nodes: %w: name another data folder", err)
+				return hint.With(hint.OtherDataDir, errkind.Errorf(machine.ErrDataFolder, "create a data directory for the nodes: %w", err))
 			}
 			folders[first] = folder{on, path}
 			free, err := on.TakePorts(ctx, len(mine)*ports)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 const (
@@ -48,7 +49,7 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready d
 			}
 			return fmt.Errorf("%s ended before it served (%s)%s", who, p.How(), c.logEnd(m, p))
 		case <-ctx.Done():
-			return errkind.Errorf(ErrNotReady, "%s did not serve in time (%w; last try: %w): give a slow one longer%s", who, context.Cause(ctx), last, c.logEnd(m, p))
+			return hint.With(hint.LongerReadyTimeout, errkind.Errorf(ErrNotReady, "%s was not ready in time (%w; last attempt: %w)%s", who, context.Cause(ctx), last, c.logEnd(m, p)))
 		case <-tick.C:
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -29,15 +28,12 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 	}
 	page := report.NewAccount(account)
 	about := &page.Sections[0].Tables[0]
+	started, took := report.StartedRow(account)
 	about.Show = func(row, column int) template.HTML {
-		if column == 0 || about.Rows[row][0] != "started" {
+		if column == 0 || about.Rows[row][0] != started {
 			return ""
 		}
-		_, took, lasted := strings.Cut(about.Rows[row][1], ", ")
-		if lasted {
-			took = ", " + template.HTMLEscapeString(took)
-		}
-		return timeOf(account.StartedAt) + template.HTML(took)
+		return timeOf(account.StartedAt) + template.HTML(template.HTMLEscapeString(took))
 	}
 	page.Sections = append(page.Sections, s.again(r, account))
 	if err := s.begin(w, frame{Title: page.Title, Lead: page.Lead, Here: "Runs"}); err != nil {

@@ -164,19 +164,25 @@ const (
 	logShown = 15         // lines of it; `benchctl sql` prints all that is kept
 )
 
+// StartedRow returns the label of the row that shows a run's start time, and the text that
+// follows the time. The web UI formats the time itself.
+func StartedRow(r record.Account) (label, suffix string) {
+	if !r.EndedAt.IsZero() && r.Origin == nil {
+		suffix = ", took " + format.Duration(r.EndedAt.Sub(r.StartedAt))
+	}
+	return "started", suffix
+}
+
 func facts(r record.Account) Table {
 	t := Table{Columns: []Column{{"", false}, {"", false}}}
 	add := func(name, format string, args ...any) {
 		t.Rows = append(t.Rows, []string{name, fmt.Sprintf(format, args...)})
 	}
-	started := r.StartedAt.Local().Format(time.DateTime)
-	if !r.EndedAt.IsZero() && r.Origin == nil {
-		started += ", took " + format.Duration(r.EndedAt.Sub(r.StartedAt))
-	}
 	if r.Origin != nil {
 		add("origin", "%s: %s", r.Origin.Kind, r.Origin.Source)
 	}
-	add("started", "%s", started)
+	started, took := StartedRow(r)
+	add(started, "%s%s", r.StartedAt.Local().Format(time.DateTime), took)
 	if !r.PrunedAt.IsZero() {
 		add("samples", "dropped on %s", r.PrunedAt.Local().Format(time.DateOnly))
 	}

@@ -42,7 +42,7 @@ const (
 // whenever a third more has come, and at the last.
 func PlanLooks(most int) (Looks, error) {
 	if most < FewestBlocks || most > mostLooks {
-		return Looks{}, fmt.Errorf("%d blocks cannot be planned for: give from %d, which a verdict takes, to %d", most, FewestBlocks, mostLooks)
+		return Looks{}, fmt.Errorf("cannot plan for %d blocks: want %d (the minimum for a verdict) to %d", most, FewestBlocks, mostLooks)
 	}
 	var at []int
 	for n := firstLook; n < most; n += max(2, n/3) {

@@ -144,7 +144,7 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 	if name == ParamFaults {
 		faults, err := parseFaults(value)
 		if err != nil {
-			return "", d.errorf(place{Line: 1, Column: 1}, "parameter %s=%s: %v", name, value, err)
+			return "", d.invalidValue(name, value, err)
 		}
 		return spell(faults), nil
 	}
@@ -154,9 +154,15 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 	}
 	canonical, err := d.Params[i].Type.canonical(value)
 	if err != nil {
-		return "", d.errorf(place{Line: 1, Column: 1}, "parameter %s=%s: %v", name, value, err)
+		return "", d.invalidValue(name, value, err)
 	}
 	return canonical, nil
+}
+
+func (d *Definition) invalidValue(name, value string, cause error) error {
+	mistake := yamlfile.Errorf(d.file, place{Line: 1, Column: 1}, "parameter %s=%s: %v", name, value, cause)
+	mistake.Cause = cause.Error()
+	return mistake
 }
 
 func (d *Definition) paramNames() string {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // fairness shows what each thread got: for each operation its share of those that
@@ -64,7 +65,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 // severalThreads refuses runs of one thread each.
 func severalThreads(l *comparison.Workload) error {
 	if l, _ := sharing(l); len(l.Series) == 0 {
-		return errkind.Errorf(ErrOneThread, "all selected runs have one thread, which shares with none: select runs of several threads, or make them with several")
+		return hint.With(hint.RunThreadCounts, errkind.Errorf(ErrOneThread, "all selected runs have one thread, but fairness needs runs with several threads"))
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/published"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrNoFaults is the kind of error of runs whose stores suffered nothing.
@@ -21,7 +22,7 @@ var ErrNoFaults = errors.New("no faults")
 // withFaults refuses runs without faults that anything is known of.
 func withFaults(l *comparison.Workload) error {
 	if len(l.Faults) == 0 {
-		return errkind.Errorf(ErrNoFaults, "no fault was injected into a store of the selected runs: select runs with faults, or make some")
+		return hint.With(hint.RunFaults, errkind.Errorf(ErrNoFaults, "no fault was injected in the selected runs"))
 	}
 	return nil
 }

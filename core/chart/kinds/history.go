@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrHistory is the kind of error of what no history can be drawn over.
@@ -161,11 +162,11 @@ func recalled(runs []*comparison.Run, over string) (string, error) {
 			continue
 		}
 		if !selection.Varies(runs, name) {
-			return "", errkind.Errorf(ErrHistory, "over %s: it is %s in all selected runs, and a history needs two values at least", over, runs[0].Value(name))
+			return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrHistory, "cannot plot over %s: it is %s in all selected runs, and a history needs at least two values", over, runs[0].Value(name)))
 		}
 		return name, nil
 	}
-	return "", errkind.Errorf(ErrHistory, "over %s: no selected run has such a label or key: leave it out for time, or label the runs", over)
+	return "", hint.With(hint.LabelRuns, errkind.Errorf(ErrHistory, "cannot plot over %s: no selected run has such a label or key", over))
 }
 
 // recurring are lines without the labels and versions that only say at which moment

@@ -232,12 +232,12 @@ func TestWhatMakesNoChartIsRefused(t *testing.T) {
 		options Options
 		err     string
 	}{
-		"one number of nodes": {"replication", etcd, Options{}, "all selected runs have 3 nodes: select runs of several numbers of nodes, or make them with several"},
+		"one number of nodes": {"replication", etcd, Options{}, "all selected runs have 3 nodes, but this chart needs several cluster sizes"},
 		"one series":          {"verdict", etcd, Options{}, "the selected runs differ in nothing but when they ran: there is nothing to compare them by"},
-		"no key":              {"verdict", ten, Options{By: "colour"}, `by "colour" is no key of runs: there are `},
+		"no key":              {"verdict", ten, Options{By: "colour"}, `cannot compare: "colour" is no key of runs: there are `},
 		"no such side":        {"verdict", ten, Options{Versus: "consul"}, "no complete run has store consul; there are etcd, zookeeper"},
-		"no label":            {"history", ten, Options{Over: "build"}, "over build: no selected run has such a label or key: leave it out for time, or label the runs"},
-		"one value":           {"history", ten, Options{Over: "threads"}, "over threads: it is 10 in all selected runs, and a history needs two values at least"},
+		"no label":            {"history", ten, Options{Over: "build"}, "cannot plot over build: no selected run has such a label or key"},
+		"one value":           {"history", ten, Options{Over: "threads"}, "cannot plot over threads: it is 10 in all selected runs, and a history needs at least two values"},
 		"no floor":            {"latency", ten, Options{Floor: true}, "no floor was measured: nodes of the selected runs kept no data on this machine, so no fsync was timed"},
 		"nothing published":   {"throughput", two, Options{Published: true}, "no published figure compares with these runs: there are throughput of create-set-delete with 10 threads"},
 	}

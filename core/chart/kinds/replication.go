@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrOneNumber is the kind of error of runs that all have one number of what a chart is
@@ -20,7 +21,7 @@ var ErrOneNumber = errors.New("one number")
 // for each operation, a line for each setup but for its nodes.
 func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
-		return chart.Figure{}, errkind.Errorf(ErrOneNumber, "all selected runs have %s: select runs of several numbers of nodes, or make them with several", format.Count(l.Runs[0].Nodes, "node"))
+		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
 	}
 	f := figure("Throughput and latency over nodes", "throughput of all threads together, and latency "+measuredFrom(l, l.Executed()), l)
 	over := along(l, "nodes")

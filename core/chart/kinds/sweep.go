@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // sweep shows how what answers the question of a workload goes with what was
@@ -162,18 +163,18 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 	keys = append(keys, "nodes")
 	switch {
 	case over == "" && len(varying) == 0:
-		return "", errkind.Errorf(ErrNothingSwept, "nothing was swept: each parameter has one value in all selected runs, and so have threads and nodes; make runs with several values of one")
+		return "", hint.With(hint.RunSweep, errkind.Errorf(ErrNothingSwept, "nothing was swept: the selected runs all have the same parameters, threads and nodes"))
 	case over == "" && len(varying) > 1:
-		return "", errkind.Errorf(ErrManySwept, "the selected runs differ in %s: choose what to draw over, such as %s", nameAll(varying), nameOf(varying[0]))
+		return "", hint.WithValue(hint.ChooseOver, nameOf(varying[0]), errkind.Errorf(ErrManySwept, "the selected runs differ in %s, but the chart can be drawn over only one of them", nameAll(varying)))
 	case over == "":
 		return varying[0], nil
 	}
 	i := slices.IndexFunc(keys, func(key string) bool { return over == key || over == nameOf(key) })
 	if i < 0 {
-		return "", errkind.Errorf(ErrOver, "over %s: the selected runs have no such parameter; there are %s", over, nameAll(keys))
+		return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrOver, "cannot plot over %s: the selected runs have no such parameter, only %s", over, nameAll(keys)))
 	}
 	if !vary(keys[i]) {
-		return "", errkind.Errorf(ErrOver, "over %s: it is %s in all selected runs, and a sweep needs two values at least", over, runs[0].Value(keys[i]))
+		return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrOver, "cannot plot over %s: it is %s in all selected runs, and a sweep needs at least two values", over, runs[0].Value(keys[i])))
 	}
 	return keys[i], nil
 }

@@ -158,11 +158,11 @@ func TestSweepIsOverWhatVaries(t *testing.T) {
 		{"chosen", sweptRecords(10, 20), "threads", "Throughput over threads", ""},
 		{"chosen by its key", sweptRecords(10, 20), "param.reads", "Throughput over reads", ""},
 		{"a parameter called threads", namesake, "", "Throughput over threads", ""},
-		{"threads beside it", namesake, "threads", "", "over threads: it is 10 in all selected runs, and a sweep needs two values at least"},
-		{"two", sweptRecords(10, 20), "", "", "the selected runs differ in threads, reads: choose what to draw over, such as threads"},
-		{"none", only(sweptRecords(10), small), "", "", "nothing was swept: each parameter has one value in all selected runs, and so have threads and nodes; make runs with several values of one"},
-		{"one value", sweptRecords(10), "size", "", "over size: it is 1024 in all selected runs, and a sweep needs two values at least"},
-		{"unknown", sweptRecords(10), "colour", "", "over colour: the selected runs have no such parameter; there are threads, reads, size, nodes"},
+		{"threads beside it", namesake, "threads", "", "cannot plot over threads: it is 10 in all selected runs, and a sweep needs at least two values"},
+		{"two", sweptRecords(10, 20), "", "", "the selected runs differ in threads, reads, but the chart can be drawn over only one of them"},
+		{"none", only(sweptRecords(10), small), "", "", "nothing was swept: the selected runs all have the same parameters, threads and nodes"},
+		{"one value", sweptRecords(10), "size", "", "cannot plot over size: it is 1024 in all selected runs, and a sweep needs at least two values"},
+		{"unknown", sweptRecords(10), "colour", "", "cannot plot over colour: the selected runs have no such parameter, only threads, reads, size, nodes"},
 	}
 	for _, c := range cases {
 		f, err := sweepOf(t, c.records, c.over)

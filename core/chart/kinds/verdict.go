@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // ErrBy is the kind of error of keys that runs cannot be compared by.
@@ -32,7 +33,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	for _, name := range keys {
 		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations {
-			return chart.Figure{}, errkind.Errorf(ErrBy, "by %s", selection.NoKeyOfRuns(name))
+			return chart.Figure{}, hint.With(hint.ChangeBy, errkind.Errorf(ErrBy, "cannot compare: %s", selection.NoKeyOfRuns(name)))
 		}
 	}
 	criteria, err := comparison.WithMargin(o.Margin)

@@ -29,6 +29,7 @@ type Error struct {
 	File         string
 	Line, Column int // from 1
 	Msg          string
+	Cause        string // for an invalid parameter value: Msg without the name and the value
 }
 
 func (e *Error) Error() string { return fmt.Sprintf("%s:%d:%d: %s", e.File, e.Line, e.Column, e.Msg) }
