@@ -13,7 +13,7 @@ import (
 )
 
 func (a *app) archiveCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "archive", Short: "Look after the archive"}
+	cmd := &cobra.Command{Use: "archive", Short: "Inspect and maintain the archive"}
 	cmd.AddCommand(a.infoCommand(), a.verifyCommand(), a.upgradeCommand(), a.mergeCommand(), a.backupCommand(), a.pruneCommand())
 	return cmd
 }
@@ -22,7 +22,7 @@ func (a *app) infoCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "info",
-		Short: "Say what the archive holds",
+		Short: "Summarize the archive's contents",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			from, err := a.readArchive(cmd.Context())
 			if err != nil {

@@ -26,12 +26,13 @@ func (a *app) backupCommand() *cobra.Command {
 	var replace bool
 	cmd := &cobra.Command{
 		Use:   "backup FILE",
-		Short: "Copy the archive, also while runs are recorded",
-		Long: `Copy the archive as it is at one moment, also while runs are recorded: they do not
-wait for it. FILE has its name only when all of it is on disk. A run that is being
-recorded is interrupted in the copy, with the samples that it had. Damaged runs
-are copied as they are, and named as far as a list shows it: ` + "`archive verify`" + `
-finds all.`,
+		Short: "Copy the archive, even while runs are being recorded",
+		Long: `Write a consistent snapshot of the archive to FILE without blocking runs in
+progress. FILE appears only once the whole copy is on disk. A run in progress is
+marked as interrupted in the copy and keeps the samples recorded so far.
+
+Corrupt runs are copied unchanged. The backup reports the corruption that it
+finds by listing the runs; ` + "`benchctl archive verify`" + ` finds all of it.`,
 		Example: `  benchctl archive backup backup.db
   benchctl archive backup --replace backup.db`,
 		Args: cobra.ExactArgs(1),
@@ -63,6 +64,6 @@ finds all.`,
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&replace, "replace", false, "replace FILE if it is there")
+	cmd.Flags().BoolVar(&replace, "replace", false, "overwrite FILE if it exists")
 	return cmd
 }

@@ -17,14 +17,14 @@ import (
 )
 
 func (a *app) workloadCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "workload", Short: "List, explain and check workload definitions"}
+	cmd := &cobra.Command{Use: "workload", Short: "List, show and validate workloads"}
 	var stores []string
 	var setup setupFlags
 	var listJSON, showJSON, checkJSON bool
 	format := "table"
 	list := &cobra.Command{
 		Use:   "list",
-		Short: "List the definitions that are shipped, and with --store on which stores they run",
+		Short: "List the built-in workloads and, with --store, the stores that support them",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if listJSON {
@@ -36,20 +36,20 @@ func (a *app) workloadCommand() *cobra.Command {
 			return a.listWorkloads(cmd.Context(), stores, &setup, format)
 		},
 	}
-	list.Flags().StringSliceVar(&stores, "store", nil, "`NAME`s of stores: what of each workload they lack, deployed as the other flags say")
-	list.Flags().StringVar(&format, "format", format, "`FORMAT`: table, markdown or json")
+	list.Flags().StringSliceVar(&stores, "store", nil, "show the features of each workload that the stores with these `NAMES` do not support, in the setup given by the other flags")
+	list.Flags().StringVar(&format, "format", format, "output `FORMAT`: table, markdown or json")
 	setup.register(list.Flags())
 	jsonFlag(list, &listJSON)
 	show := &cobra.Command{
 		Use:   "show WORKLOAD[@VERSION] | FILE",
-		Short: "Explain a definition: what it answers, its parameters, its source",
+		Short: "Show a workload's purpose, parameters and source",
 		Args:  cobra.ExactArgs(1),
 		RunE:  func(_ *cobra.Command, args []string) error { return a.showWorkload(args[0], showJSON) },
 	}
 	jsonFlag(show, &showJSON)
 	check := &cobra.Command{
 		Use:   "check FILE",
-		Short: "Check a definition or an experiment",
+		Short: "Validate a workload or experiment file",
 		Args:  cobra.ExactArgs(1),
 		RunE:  func(_ *cobra.Command, args []string) error { return a.checkFile(args[0], checkJSON) },
 	}
@@ -57,7 +57,7 @@ func (a *app) workloadCommand() *cobra.Command {
 	var ofExperiments bool
 	schema := &cobra.Command{
 		Use:   "schema",
-		Short: "Print the JSON Schema of definitions or experiments, for editors",
+		Short: "Print the JSON Schema of workload or experiment files, for editors",
 		Args:  cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			text := workloads.Schema()
@@ -68,7 +68,7 @@ func (a *app) workloadCommand() *cobra.Command {
 			return err
 		},
 	}
-	schema.Flags().BoolVar(&ofExperiments, "experiment", false, "the schema of experiment files")
+	schema.Flags().BoolVar(&ofExperiments, "experiment", false, "print the schema of experiment files")
 	cmd.AddCommand(list, show, check, schema)
 	return cmd
 }

@@ -35,15 +35,16 @@ func (a *app) checkCommand() *cobra.Command {
 	f := &checkFlags{}
 	cmd := &cobra.Command{
 		Use:   "check NAME…",
-		Short: "Put plugins through the conformance suite on a store that runs",
-		Long: `Put plugins through the conformance suite on a store that runs.
+		Short: "Run the conformance suite on plugins, against a real store",
+		Long: `Deploy each plugin's store and run the conformance suite against it.
 
-Every function that a plugin offers is tried through the protocol on a store
-that is deployed for it: what each operation does and how it fails, ephemeral
-and sequential keys, transactions, watches and waits, sessions whose client has
-died, cancellation, and whether reads are as consistent as the plugin declares.
-It exits with 1 if any case fails, and shows the operations that prove why, which
-it draws as a page for a browser, too.`,
+The suite tests every feature that the plugin offers, through the plugin
+protocol: the results and errors of each operation, ephemeral and sequential
+keys, transactions, watches and waits, sessions whose client has died,
+cancellation, and whether reads are as consistent as the plugin declares.
+
+If a case fails, the command prints the operations that prove the failure, also
+draws them in an HTML page, and exits with code 1.`,
 		Example: `  benchctl plugin check etcd
   benchctl plugin check etcd --case consistency,watch
   benchctl plugin check etcd --nodes 3 --reads sequential --option etcd.binary=/usr/bin/etcd
@@ -62,12 +63,13 @@ it draws as a page for a browser, too.`,
 	flags := cmd.Flags()
 	f.register(flags)
 	registerKeyPrefix(flags, &f.prefix)
-	flags.StringSliceVar(&f.cases, "case", nil, "the `CASE`s to carry out instead of all")
-	flags.StringVarP(&f.output, "output", "o", ".", "the `FOLDER` for pictures of what proves a failure")
-	flags.DurationVar(&f.timeout, "timeout", 5*time.Second, "`D` after which an operation counts as failed")
-	flags.DurationVar(&f.ready, "ready-timeout", node.ReadyWithin, "`D` after which a node that does not serve ends the check")
-	flags.StringVar(&f.dataDir, "data-dir", os.TempDir(), "the `FOLDER` in which nodes keep their data meanwhile")
-	flags.StringVar(&f.format, "format", "table", "`FORMAT`: table, markdown (the functions only) or json")
+	flags.StringSliceVar(&f.cases, "case", nil, "run only these `CASES`")
+	flags.StringVarP(&f.output, "output", "o", ".", "write visualizations of failures to `DIR`")
+	flags.DurationVar(&f.timeout, "timeout", 5*time.Second, "count an operation as failed after `DURATION`")
+	flags.DurationVar(&f.ready, "ready-timeout", node.ReadyWithin, "fail the check if a node is not ready after `DURATION`")
+	flags.StringVar(&f.dataDir, "data-dir", os.TempDir(), "keep the nodes' data in `DIR` during the check (default $TMPDIR, else /tmp)")
+	flags.Lookup("data-dir").DefValue = ""
+	flags.StringVar(&f.format, "format", "table", "output `FORMAT`: table, markdown (the table of features only) or json")
 	flags.BoolVar(&f.asJSON, "json", false, "short for --format json")
 	return cmd
 }

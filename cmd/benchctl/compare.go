@@ -42,26 +42,30 @@ func (a *app) compareCommand() *cobra.Command {
 	var self, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "compare A B | compare --by KEY[,KEY] [--vs VALUE] [SELECT] | compare --baseline FILE [SELECT] | compare --self [SELECT]",
-		Short: "Say what differs between runs, by how much and how sure that is",
-		Long: `Say what differs between runs: between those that two selections choose, or
-between those of a selection that differ in a key. For each metric there is a
-table with the median of each side, the difference from the first side with its
-confidence interval, p, and a verdict: better or worse if the interval excludes
-zero, equivalent if it lies within --margin, and otherwise inconclusive, with the
-repeats needed. The workload's primary metric is tested separately from the
-others. Repeats of one experiment are paired by block, so that drift of the
-machine cancels. Neither side is called better if they differ in a
-guarantee that the workload uses, or if only one is called in-process.
+		Short: "Compare runs, with confidence intervals and significance tests",
+		Long: `Compare the runs of two selections, or group the runs of one selection by a key.
+A and B are selections, as in ` + "`benchctl runs`" + `. Each is one argument, so quote a
+selection that contains spaces.
 
-A and B are selections as in ` + "`benchctl runs`" + `, each one word of the shell:
-quote those that are several. --fail-on makes the exit code 6 where a difference
-is surely beyond a threshold: p99>+10%, throughput<-5%, or of one operation or
-phase alone, set p99>+10%. A threshold on the error rate may be in percentage
-points: error-rate>+0.1pp. The exit code is 1 if a result of the baseline that a
-threshold names could not be judged. --self splits runs of the same thing, and says
-how often this machine has them differ.
+Each metric gets a table with the median of each group, its difference from the
+baseline (the first group) with a confidence interval, the p-value and a verdict:
 
-The metrics, which --metric and --fail-on accept:
+  better, worse  the interval excludes zero
+  equivalent     the interval lies within --margin
+  inconclusive   neither; the table shows how many repeats are needed
+
+The workload's primary metric is tested separately from the others. Repeats of
+one experiment are paired by block, which cancels the machine's performance
+drift. Neither group is called better if they differ in a guarantee that the
+workload uses, or if only one of them is called in-process.
+
+--fail-on exits with code 6 if a difference is significantly beyond a threshold,
+such as p99>+10% or throughput<-5%. To test one operation or phase, put its name
+first: set p99>+10%. A threshold on the error rate may be in percentage points:
+error-rate>+0.1pp. The exit code is 1 if a threshold names a result of the
+baseline that could not be judged.
+
+--metric and --fail-on accept these metrics:
 
 ` + metricsHelp(),
 		Example: `  benchctl compare store:etcd store:zookeeper
@@ -126,12 +130,12 @@ The metrics, which --metric and --fail-on accept:
 			return unjudged
 		},
 	}
-	cmd.Flags().StringVar(&by, "by", "", "compare the runs that differ in `KEY`, or several with commas between")
-	cmd.Flags().StringVar(&versus, "vs", "", "the `VALUE` of --by that the others are compared with")
-	cmd.Flags().StringVar(&baseline, "baseline", "", "compare with the runs of the archive `FILE`, such as the last release's")
-	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with 6 where a difference is surely beyond `THRESHOLD`; may be repeated")
-	cmd.Flags().BoolVar(&self, "self", false, "split runs of the same thing, and say how often they are reported to differ")
-	cmd.Flags().StringVar(&layout, "format", "", "text or markdown")
+	cmd.Flags().StringVar(&by, "by", "", "group the runs by `KEY`, or by several keys separated by commas")
+	cmd.Flags().StringVar(&versus, "vs", "", "use the group with this `VALUE` of --by as the baseline")
+	cmd.Flags().StringVar(&baseline, "baseline", "", "use the runs in the archive `FILE` as the baseline, such as those of the last release")
+	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 if a difference is significantly beyond `THRESHOLD` (repeatable)")
+	cmd.Flags().BoolVar(&self, "self", false, "A/A test: split identical runs into groups and report this machine's false positive rate")
+	cmd.Flags().StringVar(&layout, "format", "", "output `FORMAT`: text or markdown")
 	marginFlag(cmd, &margin)
 	metricFlag(cmd, &metrics, "also compare")
 	jsonFlag(cmd, &asJSON)
@@ -139,7 +143,7 @@ The metrics, which --metric and --fail-on accept:
 }
 
 func marginFlag(cmd *cobra.Command, margin *string) {
-	cmd.Flags().StringVar(margin, "margin", "", "call two sides equivalent if the interval of their difference lies within `PERCENT` (default 5%)")
+	cmd.Flags().StringVar(margin, "margin", "", "call two groups equivalent if the confidence interval of their difference lies within `PERCENT` (default 5%)")
 }
 
 // criteriaOf parses --margin.

@@ -62,7 +62,8 @@ func allDocumented(t *testing.T) []documented {
 	var all []documented
 	pages := []string{"../../README.md", "../../CONTRIBUTING.md"}
 	err := filepath.WalkDir("../../docs", func(path string, _ fs.DirEntry, err error) error {
-		if strings.HasSuffix(path, ".md") {
+		// The command reference repeats the help texts, whose command lines are added below.
+		if strings.HasSuffix(path, ".md") && path != "../../"+referencePage {
 			pages = append(pages, path)
 		}
 		return err

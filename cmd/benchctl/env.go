@@ -12,7 +12,7 @@ import (
 // registerEnv adds the flag by which variables are added to the environment of
 // plugins and servers, which have few of the caller's.
 func registerEnv(flags *pflag.FlagSet, into *[]string) {
-	flags.StringArrayVar(into, "env", nil, "an environment variable for plugins and servers, `NAME=VALUE`, or NAME to hand on the one that is set here; archived; may be repeated")
+	flags.StringArrayVar(into, "env", nil, "set an environment variable for plugins and servers, as `NAME=VALUE`, or as NAME to pass on its current value; the variable is archived (repeatable)")
 }
 
 // parseEnv reads what --env was given. A name alone takes the caller's value.

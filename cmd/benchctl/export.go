@@ -26,19 +26,20 @@ func (a *app) exportCommand() *cobra.Command {
 	var warmups bool
 	var metrics []string
 	cmd := &cobra.Command{
-		Use:   "export [SELECT] --format FORMAT [-o FILE|FOLDER]",
-		Short: "Write runs in the formats of other programs: " + strings.Join(exportFormats(), ", "),
-		Long: `Write what the archive has of runs in the format of other programs, as it is read.
+		Use:   "export [SELECT] --format FORMAT [-o FILE|DIR]",
+		Short: "Export runs as " + strings.Join(exportFormats(), ", "),
+		Long: `Stream runs from the archive in a format that other programs read.
 
-  benchfmt     what benchstat reads: a line for each operation of a run
-  csv, jsonl   the columns of the archive's tables, with what is of the run beside them
-  parquet      the same, for DuckDB, ClickHouse, Spark and pandas
-  openmetrics  text for Prometheus, with the times at which it was measured
-  hdrlog       the interval log of HdrHistogram
+  benchfmt     input for benchstat: one line per operation of a run
+  csv, jsonl   the columns of the archive's tables, plus the run's attributes
+  parquet      the same columns, for DuckDB, ClickHouse, Spark and pandas
+  openmetrics  text for Prometheus, with the timestamps of the measurements
+  hdrlog       an HdrHistogram interval log
 
-SELECT is as in ` + "`benchctl runs`" + `. Without -o it is written to standard output. Parquet
-into a FOLDER, which exists or ends in /, makes a file for each run there, and leaves
-those alone that are there already. docs/format/export.md lists columns and units.`,
+SELECT is a selection, as in ` + "`benchctl runs`" + `. Without -o, the export goes to
+standard output. If -o names a directory (one that exists, or a path that ends in
+/), Parquet is written as one file per run, and existing files are left unchanged.
+docs/format/export.md lists the columns and units.`,
 		Example: `  benchctl export workload:create-set-delete --format benchfmt | benchstat -col store -
   benchctl export last:1 --format csv --of samples -o samples.csv
   benchctl export --format parquet --of seconds -o lake/`,
@@ -74,11 +75,11 @@ those alone that are there already. docs/format/export.md lists columns and unit
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&as, "format", "", "`FORMAT`: "+strings.Join(exportFormats(), ", ")+" (default: what FILE ends in)")
-	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries), "what of the runs: summaries, seconds or samples")
-	cmd.Flags().BoolVar(&warmups, "warmup", false, "summaries in csv and jsonl of phases that warm up, too")
 	metricFlag(cmd, &metrics, "in benchfmt, also write")
-	cmd.Flags().StringVarP(&output, "output", "o", "", "the `FILE` to write, or of parquet the folder")
+	cmd.Flags().StringVar(&as, "format", "", "output `FORMAT`: "+strings.Join(exportFormats(), ", ")+" (default: from the extension of FILE)")
+	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries), "the `DATA` to export: summaries, seconds or samples")
+	cmd.Flags().BoolVar(&warmups, "warmup", false, "include warm-up phases in csv and jsonl summaries")
+	cmd.Flags().StringVarP(&output, "output", "o", "", "write to `FILE`, or for parquet to a directory")
 	return cmd
 }
 

@@ -21,14 +21,14 @@ import (
 )
 
 func (a *app) hostsCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "hosts", Short: "Look after other machines that nodes have run on"}
+	cmd := &cobra.Command{Use: "hosts", Short: "Maintain the remote hosts that nodes have run on"}
 	var asJSON bool
 	clean := &cobra.Command{
 		Use:   "clean HOST…",
-		Short: "Remove the programs that machines were sent, and list them",
-		Long: `Remove the programs that machines were sent for nodes to run on them, and list
-them. They are sent again when they are needed. Nodes that run go on, and cannot be
-started again.`,
+		Short: "Remove and list the programs that were copied to remote hosts",
+		Long: `Remove the programs that benchctl copied to remote hosts to run nodes, and list
+them. They are copied again when needed. Running nodes keep running, but cannot
+be restarted.`,
 		Example: `  benchctl hosts clean ssh:n1 ssh:n2`,
 		Args:    cobra.MinimumNArgs(1),
 		RunE:    func(cmd *cobra.Command, args []string) error { return a.cleanHosts(cmd.Context(), args, asJSON) },

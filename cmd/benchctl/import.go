@@ -27,18 +27,18 @@ func (a *app) importCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "import FILE... [--format benchfmt|csv] [--published SOURCE] | import --published NAME",
-		Short: "Bring in the figures of other tools, or published ones",
-		Long: `Bring figures that benchctl did not measure into the archive, as runs that say so
-wherever they are shown. Of what a file does not say, such as the machine or what
-a store guarantees, it is not known, and equals nothing.
+		Short: "Import results from other tools or from publications",
+		Long: `Import results that benchctl did not measure. They become runs that are marked as
+imported wherever they appear. Anything that the file omits, such as the machine
+or the store's guarantees, is unknown and never counts as equal to another value.
 
-FILE is what Go's benchmarks print, with a line above it that names the store, or
-CSV with the columns of ` + "`benchctl export --format csv`" + `, as far as they are there
-(docs/format/export.md). --published SOURCE says that the figures were published,
-and where. Without a FILE it is the name of published figures that benchctl
-carries: ` + strings.Join(published.Names(), ", ") + `.
+FILE is either Go benchmark output, preceded by a line that names the store, or
+CSV with some or all of the columns of ` + "`benchctl export --format csv`" + ` (see
+docs/format/export.md). --published SOURCE marks the results as published and
+records where. Without FILE, --published names a set of published results that is
+bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
 
-What the archive has already is not brought in again.`,
+Results that are already in the archive are skipped.`,
 		Example: `  benchctl import --published zookeeper-vs-etcd
   benchctl import results.csv --published 'A paper, table 2'`,
 		Args: cobra.ArbitraryArgs,
@@ -66,8 +66,8 @@ What the archive has already is not brought in again.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&as, "format", "", "`FORMAT`: benchfmt or csv (default: detected from the file's name and content)")
-	cmd.Flags().StringVar(&source, "published", "", "where the figures were published, or the `NAME` of some that benchctl carries")
+	cmd.Flags().StringVar(&as, "format", "", "input `FORMAT`: benchfmt or csv (default: detected from the file's name and content)")
+	cmd.Flags().StringVar(&source, "published", "", "the `SOURCE` that published the results, or the name of a bundled set")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

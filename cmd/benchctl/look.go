@@ -23,13 +23,13 @@ type look struct {
 var lookFlags = []string{"theme", "dark", "size", "title", "x-log", "y-log", "y-range"}
 
 func (l *look) flags(flags *pflag.FlagSet) {
-	flags.StringVar(&l.theme, "theme", "slide", "slide or page")
-	flags.BoolVar(&l.dark, "dark", false, "draw on a dark ground")
-	flags.StringVar(&l.size, "size", "", "`WIDTHxHEIGHT` in points, such as 1280x720; a PNG has two pixels a point")
-	flags.StringVar(&l.title, "title", "", "a `TITLE` of your own")
-	flags.BoolVar(&l.xLog, "x-log", false, "a logarithmic x axis; =false: a linear one")
-	flags.BoolVar(&l.yLog, "y-log", false, "logarithmic y axes; =false: linear ones")
-	flags.StringVar(&l.yRange, "y-range", "", "the range `FROM..TO` of y, such as 0..5000, or 1ms..1s for latencies")
+	flags.StringVar(&l.theme, "theme", "slide", "chart `THEME`: slide or page")
+	flags.BoolVar(&l.dark, "dark", false, "use a dark background")
+	flags.StringVar(&l.size, "size", "", "chart size in points, as `WIDTHxHEIGHT`, such as 1280x720; a PNG has two pixels per point")
+	flags.StringVar(&l.title, "title", "", "replace the chart's `TITLE`")
+	flags.BoolVar(&l.xLog, "x-log", false, "use a logarithmic x axis (=false forces a linear one)")
+	flags.BoolVar(&l.yLog, "y-log", false, "use logarithmic y axes (=false forces linear ones)")
+	flags.StringVar(&l.yRange, "y-range", "", "limit the y axis to `FROM..TO`, such as 0..5000, or 1ms..1s for latencies")
 }
 
 // The sizes of charts, in points.

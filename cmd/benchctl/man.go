@@ -17,9 +17,9 @@ func (a *app) manCommand() *cobra.Command {
 	var output string
 	cmd := &cobra.Command{
 		Use:   "man [COMMAND]",
-		Short: "Print the manual page of a command, or write all of them",
-		Long: `Print the manual page of a command, or with -o write those of all commands into
-a folder, as a package does.`,
+		Short: "Print a command's man page, or write all man pages",
+		Long: `Print a command's man page. With -o, write the man pages of all commands to a
+directory, for packaging.`,
 		Example: `  benchctl man | man -l -
   benchctl man run | man -l -
   benchctl man -o man1`,
@@ -45,7 +45,7 @@ a folder, as a package does.`,
 			return err
 		},
 	}
-	cmd.Flags().StringVarP(&output, "output", "o", "", "the `DIR` to write the pages of all commands into")
+	cmd.Flags().StringVarP(&output, "output", "o", "", "write the man pages of all commands to `DIR`")
 	return cmd
 }
 

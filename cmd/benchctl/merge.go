@@ -20,11 +20,12 @@ func (a *app) mergeCommand() *cobra.Command {
 	var dryRun, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "merge FILE...",
-		Short: "Bring in the runs of other archives",
-		Long: `Bring in the runs of other archives, with their samples, experiments, workloads
-and machines. No run comes twice, whatever number it has there, and nothing is
-changed there, whatever the schema. Runs get new numbers here. A merge that was
-interrupted is carried on by the same command.`,
+		Short: "Merge the runs of other archives into this one",
+		Long: `Copy the runs of other archives into this one, with their samples, experiments,
+workloads and machines. Copied runs get new numbers. A run that is already here is
+skipped, whatever its number in the source. The source archives are never
+modified, even if their schema is older. To resume an interrupted merge, run the
+same command again.`,
 		Example: `  benchctl archive merge release.db new.db --archive all.db --dry-run
   benchctl archive merge release.db new.db --archive all.db`,
 		Args: cobra.MinimumNArgs(1),
@@ -61,7 +62,7 @@ interrupted is carried on by the same command.`,
 			return err
 		},
 	}
-	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "say what would come, and change nothing")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report what would be merged, and change nothing")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

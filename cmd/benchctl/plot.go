@@ -27,17 +27,18 @@ func (a *app) plotCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "plot KIND|all [SELECT] -o FILE|DIR",
 		Short: "Draw a chart: " + strings.Join(kinds.Names(), ", "),
-		Long: `Draw a chart of runs as SVG, PNG or PDF, as FILE ends. KIND is one of
+		Long: `Draw a chart of runs as SVG, PNG or PDF, depending on the extension of FILE.
+KIND is one of:
 
 ` + kindsHelp() + `
-SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used.
+SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
 
-With all in the place of KIND, every chart that the runs can have is drawn into the
-folder DIR, and what is said of the others why there is none.
+` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
+explains why it skipped the others.
 
-Every chart says in its file what it was drawn from. With --from CHART in the
-place of KIND and SELECT it is drawn again from the same runs of the archive, with
-what other flags change, into FILE or in its own place.`,
+Every chart file records the runs that it was drawn from. --from CHART replaces
+KIND and SELECT: it redraws that chart from the same runs in the archive, with any
+changes that other flags make. Without -o, it overwrites CHART.`,
 		Example: `  benchctl plot throughput workload:create-set-delete -o throughput.svg
   benchctl plot throughput workload:create-set-delete op:create,set -o writes.pdf
   benchctl plot sweep workload:read-write --over reads -o reads.svg
@@ -130,16 +131,16 @@ what other flags change, into FILE or in its own place.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVarP(&output, "output", "o", "", "the `FILE` to write: .svg, .png or .pdf; with all the folder")
-	cmd.Flags().StringVar(&format, "format", "", "the `FORMAT` of all charts: svg, png or pdf (default svg)")
-	cmd.Flags().StringVar(&from, "from", "", "draw a `CHART` again, from the runs that it says it was drawn from")
-	cmd.Flags().StringVar(&options.Over, "over", "", "the parameter `NAME`, threads or nodes that a sweep or a tradeoff is drawn over, where several vary; the label or key that a history is drawn over, in the place of time")
-	cmd.Flags().StringVar(&options.By, "by", "", "the `KEY` that a verdict compares by, or several with commas between (default: what varies first)")
-	cmd.Flags().StringVar(&options.Versus, "vs", "", "the `VALUE` of --by that a verdict compares the others with")
+	cmd.Flags().StringVarP(&output, "output", "o", "", "write to `FILE` (.svg, .png or .pdf), or for plot all to a directory")
+	cmd.Flags().StringVar(&format, "format", "", "file `FORMAT` for plot all: svg, png or pdf (default svg)")
+	cmd.Flags().StringVar(&from, "from", "", "redraw `CHART` from the runs recorded in it")
+	cmd.Flags().StringVar(&options.Over, "over", "", "for sweep and tradeoff, the parameter `NAME`, threads or nodes to plot over if several vary; for history, a label or key to plot over instead of time")
+	cmd.Flags().StringVar(&options.By, "by", "", "for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key that varies)")
+	cmd.Flags().StringVar(&options.Versus, "vs", "", "for verdict, use the group with this `VALUE` of --by as the baseline")
 	marginFlag(cmd, &options.Margin)
 	metricFlag(cmd, &metrics, "draw")
-	cmd.Flags().BoolVar(&options.Published, "published", false, "with what others have published of the same load")
-	cmd.Flags().BoolVar(&options.Floor, "floor", false, "with the time that an fsync takes, and medians as multiples of it")
+	cmd.Flags().BoolVar(&options.Published, "published", false, "add published results for the same workload")
+	cmd.Flags().BoolVar(&options.Floor, "floor", false, "add the fsync time, and show medians as multiples of it")
 	look.flags(cmd.Flags())
 	return cmd
 }

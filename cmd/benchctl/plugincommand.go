@@ -16,13 +16,13 @@ import (
 )
 
 func (a *app) pluginCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "plugin", Short: "List, describe, check, lock and install plugins, and begin new ones"}
+	cmd := &cobra.Command{Use: "plugin", Short: "List, describe, check, lock, install and create plugins"}
 	cmd.AddCommand(a.pluginListCommand(), a.pluginLockCommand(), a.pluginInstallCommand())
 	var asJSON bool
 	var setup setupFlags
 	describe := &cobra.Command{
 		Use:   "describe NAME",
-		Short: "Say what a plugin can do, what a setup guarantees, and the options",
+		Short: "Show a plugin's capabilities and options, and the guarantees of a setup",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			path, err := launch.NewSearch(a.getenv).Find(args[0])
@@ -43,7 +43,7 @@ func (a *app) pluginCommand() *cobra.Command {
 		},
 	}
 	setup.register(describe.Flags())
-	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (docs/format/protocol.md)")
+	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/format/protocol.md)")
 	cmd.AddCommand(describe, a.checkCommand(), a.pluginNewCommand())
 	return cmd
 }

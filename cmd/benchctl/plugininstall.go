@@ -22,10 +22,11 @@ func (a *app) pluginInstallCommand() *cobra.Command {
 	sum := ""
 	cmd := &cobra.Command{
 		Use:   "install FILE | PACKAGE@VERSION",
-		Short: "Install a plugin from a file, or from a Go package by your own go",
-		Long: `Install a plugin from a file, or from a Go package by your own go, into the folder
-benchctl/plugins below $XDG_DATA_HOME (else ~/.local/share), where benchctl looks for
-plugins. It is started once first, and installed if it serves as a plugin.`,
+		Short: "Install a plugin from a file or a Go package",
+		Long: `Install a plugin from a file, or build it from a Go package with your Go toolchain.
+benchctl starts the binary once and installs it only if it works as a plugin. It
+goes into benchctl/plugins under $XDG_DATA_HOME (default ~/.local/share), where
+benchctl looks for plugins.`,
 		Example: `  benchctl plugin install ./benchctl-plugin-mystore --sha256 9f86d081884c7d65…
   benchctl plugin install example.com/mystore/cmd/benchctl-plugin-mystore@v1.2.0`,
 		Args: cobra.ExactArgs(1),
@@ -44,7 +45,7 @@ plugins. It is started once first, and installed if it serves as a plugin.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&sum, "sha256", "", "refuse a binary with another `SUM`")
+	cmd.Flags().StringVar(&sum, "sha256", "", "reject the binary unless its SHA-256 checksum is `SUM`")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

@@ -33,7 +33,7 @@ func (a *app) pluginListCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "list",
-		Short: "List the plugins, where they were found, and whether they are locked",
+		Short: "List the plugins, their locations and whether they are locked",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			lock, err := launch.ReadLock(launch.LockFile)
 			if err != nil && !errors.Is(err, launch.ErrNoLock) {

@@ -22,10 +22,10 @@ func (a *app) pluginLockCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "lock [NAME…]",
-		Short: "Write the SHA-256 of plugins into " + launch.LockFile + ", for run --locked",
-		Long: `Write the SHA-256 of the plugins that are found, or of those named, into
-` + launch.LockFile + ` in the current folder. benchctl run --locked lets no others run.
-What the file has of plugins that are not found, or not named, stays.`,
+		Short: "Record plugin checksums in " + launch.LockFile + ", for run --locked",
+		Long: `Record the SHA-256 checksums of the named plugins, or of all plugins found, in
+` + launch.LockFile + ` in the current directory. ` + "`benchctl run --locked`" + ` then
+rejects any other binary. The file's entries for other plugins are kept.`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(_ *cobra.Command, names []string) error {
 			lock, err := launch.ReadLock(launch.LockFile)

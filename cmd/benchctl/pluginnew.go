@@ -19,11 +19,11 @@ func (a *app) pluginNewCommand() *cobra.Command {
 	var output string
 	cmd := &cobra.Command{
 		Use:   "new NAME --module PATH",
-		Short: "Begin a plugin: a module that builds, passes its tests and can be measured",
-		Long: `Begin a plugin for the store NAME: a Go module of its own, with a driver on a stand-in
-for the store, its tests, a workload, a Makefile, a README and a file for CI. It builds,
-passes the conformance suite and can be measured as it is; then put your store in the
-place of the stand-in.`,
+		Short: "Create a working plugin module to start from",
+		Long: `Create a plugin for the store NAME as a separate Go module. It contains a driver
+for a placeholder store, tests, a workload, a Makefile, a README and a CI
+configuration. The module builds, passes the conformance suite and can be
+benchmarked as it is. Then replace the placeholder with your store.`,
 		Example: `  benchctl plugin new kv --module example.com/kv`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -60,9 +60,9 @@ place of the stand-in.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&p.Module, "module", "", "the module's `PATH`, such as example.com/kv")
-	cmd.Flags().StringVar(&p.Source, "source", "", "the `FOLDER` of benchctl's source, to require it from there (default: where this benchctl was built, unless it is a published version)")
-	cmd.Flags().StringVarP(&output, "output", "o", "", "the `FOLDER` to write to, new or empty (default: NAME)")
+	cmd.Flags().StringVar(&p.Module, "module", "", "the Go module `PATH`, such as example.com/kv")
+	cmd.Flags().StringVar(&p.Source, "source", "", "depend on benchctl's source in `DIR` (default: the directory in which this benchctl was built, unless it is a published version)")
+	cmd.Flags().StringVarP(&output, "output", "o", "", "write the module to `DIR`, which must be new or empty (default: NAME)")
 	return cmd
 }
 

@@ -15,11 +15,11 @@ import (
 
 // registerKube adds the flags that say what hosts such as kube:3 are.
 func (a *app) registerKube(flags *pflag.FlagSet) {
-	flags.StringVar(&a.kube.Context, "kube-context", "", "the `CONTEXT` of your kubeconfig for hosts such as kube:3 (default: the current one)")
-	flags.StringVar(&a.kube.Namespace, "kube-namespace", "", "the `NAMESPACE` for their pods (default: that of the context)")
-	flags.StringVar(&a.kube.Image, "kube-image", "", "the `IMAGE` of their pods, with benchctl-agent on its PATH")
-	flags.StringVar(&a.kube.Patch, "kube-patch", "", "a `FILE` with what is to be different in their Job: limits, tolerations, volumes (docs/hosts.md)")
-	flags.DurationVar(&a.kube.Patience, "kube-patience", kube.Patience, "`D` that pods may wait for a node and their image")
+	flags.StringVar(&a.kube.Context, "kube-context", "", "the kubeconfig `CONTEXT` for hosts such as kube:3 (default: the current context)")
+	flags.StringVar(&a.kube.Namespace, "kube-namespace", "", "the `NAMESPACE` of the pods (default: the context's namespace)")
+	flags.StringVar(&a.kube.Image, "kube-image", "", "the container `IMAGE` of the pods, which must have benchctl-agent on its PATH")
+	flags.StringVar(&a.kube.Patch, "kube-patch", "", "patch the pods' Job with `FILE`, to set limits, tolerations or volumes (see docs/hosts.md)")
+	flags.DurationVar(&a.kube.Patience, "kube-patience", kube.Patience, "wait up to `DURATION` for pods to be scheduled and to pull their image")
 }
 
 // makePods makes the pods that a name such as kube:3 stands for.

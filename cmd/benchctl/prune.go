@@ -21,12 +21,13 @@ func (a *app) pruneCommand() *cobra.Command {
 	var dryRun, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "prune [SELECT]",
-		Short: "Drop the samples of runs, and keep all else",
-		Long: `Drop the samples of the selected runs that have ended, and give their room back to
-the file system. Summaries, histograms and what each thread did in each second
-stay. What needs samples says from then on that they were dropped.
+		Short: "Delete the samples of runs and keep everything else",
+		Long: `Delete the samples of the selected finished runs and return the disk space to the
+filesystem. Summaries, histograms and per-second results of each thread are kept.
+Commands that need the samples then report that they were dropped.
 
-SELECT is as in ` + "`benchctl runs`" + `; without it --older-than selects.`,
+SELECT is a selection, as in ` + "`benchctl runs`" + `. Without it, --older-than alone
+selects the runs.`,
 		Example: `  benchctl archive prune --older-than 90d --dry-run
   benchctl archive prune workload:create-set-delete --older-than 90d`,
 		Args:        cobra.ArbitraryArgs,
@@ -63,8 +64,8 @@ SELECT is as in ` + "`benchctl runs`" + `; without it --older-than selects.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&olderThan, "older-than", "", "only of runs that began longer ago than this `AGE`, in hours, days or weeks, such as 36h, 90d or 26w (six months)")
-	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "say how much it is, and change nothing")
+	cmd.Flags().StringVar(&olderThan, "older-than", "", "prune only runs that started more than `AGE` ago, in hours, days or weeks, such as 36h, 90d or 26w (six months)")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report how much would be deleted, and change nothing")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

@@ -22,13 +22,12 @@ func (a *app) reportCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
-		Short: "Print the comparison of runs, or write a page for a design review",
-		Long: `Print the comparison of runs: the throughput of one thread by store and setup,
-with its interval, and all that weakens it, in a table for each workload. With
--o a folder is made with the same as a page, as one HTML file and as Markdown,
-and its charts.
+		Short: "Print a comparison of runs, or write a report for a design review",
+		Long: `Print one table per workload that compares throughput per thread by store and
+setup, with confidence intervals and measurement warnings. With -o, write the
+comparison to a directory as a single HTML file and as Markdown, with its charts.
 
-SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used.`,
+SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
 		Example: `  benchctl report
   benchctl report store:etcd,zookeeper threads:10 -o review
   benchctl report workload:create-set-delete --vs etcd -o review`,
@@ -87,9 +86,9 @@ SELECT is as in ` + "`benchctl runs`" + `; without it all complete runs are used
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
 	}
-	cmd.Flags().StringVarP(&output, "output", "o", "", "the `DIR` to write the page and its charts into")
-	cmd.Flags().StringVar(&title, "title", "", "a `TITLE` of your own")
-	cmd.Flags().StringVar(&versus, "vs", "", "the `VALUE`, such as a store, that the page compares the others with (default: the first in order)")
+	cmd.Flags().StringVarP(&output, "output", "o", "", "write the report and its charts to `DIR`")
+	cmd.Flags().StringVar(&title, "title", "", "replace the report's `TITLE`")
+	cmd.Flags().StringVar(&versus, "vs", "", "use `VALUE`, such as a store, as the baseline of the report (default: the first in order)")
 	marginFlag(cmd, &margin)
 	metricFlag(cmd, &metrics, "also compare")
 	jsonFlag(cmd, &asJSON)

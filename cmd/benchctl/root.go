@@ -52,24 +52,33 @@ func newRoot(env environment) (*cobra.Command, *app) {
 	}
 	root := &cobra.Command{
 		Use:   "benchctl",
-		Short: "Benchmark coordination stores, and keep every operation",
+		Short: "Benchmark coordination stores and archive every operation",
 		Long: `benchctl runs versioned workloads against real clusters of coordination stores,
-keeps every operation of every run in one SQLite archive, and draws the charts.
+records every operation of every run in one SQLite archive, and draws charts.
 
-Exit codes: 0 done, 1 failed, 2 usage, 3 plugin failed, 4 workload invalid,
-5 archive damaged or too new, 6 a threshold of compare is exceeded,
-130 interrupted (what was measured is kept).`,
+Exit codes:
+
+  0    success
+  1    failure
+  2    usage error
+  3    a plugin failed
+  4    a workload or experiment file is invalid
+  5    the archive is corrupt, too new or unusable
+  6    a threshold of compare --fail-on was exceeded
+  7    verification failed: a store violated a guarantee
+  130  interrupted (measurements so far are kept)`,
 		SilenceErrors: true,
 		SilenceUsage:  true,
 		RunE:          func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	root.PersistentFlags().StringVar(&a.archivePath, "archive", a.unnamedArchive(), "the archive `FILE` (default $BENCHCTL_ARCHIVE, else benchctl.db)")
 	root.PersistentFlags().Lookup("archive").DefValue = ""
-	root.PersistentFlags().BoolVarP(&a.verbose, "verbose", "v", false, "show the plugins' debug logs too")
+	root.PersistentFlags().BoolVarP(&a.verbose, "verbose", "v", false, "also print the plugins' debug logs")
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return usagef("%v%s: see `%s --help`", err, flagMeant(cmd, err), cmd.CommandPath())
 	})
 	root.CompletionOptions.HiddenDefaultCmd = false
+	root.SetUsageFunc(printUsage)
 	root.SetHelpCommand(helpCommand())
 	root.AddCommand(
 		a.runCommand(), a.runsCommand(), a.showCommand(), a.compareCommand(), a.plotCommand(), a.reportCommand(), a.serveCommand(), a.sqlCommand(),
@@ -91,11 +100,11 @@ Exit codes: 0 done, 1 failed, 2 usage, 3 plugin failed, 4 workload invalid,
 	return root, a
 }
 
-// helpCommand is cobra's, which takes a mistake for a question.
+// helpCommand replaces cobra's help command, which exits with 0 for an unknown topic.
 func helpCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [COMMAND]",
-		Short: "Help about any command",
+		Short: "Show help for a command",
 		Args:  cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			of, left, err := cmd.Root().Find(args)
@@ -127,7 +136,7 @@ func flagMeant(cmd *cobra.Command, err error) string {
 
 // jsonFlag adds the one way to ask for JSON.
 func jsonFlag(cmd *cobra.Command, asJSON *bool) {
-	cmd.Flags().BoolVar(asJSON, "json", false, "print JSON (docs/format/json.md)")
+	cmd.Flags().BoolVar(asJSON, "json", false, "print JSON (see docs/format/json.md)")
 }
 
 // usageArgs turns a command's complaints about its arguments into usage errors.

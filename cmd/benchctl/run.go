@@ -60,18 +60,19 @@ func (a *app) runCommand() *cobra.Command {
 	f := &runFlags{}
 	cmd := &cobra.Command{
 		Use:   "run [WORKLOAD[@VERSION] | FILE]",
-		Short: "Run a workload or an experiment against stores, and archive every operation",
-		Long: `Run a workload against stores, and archive every operation.
+		Short: "Run a workload or an experiment and archive every operation",
+		Long: `Run a workload against one or more stores and archive every operation.
 
-Without arguments: create-set-delete on raftembed, with one node and with three.
-Every list multiplies: the runs are all combinations of stores, nodes, threads
-and parameters, each as often as --repeat says, in a shuffled order.
+Without arguments, this runs create-set-delete on raftembed with one node and with
+three. Flags that take comma-separated lists multiply: benchctl runs every
+combination of stores, nodes, threads and parameters --repeat times, in shuffled
+order.
 
-FILE is a workload, or an experiment with setups, workloads and exclusions of
-its own (docs/experiments.md); flags beside it replace its lists.
+FILE is a workload file, or an experiment file with its own setups, workloads and
+exclusions (see docs/experiments.md). Flags override the file's lists.
 
-An experiment that was interrupted, or of which runs have failed, is carried on
-with --resume and its number: only what is missing is run.`,
+To continue an experiment that was interrupted or has failed runs, pass its number
+to --resume. Only the missing runs are executed.`,
 		Example: `  benchctl run
   benchctl run --nodes 1,3,5 --threads 1,10,50 --repeat 6
   benchctl run read-write --param reads=0,50,100 --duration 10s
@@ -149,41 +150,43 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	defaults := experiment.Defaults()
 	setup := defaults.Setups[0]
 	flags := cmd.Flags()
-	flags.StringSliceVar(&f.stores, "store", []string{"raftembed"}, "`NAME`s of the stores to run against")
-	flags.IntSliceVar(&f.nodes, "nodes", setup.Nodes, "`NUMBER`s of nodes to deploy each store with")
-	flags.IntSliceVar(&f.threads, "threads", defaults.Threads, "`NUMBER`s of threads")
-	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local}, "`HOST`s that the load comes from, a load generator on each that runs some of the threads; local is this machine")
-	flags.StringArrayVar(&f.params, "param", nil, "a parameter of the workload, `k=v1,v2,…` to sweep it; may be repeated")
-	flags.StringArrayVar(&f.faults, "fault", nil, "what nodes are to suffer in each measured phase, `ACTION:WHOM@MOMENT`, such as kill:leader@5s, pause:any@5s+2s for one that lasts, or delay=50ms:any@5s+2s for one with an amount; may be repeated")
-	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "how often each combination is run, `N`; an interval needs 6")
-	flags.StringVar(&f.untilDecided, "until-decided", "", "run repeats until each two stores or setups are shown to differ, or to be equal within `MARGIN`, such as 5%; --repeat is the most of them")
-	flags.BoolVar(&f.paired, "paired", false, "deploy the stores or setups of a comparison together and measure them in short alternating slices, which cancels most of a machine's noise (docs/paired.md)")
-	flags.Uint64Var(&f.seed, "seed", 0, "`N` for the order of runs and the operations (default: the workload's)")
-	flags.StringArrayVar(&f.options, "option", nil, "an option of a store's driver, `store.key=value,…`; several values are swept; may be repeated")
-	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "`URL`s of a store that runs already, one for each node; none is deployed then")
+	flags.StringSliceVar(&f.stores, "store", []string{"raftembed"}, "`NAMES` of the stores to benchmark")
+	flags.IntSliceVar(&f.nodes, "nodes", setup.Nodes, "cluster `SIZES` to deploy for each store")
+	flags.IntSliceVar(&f.threads, "threads", defaults.Threads, "thread `COUNTS`")
+	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local}, "run a load generator on each of these `HOSTS` and divide the threads among them; local is this machine")
+	flags.StringArrayVar(&f.params, "param", nil, "set a workload parameter, as `KEY=VALUE,...`; several values are swept (repeatable)")
+	flags.StringArrayVar(&f.faults, "fault", nil, "inject a fault in each measured phase, as `ACTION:TARGET@TIME`, such as kill:leader@5s; add a duration as in pause:any@5s+2s, or an amount as in delay=50ms:any@5s+2s (repeatable)")
+	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "run each combination `N` times; a confidence interval needs at least 6")
+	flags.StringVar(&f.untilDecided, "until-decided", "", "repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
+	flags.BoolVar(&f.paired, "paired", false, "deploy the compared stores or setups together and measure them in short alternating slices, which cancels most of the machine's noise (see docs/paired.md)")
+	flags.Uint64Var(&f.seed, "seed", 0, "seed the order of runs and the operations with `N` (default: the workload's seed)")
+	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; several values are swept (repeatable)")
+	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS`, one per node, instead of deploying one")
 	registerKeyPrefix(flags, &f.keyPrefix)
-	flags.StringSliceVar(&f.nodeHosts, "node-hosts", nil, "`HOST`s that nodes live on, in turn, such as ssh:n1, or kube:3 for three pods, or network for one of this machine each (docs/hosts.md); none: this machine")
-	flags.DurationSliceVar(&f.distance, "distance", nil, "`D`s that it takes from node to node and back, such as 0s,2ms,10ms; nodes live on a network of this machine then")
+	flags.StringSliceVar(&f.nodeHosts, "node-hosts", nil, "place the nodes round-robin on these `HOSTS`, such as ssh:n1, kube:3 for three pods, or network for one local network namespace per node (default: this machine; see docs/hosts.md)")
+	flags.DurationSliceVar(&f.distance, "distance", nil, "emulate these round-trip times (`RTTS`) between nodes, such as 0s,2ms,10ms; runs the nodes in local network namespaces")
+	flags.Lookup("distance").DefValue = "" // pflag would print []
 	registerEnv(flags, &f.env)
-	flags.StringVar(&f.reads, "reads", string(setup.Reads[0]), "`CONSISTENCY` of reads: linearizable, sequential or stale")
-	flags.StringArrayVar(&f.labels, "label", nil, "a label of the runs, `key=value`; may be repeated")
-	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`D`")
-	flags.StringVar(&f.warmup, "warmup", "", "short for --param warmup=`D`; auto or auto:MIN-MAX warms up until performance is steady")
-	flags.DurationVar(&f.timeout, "timeout", defaults.Timeout, "`D` after which an operation counts as failed")
-	flags.DurationVar(&f.ready, "ready-timeout", defaults.ReadyTimeout, "`D` after which a node that does not serve fails the run")
-	flags.StringVar(&f.verify, "verify", string(defaults.Verify), "`HOW` much of what stores acknowledge is checked: none, read-back or linearizable")
-	flags.StringVar(&f.dataDir, "data-dir", os.TempDir(), "the `FOLDER` in which nodes keep their data while a run lasts")
-	flags.BoolVar(&f.keepData, "keep-data", false, "leave the nodes' data and logs in that folder")
-	flags.BoolVar(&f.reuse, "reuse-clusters", false, "deploy each store once for all runs with the same setup, not afresh for each; those that wait use some of the machine")
-	flags.Var((*experimentNumber)(&f.resume), "resume", "run what is missing of `EXPERIMENT`, by its number, or of the last")
-	flags.BoolVar(&f.trustPlan, "trust-plan", false, "resume a plan that was not begun on this machine since it was started, though it names files, programs or endpoints")
-	flags.BoolVar(&f.allowChanged, "allow-changed-plugin", false, "resume with another binary of a plugin than before; the runs are marked by a warning")
-	flags.BoolVar(&f.locked, "locked", false, "let only plugins run that "+launch.LockFile+" has in this folder (see plugin lock)")
-	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and how long it will take, run nothing")
-	flags.StringVar(&f.plot, "plot", "", "the `FILE` to draw the result into, .svg, .png or .pdf: over what was swept, or as bars")
-	flags.StringVar(&f.serve, "serve", "", "show the runs in a browser while they happen, as benchctl serve does, at `ADDRESS`; --serve alone: "+nearby)
+	flags.StringVar(&f.reads, "reads", string(setup.Reads[0]), "read `CONSISTENCY`: linearizable, sequential or stale")
+	flags.StringArrayVar(&f.labels, "label", nil, "label the runs with `KEY=VALUE` (repeatable)")
+	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")
+	flags.StringVar(&f.warmup, "warmup", "", "short for --param warmup=`DURATION`; auto or auto:MIN-MAX warms up until steady state")
+	flags.DurationVar(&f.timeout, "timeout", defaults.Timeout, "count an operation as failed after `DURATION`")
+	flags.DurationVar(&f.ready, "ready-timeout", defaults.ReadyTimeout, "fail the run if a node is not ready after `DURATION`")
+	flags.StringVar(&f.verify, "verify", string(defaults.Verify), "verify acknowledged operations at this `LEVEL`: none, read-back or linearizable")
+	flags.StringVar(&f.dataDir, "data-dir", os.TempDir(), "keep the nodes' data in `DIR` during a run (default $TMPDIR, else /tmp)")
+	flags.Lookup("data-dir").DefValue = ""
+	flags.BoolVar(&f.keepData, "keep-data", false, "do not delete the nodes' data and logs after a run")
+	flags.BoolVar(&f.reuse, "reuse-clusters", false, "deploy each store once for all runs with the same setup instead of once per run; idle clusters still use some resources")
+	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT`, given its number or \"last\"")
+	flags.BoolVar(&f.trustPlan, "trust-plan", false, "resume a plan that names files, programs or endpoints even though it was started on another machine or before the last reboot")
+	flags.BoolVar(&f.allowChanged, "allow-changed-plugin", false, "resume even though a plugin's binary has changed; the new runs get a warning")
+	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
+	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing")
+	flags.StringVar(&f.plot, "plot", "", "draw the result to `FILE` (.svg, .png or .pdf), over the swept value or as bars")
+	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby
-	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (docs/format/json.md)")
+	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")
 }
 
 // run plans, checks that every plugin can execute the plan, and executes it.

@@ -46,22 +46,19 @@ func (a *app) quietly(ctx context.Context) (*archive.Archive, error) {
 	return archive.OpenReadOnly(ctx, a.archivePath)
 }
 
-// selectHelp explains SELECT.
-const selectHelp = `Commas separate alternatives, FROM..TO is a range with both ends in it, either of
-which may be left out, NOT before a word leaves out what it selects. since:DATE
-and until:DATE choose by when a run began, last:N takes the newest of those that
-are left. docs/command.md lists the keys.`
-
 func (a *app) runsCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "runs [SELECT]",
 		Short: "List runs",
-		Long: `List runs. SELECT chooses among them by key:value, such as
+		Long: `List runs. SELECT filters them with key:value terms, such as
 
   store:etcd,raftembed nodes:3 threads:10..50 NOT state:failed
 
-` + selectHelp,
+Commas separate alternatives. FROM..TO is an inclusive range, and either end may
+be omitted. NOT before a term excludes the runs that match it. since:DATE and
+until:DATE filter by start time, and last:N keeps the N newest matches.
+docs/command.md lists the keys.`,
 		Example: `  benchctl runs store:raftembed state:complete
   benchctl runs since:2026-01-01 last:5`,
 		Args:        cobra.ArbitraryArgs,
@@ -144,7 +141,7 @@ func (a *app) showCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:     "show RUN",
-		Short:   "Show everything about one run, by its number, or about the last",
+		Short:   "Show the details of a run, given its number or \"last\"",
 		Example: "  benchctl show last",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -29,12 +29,12 @@ func (a *app) serveCommand() *cobra.Command {
 	listen := nearby
 	cmd := &cobra.Command{
 		Use:   "serve",
-		Short: "Show the archive in a browser, and runs while they happen",
-		Long: `Show the archive in a browser: runs, comparisons, charts, SQL, and a run while it
-happens, whoever executes it. Nothing can be changed there.
+		Short: "Serve a web UI for the archive and for runs in progress",
+		Long: `Serve a read-only web UI with the archive's runs, comparisons, charts and SQL
+queries, and a live view of runs in progress, whichever process executes them.
 
-Only this machine can look, unless --listen names an address that others reach.
-They need the token then, which stands in the address that is printed.`,
+By default only this machine can connect. If --listen names an address that other
+machines can reach, they need the access token in the printed URL.`,
 		Example: `  benchctl serve
   benchctl serve --listen 0.0.0.0:7070`,
 		Args: cobra.NoArgs,
@@ -52,7 +52,7 @@ They need the token then, which stands in the address that is printed.`,
 			return shown.wait()
 		},
 	}
-	cmd.Flags().StringVar(&listen, "listen", listen, "the `ADDRESS` to answer at, HOST:PORT; port 0 is any that is free")
+	cmd.Flags().StringVar(&listen, "listen", listen, "listen on `ADDRESS`, as HOST:PORT; port 0 picks a free port")
 	return cmd
 }
 

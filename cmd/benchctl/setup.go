@@ -31,15 +31,15 @@ type setupFlags struct {
 }
 
 func (f *setupFlags) register(flags *pflag.FlagSet) {
-	flags.IntVar(&f.nodes, "nodes", 1, "`NUMBER` of nodes to deploy the store with")
-	flags.StringVar(&f.reads, "reads", string(driver.Linearizable), "`CONSISTENCY` of reads: linearizable, sequential or stale")
-	flags.StringArrayVar(&f.options, "option", nil, "an option of a store's driver, `store.key=value`; may be repeated")
+	flags.IntVar(&f.nodes, "nodes", 1, "deploy the store with `N` nodes")
+	flags.StringVar(&f.reads, "reads", string(driver.Linearizable), "read `CONSISTENCY`: linearizable, sequential or stale")
+	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE` (repeatable)")
 	registerEnv(flags, &f.env)
-	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "`URL`s of a store that runs already; none is deployed then")
+	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS` instead of deploying one")
 }
 
 func registerKeyPrefix(flags *pflag.FlagSet, prefix *string) {
-	flags.StringVar(prefix, "key-prefix", driver.DefaultKeyPrefix, "read and write only keys below `PREFIX`, such as /team/bench")
+	flags.StringVar(prefix, "key-prefix", driver.DefaultKeyPrefix, "read and write only keys under `PREFIX`, such as /team/bench")
 }
 
 func parseKeyPrefix(text string) (string, error) {

@@ -34,11 +34,11 @@ func (a *app) sqlCommand() *cobra.Command {
 	var memory int64 // MiB
 	cmd := &cobra.Command{
 		Use:   "sql QUERY",
-		Short: "Ask the archive in SQL",
-		Long: `Ask the archive in SQL; nothing can be changed. docs/format/archive.md lists the
-tables. The table samples holds every single operation, decoded as it is read.
-Beside SQLite's functions there are median(x), percentile(x, p), stddev(x), and
-those of numbers such as sqrt, pow, exp, ln and log.`,
+		Short: "Query the archive with SQL",
+		Long: `Run a read-only SQL query on the archive. docs/format/archive.md lists the tables.
+The samples table has a row for every operation, decoded on demand. In addition to
+SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
+functions such as sqrt, pow, exp, ln and log.`,
 		Example: `  benchctl sql "select store, nodes, threads, op, throughput_per_thread, p99_ns
                 from runs join summaries on run_id = runs.id order by 1, 2, 3, 4"`,
 		Args: cobra.ExactArgs(1),
@@ -78,9 +78,9 @@ those of numbers such as sqrt, pow, exp, ln and log.`,
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&format, "format", format, "`FORMAT`: "+strings.Join(report.Formats, ", "))
-	cmd.Flags().DurationVar(&timeout, "timeout", 0, "end a query that takes longer than this `DURATION` (default: never)")
-	cmd.Flags().Int64Var(&memory, "memory", 0, "end a query when benchctl has more than so many `MIB` of memory (default: half of what it may have)")
+	cmd.Flags().StringVar(&format, "format", format, "output `FORMAT`: "+strings.Join(report.Formats, ", "))
+	cmd.Flags().DurationVar(&timeout, "timeout", 0, "abort the query after `DURATION` (default: no limit)")
+	cmd.Flags().Int64Var(&memory, "memory", 0, "abort the query if benchctl uses more than `MIB` mebibytes of memory (default: half of the memory available to it)")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "short for --format json")
 	return cmd
 }

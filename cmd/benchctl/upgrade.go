@@ -54,11 +54,13 @@ func (a *app) upgradeCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "upgrade",
-		Short: "Bring the archive up to date, as the next run does",
-		Long: `Bring the schema of the archive up to date, and finish the runs whose benchctl
-was killed: they are interrupted, with the summaries of what was kept of them.
-Every command that writes does this on its way; those that read leave the file
-as it is. No older benchctl can open the archive afterwards.`,
+		Short: "Migrate the archive to the current schema",
+		Long: `Migrate the archive to the current schema, and finish runs whose benchctl process
+was killed: they are marked as interrupted and summarized from the saved samples.
+
+Every command that writes to the archive does this automatically. Commands that
+only read leave the file unchanged. Older versions of benchctl cannot open a
+migrated archive.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			from, err := a.readArchive(cmd.Context()) // to write would make an archive where there is none
 			if err != nil {

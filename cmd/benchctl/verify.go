@@ -18,14 +18,14 @@ func (a *app) verifyCommand() *cobra.Command {
 	var asJSON, repair bool
 	cmd := &cobra.Command{
 		Use:   "verify",
-		Short: "Check that the archive is whole, and that nothing was changed in it",
-		Long: `Check the archive: its pages and references, every chunk of samples, that all
-figures follow from the samples, that nothing of a run was changed since it
-ended, and that nothing is lost of what was committed last. What is damaged is
-named; all else is sound.
+		Short: "Check the archive for corruption and modifications",
+		Long: `Check the archive's database pages, its references and every chunk of samples.
+Also check that all results follow from the samples, that no run was modified
+after it ended, and that the last commits were not lost. Everything corrupt is
+listed; the rest is intact.
 
-With --repair the runs that are damaged are set aside: the archive is kept as it
-was beside itself, as FILE.damaged, and has only the others afterwards.`,
+--repair removes the corrupt runs from the archive. It keeps the original in the
+same directory as FILE.damaged.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			line := newConsole(a.stderr)
@@ -65,7 +65,7 @@ was beside itself, as FILE.damaged, and has only the others afterwards.`,
 			return damaged
 		},
 	}
-	cmd.Flags().BoolVar(&repair, "repair", false, "set damaged runs aside; the archive as it was is kept")
+	cmd.Flags().BoolVar(&repair, "repair", false, "remove corrupt runs, and keep the original archive as FILE.damaged")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

@@ -18,7 +18,7 @@ func (a *app) versionCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "Print benchctl's version and commit, and the versions of its formats",
+		Short: "Print benchctl's version, commit and format versions",
 		RunE: func(*cobra.Command, []string) error {
 			build := buildinfo.Read()
 			v := struct {

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // TestMain lets the test's own binary be a server, which listens at an address
@@ -206,6 +207,9 @@ func TestANodeThatDoesNotServe(t *testing.T) {
 			err := c.Start(ctx)
 			if err == nil || !strings.Contains(err.Error(), test.want) {
 				t.Errorf("error %v, want %s", err, test.want)
+			}
+			if hints := hint.Of(err); (name == "never serves") != (len(hints) == 1 && hints[0].Remedy == hint.LongerReadyTimeout) {
+				t.Errorf("hints %v: only a node that is not ready in time should suggest a longer timeout", hints)
 			}
 		})
 	}

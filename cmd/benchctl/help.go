@@ -1,0 +1,89 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// helpWidth is the column at which flag descriptions wrap.
+const helpWidth = 100
+
+// flagHeadings groups the flags of commands that have too many for one list, by command path.
+var flagHeadings = map[string][]struct{ title, flags string }{
+	"benchctl run": {
+		{"Stores and clusters", "store nodes reads option env endpoints key-prefix"},
+		{"Workload", "threads param duration warmup timeout verify seed"},
+		{"Repeats and statistics", "repeat until-decided paired"},
+		{"Fault injection and network emulation", "fault distance"},
+		{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked"},
+		{"Remote hosts and Kubernetes", "hosts node-hosts kube-context kube-namespace kube-image kube-patch kube-patience"},
+		{"Resuming", "resume trust-plan allow-changed-plugin"},
+		{"Output", "dry-run label plot serve json"},
+	},
+}
+
+// A flagGroup is a heading with the flags listed under it.
+type flagGroup struct {
+	title string
+	flags *pflag.FlagSet
+}
+
+// flagGroups returns a command's own flags by heading. Flags without a heading come last.
+func flagGroups(cmd *cobra.Command) []flagGroup {
+	local := cmd.LocalFlags()
+	var groups []flagGroup
+	var grouped []string
+	for _, heading := range flagHeadings[cmd.CommandPath()] {
+		group := flagGroup{heading.title, &pflag.FlagSet{}} // unsorted, so the heading's order holds
+		for name := range strings.FieldsSeq(heading.flags) {
+			group.flags.AddFlag(local.Lookup(name))
+			grouped = append(grouped, name)
+		}
+		groups = append(groups, group)
+	}
+	rest := flagGroup{"Flags", &pflag.FlagSet{}}
+	if len(groups) > 0 {
+		rest.title = "Other flags"
+	}
+	local.VisitAll(func(flag *pflag.Flag) {
+		if !slices.Contains(grouped, flag.Name) {
+			rest.flags.AddFlag(flag)
+		}
+	})
+	return append(groups, rest)
+}
+
+// printUsage is like cobra's usage function, but groups flags and wraps their descriptions.
+func printUsage(cmd *cobra.Command) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, "Usage:\n  %s\n", cmd.UseLine())
+	if cmd.HasAvailableSubCommands() {
+		fmt.Fprintf(&b, "  %s [command]\n", cmd.CommandPath())
+	}
+	if cmd.HasExample() {
+		fmt.Fprintf(&b, "\nExamples:\n%s\n", cmd.Example)
+	}
+	if cmd.HasAvailableSubCommands() {
+		b.WriteString("\nCommands:\n")
+		for _, sub := range cmd.Commands() {
+			if !sub.Hidden {
+				fmt.Fprintf(&b, "  %-*s %s\n", sub.NamePadding(), sub.Name(), sub.Short)
+			}
+		}
+	}
+	for _, group := range append(flagGroups(cmd), flagGroup{"Global flags", cmd.InheritedFlags()}) {
+		if group.flags.HasAvailableFlags() {
+			fmt.Fprintf(&b, "\n%s:\n%s", group.title, group.flags.FlagUsagesWrapped(helpWidth))
+		}
+	}
+	if cmd.HasAvailableSubCommands() {
+		fmt.Fprintf(&b, "\nRun \"%s [command] --help\" for details of a command.\n", cmd.CommandPath())
+	}
+	_, err := io.WriteString(cmd.OutOrStderr(), b.String())
+	return err
+}

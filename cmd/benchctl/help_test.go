@@ -1,0 +1,169 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// referencePage is generated from the command tree by TestCommandReference.
+const (
+	referencePage   = "docs/reference/commands.md"
+	updateReference = "UPDATE=1 go test -run TestCommandReference ./cmd/benchctl"
+)
+
+func TestCommandReference(t *testing.T) {
+	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
+	want := commandReference(root)
+	if os.Getenv("UPDATE") != "" {
+		if err := os.WriteFile("../../"+referencePage, []byte(want), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	got, err := os.ReadFile("../../" + referencePage)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(string(got), want); diff != "" {
+		t.Errorf("%s is stale; regenerate it with\n  %s\n(-page +help):\n%s", referencePage, updateReference, diff)
+	}
+}
+
+func TestEveryRunFlagHasAHeading(t *testing.T) {
+	var out strings.Builder
+	if code := run(t.Context(), environment{args: []string{"run", "--help"}, stdout: &out, stderr: &out, getenv: os.Getenv}); code != exitDone {
+		t.Fatalf("exit code %d:\n%s", code, &out)
+	}
+	for _, want := range []string{`\nResuming:\n +--resume `, `\nOther flags:\n +-h, --help .*\n\nGlobal flags:\n`} {
+		if !regexp.MustCompile(want).MatchString(out.String()) {
+			t.Errorf("the help does not match %s; is a flag missing from flagHeadings?\n%s", want, &out)
+		}
+	}
+}
+
+func TestHelpAndDocsListEveryExitCode(t *testing.T) {
+	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
+	_, table, _ := strings.Cut(page(t, "command.md"), "## Exit codes")
+	for _, code := range []int{exitDone, exitFailed, exitUsage, exitPlugin, exitWorkload, exitArchive, exitThreshold, exitViolated, exitInterrupted} {
+		if !strings.Contains(root.Long, fmt.Sprintf("\n  %d ", code)) {
+			t.Errorf("benchctl --help does not list exit code %d", code)
+		}
+		if !strings.Contains(table, fmt.Sprintf("\n| %d |", code)) {
+			t.Errorf("command.md does not list exit code %d", code)
+		}
+	}
+}
+
+// commandReference renders the help of all commands as one Markdown page.
+func commandReference(root *cobra.Command) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# Command reference\n\n<!-- Generated from the help texts. Do not edit; run: %s -->\n\n", updateReference)
+	writeDescription(&b, root.Long)
+	b.WriteString("Every command accepts `--help` and these global flags:\n\n")
+	writeFlags(&b, root.PersistentFlags())
+	commands := referenceCommands(root)
+	var links []string
+	for _, cmd := range commands {
+		links = append(links, fmt.Sprintf("[%s](#%s)", referenceTitle(cmd), strings.ReplaceAll(referenceTitle(cmd), " ", "-")))
+	}
+	fmt.Fprintf(&b, "Commands:\n%s.\n\n", strings.Join(links, ",\n"))
+	for _, cmd := range commands {
+		writeCommand(&b, cmd)
+	}
+	return strings.TrimSuffix(b.String(), "\n")
+}
+
+// referenceCommands returns the commands that get a section. A command that only groups others
+// gets none, except cobra's completion command, whose subcommands differ only in the shell.
+func referenceCommands(parent *cobra.Command) []*cobra.Command {
+	var commands []*cobra.Command
+	for _, cmd := range parent.Commands() {
+		switch {
+		case !cmd.IsAvailableCommand():
+		case cmd.HasSubCommands() && cmd.Name() != "completion":
+			commands = append(commands, referenceCommands(cmd)...)
+		default:
+			commands = append(commands, cmd)
+		}
+	}
+	return commands
+}
+
+func referenceTitle(cmd *cobra.Command) string {
+	return strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ")
+}
+
+func writeCommand(b *strings.Builder, cmd *cobra.Command) {
+	parent := cmd.Parent().CommandPath()
+	synopsis := parent + " " + strings.ReplaceAll(cmd.Use, " | "+cmd.Name()+" ", "\n"+cmd.CommandPath()+" ")
+	description := cmd.Long
+	if cmd.HasSubCommands() {
+		synopsis += " " + strings.Join(subcommands(cmd), "|")
+		description = ""
+	}
+	if description == "" {
+		description = cmd.Short + "."
+	}
+	fmt.Fprintf(b, "## %s\n\n```\n%s\n```\n\n", referenceTitle(cmd), synopsis)
+	writeDescription(b, description)
+	groups := flagGroups(cmd)
+	for _, group := range groups {
+		if !group.flags.HasAvailableFlags() {
+			continue
+		}
+		if len(groups) > 1 {
+			fmt.Fprintf(b, "### %s\n\n", group.title)
+		}
+		writeFlags(b, group.flags)
+	}
+	if cmd.HasExample() {
+		fmt.Fprintf(b, "Examples:\n\n```\n%s\n```\n\n", unindent(cmd.Example))
+	}
+}
+
+// writeDescription writes a help text, with its indented paragraphs as code blocks.
+func writeDescription(b *strings.Builder, text string) {
+	for paragraph := range strings.SplitSeq(text, "\n\n") {
+		if strings.HasPrefix(paragraph, "  ") {
+			fmt.Fprintf(b, "```\n%s\n```\n\n", unindent(paragraph))
+		} else {
+			fmt.Fprintf(b, "%s\n\n", paragraph)
+		}
+	}
+}
+
+func unindent(text string) string {
+	return strings.ReplaceAll(strings.TrimPrefix(text, "  "), "\n  ", "\n")
+}
+
+func writeFlags(b *strings.Builder, flags *pflag.FlagSet) {
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if flag.Hidden {
+			return
+		}
+		value, usage := pflag.UnquoteUsage(flag)
+		name := "--" + flag.Name
+		if flag.Shorthand != "" {
+			name = "-" + flag.Shorthand + ", " + name
+		}
+		switch {
+		case value == "":
+		case flag.NoOptDefVal != "":
+			name += "[=" + value + "]"
+		default:
+			name += " " + value
+		}
+		if preset := strings.Trim(flag.DefValue, "[]"); !slices.Contains([]string{"", "0", "0s", "false"}, preset) {
+			usage += " (default " + preset + ")"
+		}
+		fmt.Fprintf(b, "- `%s`: %s\n", name, usage)
+	})
+	b.WriteString("\n")
+}
