@@ -24,8 +24,8 @@ func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, erro
 	engine, err := launch(ctx, p.name, open, p, options)
 	if err != nil {
 		p.Close() // first, so that all that it said has been read
-		if lines := p.stderr.String(); lines != "" {
-			err = client.Failf(err, "%v; its last lines:\n%s", err, lines)
+		if output := p.lastOutput(); output != "" {
+			err = client.Failf(err, "%v%s", err, output)
 		}
 		return nil, err
 	}

@@ -44,7 +44,7 @@ var crashTimeout = 5 * time.Second
 // Options is how a plugin is launched.
 type Options struct {
 	// Log takes what the plugin logs, each line at its level; one without a
-	// level is at debug, a panic at error. What is said of the launch itself
+	// level is at debug, as is a stack trace. What is said of the launch itself
 	// is at debug. Nil: nothing is logged.
 	Log hclog.Logger
 	// StartTimeout is how long the plugin may take to begin to speak; 0: 15 s.
@@ -67,6 +67,7 @@ type Plugin struct {
 	client  *plugin.Client
 	*client.Client
 	stderr  *tail
+	trace   trace
 	address string  // of its socket
 	frames  string  // where a plugin without an engine listens
 	driver  *Plugin // that plugin, of the engine beside it
@@ -120,7 +121,7 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 	allowed := &allowance{burst: logBurst, second: logSecond}
 	allowed.spent = func() { p.end(fmt.Sprintf("it floods its log, with more than %d MiB", allowed.burst>>20)) }
 	output := func() io.Writer {
-		r := &router{log: options.Log.Named(store), tail: p.stderr}
+		r := &router{log: options.Log.Named(store), tail: p.stderr, trace: &p.trace}
 		return &lines{take: r.take, allowed: allowed}
 	}
 	mark := plugin.EnvUnixSocketDir + "=" + socket.folder
@@ -259,6 +260,8 @@ func (p *Plugin) explain(err error) error {
 		return client.Failf(err, "plugin %s cannot be started: %v", path, err)
 	case strings.HasPrefix(firstLine(p.stderr.String()), protocol.CannotServe):
 		return client.Failf(err, "plugin %s %s", path, firstLine(p.stderr.String()))
+	case p.trace.summary(p.name) != "":
+		return client.Failf(err, "plugin %s crashed at startup%s", path, p.lastOutput())
 	case strings.Contains(err.Error(), "timeout while waiting"):
 		return client.Failf(err, "%s said nothing on its standard output for %v%s: it is no plugin of benchctl, whose main calls plugin.Serve, or this machine is too busy to start it", path, p.within, p.said(err))
 	}
@@ -364,14 +367,11 @@ func (p *Plugin) crashed(when string) error {
 	if ended == nil {
 		return nil
 	}
-	if fault, ended := ended.fault.Load().(string); ended {
+	// The stack traces of many threads can exceed the log's allowance.
+	if fault, killed := ended.fault.Load().(string); killed && ended.trace.summary(p.name) == "" {
 		return client.Failf(nil, "plugin %s was ended %s: %s", p.name, when, fault)
 	}
-	text := fmt.Sprintf("plugin %s ended %s (%s)", p.name, when, ended.process.how())
-	if lines := ended.stderr.String(); lines != "" {
-		text += "; its last lines:\n" + lines
-	}
-	return client.Failf(nil, "%s", text)
+	return client.Failf(nil, "plugin %s ended %s (%s)%s", p.name, when, ended.process.how(), ended.lastOutput())
 }
 
 // awaitEnd waits for the process to end, or the plugin that it is beside, and returns

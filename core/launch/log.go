@@ -129,21 +129,15 @@ func (t *tail) String() string {
 
 // router logs the lines of one stream at their levels, and keeps the last ones.
 type router struct {
-	log      hclog.Logger
-	tail     *tail
-	panicked bool // what has no level belongs to the trace of a panic
+	log   hclog.Logger
+	tail  *tail
+	trace *trace
 }
 
 func (r *router) take(line []byte) {
+	r.trace.take(string(line), r.tail)
 	r.tail.keep(line)
-	e := parse(line)
-	if strings.HasPrefix(e.text, "panic: ") || strings.HasPrefix(e.text, "fatal error: ") {
-		r.panicked = true
-	}
-	if r.panicked && !e.json {
-		e.level = hclog.Error
-	}
-	if e.text != "" {
+	if e := parse(line); e.text != "" {
 		r.log.Log(e.level, e.text, e.values...)
 	}
 }

@@ -3,6 +3,7 @@ package launch_test
 import (
 	"context"
 	"errors"
+	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -129,20 +130,23 @@ func ignore(err, harmless error) error {
 	return err
 }
 
-func TestACrashIsReportedWithItsLastLines(t *testing.T) {
+func TestCrashIsOneLineAndTraceIsSaved(t *testing.T) {
 	seen := &logs{}
-	p := launched(t, "scripted", launch.Options{Log: seen.at(hclog.Error)})
+	p := launched(t, "scripted", launch.Options{Log: seen.at(hclog.Warn)})
 	s := &sink{}
 	err := p.Run(t.Context(), request(t, "panic", endless), s)
 	if !errors.Is(err, client.ErrPlugin) {
 		t.Fatalf("error %v", err)
 	}
-	text := err.Error()
-	if !strings.HasPrefix(text, "plugin scripted ended during the run (exit status 2); its last lines:\npanic: out of luck\n") ||
-		!strings.Contains(text, "launch_test.session.Create") || strings.Contains(text, "@level") {
-		t.Errorf("error %v", err)
+	path, ok := strings.CutPrefix(err.Error(), "plugin scripted ended during the run (exit status 2): panic: out of luck; the stack trace is in ")
+	if !ok {
+		t.Fatalf("error %v", err)
 	}
-	if log := seen.String(); !strings.HasPrefix(log, "[ERROR] plugin.scripted: panic: out of luck\n") || !strings.Contains(log, "launch_test.session.Create") {
+	defer os.Remove(path)
+	if trace, err := os.ReadFile(path); !strings.Contains(string(trace), "launch_test.session.Create") || strings.Contains(string(trace), "@level") {
+		t.Errorf("trace %s, %v", trace, err)
+	}
+	if log := seen.String(); log != "" {
 		t.Errorf("logged:\n%s", log)
 	}
 	if s.samples < 200 {
