@@ -35,7 +35,7 @@ linters:
           files: ["**/core/internal/yamlfile/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/spelling$]
+          allow: [github.com/benchctl/benchctl/core/spelling$, github.com/benchctl/benchctl/internal/input$, github.com/benchctl/benchctl/internal/limits$]
         network:
           list-mode: lax
           files: ["**/core/network/*.go", "!$test"]

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // checkFlags are the flags of plugin check as they were given.
@@ -89,6 +90,8 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 		return usagef("--timeout %v should be above 0", f.timeout)
 	case f.ready <= 0:
 		return usagef("--ready-timeout %v should be above 0", f.ready)
+	case max(f.timeout, f.ready) > limits.Duration.Duration():
+		return usagef("--timeout or --ready-timeout: %w", limits.Duration.Exceeded())
 	}
 	var err error
 	if f.prefix, err = parseKeyPrefix(f.prefix); err != nil {

@@ -191,6 +191,7 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 		ports      int
 	}
 	prepared := map[string]known{}
+	here, warned := readCapacity(e.plan.DataHere()), false
 	for _, run := range runs {
 		run = e.plan.Runs[run.Position] // as it is now
 		e.deploys = e.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
@@ -216,6 +217,17 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 		}
 		if err := e.plan.CheckReach(run, of.guarantees); err != nil {
 			return err
+		}
+		if err := here.checkGenerator(e.plan.Hosts, run); err != nil {
+			return err
+		}
+		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)
+		if err != nil {
+			return err
+		}
+		if tight != "" && !warned {
+			warned = true
+			report.Notes(e.console, "!", []string{tight})
 		}
 	}
 	return nil

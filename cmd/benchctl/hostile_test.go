@@ -75,7 +75,8 @@ func TestNothingThatOthersWroteSteersTheTerminal(t *testing.T) {
 	const short = " --nodes 1 --threads 1 --duration 20ms --warmup 20ms"
 	for _, line := range []string{
 		"benchctl run --verbose --store steering" + short + ` --label "host=$X"`,
-		"benchctl run --store steering" + short + ` --label "host=b$X" --label "$X=1"`,
+		"benchctl run --store steering" + short + ` --label "host=b$X"`,
+		"benchctl run --store steering" + short + ` --label "$X=1"`,
 		"benchctl run --store steering --option steering.o=refused" + short,
 		"benchctl run --store steering --option steering.o=broken" + short,
 		`benchctl run --store steering --option "steering.$X=1"` + short,

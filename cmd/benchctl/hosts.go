@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 func (a *app) hostsCommand() *cobra.Command {
@@ -108,6 +109,9 @@ func parseHosts(name string) (h hosts, err error) {
 	case "kube":
 		if h.pods, err = strconv.Atoi(of); err != nil || h.pods < 1 {
 			return h, usagef("%q does not say how many pods: write kube:3 for three", name)
+		}
+		if err := limits.Pods.Check(int64(h.pods)); err != nil {
+			return h, usagef("%s: %w", name, err)
 		}
 		return h, nil
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 var themes = map[string]chart.Theme{"slide": chart.Slide, "page": chart.Page}
@@ -33,9 +34,9 @@ func (l *look) flags(flags *pflag.FlagSet) {
 }
 
 // The sizes of charts, in points.
-const (
+var (
 	leastSize    = 240
-	greatestSize = 4000
+	greatestSize = limits.ChartSize.Int()
 )
 
 // chosen is the theme that the flags ask for.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/input"
 )
 
 // param is a parameter as it was given at the command line.
@@ -30,13 +31,17 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 	}
 	for _, p := range f.params {
 		name, values, ok := strings.Cut(p, "=")
-		if !ok || name == "" || values == "" {
+		if name = input.Trim(name); !ok || name == "" || values == "" {
 			return usagef("--param %q should be name=value or name=value,value,…", p)
 		}
 		if _, twice := f.given[name]; twice {
 			return usagef("parameter %s is given twice: list its values with commas", name)
 		}
-		f.given[name] = param{"--param " + name, strings.Split(values, ",")}
+		swept := strings.Split(values, ",")
+		for i := range swept {
+			swept[i] = input.Trim(swept[i])
+		}
+		f.given[name] = param{"--param " + name, swept}
 	}
 	for i := range all {
 		if err := f.checkParams(all[i].Definition); err != nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // setupFlags say how a store is deployed of which something is asked beside runs.
@@ -71,6 +72,8 @@ func (f *setupFlags) read(stores int) error {
 		return usagef("--reads %q is none of linearizable, sequential, stale", f.reads)
 	case f.nodes < 1:
 		return usagef("--nodes %d: there must be at least 1", f.nodes)
+	case f.nodes > limits.Nodes.Int():
+		return usagef("--nodes: %w", limits.Nodes.Check(int64(f.nodes)))
 	case len(f.endpoints) > 0 && stores > 1:
 		return usagef("--endpoints are those of one store: name one plugin")
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/input"
 )
 
 // spec makes of the argument and the flags what an experiment is asked for.
@@ -17,6 +18,11 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 	spec, fromFile, err := readSpec(ref)
 	if err != nil {
 		return spec, err
+	}
+	for i, store := range f.stores {
+		if f.stores[i], err = input.Name("store", store); err != nil {
+			return spec, usagef("--store: %w", err)
+		}
 	}
 	if !fromFile {
 		spec.Stores = f.stores
@@ -121,6 +127,10 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 		name, value, ok := strings.Cut(l, "=")
 		if !ok || name == "" {
 			return usagef("--label %q should be key=value", l)
+		}
+		name, value, err := input.Label(name, value)
+		if err != nil {
+			return usagef("--label: %w", err)
 		}
 		spec.Labels[name] = value
 	}

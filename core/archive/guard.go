@@ -2,11 +2,13 @@ package archive
 
 import (
 	"github.com/mattn/go-sqlite3"
+
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // longest is the most bytes that one value or row of a query may have. The
 // longest that benchctl writes, a chunk, has two million.
-const longest = 64 << 20
+var longest = limits.SQLValueSize.Int()
 
 // distrust makes a connection one that runs nothing of what stands in the
 // file's own schema but what cannot do harm: it may come from anybody.

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/mattn/go-sqlite3"
+
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // Rows is the answer to a query.
@@ -104,12 +106,14 @@ func explainQuery(path string, err error) error {
 	switch lite.Code {
 	case sqlite3.ErrReadonly, sqlite3.ErrAuth:
 		return queryFault("a query only reads this archive, so this one was refused: use SELECT")
+	case sqlite3.ErrTooBig:
+		return queryFault("query: " + limits.SQLValueSize.Exceeded().Error())
 	case sqlite3.ErrEmpty:
 		return &fault{
 			text:  fmt.Sprintf("query: %v: ask only for runs that have theirs, with run_id in (select id from runs where pruned_at is null)", lite),
 			kinds: []error{ErrQuery, ErrPruned},
 		}
-	case sqlite3.ErrError, sqlite3.ErrRange, sqlite3.ErrMismatch, sqlite3.ErrConstraint, sqlite3.ErrTooBig:
+	case sqlite3.ErrError, sqlite3.ErrRange, sqlite3.ErrMismatch, sqlite3.ErrConstraint:
 		return queryFault(fmt.Sprintf("query: %v; docs/format/archive.md lists the tables and columns", lite))
 	}
 	return explain(path, "query", err)

@@ -138,7 +138,7 @@ func TestQueryRefuses(t *testing.T) {
 		{"open comment", "/* at all", empty},
 		{"no column", "select foo from runs", "query: no such column: foo; docs/format/archive.md lists the tables and columns"},
 		{"syntax", "selekt 1", `query: near "selekt": syntax error; docs/format/archive.md lists the tables and columns`},
-		{"a gigabyte", "select zeroblob(1000000000)", "query: string or blob too big"},
+		{"a gigabyte", "select zeroblob(1000000000)", "query: SQL value size exceeds the limit of 64 MiB"},
 		{"a gigabyte of a row", "select group_concat(zeroblob(1000000)) from generate, generate", "query: no such table: generate"},
 	}
 	before := files(t, a.Path())

@@ -11,6 +11,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // Provenance is what a chart was made of, and how: what it takes to make it again.
@@ -57,7 +58,7 @@ func (p Provenance) xml() (string, error) {
 var ErrProvenance = errors.New("no provenance")
 
 // longest is how large a chart's file may be: no chart is.
-const longest = 64 << 20
+var longest = limits.ChartFileSize.Max
 
 // ReadProvenance reads from a chart's file what it was made of. The file may come
 // from anywhere: what it says is to be checked before it is used.
@@ -66,8 +67,8 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 	if err != nil {
 		return Provenance{}, err
 	}
-	if len(file) > longest {
-		return Provenance{}, errkind.Errorf(ErrProvenance, "it is larger than any chart: name an SVG, PNG or PDF that benchctl has drawn")
+	if int64(len(file)) > longest {
+		return Provenance{}, errkind.Errorf(ErrProvenance, "%v: name an SVG, PNG or PDF that benchctl has drawn", limits.ChartFileSize.Exceeded())
 	}
 	var document []byte
 	found, chart := false, true

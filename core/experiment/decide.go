@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // MostBlocks is how many blocks an experiment that runs until it is decided has
@@ -62,7 +63,7 @@ func (s Spec) checkDecided() error {
 var ErrNoPair = errors.New("no pair")
 
 // maxPairs are as many as a look at them takes no time of which one would know.
-const maxPairs = 1000
+var maxPairs = limits.Pairs.Int()
 
 func (p *Plan) checkPairs() error {
 	if p.UntilDecided == 0 {

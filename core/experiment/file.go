@@ -15,6 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
@@ -55,8 +57,8 @@ func ParseFile(path string, source []byte, find func(ref string) (*workload.Defi
 		Spec: Defaults(),
 		find: find,
 	}
-	p.Source = string(source)
 	err := p.Read(source, p.experiment)
+	p.Source = p.Text
 	return p.Spec, err
 }
 
@@ -64,7 +66,8 @@ func ParseFile(path string, source []byte, find func(ref string) (*workload.Defi
 type reading struct {
 	*yamlfile.File
 	Spec
-	find func(ref string) (*workload.Definition, error)
+	find  func(ref string) (*workload.Definition, error)
+	swept float64 // combinations of parameters so far
 }
 
 func (p *reading) experiment(root ast.Node) {
@@ -74,7 +77,7 @@ func (p *reading) experiment(root ast.Node) {
 			p.Fail(p.At(root), "the experiment lacks %s", name)
 		}
 	}
-	if p.Name = p.TextOf(top["name"]); !namePattern.MatchString(p.Name) {
+	if p.Name = p.NameOf(top["name"]); !namePattern.MatchString(p.Name) {
 		p.Fail(p.At(top["name"].Value), "name: %q should be lower-case letters, digits and hyphens, a letter first", p.Name)
 	}
 	if e, ok := top["summary"]; ok {
@@ -84,7 +87,7 @@ func (p *reading) experiment(root ast.Node) {
 	}
 	p.Stores = list(p, top["stores"], p.store)
 	if e, ok := top["threads"]; ok {
-		p.Threads = list(p, e, p.number)
+		p.Threads = list(p, e, p.upTo(limits.Threads))
 	}
 	if e, ok := top["hosts"]; ok {
 		for _, host := range p.Items(e) {
@@ -105,7 +108,7 @@ func (p *reading) experiment(root ast.Node) {
 		p.Paired = p.Boolean(e)
 	}
 	if e, ok := top["repeat"]; ok {
-		p.Repeat = p.number(e)
+		p.Repeat = p.upTo(limits.Runs)(e)
 	}
 	if e, ok := top["timeout"]; ok {
 		p.Timeout = p.duration(e)
@@ -150,25 +153,30 @@ func list[T comparable](p *reading, e yamlfile.Entry, read func(yamlfile.Entry) 
 		p.Fail(p.At(e.Value), "%s is an empty list: name at least one, or leave it out", e.Name)
 	}
 	var values []T
+	seen := map[T]bool{}
 	for _, item := range items {
 		value := read(item)
-		if slices.Contains(values, value) {
+		if seen[value] {
 			p.Fail(item.At, "%s has %v twice", e.Name, value)
 		}
+		seen[value] = true
 		values = append(values, value)
 	}
 	return values
 }
 
 func (p *reading) store(e yamlfile.Entry) string {
-	name := p.TextOf(e)
+	name := p.NameOf(e)
 	if !namePattern.MatchString(name) {
 		p.Fail(p.At(e.Value), "%s: %q is no name of a store, such as etcd", e.Name, name)
 	}
 	return name
 }
 
-func (p *reading) number(e yamlfile.Entry) int { return int(p.Whole(e, 1, 1_000_000)) }
+// upTo returns a reader of numbers from 1 to a limit.
+func (p *reading) upTo(limit limits.Limit) func(yamlfile.Entry) int {
+	return func(e yamlfile.Entry) int { return int(p.Whole(e, 1, uint64(limit.Max))) }
+}
 
 func (p *reading) duration(e yamlfile.Entry) time.Duration {
 	text, at := p.Scalar(e)
@@ -198,7 +206,14 @@ func (p *reading) value(e yamlfile.Entry) string {
 
 func (p *reading) labels(labels yamlfile.Entry) {
 	for _, e := range p.Entries(labels.Value, "labels") {
-		p.Labels[e.Name] = p.value(e)
+		key, value, err := input.Label(e.Name, p.value(e))
+		if err != nil {
+			p.Fail(e.At, "%v", err)
+		}
+		if _, twice := p.Labels[key]; twice {
+			p.Fail(e.At, "label %s is set twice", input.Quote(key))
+		}
+		p.Labels[key] = value
 	}
 }
 
@@ -220,7 +235,7 @@ func (p *reading) setup(node ast.Node) Setup {
 	setup := Defaults().Setups[0]
 	fields := p.Fields(node, "a setup", setupFields...)
 	if e, ok := fields["name"]; ok {
-		if setup.Name = p.TextOf(e); !namePattern.MatchString(setup.Name) {
+		if setup.Name = p.NameOf(e); !namePattern.MatchString(setup.Name) {
 			p.Fail(p.At(e.Value), "name: %q should be lower-case letters, digits and hyphens, a letter first", setup.Name)
 		}
 	}
@@ -247,7 +262,7 @@ func (p *reading) setup(node ast.Node) Setup {
 	}
 	nodes, given := fields["nodes"]
 	if given {
-		setup.Nodes = list(p, nodes, p.number)
+		setup.Nodes = list(p, nodes, p.upTo(limits.Nodes))
 	}
 	if e, ok := fields["endpoints"]; ok {
 		setup.Endpoints = map[string][]string{}
@@ -328,8 +343,9 @@ func (p *reading) workload(item yamlfile.Entry) Workload {
 			})
 		}
 	}
-	if n := choices(w.Params); n > maxRuns {
-		p.Fail(fields["params"].At, "params has %.0f combinations, more than an experiment may have runs (%d)", n, maxRuns)
+	p.swept += choices(w.Params)
+	if err := checkRunCount(p.swept); err != nil { // before binding, which takes memory for each
+		p.Fail(item.At, "%v", err)
 	}
 	if _, err := w.bind(); err != nil {
 		p.Fail(fields["params"].At, "%s", message(err))

@@ -127,13 +127,13 @@ func TestAFileIsKnownByItsWorkloads(t *testing.T) {
 
 // mistakes gives for each spoiled file the message, place included.
 var mistakes = map[string]struct{ old, new, want string }{
-	"no YAML":               {"name: choice", "name: [", "x.yaml:1:7: sequence end token ']' not found"},
+	"no YAML":               {"name: choice", "name: [", `x.yaml:1:7: this "[" has no closing "]"`},
 	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude`},
 	"missing field":         {"name: choice\n", "", "x.yaml:1:1: the experiment lacks name"},
 	"bad name":              {"name: choice", "name: Choice", `x.yaml:1:7: name: "Choice" should be lower-case letters, digits and hyphens, a letter first`},
 	"two lines":             {"summary: Which", "summary: |\n  x\n  Which", "x.yaml:2:10: summary should be one line"},
 	"bad seed":              {"seed: 7", "seed: seven", `x.yaml:3:7: seed: "seven" is no whole number`},
-	"no repeat":             {"repeat: 2", "repeat: 0", "x.yaml:4:9: repeat: 0 is not within 1 to 1000000"},
+	"no repeat":             {"repeat: 2", "repeat: 0", "x.yaml:4:9: repeat: 0 is not within 1 to 100000"},
 	"few blocks":            {"repeat: 2", "repeat: 2\nuntil_decided: 5%", "x.yaml:1:1: when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 2 blocks: want 6 (the minimum for a verdict) to 200"},
 	"no percentage":         {"repeat: 2", "until_decided: 0%", `x.yaml:4:16: until_decided: "0%" is no percentage above 0 and below 100, such as 5%`},
 	"labels of another":     {"{purpose: review, year: 2026}", "review", "x.yaml:5:9: labels is a single value: it should have fields"},
@@ -170,7 +170,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"excludes nothing":      {"nodes:1\n", "nodes:5\n", `x.yaml:27:5: "store:etcd nodes:5" excludes nothing: no run of this experiment is selected by it`},
 	"excludes all":          {"  - store:etcd nodes:1\n", "  - store:(etcd OR raftembed)\n", "x.yaml:26:1: every run is excluded: nothing is left to run"},
 	"empty selection":       {"  - store:etcd nodes:1\n", "  - ''\n", "x.yaml:27:5: an empty selection would exclude every run"},
-	"too many runs":         {"repeat: 2", "repeat: 1000000", "x.yaml:1:1: these are 104000000 runs, more than an experiment may have (100000): shorten its lists or make several of it"},
+	"too many runs":         {"repeat: 2", "repeat: 100000", "x.yaml:1:1: number of runs is 10,400,000, which exceeds the limit of 100,000: shorten the lists or split the experiment"},
 	"an anchor":             {"[1, 10]", "&t [1, 10]", "x.yaml:7:10: anchors, aliases, merges and tags are not part of the language: write the value out, or make it a parameter"},
 	"two documents":         {"name: choice", "a: 1\n---\nname: choice", "x.yaml:3:1: a file holds one experiment: move this one to a file of its own"},
 }

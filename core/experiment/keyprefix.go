@@ -7,14 +7,15 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // Drivers are promised keys of at most 250 bytes and 20 parts. The limits of a prefix
 // leave room for the longest key that a workload can name.
-const (
-	maxKeyParts    = 20
-	maxPrefixBytes = 100
-	maxPrefixParts = 8
+var (
+	maxKeyParts    = limits.KeyParts.Int()
+	maxPrefixBytes = limits.KeyPrefixLength.Int()
+	maxPrefixParts = limits.KeyPrefixParts.Int()
 )
 
 var keyPart = regexp.MustCompile(`^[A-Za-z0-9_.-]+$`)

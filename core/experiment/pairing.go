@@ -6,11 +6,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // maxSides limits the clusters of a round. Idle clusters use memory and CPU, and every
 // further side moves the slices of two sides further apart.
-const maxSides = 8
+var maxSides = limits.PairedSides.Int()
 
 // comparison is the same for runs that are compared with each other.
 func (r Run) comparison() string {

@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // Terms are what holds for all runs of an experiment.
@@ -90,12 +91,6 @@ type Workload struct {
 	Params     map[string][]string
 }
 
-// maxRuns keeps a slip of the finger from filling memory.
-const (
-	maxRuns   = 100_000
-	maxRepeat = 1_000_000
-)
-
 // Defaults is what holds of an experiment where nothing else is said. It has
 // no stores and no workloads.
 func Defaults() Spec {
@@ -137,6 +132,9 @@ func NewPlan(spec Spec) (*Plan, error) {
 	if err := spec.checkKeyPrefix(left); err != nil {
 		return nil, err
 	}
+	if err := checkTotalDuration(left, spec.Repeat); err != nil {
+		return nil, err
+	}
 	plan := &Plan{Terms: spec.Terms}
 	order := rand.New(rand.NewPCG(spec.Seed, 0))
 	for repeat := range spec.Repeat {
@@ -175,7 +173,7 @@ func (s Spec) check() error {
 	if len(s.Stores) == 0 {
 		return hint.With(hint.NameStore, errkind.Errorf(ErrNoStore, "no store is given"))
 	}
-	if err := checkNumber("repeats", hint.ChangeRepeat, s.Repeat, maxRepeat); err != nil {
+	if err := checkNumber("repeats", hint.ChangeRepeat, s.Repeat, limits.Runs.Int()); err != nil {
 		return err
 	}
 	if err := s.checkDecided(); err != nil {
@@ -191,10 +189,10 @@ func (s Spec) check() error {
 			return err
 		}
 	}
-	if n := s.size(); n > maxRuns {
-		return fmt.Errorf("these are %.0f runs, more than an experiment may have (%d): shorten its lists or make several of it", n, maxRuns)
+	if err := s.checkValues(); err != nil {
+		return err
 	}
-	return nil
+	return checkRunCount(s.size())
 }
 
 func checkNumber(of string, remedy hint.Remedy, n, most int) error {

@@ -76,7 +76,7 @@ func TestSpecsThatAreRefused(t *testing.T) {
 		"no thread":     {func(s *Spec) { s.Threads = []int{-1} }, "threads -1: want at least 1"},
 		"many threads":  {func(s *Spec) { s.Threads = []int{1<<32 + 1} }, "threads 4294967297: want at most 1000000"},
 		"many nodes":    {func(s *Spec) { s.Setups[0].Nodes = []int{1<<32 + 1} }, "nodes 4294967297: want at most 1000"},
-		"many repeats":  {func(s *Spec) { s.Repeat = 1 << 40 }, "repeats 1099511627776: want at most 1000000"},
+		"many repeats":  {func(s *Spec) { s.Repeat = 1 << 40 }, "repeats 1099511627776: want at most 100000"},
 		"other option":  {func(s *Spec) { s.Setups[0].Options = map[string]map[string][]string{"c": {}} }, "store c, but the experiment uses only a, b"},
 		"bad parameter": {func(s *Spec) { s.Workloads[0].Params["size"] = []string{"x"} }, `"x" is no whole number`},
 		"nodes with URLs": {func(s *Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"x:1"}} },
@@ -85,7 +85,7 @@ func TestSpecsThatAreRefused(t *testing.T) {
 			"an endpoint of a has a user or password in it, and endpoints are archived"},
 		"label of a setup": {func(s *Spec) { s.Setups[0].Name, s.Labels = "durable", map[string]string{"setup": "x"} },
 			`the label setup is the name of each run's setup here, such as "durable"`},
-		"too many":        {func(s *Spec) { s.Repeat = 1e6 }, "these are 16000000 runs, more than an experiment may have (100000)"},
+		"too many":        {func(s *Spec) { s.Repeat = 1e5 }, "number of runs is 1,600,000, which exceeds the limit of 100,000"},
 		"nothing is left": {func(s *Spec) { s.Exclude = append(s.Exclude, expression(t, "nodes:(1 OR 3)")) }, "every run is excluded"},
 	}
 	for name, c := range cases {

@@ -14,6 +14,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // LockFile is the name of the file that a project keeps the sums of its plugins in.
@@ -30,12 +32,23 @@ var lockLine = regexp.MustCompile(`^([0-9a-f]{64}) [ *]` + protocol.BinaryPrefix
 
 // ReadLock reads the lock file of a folder.
 func ReadLock(path string) (Lock, error) {
-	text, err := os.ReadFile(path)
+	file, err := os.Open(path)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, ErrNoLock
 	}
 	if err != nil {
 		return nil, err
+	}
+	defer file.Close()
+	text, err := io.ReadAll(io.LimitReader(file, limits.LockFileSize.Max+1))
+	if err != nil {
+		return nil, err
+	}
+	if len(text) > limits.LockFileSize.Int() {
+		return nil, fmt.Errorf("%s: %w", path, limits.LockFileSize.Exceeded())
+	}
+	if text, err = input.Decode(text); err != nil {
+		return nil, fmt.Errorf("%s, %w", path, err)
 	}
 	lock := Lock{}
 	for i, line := range bytes.Split(text, []byte("\n")) {

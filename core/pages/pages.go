@@ -56,7 +56,6 @@ type Server struct {
 const (
 	atOnce    = 4               // pages that are computed at the same time
 	patience  = time.Minute     // for a page
-	longest   = 4096            // bytes of a selection
 	writeTime = 2 * time.Minute // until a browser has read a page
 )
 

@@ -13,7 +13,11 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/limits"
 )
+
+// longest is the most bytes of a selection.
+var longest = limits.WebSelectionLength.Int()
 
 // selected reads the selection of a request.
 func (s *Server) selected(r *http.Request) (*selection.Expression, error) {

@@ -7,6 +7,8 @@ import (
 
 	"golang.org/x/perf/benchfmt"
 	"golang.org/x/perf/benchproc"
+
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // Expression selects by the values of keys, in words that are safe to type in a
@@ -41,6 +43,9 @@ const within = "within"
 
 // Parse reads an expression.
 func Parse(text string) (*Expression, error) {
+	if err := limits.SelectionLength.Check(int64(len(text))); err != nil {
+		return nil, err
+	}
 	e := &Expression{text: strings.TrimSpace(text)}
 	query, err := translate(e)
 	if err != nil {

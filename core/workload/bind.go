@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // binder makes the load of a definition and keeps the first error.
@@ -104,6 +105,14 @@ func (b *binder) duration(fs fields, name string) time.Duration {
 	d, err := time.ParseDuration(b.value(f))
 	if err != nil {
 		b.fail(f.place, "%s: %q is no duration such as 500ms, 10s or 2m", b.what(name, f), b.value(f))
+	}
+	return b.limited(name, f, d)
+}
+
+// limited returns the duration of a field, and fails if it exceeds the limit.
+func (b *binder) limited(name string, f field, d time.Duration) time.Duration {
+	if err := limits.Duration.Check(int64(d)); err != nil {
+		b.fail(f.place, "%s: %v", b.what(name, f), err)
 	}
 	return d
 }

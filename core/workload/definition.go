@@ -184,7 +184,7 @@ func (d *Definition) params() []string {
 func (t ParamType) canonical(text string) (string, error) {
 	switch t {
 	case ParamInt:
-		n, err := strconv.ParseInt(text, 10, 64)
+		n, err := strconv.ParseInt(yamlfile.WithoutZeroFraction(text), 10, 64)
 		if err != nil {
 			return "", fmt.Errorf("%q is no whole number", text)
 		}
@@ -212,6 +212,9 @@ func (t ParamType) canonical(text string) (string, error) {
 // typeOf finds the type of a parameter from its default.
 func typeOf(text string) ParamType {
 	for _, t := range []ParamType{ParamInt, ParamFloat, ParamDuration} {
+		if t == ParamInt && strings.Contains(text, ".") {
+			continue // a default of 1.0 declares a float
+		}
 		if _, err := t.canonical(text); err == nil {
 			return t
 		}

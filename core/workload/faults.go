@@ -150,7 +150,7 @@ func (b *binder) timeOf(of faultDefinition, name string, phase *load.Phase) time
 		_, err = spelledTime(text)
 		b.fail(f.place, "%s: %v", b.what(name, f), err)
 	}
-	return d
+	return b.limited(name, f, d)
 }
 
 // faultPattern has what is done, by how much, to whom, of which links, at or every, and for.

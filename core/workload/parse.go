@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"bytes"
 	"regexp"
 	"slices"
 
@@ -11,7 +10,7 @@ import (
 )
 
 // MaxSource bounds the files that definitions and experiments stand in, in bytes.
-const MaxSource = yamlfile.MaxSize
+const MaxSource = 1 << 20
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
@@ -19,13 +18,14 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 // an *Error.
 func Parse(file string, source []byte) (*Definition, error) {
 	p := &reading{
-		Definition: &Definition{file: file, text: bytes.TrimPrefix(bytes.Clone(source), []byte("\ufeff"))},
+		Definition: &Definition{file: file},
 		File:       &yamlfile.File{Path: file, Holds: "a definition", Begins: "name: and version:"},
 		units:      map[string]Unit{},
 	}
 	if err := p.Read(source, p.definition); err != nil {
 		return nil, err
 	}
+	p.text = []byte(p.File.Text)
 	if _, _, err := p.Bind(nil); err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (p *reading) typedFields(entries map[string]yamlfile.Entry, types []fieldTy
 }
 
 func (p *reading) name(e yamlfile.Entry) string {
-	name := p.TextOf(e)
+	name := p.NameOf(e)
 	if !namePattern.MatchString(name) {
 		p.Fail(p.At(e.Value), "name: %q should be lower-case letters, digits and hyphens, a letter first", name)
 	}

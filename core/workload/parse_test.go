@@ -113,9 +113,9 @@ func TestBindKeysAndValues(t *testing.T) {
 
 // mistakes gives for each spoiled definition the message, place included.
 var mistakes = map[string]struct{ old, new, want string }{
-	"no YAML":             {"name: mixed", "name: [", "w.yaml:1:7: sequence end token ']' not found"},
+	"no YAML":             {"name: mixed", "name: [", `w.yaml:1:7: this "[" has no closing "]"`},
 	"unknown field":       {"version: 2", "version: 2\nphase: 3", `w.yaml:3:1: a definition has no field "phase" (did you mean phases?); it can have name, version, summary, source, description, seed, params, keys, values, phases, answers`},
-	"field twice":         {"version: 2", "version: 2\nversion: 3", `w.yaml:3:1: mapping key "version" already defined at [2:1]`},
+	"field twice":         {"version: 2", "version: 2\nversion: 3", `w.yaml:3:1: field "version" is already set on line 2`},
 	"missing field":       {"version: 2\n", "", "w.yaml:1:1: the definition lacks version"},
 	"wrong type":          {"version: 2", "version: two", `w.yaml:2:10: version: "two" is no whole number`},
 	"wrong kind":          {"name: mixed", "name: {a: 1}", "w.yaml:1:7: name is a mapping: it should be text"},
@@ -174,7 +174,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"same names":          {"name: fill", "name: mix", "w.yaml:15:5: two phases are called mix: give each a name of its own"},
 	"only warm-up":        {"name: mix\n", "name: mix\n    warmup: true\n", "w.yaml:10:1: all phases are warm-up: there should be at least one that is measured"},
 	"an anchor":           {"{size: 100}", "{size: &a 100}", "w.yaml:9:16: anchors, aliases, merges and tags are not part of the language: write the value out, or make it a parameter"},
-	"a list":              {"keys: {", "keys: [{", "w.yaml:9:1: ',' or ']' must be specified"},
+	"a list":              {"keys: {", "keys: [{", `w.yaml:8:7: this "[" has no closing "]"`},
 	"two documents":       {"name: mixed", "a: 1\n---\nname: mixed", "w.yaml:3:1: a file holds one definition: move this one to a file of its own"},
 }
 

@@ -50,5 +50,5 @@ func (b *binder) length(fs fields, phase *load.Phase) {
 	if err != nil {
 		b.fail(f.place, "%s: %v", b.what("for", f), err)
 	}
-	phase.For, phase.Auto = bounds.most, &load.Auto{Least: bounds.least}
+	phase.For, phase.Auto = b.limited("for", f, bounds.most), &load.Auto{Least: bounds.least}
 }

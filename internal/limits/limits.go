@@ -20,6 +20,8 @@ const (
 	Nanoseconds
 )
 
+const day = int64(24 * time.Hour)
+
 // Limit is the largest accepted value of one quantity.
 type Limit struct {
 	Name string // a noun phrase, as in messages and in docs/limits.md
@@ -73,7 +75,6 @@ func (e *Error) Error() string {
 
 // format never rounds, so that a value just beyond a limit differs from the limit.
 func (u Unit) format(n int64) string {
-	const day = int64(24 * time.Hour)
 	switch {
 	case u == Count:
 		return grouped(n)

@@ -4,11 +4,65 @@ package limits
 // "… exceeds the limit of …".
 
 // Workload and experiment files. The YAML parser's time and memory grow faster than
-// nesting and fields do.
+// nesting, fields and items do.
 var (
 	YAMLSize   = define("YAML file size", 1<<20, Bytes)
 	YAMLDepth  = define("YAML nesting depth", 64, Count)
 	YAMLFields = define("number of YAML fields", 5_000, Count)
+	YAMLItems  = define("number of YAML list items", 10_000, Count)
+)
+
+// Text. input.Name enforces NameLength, in characters.
+var (
+	NameLength  = define("name length", 256, Count)
+	ValueLength = define("value length", 64<<10, Bytes)
+)
+
+// Workloads. core/load exports these numbers and enforces them; the tests of cmd/benchctl
+// check that they agree.
+var (
+	Version         = define("workload version", 1_000_000, Count)
+	Phases          = define("number of phases", 100, Count)
+	Keys            = define("number of keys", 100_000_000, Count)
+	KeyDepth        = define("key tree depth", 16, Count)
+	FanOut          = define("key tree fan-out", 10_000, Count)
+	Skew            = define("skew", 100, Count)
+	ValueSize       = define("value size", 16<<20, Bytes)
+	Sizes           = define("number of value sizes", 100, Count)
+	TransactionKeys = define("keys per transaction", 100, Count)
+	Watchers        = define("number of watchers", 10_000, Count)
+	Rate            = define("arrival rate", 10_000_000, Count)
+	Steps           = define("number of steps", 1_000, Count)
+	Faults          = define("number of faults", 100, Count)
+)
+
+// Durations. Both are far enough below the 292 years of time.Duration for sums and multiples.
+var (
+	Duration           = define("duration", 1_000*day, Nanoseconds)
+	ExperimentDuration = define("total duration of the experiment", 36_500*day, Nanoseconds)
+)
+
+// Experiments.
+var (
+	Runs            = define("number of runs", 100_000, Count)
+	Threads         = define("number of threads", 1_000_000, Count)
+	Nodes           = define("number of nodes", 1_000, Count)
+	NetworkNodes    = define("number of nodes on an emulated network", 31, Count)
+	Pods            = define("number of pods", 1_000, Count)
+	Labels          = define("number of labels", 1_000, Count)
+	Blocks          = define("number of blocks", 200, Count)
+	Pairs           = define("number of pairs to decide", 1_000, Count)
+	PairedSides     = define("number of paired sides", 8, Count)
+	KeyPrefixLength = define("key prefix length", 100, Bytes)
+	KeyPrefixParts  = define("number of key prefix parts", 8, Count)
+	KeyParts        = define("number of key parts", 20, Count)
+)
+
+// Other files.
+var (
+	CredentialsSize = define("credentials file size", 1<<20, Bytes)
+	LockFileSize    = define("lock file size", 1<<20, Bytes)
+	ChartFileSize   = define("chart file size", 64<<20, Bytes)
 )
 
 // Imports. Size and lines count all files of one command, which are held in memory so
@@ -20,14 +74,10 @@ var (
 	ImportCount      = define("imported operation count", 1_000_000_000_000, Count)
 )
 
-// Names.
+// Queries and charts.
 var (
-	NameLength = define("name length", 1<<10, Bytes)
-)
-
-// Experiments.
-var (
-	Runs    = define("number of runs", 100_000, Count)
-	Threads = define("number of threads", 1_000_000, Count)
-	Nodes   = define("number of nodes", 1_000, Count)
+	SelectionLength    = define("selection length", 64<<10, Bytes)
+	WebSelectionLength = define("selection length in the web UI", 4<<10, Bytes)
+	SQLValueSize       = define("SQL value size", 64<<20, Bytes)
+	ChartSize          = define("chart width or height", 4_000, Count)
 )

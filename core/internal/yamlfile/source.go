@@ -1,85 +1,119 @@
 package yamlfile
 
 import (
-	"bytes"
-	"unicode/utf8"
+	"errors"
+
+	"github.com/goccy/go-yaml/scanner"
+	"github.com/goccy/go-yaml/token"
+
+	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// What bounds the work of parsing, far above what people write: the YAML library
-// takes memory and time out of proportion to nesting and to fields.
-const (
-	MaxSize   = 1 << 20 // bytes
-	maxDepth  = 64
-	maxFields = 5_000
-)
-
-// text returns a source as the YAML library may have it, without a byte order
-// mark, and refuses what is no text, or is too much of it.
-func (f *File) text(source []byte) []byte {
-	if len(source) > MaxSize {
-		f.Fail(Place{1, 1}, "the file has more bytes than %s may have (%d)", f.Holds, MaxSize)
+// decode sets f.Text.
+func (f *File) decode(source []byte) {
+	if len(source) > limits.YAMLSize.Int() {
+		f.Fail(Place{1, 1}, "%v", limits.YAMLSize.Exceeded())
 	}
-	source = bytes.TrimPrefix(source, []byte("\ufeff"))
-	switch {
-	case len(source) > 1 && (source[0] == 0xff && source[1] == 0xfe || source[0] == 0xfe && source[1] == 0xff):
-		f.Fail(Place{1, 1}, "the file is UTF-16: save it as UTF-8")
-	case bytes.IndexByte(source, 0) >= 0:
-		f.Fail(placeAt(source, bytes.IndexByte(source, 0)), "this byte is zero: the file is no text, or UTF-16 and to be saved as UTF-8")
+	text, err := input.Decode(source)
+	if bad, ok := errors.AsType[*input.EncodingError](err); ok {
+		f.Fail(Place{bad.Line, 1}, "%s", bad.Cause)
 	}
-	if i := invalid(source); i >= 0 {
-		f.Fail(placeAt(source, i), "the byte %#x is no UTF-8, the file is Latin-1 perhaps: save it as UTF-8", source[i])
-	}
-	f.bounded(source)
-	return source
+	f.Text = string(text)
 }
 
-// invalid returns where a source stops being UTF-8, or -1.
-func invalid(source []byte) int {
-	for i := 0; i < len(source); {
-		r, size := utf8.DecodeRune(source[i:])
-		if r == utf8.RuneError && size == 1 {
-			return i
+// tokens returns the tokens of the file if they are within the limits. The scanner cannot
+// be stopped, so it is given growing prefixes: a file that exceeds a limit early is
+// rejected without the cost of scanning all of it.
+func (f *File) tokens() token.Tokens {
+	for n := 16 << 10; ; n *= 4 {
+		tokens := scan(f.Text[:min(n, len(f.Text))])
+		f.checkTokens(tokens)
+		if n >= len(f.Text) {
+			return tokens
 		}
-		i += size
 	}
-	return -1
 }
 
-func placeAt(source []byte, offset int) Place {
-	before := source[:offset]
-	line := bytes.LastIndexByte(before, '\n') + 1
-	return Place{1 + bytes.Count(before, []byte("\n")), 1 + utf8.RuneCount(before[line:])}
-}
-
-// bounded refuses what nests too deep or has too many fields. It looks at signs
-// alone, so that brackets and colons within text count too.
-func (f *File) bounded(source []byte) {
-	depth, fields, indent, item := 0, 0, true, 0
-	for i, c := range source {
-		next := byte('\n')
-		if i+1 < len(source) {
-			next = source[i+1]
+// scan returns the tokens of a text, up to and including the first invalid one.
+func scan(text string) token.Tokens {
+	var s scanner.Scanner
+	var tokens token.Tokens
+	s.Init(text)
+	for {
+		some, err := s.Scan()
+		tokens.Add(some...)
+		if err != nil {
+			return tokens
 		}
-		blank := next == ' ' || next == '\t' || next == '\n' || next == '\r'
-		switch {
-		case c == '\n':
-			indent, item = true, 0
-		case c == '[' || c == '{':
-			depth++
-		case c == ']' || c == '}':
-			depth = max(0, depth-1)
-		case c == ':' && blank:
+	}
+}
+
+// checkTokens rejects what the parser would spend too much time or memory on. It stores
+// the full path in every node, and shifts all later tokens for every empty value.
+func (f *File) checkTokens(tokens token.Tokens) {
+	var depth nesting
+	var fields, items int64
+	for _, t := range tokens {
+		at := placeOf(t)
+		switch t.Type {
+		case token.AnchorType, token.AliasType, token.MergeKeyType, token.TagType:
+			f.Fail(at, "anchors, aliases, merges and tags are not part of the language: write the value out, or make it a parameter")
+		case token.SequenceStartType:
+			items++
+			depth.brackets++
+		case token.MappingStartType:
+			depth.brackets++
+		case token.SequenceEndType, token.MappingEndType:
+			depth.brackets = max(0, depth.brackets-1)
+		case token.CollectEntryType, token.DocumentHeaderType, token.DocumentEndType:
+			items++
+		case token.SequenceEntryType, token.MappingKeyType:
+			items++
+			depth.enter(2*at.Column + 1) // a list may have the indentation of its field
+		case token.MappingValueType:
 			fields++
-		case indent && (c == '-' || c == '?') && blank: // a list in a list, on one line
-			item++
-		case c != ' ':
-			indent = false
+			if t.Prev == nil {
+				break
+			}
+			if at = placeOf(t.Prev); depth.brackets == 0 {
+				depth.enter(2 * at.Column)
+			}
+			if len(t.Prev.Value) > input.MaxName {
+				f.checkName(at, "field name", t.Prev.Value)
+			}
 		}
-		switch {
-		case depth > maxDepth || item > maxDepth:
-			f.Fail(placeAt(source, i), "lists and mappings are nested more than %d deep", maxDepth)
-		case fields > maxFields:
-			f.Fail(placeAt(source, i), "the file has more fields than %s may have (%d)", f.Holds, maxFields)
-		}
+		f.Check(at, limits.YAMLDepth, int64(len(depth.indents)+depth.brackets))
+		f.Check(at, limits.YAMLFields, fields)
+		f.Check(at, limits.YAMLItems, items)
 	}
+}
+
+// nesting tracks the lists and mappings that are open.
+type nesting struct {
+	indents  []int
+	brackets int
+}
+
+// enter closes the collections that are indented at least as far as a new entry.
+func (n *nesting) enter(indent int) {
+	for len(n.indents) > 0 && n.indents[len(n.indents)-1] >= indent {
+		n.indents = n.indents[:len(n.indents)-1]
+	}
+	n.indents = append(n.indents, indent)
+}
+
+// Check fails if a count exceeds its limit.
+func (f *File) Check(at Place, limit limits.Limit, n int64) {
+	if n > limit.Max {
+		f.Fail(at, "%v", limit.Exceeded())
+	}
+}
+
+func (f *File) checkName(at Place, kind, name string) string {
+	name, err := input.Name(kind, name)
+	if err != nil {
+		f.Fail(at, "%v", err)
+	}
+	return name
 }

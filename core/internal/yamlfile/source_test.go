@@ -29,6 +29,14 @@ func fields(n int, form string) string {
 	return b.String()
 }
 
+func indented(levels int) string {
+	var b strings.Builder
+	for i := range levels {
+		b.WriteString(strings.Repeat(" ", i) + "a:\n")
+	}
+	return b.String()
+}
+
 func TestWhatIsNoTextAndWhatIsTooMuch(t *testing.T) {
 	cases := map[string]struct{ source, want string }{
 		"nothing":              {"", "x:1:1: the file is empty: a definition begins with a: and b:"},
@@ -36,22 +44,30 @@ func TestWhatIsNoTextAndWhatIsTooMuch(t *testing.T) {
 		"spaces":               {"  \n\n", "the file is empty"},
 		"a mark":               {"\ufeffa: 1\n", ""},
 		"line ends of Windows": {"\ufeffa: 1\r\nb: 2\r\n", ""},
-		"UTF-16, little end":   {string(utf16Of("a: 1", 0xfeff)), "x:1:1: the file is UTF-16: save it as UTF-8"},
-		"UTF-16, big end":      {string(utf16Of("a: 1", 0xfffe)), "x:1:1: the file is UTF-16: save it as UTF-8"},
-		"UTF-16, no mark":      {"a\x00:\x00", "x:1:2: this byte is zero"},
-		"zeros":                {strings.Repeat("\x00", 1000), "x:1:1: this byte is zero"},
-		"Latin-1":              {"a: 1\nb: gr\xf6\xdfe\n", "x:2:6: the byte 0xf6 is no UTF-8, the file is Latin-1 perhaps: save it as UTF-8"},
-		"too large":            {strings.Repeat("#", MaxSize+1), "more bytes than a definition may have"},
-		"open brackets":        {strings.Repeat("[", 100_000), "x:1:65: lists and mappings are nested more than 64 deep"},
-		"open braces":          {strings.Repeat("{a: ", 100_000), "nested more than 64 deep"},
-		"brackets below":       {"a: " + strings.Repeat("[\n", 100_000), "nested more than 64 deep"},
-		"dashes":               {strings.Repeat("- ", 100_000), "nested more than 64 deep"},
-		"questions":            {strings.Repeat("? ", 100_000), "nested more than 64 deep"},
-		"both":                 {strings.Repeat("- ? ", 100_000), "nested more than 64 deep"},
-		"fields":               {fields(20_000, "f%d: 1\n"), "x:5001:6: the file has more fields than a definition may have (5000)"},
-		"fields on a line":     {"a: {" + fields(20_000, "f%d: 1, ") + "}", "more fields"},
-		"indented":             {fields(20_000, "- a%d: 1\n"), "more fields"},
-		"a long list":          {"a: [" + strings.Repeat("1, ", 100_000) + "1]", ""},
+		"UTF-16, little end":   {string(utf16Of("a: 1", 0xfeff)), ""},
+		"UTF-16, big end":      {string(utf16Of("a: 1", 0xfffe)), ""},
+		"UTF-16, no mark":      {"a\x00:\x00", ""},
+		"zeros":                {strings.Repeat("\x00", 1000), "x:1:1: found a NUL byte"},
+		"Latin-1":              {"a: 1\nb: gr\xf6\xdfe\n", "x:2:1: byte 0xF6 is not valid UTF-8; save the file as UTF-8"},
+		"too large":            {strings.Repeat("#", 1<<20+1), "YAML file size exceeds the limit of 1 MiB"},
+		"open brackets":        {strings.Repeat("[", 100_000), "x:1:65: YAML nesting depth exceeds the limit of 64"},
+		"open braces":          {strings.Repeat("{a: ", 100_000), "YAML nesting depth exceeds the limit of 64"},
+		"brackets below":       {"a: " + strings.Repeat("[\n", 100_000), "YAML nesting depth exceeds the limit of 64"},
+		"dashes":               {strings.Repeat("- ", 100_000), "YAML nesting depth exceeds the limit of 64"},
+		"questions":            {strings.Repeat("? ", 100_000), "YAML nesting depth exceeds the limit of 64"},
+		"both":                 {strings.Repeat("- ? ", 100_000), "YAML nesting depth exceeds the limit of 64"},
+		"fields":               {fields(20_000, "f%d: 1\n"), "x:5001:1: number of YAML fields exceeds the limit of 5,000"},
+		"fields on a line":     {"a: {" + fields(20_000, "f%d: 1, ") + "}", "number of YAML fields"},
+		"indented":             {fields(20_000, "- a%d: 1\n"), "number of YAML fields"},
+		"a long list":          {"a: [" + strings.Repeat("1, ", 9_999) + "1]", ""},
+		"too long a list":      {"a: [" + strings.Repeat("1, ", 10_000) + "1]", "number of YAML list items exceeds the limit of 10,000"},
+		"empty items":          {strings.Repeat("-\n", 500_000), "number of YAML list items"},
+		"brackets in text":     {"name: x\nkeys: " + strings.Repeat(`["]",`, 100_000) + "1" + strings.Repeat("]", 100_000), "x:2:322: YAML nesting depth exceeds the limit of 64"},
+		"unclosed in text":     {"a: |\n" + strings.Repeat("  [0, 1) is: half open\n", 6000), ""},
+		"64 levels":            {indented(64), ""},
+		"65 levels":            {indented(65), "x:65:65: YAML nesting depth"},
+		"long field name":      {strings.Repeat("k", 500_000) + ": [1, 2]", "longer than the limit of 256 characters"},
+		"directive":            {"%YAML 1.2\n---\na: 1\n", ""},
 		"much text":            {"a: |\n" + strings.Repeat("  text [that] says {much}\n", 30_000), ""},
 	}
 	for name, c := range cases {

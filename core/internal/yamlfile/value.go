@@ -15,7 +15,7 @@ func (f *File) Scalar(e Entry) (text string, at Place) {
 		return node.Value, at
 	case *ast.LiteralNode:
 		return node.Value.Value, at
-	case *ast.IntegerNode, *ast.FloatNode, *ast.BoolNode:
+	case *ast.IntegerNode, *ast.FloatNode, *ast.BoolNode, *ast.InfinityNode, *ast.NanNode:
 		return node.GetToken().Value, at
 	}
 	f.Fail(at, "%s is %s: it should be a single value", e.Name, kind(e.Value))
@@ -45,7 +45,7 @@ func (f *File) Boolean(e Entry) bool {
 // Whole reads a whole number within bounds.
 func (f *File) Whole(e Entry, least, most uint64) uint64 {
 	text, at := f.Scalar(e)
-	n, err := strconv.ParseUint(text, 10, 64)
+	n, err := strconv.ParseUint(WithoutZeroFraction(text), 10, 64)
 	if err != nil {
 		f.Fail(at, "%s: %q is no whole number", e.Name, text)
 	}
@@ -54,6 +54,18 @@ func (f *File) Whole(e Entry, least, most uint64) uint64 {
 	}
 	return n
 }
+
+// WithoutZeroFraction turns "10.0" into "10". It leaves "10.000" alone, which is ten
+// thousand in many countries.
+func WithoutZeroFraction(text string) string {
+	if whole, fraction, _ := strings.Cut(text, "."); fraction == "0" || fraction == "00" {
+		return whole
+	}
+	return text
+}
+
+// NameOf reads a value that is a name.
+func (f *File) NameOf(e Entry) string { return f.checkName(f.At(e.Value), e.Name, f.TextOf(e)) }
 
 // Items returns the items of a list, each as an entry with the list's name.
 func (f *File) Items(e Entry) []Entry {

@@ -4,8 +4,6 @@
 package yamlfile
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -13,7 +11,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
@@ -41,17 +38,23 @@ func Errorf(file string, at Place, format string, args ...any) *Error {
 
 // within moves a place that the YAML library puts beyond the text to its end,
 // or to the end of its line.
-func (e *Error) within(text []byte) *Error {
-	lines := bytes.Split(text, []byte("\n"))
+func (e *Error) within(text string) *Error {
+	lines := strings.Split(text, "\n")
 	if e.Line > len(lines) {
 		e.Line, e.Column = len(lines), math.MaxInt
 	}
-	e.Column = min(e.Column, utf8.RuneCount(lines[e.Line-1])+1)
+	e.Column = min(e.Column, utf8.RuneCountInString(lines[e.Line-1])+1)
+	e.blameInvisible(lines[e.Line-1])
 	return e
 }
 
-// oneLine replaces what would break a message into lines.
+// oneLine replaces what would break a message into lines, and omits the middle of a
+// message that quotes a huge value.
 func oneLine(message string) string {
+	const longest, kept = 1000, 120
+	if len(message) > longest {
+		message = strings.ToValidUTF8(message[:kept]+"..."+message[len(message)-kept:], "")
+	}
 	return strings.Join(strings.FieldsFunc(message, func(r rune) bool { return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' }), " ")
 }
 
@@ -61,6 +64,7 @@ type File struct {
 	Path   string // in errors
 	Holds  string // what a file holds, such as "a definition"
 	Begins string // how such a file begins, for the person whose file is empty
+	Text   string // set by Read: the source as UTF-8, with LF and no byte order mark
 }
 
 // Read parses a source and hands the root of its tree to read, which may fail
@@ -70,12 +74,16 @@ func (f *File) Read(source []byte, read func(root ast.Node)) (err error) {
 		switch problem := recover().(type) {
 		case nil:
 		case *Error:
-			err = problem.within(source)
+			err = problem
+			if problem.File == f.Path && f.Text != "" { // an included file's error has its own place
+				err = problem.within(f.Text)
+			}
 		default:
-			err = Errorf(f.Path, Place{1, 1}, "this is no YAML that can be read: %v", problem)
+			err = Errorf(f.Path, Place{1, 1}, "the file is not valid YAML")
 		}
 	}()
-	read(f.root(source))
+	f.decode(source)
+	read(f.root())
 	return nil
 }
 
@@ -84,18 +92,15 @@ func (f *File) Fail(at Place, format string, args ...any) {
 	panic(Errorf(f.Path, at, format, args...))
 }
 
-func (f *File) root(source []byte) ast.Node {
-	tree, err := parser.ParseBytes(f.text(source), 0)
+func (f *File) root() ast.Node {
+	tokens := f.tokens()
+	tree, err := parser.Parse(tokens, 0)
 	if err != nil {
-		var problem yaml.Error
-		if errors.As(err, &problem) && problem.GetToken() != nil {
-			f.Fail(placeOf(problem.GetToken()), "%s", problem.GetMessage())
-		}
-		f.Fail(Place{1, 1}, "this is no YAML that can be read: %v", err)
+		f.failSyntax(err, tokens)
 	}
 	var bodies []ast.Node
 	for _, document := range tree.Docs {
-		if document.Body != nil {
+		if document.Body != nil && document.Body.Type() != ast.DirectiveType {
 			bodies = append(bodies, document.Body)
 		}
 	}
@@ -117,8 +122,7 @@ func placeOf(t *token.Token) Place {
 	return Place{max(t.Position.Line, 1), max(t.Position.Column, 1)}
 }
 
-// At returns where a node stands. The constructs of YAML that would let a
-// value stand elsewhere than where it is used are refused.
+// At returns where a node stands.
 func (f *File) At(node ast.Node) Place {
 	if node == nil {
 		return Place{1, 1}
@@ -126,10 +130,6 @@ func (f *File) At(node ast.Node) Place {
 	at := placeOf(node.GetToken())
 	if mapping, ok := node.(*ast.MappingNode); ok && len(mapping.Values) > 0 && !mapping.IsFlowStyle {
 		at = placeOf(mapping.Values[0].Key.GetToken())
-	}
-	switch node.(type) {
-	case *ast.AnchorNode, *ast.AliasNode, *ast.MergeKeyNode, *ast.TagNode:
-		f.Fail(at, "anchors, aliases, merges and tags are not part of the language: write the value out, or make it a parameter")
 	}
 	return at
 }

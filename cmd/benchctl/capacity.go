@@ -1,0 +1,113 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"syscall"
+
+	"github.com/shirou/gopsutil/v4/mem"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// threadMemory is the least memory that a thread or watcher takes in the load generator:
+// the smallest ring of samples and the smallest goroutine stack.
+const threadMemory = 8<<10 + 2<<10
+
+// capacity is the most that this machine can hold, in bytes. What is unknown is infinite.
+// Every need is underestimated, so that only a run that cannot succeed is rejected.
+type capacity struct {
+	memory  float64 // with swap
+	process float64 // memory of one process
+	disk    float64 // free in dataDir
+	dataDir string
+}
+
+func readCapacity(dataDir string) capacity {
+	c := capacity{memory: math.Inf(1), disk: math.Inf(1), dataDir: dataDir}
+	if swap, err := mem.SwapMemory(); err == nil && machine.Memory() > 0 {
+		c.memory = float64(machine.Memory()) + float64(swap.Total)
+	}
+	c.process = c.memory
+	var addressSpace syscall.Rlimit // which plugins inherit
+	if syscall.Getrlimit(syscall.RLIMIT_AS, &addressSpace) == nil {
+		c.process = min(c.memory, float64(addressSpace.Cur))
+	}
+	var fs syscall.Statfs_t
+	if syscall.Statfs(dataDir, &fs) == nil && fs.Blocks > 0 {
+		c.disk = float64(fs.Bfree) * float64(fs.Bsize)
+	}
+	return c
+}
+
+// checkGenerator rejects a run whose threads do not fit in a load generator on this machine.
+func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
+	if slices.ContainsFunc(hosts, func(name string) bool { return name != experiment.Local }) {
+		return nil
+	}
+	l := run.Load()
+	each := float64(threadMemory)
+	if slices.ContainsFunc(l.Ops(), sample.Op.TakesValue) {
+		each += meanSize(l.Values) // the thread's value buffer
+	}
+	need := float64(run.Threads)*each + float64(l.Watchers())*threadMemory
+	if have := min(c.memory, c.process*float64(max(1, len(hosts)))); need > have {
+		return usagef("the load generator needs at least %s of memory for %s, and the limit on this machine is %s",
+			byteSize(need), format.Count(run.Threads, "thread"), byteSize(have))
+	}
+	return nil
+}
+
+// checkData rejects a run whose values do not fit on this machine, if the store is here.
+// A store that does not promise durability may or may not write to disk, so data that
+// exceeds only the memory gets a warning.
+func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarantees) (warning string, err error) {
+	embedded := g.Connections == 0 && g.SharedConnections == 0 && g.Durability == driver.DurableMemory
+	if len(run.Endpoints) > 0 || !run.Here() || !deployed && !embedded {
+		return "", nil
+	}
+	need := storedBytes(run.Load(), run.Threads)
+	stores := fmt.Sprintf("workload %s stores at least %s of values in %s", run.Workload, byteSize(need), run.Store)
+	durable := g.Durability == driver.DurableFsync || g.Durability == driver.DurableInterval
+	switch {
+	case durable && need > c.disk:
+		return "", usagef("%s, and only %s is free in %s", stores, byteSize(c.disk), c.dataDir)
+	case need > c.memory+c.disk:
+		return "", usagef("%s, and this machine has %s of memory and %s of free disk space", stores, byteSize(c.memory), byteSize(c.disk))
+	case !durable && need > c.process:
+		return fmt.Sprintf("%s, which may run out of memory: the limit on this machine is %s", stores, byteSize(c.process)), nil
+	}
+	return "", nil
+}
+
+// storedBytes returns a lower bound of the incompressible bytes that a store holds after
+// any one phase. How many keys a timed phase creates is unknown.
+func storedBytes(l *load.Load, threads int) float64 {
+	keys := 0.0
+	for _, phase := range l.Phases {
+		switch {
+		case phase.Fill:
+			keys = max(keys, float64(l.Keys.Count))
+		case l.Keys.Space == load.SpaceThread && len(phase.Mix) == 1 && phase.Mix[0].Op == sample.OpCreate:
+			keys = max(keys, float64(phase.Ops)*float64(threads))
+		}
+	}
+	return keys * meanSize(l.Values) * (1 - l.Values.Compressible/100)
+}
+
+func meanSize(v load.Values) float64 {
+	mean := float64(v.Size+max(v.Size, v.SizeTo)) / 2
+	for _, s := range v.Sizes {
+		mean += float64(s.Size) * s.Weight
+	}
+	return mean
+}
+
+// byteSize formats a size that may be too large for an integer.
+func byteSize(bytes float64) string { return format.Size(int64(min(bytes, 1<<62))) }

@@ -1,0 +1,65 @@
+package main
+
+import (
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/limits"
+)
+
+// TestInputBeyondEachLimitIsRejected ties the table of limits to the code that enforces
+// them: one more than the maximum is rejected, in one short line that states the maximum.
+func TestInputBeyondEachLimitIsRejected(t *testing.T) {
+	t.Parallel()
+	script, err := filepath.Abs("testdata/beyond.sh")
+	if err != nil {
+		t.Fatal(err)
+	}
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer listener.Close()
+	for _, l := range limits.All() {
+		if l == limits.WebSelectionLength {
+			continue // core/pages tests it
+		}
+		t.Run(l.Name, func(t *testing.T) {
+			dir := t.TempDir()
+			s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "ADDRESS="+listener.Addr().String())}
+			_, stderr, code, err := s.run(fmt.Sprintf("sh '%s' '%s' %d", script, l.Name, l.Max+1))
+			maximum := regexp.MustCompile(fmt.Sprintf(`^benchctl: .*[ (](%d|%s)([^\d,]|, ).*\n?$`, l.Max, l))
+			if err != nil || code == exitDone || len(stderr) > 250 || !maximum.MatchString(stderr) {
+				t.Errorf("exit code %d, %v, want one short line with %s:\n%.500s", code, err, l, stderr)
+			}
+		})
+	}
+	if workload.MaxSource != limits.YAMLSize.Max {
+		t.Errorf("workload.MaxSource is %d, want %s", workload.MaxSource, limits.YAMLSize)
+	}
+}
+
+func TestImpossibleRunsAreRejected(t *testing.T) {
+	t.Parallel()
+	for flags, want := range map[string]string{
+		`--label "k=$(printf 'caf\351')"`:                    `label "k": value "caf\xe9" is not valid UTF-8`,
+		`--env "K=$(printf 'caf\351')"`:                      `environment variable "K": value "caf\xe9" is not valid UTF-8`,
+		"--param keys=100000000 --param size=16777216":       "stores at least 1,526 TiB of values in memory",
+		"--threads 1000000 --param size=16777216":            "needs at least 15.3 TiB of memory for 1,000,000 threads",
+		"--repeat 10000000":                                  "at most 100000;",
+		"--duration 2562047h --warmup 2562047h --repeat 100": "exceeds the limit of 1,000 days",
+	} {
+		dir := t.TempDir()
+		s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
+		stdout, stderr, code, err := s.run("benchctl run read-write --store memory --nodes 1 --dry-run " + flags)
+		if err != nil || code != exitUsage || stdout != "" || strings.Count(stderr, "\n") != 1 || !strings.Contains(stderr, want) {
+			t.Errorf("%s: exit code %d, %v, want %s:\n%s%s", flags, code, err, want, stdout, stderr)
+		}
+	}
+}
