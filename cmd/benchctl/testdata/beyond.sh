@@ -63,5 +63,9 @@ case $1 in
 "selection length") archive && benchctl runs "store:$(repeat $((n - 6)) x)" ;;
 "SQL value size") archive && benchctl sql "select zeroblob($n)" ;;
 "chart width or height") archive && benchctl plot throughput --size "${n}x500" -o d.svg ;;
+"import size") yes s,get,5 | head -c "$n" >in.csv && benchctl import in.csv ;;
+"number of imported lines") { echo store,op,throughput && repeat "$n" 's,get,%d\n'; } >in.csv && benchctl import in.csv ;;
+"length of an imported line") { echo 'store: s' && repeat "$n" x && echo; } >in.txt && benchctl import in.txt ;;
+"imported operation count") printf 'store,op,throughput,ops\ns,get,5,%s\n' "$n" >in.csv && benchctl import in.csv ;;
 *) echo "beyond.sh has no case for the limit $1" >&2 && exit 99 ;;
 esac
