@@ -41,7 +41,11 @@ func readCapacity(dataDir string) capacity {
 	}
 	var fs syscall.Statfs_t
 	if syscall.Statfs(dataDir, &fs) == nil && fs.Blocks > 0 {
-		c.disk = float64(fs.Bfree) * float64(fs.Bsize)
+		free := fs.Bavail
+		if syscall.Geteuid() == 0 { // root may use the reserved blocks
+			free = fs.Bfree
+		}
+		c.disk = float64(free) * float64(fs.Bsize)
 	}
 	return c
 }

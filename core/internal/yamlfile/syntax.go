@@ -43,6 +43,8 @@ func (f *File) failSyntax(err error, tokens token.Tokens) {
 		f.Fail(at, `invalid backslash escape in double quotes: write \\ for a backslash, or use single quotes`)
 	case has("tab character"):
 		f.Fail(at, "found a tab: use spaces, not tabs")
+	case strings.HasPrefix(line, "```"):
+		f.Fail(at, "this is a Markdown code fence: delete the lines with ```")
 	case has("reserved character"):
 		f.Fail(at, "a value that begins with @ or ` needs quotes")
 	}

@@ -29,6 +29,7 @@ func TestSyntaxErrorsDescribeWhatWasTyped(t *testing.T) {
 		"two commas":              {"a: [1,, 2]", "a value is missing before this comma"},
 		"list on the same line":   {"a: - x\n", "1:4: start a list on a new line, or write it as [a, b]"},
 		"reserved character":      {"a: @me\n", "1:4: a value that begins with @ or ` needs quotes"},
+		"Markdown fence":          {"```yaml\na: 1\n```\n", "1:1: this is a Markdown code fence: delete the lines with ```"},
 		"field twice":             {"a: 1\nb: 1\na: 2\n", `3:1: field "a" is already set on line 1`},
 		"huge value":              {"b: " + strings.Repeat("x", 100_000), `xxx" is no whole number`},
 	} {
