@@ -41,7 +41,7 @@ linters:
           files: ["**/core/network/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/internal/errkind$]
+          allow: [github.com/benchctl/benchctl/core/internal/errkind$, github.com/benchctl/benchctl/internal/prereq$]
         links:
           list-mode: lax
           files: ["**/*.go", "!**/core/network/*.go", "!$test"]

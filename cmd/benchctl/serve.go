@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/pages"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // nearby is where pages are shown unless somebody asks for another address: nobody else
@@ -76,8 +77,14 @@ func (s showing) wait() error { return <-s.ended }
 
 // listenAt opens the port of the web UI.
 func listenAt(ctx context.Context, address string) (net.Listener, error) {
-	if _, _, err := net.SplitHostPort(address); err != nil {
+	host, _, err := net.SplitHostPort(address)
+	if err != nil {
 		return nil, usagef("%q is no address to listen at: write HOST:PORT, such as %s", address, nearby)
+	}
+	if host == "localhost" || net.ParseIP(host).IsLoopback() {
+		if err := prereq.Loopback(); err != nil {
+			return nil, err
+		}
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if errors.Is(err, syscall.EADDRINUSE) {

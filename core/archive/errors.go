@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"syscall"
 
+	"github.com/benchctl/benchctl/internal/prereq"
 	"github.com/mattn/go-sqlite3"
 	"golang.org/x/sys/unix"
 
@@ -83,6 +84,9 @@ func explain(path, doing string, err error) error {
 	}
 	if lite.Code == sqlite3.ErrFull || lite.SystemErrno == syscall.ENOSPC {
 		return faultf(ErrFull, "%s: the disk that holds archive %s is full; what was committed is kept: free some space and run again", doing, path)
+	}
+	if cause := prereq.Cause(lite.SystemErrno); cause != nil {
+		return faultf(lite.Code, "%s: archive %s cannot be used: %v", doing, path, cause)
 	}
 	switch lite.Code {
 	case sqlite3.ErrNotADB:

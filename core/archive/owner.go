@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/prereq"
 	"github.com/shirou/gopsutil/v4/host"
 	"github.com/shirou/gopsutil/v4/process"
 )
@@ -90,6 +91,9 @@ func (a *Archive) BegunHere(ctx context.Context, experiment int64) (bool, error)
 // within one. On Linux both have names of their own.
 func bootIdentity(ctx context.Context) (string, error) {
 	if runtime.GOOS == "linux" {
+		if err := prereq.Proc(); err != nil {
+			return "", err
+		}
 		boot, err := os.ReadFile("/proc/sys/kernel/random/boot_id")
 		if err != nil {
 			return "", err

@@ -85,12 +85,17 @@ func (s *Server) mount(disks []Options) (err error) {
 	return nil
 }
 
-// advice says what may help.
+// advice names the missing privilege if the kernel refused to create the namespaces.
 func (s *Server) advice(err error) string {
-	if s.foreign && (errors.Is(err, syscall.EPERM) || errors.Is(err, syscall.ENOSPC)) {
-		return ": this system does not let users have namespaces: do it as root"
+	switch {
+	case !errors.Is(err, syscall.EPERM) && !errors.Is(err, syscall.ENOSPC):
+		return ""
+	case !s.foreign:
+		return ": this machine refuses mount namespaces even with CAP_SYS_ADMIN"
+	case os.Geteuid() == 0:
+		return ": root lacks CAP_SYS_ADMIN here, and user namespaces are refused: give the container that capability"
 	}
-	return ""
+	return ": this machine refuses user namespaces: allow them, or run as root"
 }
 
 // pipes are the two ends that a server and who has started it speak through. Nothing

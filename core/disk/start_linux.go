@@ -1,8 +1,10 @@
 package disk
 
 import (
+	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"syscall"
 
 	"golang.org/x/sys/unix"
@@ -12,10 +14,18 @@ import (
 // of its own too, in which he may. He stays who he is there.
 func attributes() (a *syscall.SysProcAttr, foreign bool, err error) {
 	device, err := os.OpenFile("/dev/fuse", os.O_RDWR, 0)
-	if err != nil {
-		return nil, false, fmt.Errorf("%w: disks that fail need FUSE, and the right to use it", err)
+	switch {
+	case errors.Is(err, os.ErrNotExist), errors.Is(err, syscall.ENODEV):
+		return nil, false, fmt.Errorf("disk faults need FUSE (%w): load the fuse module, or give the container that device", err)
+	case errors.Is(err, os.ErrPermission):
+		return nil, false, fmt.Errorf("disk faults need FUSE (%w): allow this user or container to read and write the device", err)
+	case err != nil:
+		return nil, false, err
 	}
 	device.Close()
+	if _, err := exec.LookPath("nsenter"); err != nil {
+		return nil, false, errors.New("disk faults need nsenter, which is not on PATH: install util-linux")
+	}
 	a = &syscall.SysProcAttr{Setsid: true, Unshareflags: syscall.CLONE_NEWNS}
 	if may(unix.CAP_SYS_ADMIN) {
 		return a, false, nil

@@ -8,6 +8,7 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/internal/variables"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // janitor is a process that executes a command when this one has ended without
@@ -50,7 +51,7 @@ func hire(dir string, env, command []string, waits *janitor) (*janitor, error) {
 	}
 	if err := cmd.Start(); err != nil {
 		input.Close()
-		return nil, err
+		return nil, prereq.Shell(err)
 	}
 	return &janitor{stdin: input, cmd: cmd}, nil
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/owned"
 	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // This is this machine, where nodes listen on the loopback interface.
@@ -57,6 +58,9 @@ func (l *local) Machine(ctx context.Context, dir string) (m Machine, err error) 
 // that takes there is gone with this process, however it ends.
 func Fsync(dir string) (time.Duration, error) {
 	probe, err := This.MakeFolder(context.Background(), Folder{In: dir, Name: "fsync"})
+	if cause := prereq.Cause(err); cause != nil {
+		return 0, cause
+	}
 	if err != nil {
 		return 0, machine.Unwritable(dir, err)
 	}

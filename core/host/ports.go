@@ -13,6 +13,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // given are the ports that this process has taken.
@@ -51,6 +53,11 @@ func release(ports ...int) {
 // TakePorts avoids the ports that the system hands to outgoing connections: one of them
 // could be taken between a node's end and its next start.
 func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
+	if net.ParseIP(l.about.Address).IsLoopback() {
+		if err := prereq.Loopback(); err != nil { // listening may succeed, but nothing could connect
+			return nil, err
+		}
+	}
 	var listeners []net.Listener
 	defer func() {
 		for _, l := range listeners {
@@ -93,6 +100,9 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 
 // unlistenable says why nobody can listen at the host's address.
 func (l *local) unlistenable(err error) error {
+	if cause := prereq.Cause(err); cause != nil {
+		err = cause
+	}
 	if !errors.Is(err, syscall.EADDRNOTAVAIL) {
 		return fmt.Errorf("find a free port: %w", err)
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/internal/variables"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 const (
@@ -91,7 +92,7 @@ func (l *local) begin(p *process) error {
 		return errClosed
 	}
 	if err := p.cmd.Start(); err != nil {
-		return err
+		return prereq.Exec(p.cmd.Path, err)
 	}
 	l.processes[p] = true
 	p.keeper.tell("begun", p.ID())

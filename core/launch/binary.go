@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // binary is a plugin's file, held open from before it is hashed until it speaks:
@@ -114,8 +115,8 @@ func (b *binary) start(cmd *exec.Cmd) error {
 	cmd.Path, cmd.Args = b.runs, []string{b.path}
 	err := cmd.Start()
 	var at *os.PathError
-	if errors.As(err, &at) {
+	if errors.As(err, &at) && at.Path == b.runs {
 		at.Path = b.path
 	}
-	return err
+	return prereq.Exec(b.path, err)
 }

@@ -30,6 +30,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/internal/variables"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 const (
@@ -247,15 +248,15 @@ func (p *Plugin) explain(err error) error {
 		}
 		return client.Failf(err, "plugin %s speaks protocol %d, this benchctl speaks %d: rebuild the plugin with the current core/driver", path, version, protocol.Version)
 	}
-	switch {
+	switch cause := prereq.Cause(err); {
+	case cause != nil:
+		return client.Failf(err, "plugin %s cannot be started: %v", path, cause)
 	case errors.Is(err, syscall.ETXTBSY):
 		return client.Failf(err, "plugin %s is being written: try again when it is whole", path)
 	case errors.Is(err, os.ErrPermission):
 		return client.Failf(err, "plugin %s may not be executed: %v", path, err)
 	case strings.Contains(err.Error(), "exec format error"):
 		return client.Failf(err, "%s is no program for this machine: build the plugin with `go build`", path)
-	case errors.Is(err, os.ErrNotExist):
-		return client.Failf(err, "plugin %s cannot be started: %v: the file is there, so the program that it needs to run is missing, such as its interpreter or its dynamic loader", path, err)
 	case p.process.pid() == 0: // the system did not start it
 		return client.Failf(err, "plugin %s cannot be started: %v", path, err)
 	case strings.HasPrefix(firstLine(p.stderr.String()), protocol.CannotServe):

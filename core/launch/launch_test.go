@@ -164,7 +164,7 @@ func TestWhatCannotBeRunIsNamed(t *testing.T) {
 	for path, want := range map[string]string{
 		binary:          binary + " is no program for this machine: build the plugin with `go build`",
 		plain:           "plugin " + plain + " is not executable: make it so with `chmod +x " + plain + "`",
-		orphaned:        "plugin " + orphaned + " cannot be started: fork/exec " + orphaned + ": no such file or directory: the file is there, so the program that it needs to run is missing, such as its interpreter or its dynamic loader",
+		orphaned:        "plugin " + orphaned + ` cannot be started: its interpreter "/nowhere/sh" is missing`,
 		"/nowhere/at-x": "read plugin /nowhere/at-x: open /nowhere/at-x: no such file or directory",
 	} {
 		if _, err := launch.Launch(t.Context(), "x", path, launch.Options{}); !errors.Is(err, client.ErrPlugin) || err.Error() != want {

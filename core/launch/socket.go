@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 const (
@@ -28,7 +29,13 @@ type socket struct{ folder string }
 
 func newSocket(ctx context.Context) (s socket, err error) {
 	dir := os.TempDir()
+	if err := prereq.Proc(); err != nil { // plugins are executed through /proc/self/fd
+		return s, client.Failf(err, "%v", err)
+	}
 	if s.folder, err = host.This.MakeFolder(ctx, host.Folder{Name: "plugin"}); err != nil {
+		if cause := prereq.Cause(err); cause != nil {
+			return s, client.Failf(err, "%v", cause)
+		}
 		return s, client.Failf(err, "make a folder for the plugin's socket: %v: set TMPDIR to a folder that is there and can be written to", err)
 	}
 	if len(filepath.Join(s.folder, socketName)) <= longestSocket {

@@ -1,6 +1,7 @@
 package network
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -8,11 +9,15 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // explain says what to do about an error of making a network, if a right is missing or a
 // part of the kernel.
 func explain(err error) error {
+	if cause := cmp.Or(prereq.Cause(err), prereq.Proc()); err != nil && cause != nil {
+		return errkind.Errorf(ErrImpossible, "%w", cause)
+	}
 	var errno syscall.Errno
 	var path *fs.PathError
 	switch {

@@ -31,6 +31,8 @@ const (
 	Doozer     Requirement = "doozer"
 	Etcd       Requirement = "etcd-server"
 	SSH        Requirement = "ssh"
+	Shells     Requirement = "shells"
+	Nginx      Requirement = "nginx"
 	Chromium   Requirement = "chromium"
 	Python     Requirement = "python"
 	DuckDB     Requirement = "duckdb"
@@ -53,6 +55,8 @@ var remedies = map[Requirement]string{
 	Doozer:     "put doozerd on PATH; no distribution packages it",
 	Etcd:       "apt-get install etcd-server",
 	SSH:        "apt-get install openssh-server",
+	Shells:     "apt-get install tcsh fish",
+	Nginx:      "apt-get install nginx-light",
 	Chromium:   "apt-get install chromium",
 	Python:     "apt-get install python3 python3-prometheus-client",
 	DuckDB:     "put duckdb on PATH, from duckdb.org or conda-forge",

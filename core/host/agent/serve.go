@@ -25,6 +25,7 @@ import (
 	"github.com/hashicorp/yamux"
 
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // server serves this machine.
@@ -158,11 +159,14 @@ func (p printer) Write(text []byte) (int, error) {
 
 // missing explains why a program could not be started that is not here, or not whole.
 func missing(program string, err error) error {
+	if prereq.Cause(err) != nil {
+		return fmt.Errorf("start %s: %w", program, err)
+	}
 	if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, exec.ErrNotFound) {
 		return err
 	}
 	if _, gone := os.Stat(program); gone == nil {
-		return fmt.Errorf("%w: the program is there, so what it needs to run is missing, such as its dynamic loader", err)
+		return err
 	}
 	where := "under the same path"
 	if filepath.Base(program) == program {

@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/prereq"
 )
 
 // service is a kubectl that goes on until it is ended, or this process is killed.
@@ -42,7 +44,7 @@ func (k *kubectl) serve(ctx context.Context, pattern *regexp.Regexp, args ...str
 		return nil, "", err
 	}
 	if err := cmd.Start(); err != nil {
-		return nil, "", err
+		return nil, "", prereq.Shell(err)
 	}
 	s := &service{input: input, ended: make(chan struct{})}
 	found := make(chan string, 1)

@@ -1,0 +1,5 @@
+//go:build !linux
+
+package prereq
+
+func noexec(string) bool { return false }
