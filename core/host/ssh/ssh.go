@@ -8,15 +8,11 @@
 package ssh
 
 import (
-	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net"
-	"os/exec"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
@@ -43,26 +39,17 @@ func Parse(text string) (Target, error) {
 // Agents returns the agent for a system and a machine, as uname names them.
 type Agents func(system, machine string) (*host.Program, error)
 
-// cache is where the programs are kept that a machine was sent.
-const cache = `cache="${XDG_CACHE_HOME:-$HOME/.cache}/benchctl"; `
-
-// hello begins the greeting. The output of the login shell precedes it, even on the same line.
-const hello = "benchctl-host "
-
-// greetingTimeout leaves the user time to answer a prompt of ssh. Tests shorten it.
-var greetingTimeout = 2 * time.Minute
-
-// begin has the other side say what it is, hear which agent it is to be, take that if it
-// has not got it, and be it. There is no quote in it, no line break and no exclamation mark:
-// the user's shell may be any.
-const begin = cache +
-	`echo "` + hello + `$(uname -s) $(uname -m)"; ` +
-	`read -r name sum size; agent="$cache/$sum/$name"; part="$agent.$$"; ` +
+// begin reports the host's platform, reads which agent to run, receives that agent unless
+// it is cached, and executes it.
+const begin = `need uname sha256sum head mkdir chmod mv rm; say platform "$(uname -s)" "$(uname -m)"; ` +
+	`read -r name sum size || exit; agent="$cache/$sum/$name"; part="$agent.$$"; ` +
 	`is() { [ "$(sha256sum <"$1")" = "$sum  -" ]; }; ` +
-	`if [ -e "$agent" ] && is "$agent"; then :; else ` +
-	`mkdir -p "$cache/$sum" && echo send && head -c "$size" >"$part" && is "$part" && chmod 700 "$part" && mv "$part" "$agent" || { rm -f "$part"; exit 1; }; ` +
+	`if [ -x "$agent" ] && is "$agent"; then :; else ` +
+	`why=$(mkdir -p "$cache/$sum" 2>&1) || fail "its cache directory $cache is not writable:" $why; ` +
+	`say send; head -c "$size" >"$part" && is "$part" && chmod 700 "$part" && mv "$part" "$agent" || { rm -f "$part"; exit 1; }; ` +
 	`fi; ` +
-	`echo serve; exec "$agent" -programs "$cache" "$@"`
+	`[ -x "$agent" ] || fail "its cache directory $cache is mounted noexec: set XDG_CACHE_HOME there to another directory"; ` +
+	`say serve; exec "$agent" -programs "$cache" "$@"`
 
 // Connect returns the machine as a host, whose name is its destination.
 func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
@@ -70,106 +57,46 @@ func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
 	if t.Address != "" {
 		arguments = " -address " + t.Address
 	}
-	cmd, err := command(t.Destination, begin, arguments)
+	s, platform, err := open(ctx, t.Destination, begin, arguments)
 	if err != nil {
 		return nil, err
 	}
-	stream, err := agent.StartCommand(cmd)
-	if err != nil {
-		return nil, fmt.Errorf("start ssh: %w", err)
+	if err := s.startAgent(platform, agents); err != nil {
+		return nil, s.abort(ctx, err)
 	}
-	stop := context.AfterFunc(ctx, stream.Kill)
-	defer stop()
-	c := &connection{Command: stream, from: bufio.NewReader(stream)}
-	if err := c.begin(t.Destination, agents); err != nil {
-		c.Close()
-		if ctx.Err() != nil {
-			return nil, ctx.Err()
-		}
-		return nil, err
-	}
-	h, err := agent.Connect(ctx, t.Destination, c)
-	if err != nil {
-		return nil, err
-	}
-	return h, nil
+	s.established()
+	return agent.Connect(ctx, t.Destination, s)
 }
 
-// command is ssh, which executes a script on a machine. It is deaf to Ctrl-C, which is
-// benchctl's: what runs there is ended in order. It stays with the terminal, as it may have
-// to ask for something.
-func command(destination, script, arguments string) (*exec.Cmd, error) {
-	program, err := exec.LookPath("ssh")
-	if err != nil {
-		return nil, errors.New("there is no ssh on PATH: install OpenSSH's client")
-	}
-	return exec.Command("/bin/sh", "-c", `trap "" INT; exec "$@"`, "sh",
-		program, "-T", "-a", "-x", "-o", "ClearAllForwardings=yes", "-o", "ConnectTimeout=20", "--", destination,
-		"exec /bin/sh -c '"+script+"' sh"+arguments), nil
-}
-
-// connection is the stream of an agent that is reached by ssh.
-type connection struct {
-	*agent.Command
-	from *bufio.Reader
-}
-
-func (c *connection) Read(p []byte) (int, error) { return c.from.Read(p) }
-
-// begin goes through the script of the same name.
-func (c *connection) begin(name string, agents Agents) error {
-	timeout := time.AfterFunc(greetingTimeout, func() {
-		c.Kill()
-		_ = c.Close() // ends the read even if a child of ssh keeps the pipe open
-	})
-	system, machine, printed, err := c.hear()
-	if !timeout.Stop() {
-		return fmt.Errorf("host %s did not run benchctl's command within %v; it printed %q: check that `ssh %s true` returns without asking for input",
-			name, greetingTimeout, printed, name)
-	}
-	if err != nil {
-		return unreachable(name, c.Reason())
+// startAgent answers the script begin, whose first reply was platform.
+func (s *session) startAgent(platform string, agents Agents) error {
+	var system, machine string
+	if _, err := fmt.Sscanf(platform, "platform %s %s", &system, &machine); err != nil {
+		return fmt.Errorf("host %s: unexpected reply %q", s.name, platform)
 	}
 	program, err := agents(system, machine)
 	if err != nil {
-		return fmt.Errorf("host %s: %w", name, err)
+		return fmt.Errorf("host %s: %w", s.name, err)
 	}
 	file, sum, size, err := program.Open()
 	if err != nil {
 		return err
 	}
 	defer file.Close()
-	_, err = fmt.Fprintln(c, program.Name, sum, size)
-	said := ""
-	if err == nil {
-		said, err = c.from.ReadString('\n')
+	if _, err := fmt.Fprintln(input{s}, program.Name, sum, size); err != nil {
+		return s.failure()
 	}
-	if err == nil && said == "send\n" {
-		if _, err = io.Copy(c, file); err == nil {
-			said, err = c.from.ReadString('\n')
+	reply, err := s.reply()
+	if err == nil && reply == "send" {
+		if _, err := io.Copy(input{s}, file); err != nil {
+			return s.failure()
 		}
+		reply, err = s.reply()
 	}
-	if err != nil || said != "serve\n" {
-		return fmt.Errorf("host %s: benchctl's agent cannot be put there: %s", name, c.Reason())
+	if err == nil && reply != "serve" {
+		return fmt.Errorf("host %s: unexpected reply %q", s.name, reply)
 	}
-	return nil
-}
-
-// hear reads the greeting. If none comes, it returns the end of the host's output.
-func (c *connection) hear() (system, machine, printed string, err error) {
-	const kept = 200 // bytes
-	for {
-		line, err := c.from.ReadString('\n')
-		if _, what, found := strings.Cut(line, hello); found && err == nil {
-			system, machine, _ = strings.Cut(strings.TrimSpace(what), " ")
-			return system, machine, "", nil
-		}
-		printed += line
-		printed = printed[max(0, len(printed)-kept):]
-		if err != nil {
-			return "", "", printed, err
-		}
-	}
+	return err
 }
 
 // advice is what to do about what ssh says.

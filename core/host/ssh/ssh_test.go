@@ -89,7 +89,7 @@ func TestHostsThatCannotBeReached(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(server.Cache, "benchctl"), nil, 0o600); err != nil { // where a folder is to be
 		t.Fatal(err)
 	}
-	refused("n1", "benchctl's agent cannot be put there: mkdir: ")
+	refused("n1", "/benchctl is not writable: mkdir: ")
 	server.End()
 	refused("n1", "Connection refused: see that `ssh n1` works")
 	t.Setenv("PATH", t.TempDir())

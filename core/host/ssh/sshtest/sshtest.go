@@ -108,6 +108,12 @@ func servers(t testing.TB, places []place, from string) []*Server {
 	if err != nil {
 		t.Fatal(err)
 	}
+	accepted, err := os.ReadFile(userKey + ".pub")
+	if err != nil {
+		t.Fatal(err)
+	}
+	authorized := filepath.Join(dir, "authorized")
+	write(t, authorized, string(accepted), 0o600)
 	var servers []*Server
 	config, known := "", ""
 	for i, p := range places {
@@ -118,7 +124,7 @@ func servers(t testing.TB, places []place, from string) []*Server {
 		s.start(t, p, sshd, fmt.Sprintf(`ListenAddress %s
 Port %d
 HostKey %s
-AuthorizedKeysFile %s.pub
+AuthorizedKeysFile %s
 StrictModes no
 PermitRootLogin yes
 PasswordAuthentication no
@@ -126,7 +132,7 @@ KbdInteractiveAuthentication no
 UsePAM no
 PidFile none
 SetEnv TMPDIR=%s XDG_CACHE_HOME=%s
-`, p.address, p.port, hostKey, userKey, s.Temp, s.Cache))
+`, p.address, p.port, hostKey, authorized, s.Temp, s.Cache))
 		known += fmt.Sprintf("[%s]:%d %s", p.address, p.port, public)
 		config += fmt.Sprintf("Host %s\n\tHostName %s\n\tPort %d\n", s.Name, p.address, p.port)
 		servers = append(servers, s)

@@ -1,0 +1,192 @@
+package ssh
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/host/agent"
+	"github.com/benchctl/benchctl/internal/prereq"
+)
+
+// marker begins each reply of a script. Output of the login shell may precede it, even on
+// the same line.
+const marker = "benchctl-host "
+
+// prologue begins every script. It defines say, which prints a reply, and the directory that
+// caches programs. The marker is split so that a shell that echoes its command does not
+// print it.
+//
+// The login shell, which may be csh or fish, gets a script in single quotes. A script therefore
+// has no single quote, backslash, line break or exclamation mark.
+const prologue = `say() { echo "benchctl""-host $*"; }; fail() { say error "$*"; exit 1; }; ` +
+	`need() { for tool; do command -v "$tool" >/dev/null || fail "$tool is not on its PATH: install coreutils or busybox"; done; }; ` +
+	`[ -n "$XDG_CACHE_HOME$HOME" ] || fail "neither HOME nor XDG_CACHE_HOME is set there"; ` +
+	`cache="${XDG_CACHE_HOME:-$HOME/.cache}/benchctl"; `
+
+// overrides neutralize settings of the user's configuration that suit only interactive logins.
+var overrides = []string{
+	"ClearAllForwardings=yes", "ConnectTimeout=20", "PermitLocalCommand=no", "EscapeChar=none",
+	"ControlMaster=no", // an existing master is used, but no other session may depend on this one
+	"LogLevel=INFO",    // the last line of standard error must be the reason for a failure
+	"RemoteCommand=none", "SessionType=default", "StdinNull=no", "ForkAfterAuthentication=no",
+}
+
+// silenceTimeout is how long a host may make no progress. It leaves the user time to answer
+// a prompt of ssh. Tests shorten it.
+var silenceTimeout = 2 * time.Minute
+
+// session is a script that ssh runs on a host.
+type session struct {
+	*agent.Command
+	name     string
+	cmd      *exec.Cmd
+	from     *bufio.Reader
+	printed  []byte // the end of the output that was not a reply
+	replied  bool
+	timer    *time.Timer
+	timedOut atomic.Bool
+	unwatch  func() bool // detaches the session from its context
+}
+
+// open runs a script on a host and returns its first reply.
+func open(ctx context.Context, destination, script, arguments string) (*session, string, error) {
+	options := slices.Clone(overrides)
+	for {
+		s, err := start(ctx, destination, options, "exec /bin/sh -c '"+prologue+script+"' sh"+arguments)
+		if err != nil {
+			return nil, "", err
+		}
+		reply, err := s.reply()
+		if err == nil {
+			return s, reply, nil
+		}
+		err = s.abort(ctx, err)
+		// An older OpenSSH rejects an option that it lacks, and then needs no override for it.
+		// IgnoreUnknown would replace the user's own list.
+		_, unknown, _ := strings.Cut(s.Reason(), "command-line: line 0: Bad configuration option: ")
+		i := slices.IndexFunc(options, func(o string) bool { return strings.HasPrefix(strings.ToLower(o), unknown+"=") })
+		if i < 0 {
+			return nil, "", err
+		}
+		options = slices.Delete(options, i, i+1)
+	}
+}
+
+// start starts ssh. It ignores Ctrl-C, so that benchctl can shut the host down gracefully, and
+// keeps the terminal, where it may have to prompt.
+func start(ctx context.Context, destination string, options []string, command string) (*session, error) {
+	program, err := exec.LookPath("ssh")
+	if err != nil {
+		return nil, errors.New("there is no ssh on PATH: install OpenSSH's client")
+	}
+	args := []string{"-c", `trap "" INT; exec "$@"`, "sh", program, "-T", "-a", "-x"}
+	for _, option := range options {
+		args = append(args, "-o", option)
+	}
+	s := &session{name: destination, cmd: exec.Command("/bin/sh", append(args, "--", destination, command)...)}
+	if s.Command, err = agent.StartCommand(s.cmd); err != nil {
+		return nil, fmt.Errorf("start ssh: %w", prereq.Shell(err))
+	}
+	s.from = bufio.NewReader(s.Command)
+	s.unwatch = context.AfterFunc(ctx, s.kill)
+	s.timer = time.AfterFunc(silenceTimeout, func() {
+		s.timedOut.Store(true)
+		s.kill()
+	})
+	return s, nil
+}
+
+// kill ends ssh, and a pending read even if a control master keeps the pipe open.
+func (s *session) kill() {
+	s.Kill()
+	_ = s.Close() // the caller reports why the session ended
+}
+
+// established ends the supervision by the timeout and the context.
+func (s *session) established() {
+	s.timer.Stop()
+	s.unwatch()
+}
+
+// abort ends the session after an error.
+func (s *session) abort(ctx context.Context, err error) error {
+	s.established()
+	_ = s.Close() // err is the cause
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	return err
+}
+
+func (s *session) Read(p []byte) (int, error) { return s.from.Read(p) }
+
+// input writes to the script. Each write counts as progress, so a slow link does not time out.
+type input struct{ *session }
+
+func (i input) Write(p []byte) (int, error) {
+	i.timer.Reset(silenceTimeout)
+	return i.session.Write(p)
+}
+
+// reply returns the script's next reply, and skips all other output.
+func (s *session) reply() (string, error) {
+	const kept = 1024 // bytes; longer than a reply
+	var line []byte
+	for {
+		part, err := s.from.ReadSlice('\n')
+		line = append(line, part...)
+		if errors.Is(err, bufio.ErrBufferFull) {
+			line = line[len(line)-kept:]
+			continue
+		}
+		if _, text, found := bytes.Cut(line, []byte(marker)); found && err == nil {
+			s.replied = true
+			reply := strings.TrimSpace(string(text))
+			if cause, failed := strings.CutPrefix(reply, "error "); failed {
+				return "", fmt.Errorf("host %s: %s", s.name, cause)
+			}
+			return reply, nil
+		}
+		const shown = 200 // bytes
+		s.printed = append(s.printed, line...)
+		s.printed, line = s.printed[max(0, len(s.printed)-shown):], line[:0]
+		if err != nil {
+			return "", s.failure()
+		}
+	}
+}
+
+// failure explains why the script's output ended.
+func (s *session) failure() error {
+	reason, status := s.Reason(), sshFailed
+	if reason != "" { // ssh has exited
+		status = s.cmd.ProcessState.ExitCode()
+	}
+	sent := "it printed nothing"
+	if len(s.printed) > 0 {
+		sent = fmt.Sprintf("it printed %q", s.printed)
+	}
+	switch {
+	case s.timedOut.Load():
+		if reason != "" && reason != s.cmd.ProcessState.String() {
+			sent += fmt.Sprintf(", and on standard error %q", reason)
+		}
+		return fmt.Errorf("host %s did not answer within %v; %s: check that `ssh %s true` returns without asking for input", s.name, silenceTimeout, sent, s.name)
+	case s.replied:
+		return fmt.Errorf("host %s: benchctl's command failed: %s", s.name, reason)
+	case status != sshFailed:
+		return fmt.Errorf("host %s accepted the login but did not run benchctl's command (%s); %s: the account needs a shell that can run /bin/sh", s.name, reason, sent)
+	}
+	return unreachable(s.name, reason)
+}
+
+// sshFailed is the exit status of ssh for its own errors.
+const sshFailed = 255
