@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -35,7 +36,7 @@ func (s *Server) guarded(next http.Handler) http.Handler {
 			h.Set("Allow", "GET, HEAD")
 			http.Error(w, "This only reads: ask with GET.", http.StatusMethodNotAllowed)
 		case !s.named(r.Host):
-			http.Error(w, "This machine is not asked by that name: use its address.", http.StatusMisdirectedRequest)
+			http.Error(w, "Unknown host name: use this machine's address. A proxy must send the address that benchctl listens on as the Host header.", http.StatusMisdirectedRequest)
 		case foreign(r):
 			http.Error(w, "Another site may not ask this one.", http.StatusForbidden)
 		case strings.Contains(r.URL.Path, ".."):
@@ -60,6 +61,13 @@ func (s *Server) named(host string) bool {
 // foreign reports whether another site asks. A link to a page may lead here from
 // anywhere, if it opens a page of its own.
 func foreign(r *http.Request) bool {
+	// Behind a proxy, the Origin of benchctl's own pages differs from Host. No page can forge
+	// Sec-Fetch-Site, but browsers omit it over plain HTTP. They then send Origin only for the
+	// module scripts, which hold no data and, without CORS headers, load on no other site.
+	site := r.Header.Get("Sec-Fetch-Site")
+	if site == "same-origin" || site == "" && strings.HasPrefix(r.URL.Path, "/static/") {
+		return false
+	}
 	if origin := r.Header.Get("Origin"); origin != "" {
 		from, err := url.Parse(origin)
 		return err != nil || !strings.EqualFold(from.Host, r.Host)
@@ -94,8 +102,10 @@ func (s *Server) known(w http.ResponseWriter, r *http.Request) bool {
 	}
 	http.SetCookie(w, &http.Cookie{Name: name, Value: s.digest(), Path: "/", MaxAge: int(tokenLife.Seconds()), HttpOnly: true, SameSite: http.SameSiteLaxMode})
 	query.Del(tokenWord)
-	to := url.URL{Path: "/" + strings.TrimLeft(r.URL.Path, "/"), RawQuery: query.Encode()} // never another site
-	http.Redirect(w, r, to.String(), http.StatusSeeOther)
+	// A relative address keeps the path prefix of a proxy, and cannot name another site.
+	_, page := path.Split(r.URL.EscapedPath())
+	w.Header().Set("Location", address("./"+page, query))
+	w.WriteHeader(http.StatusSeeOther)
 	return false
 }
 

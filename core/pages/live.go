@@ -117,6 +117,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	defer s.live.leave(mine)
 	w.Header().Set("Content-Type", "text/event-stream")
 	w.Header().Set("Cache-Control", "no-store")
+	unbuffered(w)
 	out := http.NewResponseController(w)
 	for {
 		select {

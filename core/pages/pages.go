@@ -8,6 +8,7 @@ package pages
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"embed"
 	"errors"
@@ -16,6 +17,7 @@ import (
 	"io"
 	"net/http"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -109,7 +111,7 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 			return
 		}
 		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTime)) // a recorder has none
-		out := &answering{ResponseWriter: w}
+		out := &answering{ResponseWriter: w, root: rootFrom(r)}
 		if err := answer(out, r.WithContext(ctx)); err != nil {
 			s.fail(out, r, err)
 		}
@@ -121,7 +123,25 @@ type answering struct {
 	http.ResponseWriter
 	page  bool // its frame is open
 	begun bool
+	root  string // the relative address of the first page
 }
+
+// rootFrom returns the address of the first page, relative to the requested one.
+func rootFrom(r *http.Request) string {
+	return cmp.Or(strings.Repeat("../", strings.Count(r.URL.EscapedPath(), "/")-1), "./")
+}
+
+// relative makes the links in some HTML relative, so that they work under any path prefix
+// of a proxy. Text never matches, because its quotes are escaped.
+func (a *answering) relative(html string) string {
+	for _, attribute := range []string{` href="`, ` src="`, ` action="`} {
+		html = strings.ReplaceAll(html, attribute+"/", attribute+a.root)
+	}
+	return html
+}
+
+// unbuffered tells nginx to pass a response on as it is written.
+func unbuffered(w http.ResponseWriter) { w.Header().Set("X-Accel-Buffering", "no") }
 
 func (a *answering) Write(b []byte) (int, error) {
 	a.begun = true
@@ -198,6 +218,7 @@ func (s *Server) begin(w http.ResponseWriter, f frame) error {
 		out.page = true
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	unbuffered(w)
 	return execute(w, "head", f)
 }
 
@@ -238,7 +259,11 @@ func execute(w io.Writer, name string, of any) error {
 	if err := templates.ExecuteTemplate(&b, name, of); err != nil {
 		return err
 	}
-	_, err := io.WriteString(w, format.Plain(b.String()))
+	html := format.Plain(b.String())
+	if out, is := w.(*answering); is {
+		html = out.relative(html)
+	}
+	_, err := io.WriteString(w, html)
 	return err
 }
 

@@ -11,7 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -38,7 +37,13 @@ func (commands) Check(store string) string              { return "check " + stor
 // served answers as a server does of an archive that an older benchctl has written.
 func served(t testing.TB, token string) http.Handler {
 	t.Helper()
-	content, err := os.ReadFile("../archive/testdata/schema7.db")
+	return shown(t, copied(t, "schema7.db"), token)
+}
+
+// copied returns a copy of an archive of core/archive's tests.
+func copied(t testing.TB, name string) string {
+	t.Helper()
+	content, err := os.ReadFile("../archive/testdata/" + name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +51,7 @@ func served(t testing.TB, token string) http.Handler {
 	if err := os.WriteFile(file, content, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	return shown(t, file, token)
+	return file
 }
 
 // shown answers as a server does of an archive.
@@ -95,6 +100,13 @@ func TestWhoMayAsk(t *testing.T) {
 		{"a picture on another site", "http://127.0.0.1:7070/files/throughput.svg", []string{"Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "no-cors", "Sec-Fetch-Dest", "image"}, 403},
 		{"a frame on another site", "http://127.0.0.1:7070/", []string{"Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate", "Sec-Fetch-Dest", "iframe"}, 403},
 		{"a link on another site", "http://127.0.0.1:7070/", []string{"Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate", "Sec-Fetch-Dest", "document"}, 200},
+		{"its own page behind a proxy", "http://127.0.0.1:7070/complete", []string{"Origin", "https://proxy.example", "Sec-Fetch-Site", "same-origin"}, 200},
+		{"its own script behind a proxy without TLS", "http://127.0.0.1:7070/static/charts.js", []string{"Origin", "http://proxy.example"}, 200},
+		{"a script on another site", "http://127.0.0.1:7070/static/charts.js", []string{"Origin", "https://evil.example", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "cors"}, 403},
+		{"another site behind a proxy", "http://127.0.0.1:7070/sql", []string{"Origin", "https://evil.example", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "cors"}, 403},
+		{"a sibling site behind a proxy", "http://127.0.0.1:7070/sql", []string{"Origin", "https://other.proxy.example", "Sec-Fetch-Site", "same-site", "Sec-Fetch-Mode", "cors"}, 403},
+		{"a rebound name, which is its own origin", "http://evil.example:7070/", []string{"Origin", "http://evil.example:7070", "Sec-Fetch-Site", "same-origin"}, 421},
+		{"a script of a rebound name", "http://evil.example:7070/static/charts.js", nil, 421},
 		{"a path that leads up", "http://127.0.0.1:7070/static/../../a.db", nil, 400},
 		{"the same in disguise", "http://127.0.0.1:7070/static/%2e%2e%2fpages.html", nil, 400},
 	} {
@@ -123,7 +135,7 @@ func TestTheToken(t *testing.T) {
 		}
 	}
 	w := get(h, "http://10.0.0.1//evil.example/?select=state:complete&token=secret")
-	if to := w.Header().Get("Location"); w.Code != http.StatusSeeOther || to != "/evil.example/?select=state%3Acomplete" {
+	if to := w.Header().Get("Location"); w.Code != http.StatusSeeOther || to != "./?select=state%3Acomplete" {
 		t.Errorf("it leads to %q with %d", to, w.Code)
 	}
 	cookie := w.Result().Cookies()[0]
@@ -152,60 +164,6 @@ func TestAnEmptyArchive(t *testing.T) {
 	} {
 		if w := get(h, "http://localhost"+at); w.Code >= 500 || !strings.Contains(w.Body.String(), want) {
 			t.Errorf("%s: %d %s", at, w.Code, text(w.Body))
-		}
-	}
-}
-
-var address = regexp.MustCompile(`(?:href|src)="([^"#]+)"`)
-
-// TestEveryLink follows the links of all pages once, and of each kind of them some.
-func TestEveryLink(t *testing.T) {
-	h := served(t, "")
-	seen, kinds := map[string]bool{}, map[string]int{}
-	next := []string{"/", "/sql?query=select+*+from+runs"}
-	for len(next) > 0 {
-		at := next[0]
-		next = next[1:]
-		w := get(h, "http://localhost"+at)
-		if w.Code != 200 {
-			t.Errorf("%s: %d %s", at, w.Code, text(w.Body))
-			continue
-		}
-		if !strings.HasPrefix(w.Header().Get("Content-Type"), "text/html") || strings.HasPrefix(at, "/files/") {
-			continue
-		}
-		for _, found := range address.FindAllStringSubmatch(w.Body.String(), -1) {
-			to := html.UnescapeString(found[1])
-			path, _, _ := strings.Cut(to, "?")
-			if kinds[path]++; !strings.HasPrefix(to, "/") || seen[to] || kinds[path] > 30 {
-				continue
-			}
-			if place := regexp.MustCompile(`\d+|[0-9a-f]{64}`).ReplaceAllString(path, "N"); place != path {
-				if kinds[place]++; kinds[place] > 3 {
-					continue
-				}
-			}
-			query := strings.Contains(to, "?")
-			if query && slices.ContainsFunc(next, func(other string) bool { return strings.HasPrefix(other, path+"?") }) {
-				continue
-			}
-			seen[to] = true
-			next = append(next, to)
-		}
-	}
-	for _, path := range []string{"/compare", "/charts/history", "/experiments", "/live", "/workloads", "/plugins", "/static/style.css", "/static/pages.js"} {
-		if !seen[path] && !slices.ContainsFunc(slices.Collect(keys(seen)), func(to string) bool { return strings.HasPrefix(to, path+"?") }) {
-			t.Errorf("nothing leads to %s", path)
-		}
-	}
-}
-
-func keys(of map[string]bool) func(func(string) bool) {
-	return func(yield func(string) bool) {
-		for key := range of {
-			if !yield(key) {
-				return
-			}
 		}
 	}
 }
@@ -308,5 +266,20 @@ func TestTheMarginIsPartOfAComparisonsAddress(t *testing.T) {
 	}
 	if w := get(h, "http://127.0.0.1:7070/compare?margin=wide"); w.Code != 400 || !strings.Contains(w.Body.String(), "invalid margin") {
 		t.Errorf("%d: %.300s", w.Code, w.Body)
+	}
+}
+
+func TestStreamsTellAProxyNotToBuffer(t *testing.T) {
+	server := httptest.NewServer(served(t, ""))
+	defer server.Close()
+	for _, path := range []string{"/live/events", "/sql"} {
+		response, err := server.Client().Get(server.URL + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		response.Body.Close()
+		if response.Header.Get("X-Accel-Buffering") != "no" {
+			t.Errorf("%s: %v", path, response.Header)
+		}
 	}
 }

@@ -33,7 +33,7 @@ type example struct{ Name, Address string }
 // examples are questions to begin with.
 var examples = []struct{ name, query string }{
 	{"Throughput and p99 of each run", "select store, nodes, threads, op, throughput_per_thread, p99_ns\nfrom runs join summaries on run_id = runs.id\nwhere not warmup order by 1, 2, 3, 4"},
-	{"What operations failed of", "select store, op, status, sum(count) as failed, min(error) as first\nfrom failures join runs on run_id = runs.id\ngroup by 1, 2, 3 order by 4 desc"},
+	{"What operations failed of", "select store, op, status, sum(count) as failed, min(failures.error) as first\nfrom failures join runs on run_id = runs.id\ngroup by 1, 2, 3 order by 4 desc"},
 	{"Which warnings runs have", "select value as warning, count(*) as runs\nfrom runs, json_each(warnings) group by 1 order by 2 desc"},
 	{"The slowest operations of the last run", "select phase, thread, op, status, start_ns / 1e9 as at_s, latency_ns / 1e6 as latency_ms\nfrom samples where run_id = (select max(id) from runs)\norder by latency_ns desc limit 20"},
 }

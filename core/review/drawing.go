@@ -64,8 +64,8 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
 		}
 		figure, err := chosen.Make(l, chosen.Options)
-		if errors.Is(err, kinds.ErrBy) {
-			continue // the sides have no setup in common, as the page's tables say
+		if errors.Is(err, kinds.ErrBy) || errors.Is(err, comparison.ErrSides) {
+			continue // the workload has one side only, or its sides have no setup in common
 		}
 		if err != nil {
 			return nil, err

@@ -52,7 +52,7 @@ export function follow(live) {
     const number = view.run || view.last;
     if (number) {
       const link = document.createElement("a");
-      link.href = "/runs/" + number;
+      link.href = new URL("../runs/" + number, import.meta.url);
       link.textContent = view.run ? `Everything about run ${number}` : `The last one was run ${number}`;
       links.replaceChildren(link);
     }
@@ -88,7 +88,7 @@ export function follow(live) {
       source?.close();
       source = null;
     } else if (!source) {
-      source = new EventSource("/live/events");
+      source = new EventSource(new URL("../live/events", import.meta.url));
       source.onmessage = (event) => show(JSON.parse(event.data));
       source.onerror = () => { said.textContent = "The connection is lost; what was seen last stays. It is tried again."; };
     }

@@ -40,7 +40,7 @@ if (select) {
     waiting?.abort();
     waiting = new AbortController();
     try {
-      const answer = await fetch("/complete?select=" + encodeURIComponent(select.value), { signal: waiting.signal });
+      const answer = await fetch(new URL("../complete?select=" + encodeURIComponent(select.value), import.meta.url), { signal: waiting.signal });
       if (!answer.ok) return;
       list.replaceChildren(...(await answer.json()).map(({ text, help }) => {
         const option = document.createElement("option");
