@@ -74,13 +74,14 @@ func (e *execution) executor(into *archive.Archive) (*experiment.Executor, error
 // finish prints what an experiment has come to, and how what is missing is run.
 func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome experiment.Outcome, err error, f *runFlags) error {
 	e.console.clear()
+	reading := context.WithoutCancel(ctx) // an interrupted experiment shows what it has
+	err = e.rescue(reading, from, err)
 	switch {
 	case outcome.Experiment == 0 && ctx.Err() != nil:
 		return errors.New("interrupted before the first run")
 	case outcome.Experiment == 0:
 		return asUsage(err)
 	}
-	reading := context.WithoutCancel(ctx) // an interrupted experiment shows what it has
 	if printErr := e.printExperiment(reading, from, e.plan, outcome.Experiment, f.asJSON); printErr != nil {
 		err = errors.Join(err, printErr)
 	}

@@ -146,6 +146,11 @@ func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *exper
 		return err
 	}
 	defer into.Close()
+	stop, err := e.watchArchive(ctx, into)
+	if err != nil {
+		return err
+	}
+	defer stop()
 	if err := into.ResumeExperiment(ctx, f.resume); err != nil {
 		return err
 	}

@@ -227,6 +227,11 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec) error 
 		return err
 	}
 	defer into.Close()
+	stop, err := e.watchArchive(ctx, into)
+	if err != nil {
+		return err
+	}
+	defer stop()
 	done, err := a.showMeanwhile(ctx, f.serve)
 	if err != nil {
 		return err

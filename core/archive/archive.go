@@ -43,6 +43,7 @@ type Archive struct {
 	tell    func(locked bool)
 	alive   io.Closer // the lock by which other containers know that this process lives
 	lost    string
+	watched *watchedFile // nil until WatchFile
 
 	onDamage func(Problem)
 
@@ -203,12 +204,13 @@ func (a *Archive) Close() error {
 	for _, w := range a.unfinished() {
 		errs = append(errs, w.Finish(context.Background(), record.Interrupted, "the archive was closed while the run was under way"))
 	}
+	moved := a.CheckFile() != nil // while the side files are open, and can be told from others
 	// The writer goes last, for the last connection tidies up.
 	errs = append(errs, a.reader.Close())
 	if a.writer != nil {
 		errs = append(errs, a.writer.Close())
 	}
-	if a.tidy || a.writer != nil { // which may have written nothing
+	if (a.tidy || a.writer != nil) && !moved { // the writer may have written nothing
 		tidy(a.path)
 	}
 	if a.alive != nil {

@@ -54,6 +54,9 @@ func (a *Archive) Backup(ctx context.Context, path string, replace bool, progres
 
 // confined lets nobody read a copy who cannot read the archive.
 func (a *Archive) confined(copied string) error {
+	if a.CheckFile() != nil {
+		return os.Chmod(copied, a.watched.file.Mode().Perm())
+	}
 	info, err := os.Stat(a.path)
 	if err != nil {
 		return err

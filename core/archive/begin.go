@@ -156,6 +156,9 @@ func (a *Archive) checkOwner(ctx context.Context, from queryer, id int64, me own
 // BeginRun archives that a run of the given phases starts now. The experiment,
 // the workload and the environment must have been archived.
 func (a *Archive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (*RunWriter, error) {
+	if err := a.CheckFile(); err != nil {
+		return nil, err
+	}
 	_, identity, err := self(ctx)
 	if err == nil {
 		r.UID, err = newUID()

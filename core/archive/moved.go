@@ -1,0 +1,119 @@
+package archive
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/mattn/go-sqlite3"
+)
+
+// watchedFile is the identity of an open archive's files. SQLite does not notice when they
+// are removed or replaced: it keeps writing to files that vanish when they are closed.
+type watchedFile struct {
+	path string // without symbolic links, as SQLite names the side files
+	file fs.FileInfo
+	side map[string]fs.FileInfo // the write-ahead log and its index, by path
+
+	mu    sync.Mutex
+	moved error
+}
+
+// WatchFile calls notify once if the archive's file is removed, renamed or replaced before ctx
+// ends. Runs in progress can then be finished, and Backup still copies everything, but no
+// run can begin. Call it on an archive from Open, before any concurrent use.
+func (a *Archive) WatchFile(ctx context.Context, notify func(error)) error {
+	// A connection cannot be opened once the file is gone, so all of them are opened now.
+	if err := errors.Join(openAll(ctx, a.writer), openAll(ctx, a.reader)); err != nil {
+		return explain(a.path, "open", err)
+	}
+	path, err := filepath.EvalSymlinks(a.path)
+	w := &watchedFile{path: path, side: map[string]fs.FileInfo{}}
+	if err == nil {
+		w.file, err = os.Stat(path)
+	}
+	if err != nil {
+		return explain(a.path, "open", err)
+	}
+	for _, name := range []string{path + "-wal", path + "-shm"} {
+		if info, err := os.Stat(name); err == nil {
+			w.side[name] = info
+		}
+	}
+	a.watched = w
+	for _, pool := range []*sql.DB{a.writer, a.reader} {
+		lite := pool.Driver().(*sqlite3.SQLiteDriver)
+		hook := lite.ConnectHook
+		lite.ConnectHook = func(c *sqlite3.SQLiteConn) error {
+			if err := a.CheckFile(); err != nil {
+				return err // the connection would be to another archive
+			}
+			return hook(c)
+		}
+	}
+	go func() {
+		for tick := time.Tick(CommitInterval); ; {
+			select {
+			case <-ctx.Done():
+				return
+			case <-tick:
+				if err := a.CheckFile(); err != nil {
+					notify(err)
+					return
+				}
+			}
+		}
+	}()
+	return nil
+}
+
+// openAll opens all connections of a pool, with their side files.
+func openAll(ctx context.Context, pool *sql.DB) error {
+	for range pool.Stats().MaxOpenConnections {
+		conn, err := pool.Conn(ctx)
+		if err != nil {
+			return err
+		}
+		defer conn.Close() // held until all are open, or the pool would hand it out again
+		var version int64
+		if err := conn.QueryRowContext(ctx, "pragma schema_version").Scan(&version); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CheckFile returns an error, and always the same one, once the archive's file has been removed,
+// renamed or replaced since WatchFile.
+func (a *Archive) CheckFile() error {
+	w := a.watched
+	if w == nil {
+		return nil
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.moved != nil {
+		return w.moved
+	}
+	switch now, err := os.Stat(w.path); {
+	case errors.Is(err, fs.ErrNotExist):
+		w.moved = faultf(ErrMissing, "archive %s was removed or renamed during the experiment", a.path)
+	case err == nil && !os.SameFile(now, w.file):
+		w.moved = faultf(ErrMissing, "archive %s was replaced by another file during the experiment", a.path)
+	default:
+		return nil
+	}
+	// SQLite would apply the old side files to the next archive of this name and corrupt it.
+	// The open connections do not need their names.
+	for name, ours := range w.side {
+		if now, err := os.Stat(name); err == nil && os.SameFile(now, ours) {
+			_ = os.Remove(name) // another process that uses the archive may be first
+		}
+	}
+	return w.moved
+}
