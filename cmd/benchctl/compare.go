@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
@@ -86,7 +87,7 @@ baseline that could not be judged.
 			case by == "" && versus != "":
 				return usagef("--vs says which value of --by the others are compared with: add --by KEY")
 			case by == "" && baseline == "" && len(args) == 2 && areFiles(args):
-				return usagef("%s and %s are files: compare them with --baseline %s --archive %s", args[0], args[1], quote(args[0]), quote(args[1]))
+				return usagef("%s and %s are files: compare them with --baseline %s --archive %s", args[0], args[1], escape.Shell(args[0]), escape.Shell(args[1]))
 			case by == "" && baseline == "" && len(args) != 2:
 				return usagef("name two selections, each in quotes if it is several words, or what is compared with --by KEY or --baseline FILE")
 			case asJSON && layout != "":

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // keepWord keeps the shell from ending a word that goes on, or with a file.
@@ -20,7 +21,7 @@ func (a *app) selectWords(cmd *cobra.Command, args []string, begun string) ([]st
 	known, done := a.known(cmd.Context())
 	defer done()
 	var found []string
-	for _, c := range selection.Complete(args, begun, known, plainWord.MatchString) {
+	for _, c := range selection.Complete(args, begun, known, needsNoQuotes) {
 		if c.Help != "" {
 			c.Word = cobra.CompletionWithDesc(c.Word, c.Help)
 		}
@@ -48,7 +49,7 @@ func (a *app) runKeys(cmd *cobra.Command, _ []string, begun string) ([]string, c
 	}
 	known, done := a.known(cmd.Context())
 	defer done()
-	given := slices.DeleteFunc(known.Given(), func(key string) bool { return !plainWord.MatchString(key) || strings.ContainsAny(key, ",:") })
+	given := slices.DeleteFunc(known.Given(), func(key string) bool { return !needsNoQuotes(key) || strings.ContainsAny(key, ",:") })
 	return beginning(append(names, given...), begun), cobra.ShellCompDirectiveNoFileComp
 }
 
@@ -61,7 +62,7 @@ func (a *app) sideNames(cmd *cobra.Command, _ []string, begun string) ([]string,
 	known, done := a.known(cmd.Context())
 	defer done()
 	var names []string
-	for _, c := range selection.Complete(nil, key+":"+begun, known, plainWord.MatchString) {
+	for _, c := range selection.Complete(nil, key+":"+begun, known, needsNoQuotes) {
 		names = append(names, strings.TrimPrefix(c.Word, key+":"))
 	}
 	return names, cobra.ShellCompDirectiveNoFileComp
@@ -79,3 +80,5 @@ func (a *app) thresholds(_ *cobra.Command, _ []string, begun string) ([]string, 
 	}
 	return beginning(begins, begun), keepWord
 }
+
+func needsNoQuotes(word string) bool { return escape.Shell(word) == word }

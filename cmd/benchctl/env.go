@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // registerEnv adds the flag by which variables are added to the environment of
@@ -22,11 +23,11 @@ func parseEnv(given []string) (map[string]string, error) {
 		name, value, ok := strings.Cut(g, "=")
 		if !ok {
 			if value, ok = os.LookupEnv(name); !ok {
-				return nil, usagef("--env %s: no such variable is set here: write --env NAME=VALUE", quote(g))
+				return nil, usagef("--env %s: no such variable is set here: write --env NAME=VALUE", escape.Shell(g))
 			}
 		}
 		if err := experiment.CheckEnv(name, value); err != nil {
-			return nil, usagef("--env %s: %v", quote(g), err)
+			return nil, usagef("--env %s: %v", escape.Shell(g), err)
 		}
 		if _, twice := env[name]; twice {
 			return nil, usagef("--env %s is given twice: a run has one value of it", name)

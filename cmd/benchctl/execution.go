@@ -7,7 +7,6 @@ import (
 	"io"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // execution is what executing a plan takes beside the archive.
@@ -238,7 +238,7 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 func (a *app) resumeCommand(id int64) string {
 	command := fmt.Sprintf("benchctl run --resume %d", id)
 	if a.archivePath != a.unnamedArchive() {
-		command += " --archive " + quote(a.archivePath)
+		command += " --archive " + escape.Shell(a.archivePath)
 	}
 	return command
 }
@@ -247,20 +247,9 @@ func (a *app) resumeCommand(id int64) string {
 func (a *app) command() string {
 	words := []string{"benchctl"}
 	for _, arg := range a.args {
-		words = append(words, quote(arg))
+		words = append(words, escape.Shell(arg))
 	}
 	return strings.Join(words, " ")
-}
-
-// plainWord is what no shell takes for anything else.
-var plainWord = regexp.MustCompile(`^[A-Za-z0-9_@%+:,./-][A-Za-z0-9_@%+=:,./-]*$`)
-
-// quote writes a word as a shell takes it.
-func quote(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
 // logger routes what plugins log to standard error by level.

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 func (a *app) reportCommand() *cobra.Command {
@@ -48,7 +49,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return usagef("--json does not go with -o: the page has no JSON")
 			}
 			if versus != "" && output == "" {
-				return usagef("--vs goes with -o: at the terminal `benchctl compare --by store --vs %s` compares", versus)
+				return usagef("--vs goes with -o: at the terminal `benchctl compare --by store --vs %s` compares", escape.Shell(versus))
 			}
 			if margin != "" && output == "" {
 				return usagef("--margin needs -o: for verdicts in the terminal, use `benchctl compare`")
@@ -139,20 +140,20 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 func (a *app) reportAgain(dir, title, versus, margin, metrics, selection string) string {
 	words := []string{"benchctl", "report"}
 	if selection != "" {
-		words = append(words, quote(selection))
+		words = append(words, escape.Shell(selection))
 	}
-	words = append(words, "-o", quote(dir))
+	words = append(words, "-o", escape.Shell(dir))
 	if title != "" {
-		words = append(words, "--title", quote(title))
+		words = append(words, "--title", escape.Shell(title))
 	}
 	if versus != "" {
-		words = append(words, "--vs", quote(versus))
+		words = append(words, "--vs", escape.Shell(versus))
 	}
 	if margin != "" {
-		words = append(words, "--margin", quote(margin))
+		words = append(words, "--margin", escape.Shell(margin))
 	}
 	if metrics != "" {
-		words = append(words, "--metric", metrics)
+		words = append(words, "--metric", escape.Shell(metrics))
 	}
-	return strings.Join(append(words, "--archive", quote(a.archivePath)), " ")
+	return strings.Join(append(words, "--archive", escape.Shell(a.archivePath)), " ")
 }

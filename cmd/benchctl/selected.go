@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // selected reads the expression that the words of a command line make.
@@ -86,7 +87,7 @@ func (a *app) explained(ctx context.Context, from *archive.Archive, err error) e
 	}
 	in, both, list := "", "", "`benchctl runs`"
 	if none.In != "" {
-		in, both, list = " of "+none.In, ", which is to select from both archives", fmt.Sprintf("`benchctl runs --archive %s`", quote(none.In))
+		in, both, list = " of "+none.In, ", which is to select from both archives", fmt.Sprintf("`benchctl runs --archive %s`", escape.Shell(none.In))
 	}
 	named := slices.DeleteFunc(slices.Clone(none.Alone), func(term string) bool { return term == none.Selection })
 	var near []string

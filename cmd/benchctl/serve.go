@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/pages"
+	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
@@ -191,11 +192,11 @@ func (c commands) line(words ...string) string {
 	line := "benchctl"
 	for _, word := range words {
 		if word != "" {
-			line += " " + quote(word)
+			line += " " + escape.Shell(word)
 		}
 	}
 	if c.archivePath != c.unnamedArchive() {
-		line += " --archive " + quote(c.archivePath)
+		line += " --archive " + escape.Shell(c.archivePath)
 	}
 	return line
 }
@@ -203,7 +204,7 @@ func (c commands) line(words ...string) string {
 func (c commands) Runs(selection string) string { return c.line("runs", selection) }
 func (c commands) Show(run int64) string        { return c.line("show", fmt.Sprint(run)) }
 func (c commands) Query(query string) string    { return c.line("sql", query) }
-func (c commands) Check(store string) string    { return "benchctl plugin check " + quote(store) }
+func (c commands) Check(store string) string    { return "benchctl plugin check " + escape.Shell(store) }
 
 func (c commands) Compare(selection, by, versus string) string {
 	words := []string{"compare", "--by", by}

@@ -38,9 +38,16 @@ func (f Figure) crossed(theme Theme, width vg.Length) (crossed, bool) {
 	var columns [][]string
 	type cell struct{ row, column int }
 	at := map[cell]int{}
+	rowOf, columnOf := numbering{}, numbering{}
 	for i, s := range f.Series {
-		row := place(&t.rows, s.Words[words[0]], func(a, b string) bool { return a == b })
-		column := place(&columns, chosen(s.Words, words[1:]), slices.Equal)
+		rest := chosen(s.Words, words[1:])
+		row, column := rowOf.number(s.Words[words[0]]), columnOf.number(strings.Join(rest, "\x00"))
+		if row == len(t.rows) {
+			t.rows = append(t.rows, s.Words[words[0]])
+		}
+		if column == len(columns) {
+			columns = append(columns, rest)
+		}
 		at[cell{row, column}] = i
 	}
 	if len(t.rows) < 2 || len(columns) < 2 || 4*len(at) < 3*len(t.rows)*len(columns) {
@@ -68,11 +75,14 @@ func (f Figure) crossed(theme Theme, width vg.Length) (crossed, bool) {
 	return crossed{}, false
 }
 
-// place finds where something stands in a list, to which it is added if it is new.
-func place[T any](in *[]T, of T, same func(a, b T) bool) int {
-	i := slices.IndexFunc(*in, func(other T) bool { return same(of, other) })
-	if i < 0 {
-		i, *in = len(*in), append(*in, of)
+// numbering numbers names from 0, in the order in which they first appear.
+type numbering map[string]int
+
+func (n numbering) number(name string) int {
+	i, known := n[name]
+	if !known {
+		i = len(n)
+		n[name] = i
 	}
 	return i
 }

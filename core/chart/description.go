@@ -2,7 +2,6 @@ package chart
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 )
 
@@ -19,8 +18,9 @@ func (f Figure) description() string {
 	}
 	add("", f.Subtitle)
 	var panels, names []string
+	labels := numbering{}
 	for _, p := range f.Panels {
-		if label := p.named(); !slices.Contains(panels, label) {
+		if label := p.named(); labels.number(label) == len(panels) {
 			panels = append(panels, label)
 		}
 	}
@@ -29,9 +29,7 @@ func (f Figure) description() string {
 	}
 	add("Panels: ", panels...)
 	add("Series: ", names...)
-	if values := f.values(); len(values) <= mostSaid {
-		said = append(said, values...)
-	}
+	said = append(said, f.values()...)
 	add("", f.Notes...)
 	add("", f.Caption...)
 	add("", f.Missing...)
@@ -42,7 +40,7 @@ func (f Figure) description() string {
 // named is what a panel is called where it cannot be pointed at.
 func (p Panel) named() string { return strings.Trim(p.Title+", "+p.YLabel, ", ") }
 
-// values are all estimates of the figure, a sentence for each.
+// values are all estimates of the figure, a sentence for each, or nil if they are too many.
 func (f Figure) values() []string {
 	var said []string
 	for _, p := range f.Panels {
@@ -55,6 +53,9 @@ func (f Figure) values() []string {
 				for place, e := range values {
 					if e.N == 0 {
 						continue
+					}
+					if len(said) == mostSaid {
+						return nil
 					}
 					text := fmt.Sprintf("%s, %s, %s: %s", p.named(), f.Series[i].Name(), p.place(place), p.Y.Unit.measured(e.Value))
 					if e.Known() {

@@ -132,7 +132,18 @@ var ErrSmall = errors.New("too small")
 
 // paint draws the figure, if there is room for it.
 func (f Figure) paint(c vg.CanvasSizer, theme Theme) error {
-	return f.cramped(f.draw(draw.New(c), theme), theme)
+	canvas := draw.New(c)
+	a := f.arranged(canvas, theme)
+	// Drawing hundreds of panels takes long, so reject tiles that are too small first.
+	tiles := make([]vg.Rectangle, len(a.tiles))
+	for i, tile := range a.tiles {
+		tiles[i] = tile.Rectangle
+	}
+	if err := f.cramped(tiles, theme); err != nil {
+		return err
+	}
+	fill(canvas, canvas.Rectangle, theme.Background)
+	return f.cramped(a.draw(), theme)
 }
 
 // cramped is an error if any inside of a panel is too small to tell anything.

@@ -25,6 +25,13 @@ func estimate(value, share float64) stats.Estimate {
 	return stats.Estimate{Value: value, Low: value * (1 - share), High: value * (1 + share), N: 6}
 }
 
+// draw draws a figure even if it has no room, and returns where the marks stand.
+func (f Figure) draw(c draw.Canvas, theme Theme) []vg.Rectangle {
+	fill(c, c.Rectangle, theme.Background)
+	a := f.arranged(c, theme)
+	return a.draw()
+}
+
 // seriesOf are the series of every combination of words.
 func seriesOf(stores []string, words ...[]string) []Series {
 	all := []Series{}

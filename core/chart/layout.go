@@ -100,13 +100,6 @@ func (a *arrangement) draw() []vg.Rectangle {
 	return data
 }
 
-// draw draws the figure on a canvas, and returns where the marks stand.
-func (f Figure) draw(c draw.Canvas, theme Theme) []vg.Rectangle {
-	fill(c, c.Rectangle, theme.Background)
-	a := f.arranged(c, theme)
-	return a.draw()
-}
-
 // grown is the theme at the height that the panels of the figure need, unless somebody
 // chose its size: where a picture grows so that they are read with ease, and elsewhere if
 // they would be too low to be read.
@@ -266,7 +259,7 @@ func (f Figure) columns(size vg.Point, theme Theme) int {
 	for columns := 1; columns <= len(f.Panels); columns++ {
 		rows := (len(f.Panels) + columns - 1) / columns
 		width := (size.X-theme.Gap*vg.Length(columns-1))/vg.Length(columns) - theme.Label.Font.Size*4
-		if columns > 1 && narrow(f.Panels, theme, width) {
+		if columns > 1 && (width <= 0 || narrow(f.Panels, theme, width)) {
 			break
 		}
 		if theme.Grows {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -73,11 +74,7 @@ func (f Figure) legend(theme Theme, width vg.Length) legend {
 		}
 	}
 	names = distinguishing(f.Series)
-	short := 0 // characters that names are shortened to
-	for _, name := range names {
-		short = max(short, len([]rune(name)))
-	}
-	for ; short > 8; short-- {
+	for short := longestShown(l.style, names, width); short > 8; short-- {
 		l.names = shortened(l.style, names, short)
 		if l.fit(theme, width, len(names)) {
 			return l
@@ -85,6 +82,15 @@ func (f Figure) legend(theme Theme, width vg.Length) legend {
 	}
 	l.fit(theme, width, math.MaxInt)
 	return l
+}
+
+// longestShown is the number of characters above which a shortened name cannot fit the
+// width. Starting there keeps the search independent of how long the names are.
+func longestShown(style draw.TextStyle, names []string, width vg.Length) int {
+	const narrowest = 0.15 // no letter is narrower, as a fraction of the font size
+	longest := slices.MaxFunc(names, func(a, b string) int { return utf8.RuneCountInString(a) - utf8.RuneCountInString(b) })
+	limit := min(utf8.RuneCountInString(longest), int(width/(narrowest*style.Font.Size)))
+	return mostThatFit(limit, func(n int) bool { return style.Width(shortened(style, []string{longest}, n)[0]) <= width })
 }
 
 // fit chooses the most columns that have room for the names, and reports whether
@@ -168,24 +174,20 @@ func (l legend) draw(area draw.Canvas, y vg.Length, theme Theme, looks []look, m
 // each.
 func apart(series []Series) (common string, names []string) {
 	var shared []string
-	varies := func(word int) bool {
-		return slices.ContainsFunc(series, func(s Series) bool { return s.Words[word] != series[0].Words[word] })
+	var constant []int // the words that all series have in common
+	if len(series) > 1 {
+		for i, word := range series[0].Words {
+			if !slices.ContainsFunc(series, func(s Series) bool { return s.Words[i] != word }) {
+				shared, constant = append(shared, word), append(constant, i)
+			}
+		}
 	}
 	for _, s := range series {
 		left := slices.Clone(s.Words)
-		for i := range left {
-			if len(series) > 1 && !varies(i) {
-				left[i] = ""
-			}
+		for _, i := range constant {
+			left[i] = ""
 		}
 		names = append(names, joined(left))
-	}
-	if len(series) > 1 {
-		for i, word := range series[0].Words {
-			if !varies(i) {
-				shared = append(shared, word)
-			}
-		}
 	}
 	return joined(shared), names
 }
@@ -194,16 +196,18 @@ func apart(series []Series) (common string, names []string) {
 func distinguishing(series []Series) []string {
 	cut := make([]Series, len(series))
 	for i, s := range series {
-		cut[i].Words = slices.Clone(s.Words)
+		for _, word := range s.Words {
+			cut[i].Words = append(cut[i].Words, format.Plain(word)) // alike and reversed need valid UTF-8
+		}
 	}
-	for word := range series[0].Words {
-		begin, end := series[0].Words[word], series[0].Words[word]
-		for _, s := range series {
+	for word := range cut[0].Words {
+		begin, end := cut[0].Words[word], cut[0].Words[word]
+		for _, s := range cut {
 			begin = begin[:alike(begin, s.Words[word])]
 			end = end[len(end)-alike(reversed(end), reversed(s.Words[word])):]
 		}
 		begin, end = strings.TrimRight(begin, numerals), strings.TrimLeft(end, numerals) // numbers stay whole
-		for i, s := range series {
+		for i, s := range cut {
 			middle, whole := s.Words[word], s.Words[word]
 			if len(begin)+len(end) >= len(whole) {
 				continue // there is nothing between them

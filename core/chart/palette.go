@@ -82,13 +82,16 @@ func (p palette) hues(series []Series) []shades {
 	for _, s := range series {
 		if hue, known := p.of(s.Store); known {
 			found[s.Store] = hue
-		} else if !slices.Contains(unknown, s.Store) {
+		} else {
 			unknown = append(unknown, s.Store)
 		}
 	}
 	slices.Sort(unknown)
-	for _, store := range unknown {
-		found[store] = p.free(store, slices.Collect(maps.Values(found)))
+	taken := slices.Collect(maps.Values(found))
+	for _, store := range slices.Compact(unknown) {
+		if found[store] = p.free(store, taken); !slices.Contains(taken, found[store]) {
+			taken = append(taken, found[store])
+		}
 	}
 	hues := make([]shades, len(series))
 	for i, s := range series {
@@ -212,11 +215,10 @@ func gradesOf(series []Series) []grade {
 	if len(words) < 2 {
 		return nil
 	}
-	same := func(a, b string) bool { return a == b }
-	var firsts, others []string
+	firsts, others := numbering{}, numbering{}
 	at := make([][2]int, len(series))
 	for i, s := range series {
-		at[i] = [2]int{place(&firsts, s.Words[words[0]], same), place(&others, joined(chosen(s.Words, words[1:])), same)}
+		at[i] = [2]int{firsts.number(s.Words[words[0]]), others.number(joined(chosen(s.Words, words[1:])))}
 	}
 	shaded, patterned, by := len(others), len(firsts), 1
 	if shaded < patterned {

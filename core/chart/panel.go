@@ -236,7 +236,9 @@ func (p Panel) names(width vg.Length, theme Theme) (style draw.TextStyle, lines 
 	for _, scale := range namesScales {
 		style, lines = sized(theme.Label, scale), 1
 		for _, name := range p.Groups {
-			lines = max(lines, len(wrapped(style, name, p.slot(width), 3)))
+			if lines = max(lines, len(wrapped(style, name, p.slot(width), 3))); lines > 2 {
+				break // this size is too large, whatever the other names need
+			}
 		}
 		if lines <= 2 && !p.broken(style, width) {
 			break

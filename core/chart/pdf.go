@@ -12,6 +12,8 @@ import (
 	stdfont "golang.org/x/image/font"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
+
+	"github.com/benchctl/benchctl/core/format"
 )
 
 // pdfCanvas draws on a page of fpdf, which vgpdf does as well: but of several fonts
@@ -116,8 +118,8 @@ func (c *pdfCanvas) write(w io.Writer, f Figure) error {
 	if err != nil {
 		return err
 	}
-	c.doc.SetTitle(f.Title, true)
-	c.doc.SetSubject(f.description(), true)
+	c.doc.SetTitle(format.Plain(f.Title), true)
+	c.doc.SetSubject(format.Plain(f.description()), true)
 	c.doc.SetCreator("benchctl", true)
 	c.doc.SetLang("en")
 	c.doc.SetXmpMetadata(fmt.Appendf(nil, `<?xpacket begin="" id="W5M0MpCehiHzreSzNTczkc9d"?>

@@ -17,6 +17,8 @@ import (
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/vgsvg"
+
+	"github.com/benchctl/benchctl/core/format"
 )
 
 // svgCanvas draws paths as vgsvg does. Texts it keeps for the end, where they are
@@ -264,6 +266,6 @@ func hex(c color.Color) string {
 // inXML is a text as an element has it.
 func inXML(text string) string {
 	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(text)) // a builder takes all
+	_ = xml.EscapeText(&b, []byte(format.Plain(text))) // a builder takes all
 	return b.String()
 }

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"sort"
 	"strings"
 
 	"golang.org/x/image/font/sfnt"
@@ -65,14 +66,24 @@ func elided(style draw.TextStyle, text string, width vg.Length) string {
 		return text
 	}
 	runes := []rune(text)
-	for keep := len(runes) - 1; keep > 1; keep-- {
+	short := func(keep int) string {
 		head := (keep + 1) / 2
-		short := string(runes[:head]) + ellipsis + string(runes[len(runes)-(keep-head):])
-		if style.Width(short) <= width {
-			return short
-		}
+		return string(runes[:head]) + ellipsis + string(runes[len(runes)-(keep-head):])
+	}
+	if keep := mostThatFit(len(runes)-1, func(n int) bool { return style.Width(short(n)) <= width }); keep > 1 {
+		return short(keep)
 	}
 	return ellipsis
+}
+
+// mostThatFit returns the greatest number of characters up to limit that fit, or 0. It
+// doubles and then bisects, so that it never measures much more text than fits.
+func mostThatFit(limit int, fit func(n int) bool) int {
+	bound := 1
+	for bound < limit && fit(bound) {
+		bound *= 2
+	}
+	return sort.Search(min(bound, limit), func(n int) bool { return !fit(n + 1) })
 }
 
 // wrapped breaks a text into at most so many lines that fit a width. The last one
@@ -85,6 +96,9 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 	line, long := "", vg.Length(0)
 	space := style.Width(" ")
 	for _, word := range strings.Fields(written(style, text)) {
+		if len(lines) >= most {
+			break // the rest is cut off
+		}
 		more := style.Width(word)
 		if line != "" && long+space+more <= width {
 			line, long = line+" "+word, long+space+more
@@ -94,7 +108,7 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 			lines = append(lines, line)
 		}
 		line, long = word, more
-		for long > width && len(line) > 1 { // a word that is longer than a line
+		for long > width && len(line) > 1 && len(lines) < most { // a word that is longer than a line
 			head := fitting(style, line, width)
 			lines, line = append(lines, head), line[len(head):]
 			long = style.Width(line)
@@ -102,12 +116,14 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 	}
 	lines = append(lines, line)
 	if len(lines) > most {
-		last := lines[most-1] + ellipsis
-		for style.Width(last) > width && last != ellipsis {
-			runes := []rune(strings.TrimSuffix(last, ellipsis))
-			last = strings.TrimRight(string(runes[:len(runes)-1]), " ,;:") + ellipsis
+		runes := []rune(lines[most-1])
+		short := func(keep int) string {
+			if keep == len(runes) {
+				return string(runes) + ellipsis
+			}
+			return strings.TrimRight(string(runes[:keep]), " ,;:") + ellipsis
 		}
-		lines = append(lines[:most-1], last)
+		lines = append(lines[:most-1], short(mostThatFit(len(runes), func(n int) bool { return style.Width(short(n)) <= width })))
 	}
 	return lines
 }
@@ -115,13 +131,6 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 // fitting is the longest beginning of a word that fits a width, of one character
 // at least.
 func fitting(style draw.TextStyle, word string, width vg.Length) string {
-	end := 0
-	for i, r := range word {
-		next := i + len(string(r))
-		if end > 0 && style.Width(word[:next]) > width {
-			break
-		}
-		end = next
-	}
-	return word[:end]
+	runes := []rune(word)
+	return string(runes[:max(1, mostThatFit(len(runes), func(n int) bool { return style.Width(string(runes[:n])) <= width }))])
 }

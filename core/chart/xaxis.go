@@ -96,8 +96,12 @@ func (a Axis) scale() scale {
 // wanted are the ticks of all places.
 func (a Axis) wanted() []tick {
 	var ticks []tick
-	for _, x := range a.distinct() {
-		ticks = append(ticks, tick{x, a.name(x)})
+	for i, x := range a.distinct() {
+		if a.Names == nil {
+			ticks = append(ticks, tick{x, a.Unit.exact(x)})
+		} else {
+			ticks = append(ticks, tick{x, a.Names[i]})
+		}
 	}
 	return ticks
 }

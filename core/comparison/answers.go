@@ -66,12 +66,10 @@ func (m Measured) bound(l *Workload) string {
 // partsOf lists the operations of the phases.
 func partsOf(rows []*Row, phases []string) []Part {
 	var parts []Part
-	groups := selection.GroupBy(rows, "phase", "op")
+	of := rowsByPhase(rows)
 	for _, phase := range phases {
-		for _, g := range groups {
-			if g.Values[0] == phase {
-				parts = append(parts, Part{Phase: phase, Op: g.Values[1], Name: g.Values[1]})
-			}
+		for _, op := range selection.ValuesOf(of[phase], "op") {
+			parts = append(parts, Part{Phase: phase, Op: op, Name: op})
 		}
 	}
 	return withPhases(parts)
@@ -92,8 +90,7 @@ func withPhases(parts []Part) []Part {
 }
 
 // phaseOf computes what a phase came to in the rows of a series.
-func phaseOf(name string, rows []*Row) Phase {
-	of := slices.DeleteFunc(slices.Clone(rows), func(r *Row) bool { return r.Phase != name })
+func phaseOf(name string, of []*Row) Phase {
 	p := Phase{Name: name, Throughput: Estimate(Totals(of), Throughput)}
 	var offered, rates []float64
 	for _, run := range runsOf(of) {
@@ -120,6 +117,9 @@ func phaseOf(name string, rows []*Row) Phase {
 
 // Phase finds a phase of the series.
 func (s *Series) Phase(name string) Phase {
+	if i, known := s.index.phases[name]; known && i < len(s.Phases) && s.Phases[i].Name == name {
+		return s.Phases[i]
+	}
 	if i := slices.IndexFunc(s.Phases, func(p Phase) bool { return p.Name == name }); i >= 0 {
 		return s.Phases[i]
 	}
@@ -164,11 +164,6 @@ func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 		return e
 	}
 	return stats.Summarize(m.Values(o.Rows))
-}
-
-// inPhase returns the series' rows of one phase.
-func (s *Series) inPhase(phase string) []*Row {
-	return slices.DeleteFunc(slices.Clone(s.Rows), func(r *Row) bool { return r.Phase != phase })
 }
 
 // notFound warns of searches that found no rate: they count as none in the median.

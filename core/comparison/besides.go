@@ -26,10 +26,11 @@ func (d *Differences) oneSided() []string {
 		compared[place(c.Row)] = true
 	}
 	var alone []string
+	seen := map[string]bool{}
 	for i := range d.Tables {
 		rows := slices.DeleteFunc(slices.Clone(d.Tables[i].Rows), func(row *Cells) bool {
-			if name := place(row); !compared[name] && !slices.Contains(alone, name) {
-				alone = append(alone, name)
+			if name := place(row); !compared[name] && !seen[name] {
+				alone, seen[name] = append(alone, name), true
 			}
 			return !compared[place(row)]
 		})
@@ -47,11 +48,12 @@ func (d *Differences) oneSided() []string {
 // leaves out those that no side has.
 func (d *Differences) partly() []string {
 	var of []string
+	seen := map[string]bool{}
 	for i := range d.Tables {
 		t := &d.Tables[i]
 		t.Rows = slices.DeleteFunc(t.Rows, func(row *Cells) bool {
-			if name := t.Name + " of " + row.Name; row.partly && !slices.Contains(of, name) {
-				of = append(of, name)
+			if name := t.Name + " of " + row.Name; row.partly && !seen[name] {
+				of, seen[name] = append(of, name), true
 			}
 			return !slices.ContainsFunc(row.Cells, func(c Cell) bool { return c.Estimate.N > 0 })
 		})
@@ -98,7 +100,8 @@ func besides(sides []*Side, keys, asked []string) []string {
 			case name == "durability" || name == "promised" || name == selection.LabelPrefix+selection.SetupLabel:
 				continue // the guarantees are said elsewhere, and a setup's name says nothing
 			}
-			of = append(of, fmt.Sprintf("%s (%s and %s)", name, listed(a), listed(b)))
+			unset := slices.Contains(a, "") || slices.Contains(b, "")
+			of = append(of, fmt.Sprintf("%s (%s and %s)", name, listed(a, unset), listed(b, unset)))
 		}
 		if len(of) > 0 {
 			warnings = append(warnings, fmt.Sprintf("%s and %s differ in more than was asked: %s", sides[0].Name, other.Name, strings.Join(of, ", ")))
@@ -108,8 +111,8 @@ func besides(sides []*Side, keys, asked []string) []string {
 }
 
 // listed writes the values that a side has of a key.
-func listed(values []string) string {
-	return strings.Join(named(values), ", ")
+func listed(values []string, quoted bool) string {
+	return strings.Join(named(values, quoted), ", ")
 }
 
 // apart warns of sides that were not measured in the same blocks.

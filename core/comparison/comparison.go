@@ -347,12 +347,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 		s.Rows = append(s.Rows, r)
 	}
 	for _, s := range l.Series {
-		for _, of := range selection.GroupBy(s.Rows, "phase", "op") {
-			s.Operations = append(s.Operations, operation(of.Values[0], of.Values[1], of.Rows, m.Latency))
-		}
-		for _, phase := range l.Phases {
-			s.Phases = append(s.Phases, phaseOf(phase, s.Rows))
-		}
+		s.summarize(l.Phases, m.Latency)
 		if l.Mixed() {
 			all := operation("", "", Totals(s.Rows), false)
 			s.All = &all

@@ -64,7 +64,7 @@ func (c *Comparison) BetweenSetups() []*Differences {
 			of[bySetup] = []string{name}
 		}
 		if keys := slices.Concat(of[byStore], of[bySetup]); len(keys) > 0 {
-			all = append(all, differ(l, sidesBy(l, keys[:1]), keys[:1]))
+			all = append(all, differ(l, namesBy(keys[:1], l).sides(l), keys[:1]))
 		}
 	}
 	Judge(all)
@@ -83,7 +83,7 @@ func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 		if key == "" {
 			continue
 		}
-		sides := sidesBy(l, []string{key})
+		sides := namesBy([]string{key}, l).sides(l)
 		for _, s := range sides {
 			names = append(names, s.Name)
 		}

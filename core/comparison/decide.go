@@ -76,8 +76,9 @@ func (d Deciding) Of(c *Comparison) []Decided {
 	for _, l := range c.Workloads {
 		d.noteIncomparable(l, decided)
 		m := l.Primary()
+		asked := l.askedAbout(m)
 		for _, part := range m.Parts(l) {
-			if !l.asksAbout(m, part) {
+			if !asked(part) {
 				continue
 			}
 			values, lacking := d.valuesOf(l, m, part)

@@ -3,6 +3,7 @@ package comparison
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"math"
 	"slices"
 
@@ -230,18 +231,20 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 		keys = append(keys, "op")
 	}
 	groups := selection.GroupBy(rows, keys...)
+	groupOf := map[string]int{}
 	firsts := make([]sided, len(groups)) // they have all places, and are few
 	for i, g := range groups {
-		firsts[i] = g.Rows[0]
+		firsts[i], groupOf[fmt.Sprintf("%q", g.Values)] = g.Rows[0], i
 	}
+	asked := l.askedAbout(m)
 	for _, place := range selection.GroupBy(firsts, d.Keys...) {
 		for _, part := range parts {
 			of := append(slices.Clone(place.Values), part.Phase)
 			if !m.phase {
 				of = append(of, part.Op)
 			}
-			i := slices.IndexFunc(groups, func(g selection.Group[sided]) bool { return slices.Equal(g.Values, of) })
-			if i < 0 {
+			i, known := groupOf[fmt.Sprintf("%q", of)]
+			if !known {
 				continue
 			}
 			c := &Cells{Values: append([]string{}, place.Values...), Phase: part.Phase, Op: part.Op, Name: part.Name}
@@ -249,7 +252,7 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 				t.Rows = append(t.Rows, c)
 			}
 			for side := 1; side < len(c.Cells); side++ {
-				c.Cells[side].Primary = m.Name == d.Primary && l.asksAbout(m, part)
+				c.Cells[side].Primary = m.Name == d.Primary && asked(part)
 			}
 			d.noteGaps(m, c)
 		}

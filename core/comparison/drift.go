@@ -33,10 +33,16 @@ func drift(l *Workload) []string {
 			for _, r := range op.Rows {
 				rates[r.Experiment] = append(rates[r.Experiment], r.Throughput)
 			}
+			means := map[int64]float64{}
+			for experiment, all := range rates {
+				if len(all) >= driftRepeats {
+					means[experiment] = mean(all)
+				}
+			}
 			for _, r := range op.Rows {
-				if all := rates[r.Experiment]; len(all) >= driftRepeats && mean(all) > 0 {
+				if m := means[r.Experiment]; m > 0 {
 					at := repeat{r.Experiment, r.Repeat}
-					own[at] = append(own[at], r.Throughput/mean(all))
+					own[at] = append(own[at], r.Throughput/m)
 				}
 			}
 		}
@@ -77,15 +83,19 @@ func drift(l *Workload) []string {
 // 32, 1937).
 func agreed(repeats [][]float64) bool {
 	k, n := float64(len(repeats)), float64(len(repeats[0]))
+	sorted := make([][]float64, len(repeats[0])) // by series
+	for series := range sorted {
+		for _, one := range repeats {
+			sorted[series] = append(sorted[series], one[series])
+		}
+		slices.Sort(sorted[series])
+	}
 	apart := 0.0
 	for _, one := range repeats {
 		ranks := 0.0 // from 0
 		for series, value := range one {
-			for _, other := range repeats {
-				if other[series] < value {
-					ranks++
-				}
-			}
+			lower, _ := slices.BinarySearch(sorted[series], value)
+			ranks += float64(lower)
 		}
 		off := ranks - n*(k-1)/2
 		apart += off * off

@@ -69,15 +69,16 @@ func (d *Differences) rowName(row *Cells) string {
 
 // noteAbsent finds the workloads that the baseline ran and one of the other sides did not
 // run at all. They have no tables, so their gaps travel with the first of the differences.
-// sidesOf returns the sides that have complete runs of a workload. keys, if any, name the sides,
+// sidesOf returns the sides that have complete runs of a workload. The keys of by, if any, name the sides,
 // so that a side is noticed even if all of its runs failed.
-func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*Side, keys []string) {
+func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*Side, by sideNames) {
 	first := all[0]
 	var others []string
+	compared := map[string]bool{}
 	for _, d := range all {
 		for _, s := range d.Sides[1:] {
-			if !slices.Contains(others, s.Name) {
-				others = append(others, s.Name)
+			if !compared[s.Name] {
+				others, compared[s.Name] = append(others, s.Name), true
 			}
 		}
 	}
@@ -87,9 +88,13 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 			continue
 		}
 		pair, names := []*Side{sides[0]}, []string(nil)
-		for _, name := range slices.Concat(others, l.attempted(keys)) {
-			if !slices.Contains(names, name) && !slices.ContainsFunc(sides, func(s *Side) bool { return s.Name == name }) {
-				pair, names = append(pair, &Side{Name: name}), append(names, name)
+		seen := map[string]bool{}
+		for _, s := range sides {
+			seen[s.Name] = true
+		}
+		for _, name := range slices.Concat(others, l.attempted(by)) {
+			if !seen[name] {
+				pair, names, seen[name] = append(pair, &Side{Name: name}), append(names, name), true
 			}
 		}
 		if len(names) == 0 {
@@ -104,14 +109,14 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 
 // attempted names the sides that have any run of the workload. A run that failed early may
 // lack the value of a key, such as the store's version, and then belongs to no side.
-func (l *Workload) attempted(keys []string) []string {
-	if len(keys) == 0 {
+func (l *Workload) attempted(by sideNames) []string {
+	if len(by.keys) == 0 {
 		return nil
 	}
 	var names []string
-	for _, g := range selection.GroupBy(l.selected, keys...) {
+	for _, g := range selection.GroupBy(l.selected, by.keys...) {
 		if !slices.Contains(g.Values, "") {
-			names = append(names, sideName(g.Values))
+			names = append(names, strings.Join(by.words(g.Values), ","))
 		}
 	}
 	return names

@@ -39,11 +39,19 @@ func metricOf(f workload.Figure) Metric {
 	return m
 }
 
-// asksAbout reports whether the workload's `answers` cover a part of a metric.
-func (l *Workload) asksAbout(m Metric, part Part) bool {
-	return slices.ContainsFunc(l.Parts, func(p Part) bool {
-		return p.Phase == part.Phase && (m.phase || m.fault || p.Op == part.Op) && l.Answers.Of(p.Phase, p.Op)
-	})
+// askedAbout returns a test of whether the workload's primary metrics cover a part.
+func (l *Workload) askedAbout(m Metric) func(Part) bool {
+	key := func(p Part) Part {
+		if m.phase || m.fault {
+			return Part{Phase: p.Phase}
+		}
+		return Part{Phase: p.Phase, Op: p.Op}
+	}
+	asked := map[Part]bool{}
+	for _, p := range l.Answering() {
+		asked[key(p)] = true
+	}
+	return func(p Part) bool { return asked[key(p)] }
 }
 
 // fixedRate returns the request rate that the workload prescribes for a phase, or 0.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -19,6 +20,8 @@ type Series struct {
 	Phases     []Phase     `json:"phases,omitempty"`
 	Faults     []Fault     `json:"faults,omitempty"`
 	Rows       []*Row      `json:"-"`
+
+	index seriesIndex
 }
 
 // Phase is what a measured phase of a series came to, all operations together.
@@ -73,6 +76,15 @@ func (l *Latency) of(f workload.Figure) (stats.Estimate, bool) {
 
 // Operation finds an operation of the series, or nil.
 func (s *Series) Operation(of Part) *Operation {
+	if len(s.index.operations) == len(s.Operations) {
+		i, known := s.index.operations[[2]string{of.Phase, of.Op}]
+		if !known {
+			return nil
+		}
+		if o := &s.Operations[i]; o.Phase == of.Phase && o.Op == of.Op {
+			return o
+		}
+	}
 	if i := slices.IndexFunc(s.Operations, func(o Operation) bool { return o.Phase == of.Phase && o.Op == of.Op }); i >= 0 {
 		return &s.Operations[i]
 	}
@@ -131,4 +143,43 @@ func Totals(rows []*Row) []*Row {
 		total.Throughput += r.Throughput
 	}
 	return totals
+}
+
+// seriesIndex finds the parts of a series without a search: imported benchmarks can have
+// thousands. The fields of a Series are exported, so its methods fall back to a search
+// if a caller has built or changed it.
+type seriesIndex struct {
+	operations map[[2]string]int // by phase and operation
+	phases     map[string]int
+	rows       map[string][]*Row // by phase
+	rowCount   int
+}
+
+// summarize computes the operations and the phases of a series from its rows.
+func (s *Series) summarize(phases []string, latency bool) {
+	s.index = seriesIndex{map[[2]string]int{}, map[string]int{}, rowsByPhase(s.Rows), len(s.Rows)}
+	for i, of := range selection.GroupBy(s.Rows, "phase", "op") {
+		s.index.operations[[2]string(of.Values)] = i
+		s.Operations = append(s.Operations, operation(of.Values[0], of.Values[1], of.Rows, latency))
+	}
+	for i, phase := range phases {
+		s.index.phases[phase] = i
+		s.Phases = append(s.Phases, phaseOf(phase, s.index.rows[phase]))
+	}
+}
+
+// inPhase returns the rows of one phase.
+func (s *Series) inPhase(phase string) []*Row {
+	if s.index.rowCount != len(s.Rows) {
+		return rowsByPhase(s.Rows)[phase]
+	}
+	return s.index.rows[phase]
+}
+
+func rowsByPhase(rows []*Row) map[string][]*Row {
+	of := map[string][]*Row{}
+	for _, r := range rows {
+		of[r.Phase] = append(of[r.Phase], r)
+	}
+	return of
 }

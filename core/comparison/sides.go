@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
@@ -104,7 +105,7 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(append([]string{c.workloadsOf(side)}, pins...), "; "))
 	}
 	c.Absent = append(c.Absent, pins...)
-	c.noteAbsent(all, sidesOf, nil)
+	c.noteAbsent(all, sidesOf, sideNames{})
 	return all, nil
 }
 
@@ -133,9 +134,9 @@ func (c *Comparison) workloadsOf(side func(run int64) int) string {
 // with each of the others. An empty base is the first in order.
 func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 	var all []*Differences
-	known := map[string]bool{}
+	known, naming := map[string]bool{}, namesBy(keys, c.Workloads...)
 	for _, l := range c.Workloads {
-		sides := sidesBy(l, keys)
+		sides := naming.sides(l)
 		for _, s := range sides {
 			known[s.Name] = true
 		}
@@ -150,7 +151,7 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 		}
 	}
 	if len(all) > 0 {
-		c.noteAbsent(all, func(l *Workload) []*Side { return sidesBy(l, keys) }, keys)
+		c.noteAbsent(all, naming.sides, naming)
 		return all, nil
 	}
 	if len(c.Workloads) == 0 {
@@ -179,24 +180,50 @@ func lead(sides []*Side, name string) bool {
 	return i >= 0
 }
 
-// sidesBy are the sides of a workload by the values of keys, in their order.
-func sidesBy(l *Workload, keys []string) []*Side {
+// sideNames names sides by their values of some keys.
+type sideNames struct {
+	keys      []string
+	ambiguous map[string]bool // names that different values would share without quotes
+}
+
+// namesBy prepares names that tell all sides of the workloads apart.
+func namesBy(keys []string, loads ...*Workload) sideNames {
+	var runs []*Run
+	for _, l := range loads {
+		runs = append(runs, l.Runs...)
+	}
+	n, seen := sideNames{keys, map[string]bool{}}, map[string]bool{}
+	for _, g := range selection.GroupBy(runs, keys...) {
+		name := strings.Join(named(g.Values, false), ",")
+		n.ambiguous[name], seen[name] = seen[name], true
+	}
+	return n
+}
+
+// sides are the sides of a workload, in the order of their values.
+func (n sideNames) sides(l *Workload) []*Side {
 	var sides []*Side
-	for _, g := range selection.GroupBy(l.Runs, keys...) {
-		sides = append(sides, &Side{Name: sideName(g.Values), runs: g.Rows, label: selection.Name(keys, named(g.Values))})
+	for _, g := range selection.GroupBy(l.Runs, n.keys...) {
+		words := n.words(g.Values)
+		sides = append(sides, &Side{Name: strings.Join(words, ","), runs: g.Rows, label: selection.Name(n.keys, words)})
 	}
 	return sides
 }
 
-// sideName names a side by its values of keys.
-func sideName(values []string) string { return strings.Join(named(values), ",") }
+func (n sideNames) words(values []string) []string {
+	return named(values, n.ambiguous[strings.Join(named(values, false), ",")])
+}
 
-// named are values of keys, with a word for none.
-func named(values []string) []string {
+// named writes a missing value as the word none. If quoted is set, values that could be
+// mistaken for a missing one, or for several, are put in quotes.
+func named(values []string, quoted bool) []string {
 	words := slices.Clone(values)
 	for i, v := range words {
-		if v == "" {
+		switch {
+		case v == "":
 			words[i] = "none"
+		case quoted && (v == "none" || strings.Contains(v, ",")):
+			words[i] = strconv.Quote(v)
 		}
 	}
 	return words

@@ -81,17 +81,15 @@ func (r repeats) have() string {
 // looked at.
 func brief(l *Workload) []string {
 	var phases []string
+	rows := rowsByPhase(l.Rows)
 	for _, phase := range l.Phases {
-		all, short := 0, 0
-		for _, r := range l.Rows {
-			if r.Phase == phase {
-				all++
-				if r.Seconds < 1 && r.Origin == nil {
-					short++
-				}
+		short := 0
+		for _, r := range rows[phase] {
+			if r.Seconds < 1 && r.Origin == nil {
+				short++
 			}
 		}
-		if 2*short > all {
+		if 2*short > len(rows[phase]) {
 			phases = append(phases, phase)
 		}
 	}

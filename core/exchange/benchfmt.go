@@ -5,15 +5,12 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"golang.org/x/perf/benchfmt"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // unitTime is the duration of a phase divided by its operations, as in Go's own benchmarks.
@@ -81,9 +78,10 @@ func exportedOf(l *comparison.Workload) []comparison.Metric {
 // results are the lines of an operation, one a run. A metric that any run lacks is in
 // none of them: the others would be chosen by what they came to.
 func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Result {
+	name := benchfmt.Name(escape.BenchfmtName(o.Phase, o.Op))
 	all := make([]*benchfmt.Result, len(o.Rows))
 	for i, r := range o.Rows {
-		all[i] = &benchfmt.Result{Name: benchmarkName(o.Phase, o.Op), Iters: int(r.Ops)}
+		all[i] = &benchfmt.Result{Name: name, Iters: int(r.Ops)}
 		if r.Throughput > 0 {
 			all[i].Values = append(all[i].Values, benchfmt.Value{Value: 1e9 / r.Throughput, Unit: unitTime})
 		}
@@ -102,61 +100,19 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 
 // configOf is what stands above the lines of a series.
 func configOf(l *comparison.Workload, s *comparison.Series) []benchfmt.Config {
-	config := []benchfmt.Config{{Key: "workload", Value: []byte(configValue(l.Ref())), File: true}}
+	config := []benchfmt.Config{{Key: "workload", Value: []byte(escape.BenchfmtValue(l.Ref())), File: true}}
 	taken := map[string]bool{"workload": true}
 	for i, key := range l.Keys {
-		value := configValue(s.Values[i])
+		value := escape.BenchfmtValue(s.Values[i])
 		if value == "" || key == "workload" {
 			continue
 		}
-		name := configKey(key)
+		name := escape.BenchfmtKey(key)
 		for n := 2; taken[name]; n++ {
-			name = fmt.Sprintf("%s-%d", configKey(key), n)
+			name = fmt.Sprintf("%s-%d", escape.BenchfmtKey(key), n)
 		}
 		taken[name] = true
 		config = append(config, benchfmt.Config{Key: name, Value: []byte(value), File: true})
 	}
 	return config
-}
-
-// configKey is a key as benchfmt can have it: without capitals, spaces and colons.
-func configKey(key string) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case unicode.IsSpace(r), r == ':', r == utf8.RuneError, format.Steers(r):
-			return '-'
-		case unicode.IsUpper(r):
-			r = unicode.ToLower(r)
-			if unicode.IsUpper(r) {
-				return '-'
-			}
-		}
-		return r
-	}, key)
-}
-
-// configValue is a value on one line.
-func configValue(value string) string {
-	return strings.TrimSpace(strings.ReplaceAll(format.Plain(value), "\n", `\n`))
-}
-
-// benchmarkName names an operation of a phase: Create of the phase create, and
-// Mix/op=get of one that has several.
-func benchmarkName(phase, op string) benchfmt.Name {
-	name := strings.Map(func(r rune) rune {
-		if unicode.IsSpace(r) || r == '/' || format.Steers(r) {
-			return '-'
-		}
-		return r
-	}, phase)
-	first, size := utf8.DecodeRuneInString(name)
-	if first = unicode.ToUpper(first); unicode.IsLower(first) {
-		name = "Of-" + name
-	} else {
-		name = string(first) + name[size:]
-	}
-	if op != phase {
-		name += "/op=" + op
-	}
-	return benchfmt.Name(name)
 }

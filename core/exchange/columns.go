@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // value is one of a row. The zero value is none.
@@ -28,7 +29,7 @@ const (
 
 func integerOf[T ~int | ~int64](n T) value { return value{kind: integer, n: int64(n)} }
 func floatOf(x float64) value              { return value{kind: float, x: x} }
-func textOf[T ~string](t T) value          { return value{kind: text, text: string(t)} }
+func textOf[T ~string](t T) value          { return value{kind: text, text: escape.UTF8(string(t))} }
 
 func momentOf(t time.Time) value {
 	if t.IsZero() {
@@ -167,6 +168,9 @@ type summary struct {
 
 func (s *summary) number(n int64) value { return given(integerOf(n), n != 0 || !s.elsewhere) }
 
+// errorsKnown reports whether the number of failed operations is known.
+func (s *summary) errorsKnown() bool { return s.Ops+s.Errors > 0 || !s.elsewhere }
+
 // latency is that of operations that succeeded.
 func (s *summary) latency(ns int64) value {
 	return given(s.number(ns), s.Ops > 0)
@@ -177,7 +181,7 @@ var summaryColumns = table[summary]{
 	{described{"warmup", integer}, func(s *summary) value { return truth(s.Warmup) }},
 	{described{"op", text}, func(s *summary) value { return textOf(s.Op) }},
 	{described{"ops", integer}, func(s *summary) value { return s.number(s.Ops) }},
-	{described{"errors", integer}, func(s *summary) value { return given(integerOf(s.Errors), s.Ops+s.Errors > 0 || !s.elsewhere) }},
+	{described{"errors", integer}, func(s *summary) value { return given(integerOf(s.Errors), s.errorsKnown()) }},
 	{described{"seconds", float}, func(s *summary) value { return given(floatOf(s.Seconds), s.Seconds > 0) }},
 	{described{"throughput", float}, func(s *summary) value { return floatOf(s.Throughput) }},
 	{described{"throughput_per_thread", float}, func(s *summary) value { return floatOf(s.ThroughputPerThread) }},

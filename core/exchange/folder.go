@@ -9,11 +9,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/internal/owned"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // partitions are the columns that the folders of a run are named after, which its file
@@ -90,21 +90,7 @@ func cause(err error) error {
 
 // fileOf is where the file of a run lies.
 func fileOf(r *record.Run, of Of, folder string) string {
-	return filepath.Join(folder, string(of), "store="+escaped(r.Store), "uid="+escaped(r.UID), string(of)+".parquet")
-}
-
-// escaped is a value in the name of a folder, as Hive escapes it.
-func escaped(value string) string {
-	var b strings.Builder
-	for _, c := range []byte(value) {
-		switch {
-		case 'a' <= c && c <= 'z', 'A' <= c && c <= 'Z', '0' <= c && c <= '9', c == '-', c == '_', c == '.', c == ' ', c >= 0x80:
-			b.WriteByte(c)
-		default:
-			fmt.Fprintf(&b, "%%%02X", c)
-		}
-	}
-	return b.String()
+	return filepath.Join(folder, string(of), escape.Partition("store", r.Store), escape.Partition("uid", r.UID), string(of)+".parquet")
 }
 
 // writeRun writes the file of one run, until it is on disk.

@@ -14,8 +14,10 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // hdrLog writes the interval log of HdrHistogram: a histogram a line, in nanoseconds,
@@ -28,19 +30,19 @@ type hdrLog struct {
 func writeHDRLog(ctx context.Context, from *archive.Archive, ids []int64, of Of, to io.Writer, m *meter) error {
 	out := bufio.NewWriterSize(to, 1<<16)
 	l := &hdrLog{hdrhistogram.NewHistogramLogWriter(out), m}
-	begun := false
-	err := eachRun(ctx, from, ids, m, func(r *run) error {
+	start, err := earliestStart(ctx, from, ids)
+	if err != nil || start.IsZero() {
+		return err
+	}
+	if err := l.head(start); err != nil {
+		return err
+	}
+	err = eachRun(ctx, from, ids, m, func(r *run) error {
 		if r.Zero.IsZero() {
 			return nil // its load never began, or was elsewhere
 		}
-		if !begun {
-			begun = true
-			if err := l.head(r.Zero); err != nil {
-				return err
-			}
-		}
 		comment := fmt.Sprintf("run %d: %s, %d nodes, %d threads, %s@%d, %s", r.ID, r.Store, r.Nodes, r.Threads, r.Workload, r.WorkloadVersion, r.State)
-		if err := l.log.OutputComment(strings.Join(strings.Fields(comment), " ")); err != nil {
+		if err := l.log.OutputComment(strings.Join(strings.Fields(format.Plain(comment)), " ")); err != nil {
 			return err
 		}
 		if of == Seconds {
@@ -52,6 +54,25 @@ func writeHDRLog(ctx context.Context, from *archive.Archive, ids []int64, of Of,
 		return err
 	}
 	return out.Flush()
+}
+
+// earliestStart returns when the first load of the runs began, or the zero time if none
+// did. Readers skip intervals before a log's start time, and after a merge the run with
+// the lowest id need not be the earliest.
+func earliestStart(ctx context.Context, from *archive.Archive, ids []int64) (time.Time, error) {
+	var start time.Time
+	for some := range slices.Chunk(ids, batch) {
+		runs, err := from.Runs(ctx, some...)
+		if err != nil {
+			return start, err
+		}
+		for i := range runs {
+			if zero := runs[i].Zero; !zero.IsZero() && (start.IsZero() || zero.Before(start)) {
+				start = zero
+			}
+		}
+	}
+	return start, nil
 }
 
 func (l *hdrLog) head(start time.Time) error {
@@ -129,16 +150,11 @@ func (l *hdrLog) seconds(ctx context.Context, from *archive.Archive, r *run) err
 	return nil
 }
 
-// tag names an interval. Commas and spaces would end it.
+// tag names an interval.
 func tag(run int64, phase, op string) string {
-	name := fmt.Sprintf("%d/%s", run, phase)
+	name := fmt.Sprintf("%d/%s", run, escape.HDRTag(phase))
 	if op != phase {
-		name += "/" + op
+		name += "/" + escape.HDRTag(op)
 	}
-	return strings.Map(func(r rune) rune {
-		if r == ',' || r <= ' ' {
-			return '-'
-		}
-		return r
-	}, name)
+	return name
 }

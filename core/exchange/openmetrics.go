@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // metrics writes the text of OpenMetrics 1.0. A family has to stand together there, so
@@ -25,15 +26,17 @@ type metrics struct {
 // samples of a row.
 var ofSummaries = []struct {
 	name, kind, unit, help string
-	write                  func(m *metrics, name, labels, at string, s *record.Summary)
+	write                  func(m *metrics, name, labels, at string, s *summary)
 }{
-	{"benchctl_throughput", "gauge", "", "successful operations per second, all threads together", func(m *metrics, name, labels, at string, s *record.Summary) {
+	{"benchctl_throughput", "gauge", "", "successful operations per second, all threads together", func(m *metrics, name, labels, at string, s *summary) {
 		m.sample(name, labels, s.Throughput, at)
 	}},
-	{"benchctl_failed_operations", "counter", "", "operations that failed", func(m *metrics, name, labels, at string, s *record.Summary) {
-		m.sample(name+"_total", labels, float64(s.Errors), at)
+	{"benchctl_failed_operations", "counter", "", "operations that failed", func(m *metrics, name, labels, at string, s *summary) {
+		if s.errorsKnown() {
+			m.sample(name+"_total", labels, float64(s.Errors), at)
+		}
 	}},
-	{"benchctl_latency_seconds", "summary", "seconds", "of successful operations, from their intended start", func(m *metrics, name, labels, at string, s *record.Summary) {
+	{"benchctl_latency_seconds", "summary", "seconds", "of successful operations, from their intended start", func(m *metrics, name, labels, at string, s *summary) {
 		if s.Ops == 0 {
 			return
 		}
@@ -94,7 +97,7 @@ func (m *metrics) summaries(ctx context.Context, from *archive.Archive, ids []in
 			}
 			labels, stamp := labelsOf(r), seconds(at)
 			for j := range r.summaries {
-				if s := &r.summaries[j]; !s.Warmup {
+				if s := (&summary{&r.summaries[j], r.Origin != nil}); !s.Warmup {
 					family.write(m, family.name, labels+label("phase", s.Phase)+label("op", s.Op), stamp, s)
 				}
 			}
@@ -159,14 +162,12 @@ func labelsOf(r *run) string {
 	return all
 }
 
-var escapes = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
-
 // label is one with a comma before it. One that is empty is none, as OpenMetrics has it.
 func label(name, value string) string {
 	if value == "" {
 		return ""
 	}
-	return "," + name + `="` + escapes.Replace(strings.ToValidUTF8(value, "\uFFFD")) + `"`
+	return "," + name + `="` + escape.OpenMetrics(value) + `"`
 }
 
 func seconds(at time.Time) string {

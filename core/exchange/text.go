@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // momentLayout is how moments stand in the archive.
@@ -28,7 +30,7 @@ func (v value) appendPlain(to []byte) []byte {
 	return to
 }
 
-// csvWriter writes CSV (RFC 4180) with the names of the columns in the first line.
+// csvWriter writes CSV with LF line ends and the column names in the first line.
 // encoding/csv wants each cell as a string of its own, which samples are too many for.
 type csvWriter struct {
 	out  *bufio.Writer
@@ -50,8 +52,8 @@ func (w *csvWriter) row(values []value) error {
 		if i > 0 {
 			w.line = append(w.line, ',')
 		}
-		if v.kind == text && strings.ContainsAny(v.text, "\",\r\n ") {
-			w.line = append(append(append(w.line, '"'), strings.ReplaceAll(v.text, `"`, `""`)...), '"')
+		if v.kind == text {
+			w.line = escape.AppendCSV(w.line, v.text)
 			continue
 		}
 		w.line = v.appendPlain(w.line)

@@ -11,6 +11,7 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // checkTrust refuses a plugin that another user can change, or put another in the
@@ -47,7 +48,7 @@ func checkTrust(path string, file fs.FileInfo) error {
 }
 
 func distrust(path, who, where string) error {
-	return client.Failf(nil, "plugin %s is not used, as %s can write to %s: take that right away, or make a copy of your own with `benchctl plugin install %s`", path, who, where, path)
+	return client.Failf(nil, "plugin %s is not used, as %s can write to %s: take that right away, or make a copy of your own with `benchctl plugin install %s`", path, who, where, escape.Shell(path))
 }
 
 // writer says who else can write to a file; empty: nobody.

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // perPage is how many runs or experiments a page has.
@@ -269,7 +270,7 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 		for _, of := range []record.State{record.Complete, record.Failed, record.Interrupted, record.Running} {
 			row = append(row, format.Integer(m.states[string(of)]))
 		}
-		t.Rows = append(t.Rows, append(row, e.Command))
+		t.Rows = append(t.Rows, append(row, escape.ShellLine(e.Command)))
 	}
 	t.Show = func(row, column int) template.HTML {
 		switch t.Columns[column].Name {

@@ -41,8 +41,14 @@ func (r Review) answers() []string {
 			continue
 		}
 		t := decisive(d)
+		gaps := map[string][]comparison.Gap{} // by side
+		for _, g := range d.Gaps {
+			if g.Metric == t.Name {
+				gaps[g.Side] = append(gaps[g.Side], g)
+			}
+		}
 		for side := 1; side < len(d.Sides); side++ {
-			if text := verdict(d, t, side); text != "" {
+			if text := verdict(d, t, side, gaps[d.Sides[side].Name]); text != "" {
 				all = append(all, of+text)
 			}
 		}
@@ -98,7 +104,7 @@ func (t tally) by(write func(float64) string) string {
 
 // verdict says what a side does against the first one, or nothing if they have
 // nothing in common.
-func verdict(d *comparison.Differences, t comparison.Table, side int) string {
+func verdict(d *comparison.Differences, t comparison.Table, side int, gaps []comparison.Gap) string {
 	var higher, lower, same, open, few, fixed tally
 	tooFew, all, needed, incomparable := "", 0, 0, ""
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *comparison.Cells) bool { return !row.Cells[side].Primary })
@@ -132,7 +138,6 @@ func verdict(d *comparison.Differences, t comparison.Table, side int) string {
 			of.p, incomparable = max(of.p, c.Adjusted), cmp.Or(incomparable, c.Incomparable())
 		}
 	}
-	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != t.Name || g.Side != d.Sides[side].Name })
 	if all += len(gaps); all == 0 {
 		return ""
 	}

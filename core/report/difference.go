@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // Difference is the table of one metric: what each side came to, and how the
@@ -127,7 +128,7 @@ func said(c comparison.Cell, margin float64) string {
 // PrintDifferences prints the tables of what sides differ in, and what is to be
 // known of them.
 func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return differences(w, all, c, Table.Write, "%s\n\n", "%s: %s\n\n", func(sign string, notes []string) { Notes(w, sign, notes) })
+	return differences(w, all, c, Table.Write, func(title string) string { return title }, "%s: %s\n\n", func(sign string, notes []string) { Notes(w, sign, notes) })
 }
 
 // MarkdownThresholds prints what came of thresholds, if there are any, for a document.
@@ -162,19 +163,22 @@ func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 
 // MarkdownDifferences prints what PrintDifferences does for a document, such as a pull request.
 func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return differences(w, all, c, Table.WriteMarkdown, "## %s\n\n", "**%s**: %s\n\n", func(_ string, notes []string) {
+	return differences(w, all, c, Table.WriteMarkdown, markdownHeading, "**%s**: %s\n\n", func(_ string, notes []string) {
 		for _, note := range notes {
-			fmt.Fprintf(w, "- %s\n", markdown(note))
+			fmt.Fprintf(w, "- %s\n", escape.MarkdownProse(note))
 		}
 	})
 }
+
+func markdownHeading(title string) string { return "## " + escape.MarkdownBlock(title) }
 
 // mostSentences is the number of verdicts above which the table is easier to read than sentences.
 const mostSentences = 12
 
 // differences prints tables in one way or the other.
-func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading, caption string, notes func(sign string, notes []string)) error {
+func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading func(string) string, caption string, notes func(sign string, notes []string)) error {
 	var warnings, detection []string
+	seen := map[string]bool{}
 	for _, d := range all {
 		for _, note := range d.Workload.FailureDetection() {
 			if !slices.Contains(detection, note) {
@@ -185,7 +189,7 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 		for _, s := range d.Sides[1:] {
 			others = append(others, s.Name)
 		}
-		fmt.Fprintf(w, heading, fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), d.Sides[0].Name))
+		fmt.Fprintf(w, "%s\n\n", heading(fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), d.Sides[0].Name)))
 		if sentences := Verdicts(d); len(sentences) > 0 && len(sentences) <= mostSentences {
 			notes("·", sentences)
 			fmt.Fprintln(w)
@@ -200,8 +204,8 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 		unequal := slices.ContainsFunc(d.Compared(), func(c comparison.Compared) bool { return c.Unequal })
 		for _, warning := range slices.Concat(d.Warnings, d.Workload.Warnings) {
 			of := unequal || !strings.HasPrefix(warning, comparison.UnequalGuarantees) // which other setups may have
-			if of && !slices.Contains(warnings, warning) {
-				warnings = append(warnings, warning)
+			if of && !seen[warning] {
+				warnings, seen[warning] = append(warnings, warning), true
 			}
 		}
 	}

@@ -3,9 +3,8 @@ package report
 import (
 	"bufio"
 	"io"
-	"strings"
-	"unicode"
-	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // WriteMarkdown prints the table for a document.
@@ -38,40 +37,8 @@ func writeMarkdownNames(out *bufio.Writer, columns []Column) {
 func writeMarkdownRow(out *bufio.Writer, cells []string) error {
 	out.WriteString("|")
 	for _, cell := range cells {
-		out.WriteString(" " + markdown(cell) + " |")
+		out.WriteString(" " + escape.Markdown(cell) + " |")
 	}
 	_, err := out.WriteString("\n") // which remembers all that came before
 	return err
 }
-
-// markdown writes a text so that a Markdown document shows it as it is, in one
-// line: what would be a mark, a link or HTML has a backslash in front.
-func markdown(text string) string {
-	if !strings.ContainsFunc(text, marks) {
-		return text
-	}
-	var b strings.Builder
-	text = strings.ReplaceAll(text, "\r\n", "\n")
-	before := ' '
-	for i, r := range text {
-		next, _ := utf8.DecodeRuneInString(text[i+utf8.RuneLen(r):])
-		switch {
-		case r == '\n' || r == '\r':
-			b.WriteString("<br>")
-		case r == '_' && word(before) && word(next):
-			b.WriteRune(r) // inside of a word it is no mark
-		case marks(r):
-			b.WriteRune('\\')
-			b.WriteRune(r)
-		default:
-			b.WriteRune(r)
-		}
-		before = r
-	}
-	return b.String()
-}
-
-// marks reports whether a character may mean something in a line of Markdown.
-func marks(r rune) bool { return strings.ContainsRune("\\`*_[]<>|&~$\n\r", r) }
-
-func word(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

@@ -55,14 +55,14 @@ func times(n int) string {
 // lasting says how long the measured phases lasted, and what of time was asked for.
 func lasting(l *comparison.Workload) string {
 	var phases []string
-	for _, phase := range l.Phases {
-		var seconds []float64
-		for _, row := range l.Rows {
-			if row.Phase == phase && row.Origin == nil {
-				seconds = append(seconds, row.Seconds)
-			}
+	seconds := map[string][]float64{}
+	for _, row := range l.Rows {
+		if row.Origin == nil {
+			seconds[row.Phase] = append(seconds[row.Phase], row.Seconds)
 		}
-		phases = append(phases, fmt.Sprintf("%s %s", phase, nanoseconds(stats.Summarize(seconds).Value*1e9)))
+	}
+	for _, phase := range l.Phases {
+		phases = append(phases, fmt.Sprintf("%s %s", phase, nanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
 	}
 	text := "measured phases lasted, by the median, " + strings.Join(phases, ", ")
 	var given []string
@@ -147,7 +147,7 @@ func (r Review) where() string {
 
 // limits are what weakens the figures, by what warns of it.
 func (r Review) limits() []Group {
-	compared := slices.Clone(r.Absent)
+	compared, seen := slices.Clone(r.Absent), map[string]bool{}
 	for _, l := range r.Workloads {
 		of := ""
 		if len(r.Workloads) > 1 {
@@ -161,8 +161,8 @@ func (r Review) limits() []Group {
 			if strings.HasPrefix(w, comparison.UnequalGuarantees) {
 				w = comparison.UnequalGuarantees + ": they stand above, and no setup is called better than one that promises something else"
 			}
-			if text := of + w; !slices.Contains(compared, text) {
-				compared = append(compared, text)
+			if text := of + w; !seen[text] {
+				compared, seen[text] = append(compared, text), true
 			}
 		}
 	}
@@ -213,8 +213,10 @@ func are(n int) string {
 // again is what it takes to make the page again: from the archive, and anew.
 func (r Review) again() Section {
 	s := Section{Title: "Make it again", Groups: []Group{{Notes: []string{"The first command writes this page from the archive, which has every operation. The others measured what is in it."}}}, Code: []string{r.Command}, Files: r.Files}
+	listed := map[string]bool{"": true, r.Command: true}
 	for _, e := range r.Experiments {
-		if e.Command != "" && !slices.Contains(s.Code, e.Command) {
+		if !listed[e.Command] {
+			listed[e.Command] = true
 			s.Code = append(s.Code, e.Command)
 		}
 	}

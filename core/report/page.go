@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // Page is a document for a design review. As HTML it is one file that is whole
@@ -109,6 +110,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"script": func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
 	"policy": func() string { return policy },
 	"coded":  coded,
+	"shell":  escape.ShellLine,
 	"class":  class,
 	"shown":  shownCell,
 }).Parse(pageHTML))
@@ -142,10 +144,10 @@ func class(c Column, cell string) string {
 	return strings.Join(classes, " ")
 }
 
-// coded is a text in which what stands in backquotes is code.
+// coded is a sentence whose benchctl commands are set as code.
 func coded(text string) template.HTML {
 	var b strings.Builder
-	for i, part := range strings.Split(text, "`") {
+	for i, part := range escape.Commands(text) {
 		part = template.HTMLEscapeString(part)
 		if i%2 == 1 {
 			part = "<code>" + part + "</code>"
@@ -171,30 +173,30 @@ func (p Page) WriteMarkdown(w io.Writer) error {
 	if err := p.markdown(&page); err != nil {
 		return err
 	}
-	_, err := io.WriteString(w, format.Plain(page.String()))
+	_, err := io.WriteString(w, page.String())
 	return err
 }
 
 func (p Page) markdown(w io.Writer) error {
-	fmt.Fprintf(w, "# %s\n\n%s\n", markdown(p.Title), markdown(p.Lead))
+	fmt.Fprintf(w, "# %s\n\n%s\n", escape.MarkdownBlock(p.Title), escape.MarkdownBlock(p.Lead))
 	for _, s := range p.Sections {
 		mark := "##"
 		if s.Under {
 			mark = "###"
 		}
-		fmt.Fprintf(w, "\n%s %s\n", mark, markdown(s.Title))
+		fmt.Fprintf(w, "\n%s %s\n", mark, escape.MarkdownBlock(s.Title))
 		for _, text := range s.Text {
-			fmt.Fprintf(w, "\n%s\n", markdownCoded(text))
+			fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(text))
 		}
 		if s.Figure != nil {
-			fmt.Fprintf(w, "\n![%s](%s)\n", markdown(s.Figure.Alt), s.Figure.File)
+			fmt.Fprintf(w, "\n![%s](%s)\n", escape.Markdown(s.Figure.Alt), s.Figure.File)
 		}
 		for _, t := range s.Tables {
 			if len(t.Rows) == 0 {
 				continue
 			}
 			if t.Name != "" {
-				fmt.Fprintf(w, "\n**%s**\n", markdown(t.Name))
+				fmt.Fprintf(w, "\n**%s**\n", escape.MarkdownBlock(t.Name))
 			}
 			fmt.Fprintln(w)
 			if err := t.WriteMarkdown(w); err != nil {
@@ -203,46 +205,24 @@ func (p Page) markdown(w io.Writer) error {
 		}
 		for _, g := range s.Groups {
 			if g.Name != "" {
-				fmt.Fprintf(w, "\n%s:\n", markdown(g.Name))
+				fmt.Fprintf(w, "\n%s:\n", escape.MarkdownBlock(g.Name))
 			}
 			fmt.Fprintln(w)
 			for _, note := range g.Notes {
-				fmt.Fprintln(w, "-", markdownCoded(note))
+				fmt.Fprintln(w, "-", escape.MarkdownProse(note))
 			}
 		}
 		if len(s.Code) > 0 {
 			lines := make([]string, len(s.Code))
 			for i, command := range s.Code {
-				lines[i] = strings.ReplaceAll(command, "\n", " ")
+				lines[i] = escape.ShellLine(command)
 			}
-			writeFenced(w, "sh", strings.Join(lines, "\n"))
+			fmt.Fprintf(w, "\n%s", escape.MarkdownFence("sh", strings.Join(lines, "\n")))
 		}
 		for _, f := range s.Files {
-			fmt.Fprintf(w, "\n%s:\n", markdown(f.Name))
-			writeFenced(w, "yaml", strings.TrimRight(f.Text, "\n"))
+			fmt.Fprintf(w, "\n%s:\n", escape.MarkdownBlock(f.Name))
+			fmt.Fprintf(w, "\n%s", escape.MarkdownFence("yaml", strings.TrimRight(f.Text, "\n")))
 		}
 	}
 	return nil
-}
-
-// writeFenced prints a text as a block of code, between fences that are not in it.
-// Indented, it would be a part of a list above.
-func writeFenced(w io.Writer, language, text string) {
-	fence := "```"
-	for strings.Contains(text, fence) {
-		fence += "`"
-	}
-	fmt.Fprintf(w, "\n%s%s\n%s\n%s\n", fence, language, text, fence)
-}
-
-// markdownCoded is markdown that leaves what stands in backquotes as code.
-func markdownCoded(text string) string {
-	parts := strings.Split(text, "`")
-	if len(parts)%2 == 0 {
-		return markdown(text)
-	}
-	for i := 0; i < len(parts); i += 2 {
-		parts[i] = markdown(parts[i])
-	}
-	return strings.Join(parts, "`")
 }

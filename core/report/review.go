@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
@@ -176,7 +177,12 @@ func titled(l *comparison.Workload) string {
 }
 
 // sentence begins with a capital letter.
-func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+func sentence(text string) string {
+	if text == "" || text[0] >= utf8.RuneSelf {
+		return text // it begins with a name
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
 
 // days says on which days the runs were started.
 func days(c *comparison.Comparison) string {

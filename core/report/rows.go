@@ -3,7 +3,6 @@ package report
 import (
 	"bufio"
 	"encoding/base64"
-	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -13,6 +12,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // Rows is the answer to a query, row by row.
@@ -103,26 +104,42 @@ func Collect(rows Rows, most, bytes int) (t Table, more bool, err error) {
 }
 
 func writeCSV(w io.Writer, rows Rows, names []string) error {
-	out := csv.NewWriter(w)
-	if err := out.Write(names); err != nil {
-		return err
-	}
-	cells := make([]string, len(names))
-	err := each(rows, len(names), func(values []any) error {
+	out := bufio.NewWriter(w)
+	var line []byte
+	write := func(values []any) error {
+		line = line[:0]
 		for i, v := range values {
-			if b, ok := bytesOf(v); ok {
-				cells[i] = base64.StdEncoding.EncodeToString(b)
-			} else {
-				cells[i] = plain(v)
+			if i > 0 {
+				line = append(line, ',')
+			}
+			switch b, isBytes := bytesOf(v); {
+			case isBytes:
+				line = escape.AppendCSV(line, base64.StdEncoding.EncodeToString(b))
+			case numeral(v):
+				line = append(line, plain(v)...)
+			default:
+				line = escape.AppendCSV(line, plain(v))
 			}
 		}
-		return out.Write(cells)
-	})
-	out.Flush()
-	if err != nil {
+		if len(line) == 0 {
+			line = append(line, `""`...) // readers skip an empty line
+		}
+		line = append(line, '\n')
+		_, err := out.Write(line)
 		return err
 	}
-	return out.Error()
+	header := make([]any, len(names))
+	for i, name := range names {
+		header[i] = escape.UTF8(name)
+	}
+	err := write(header)
+	if err == nil {
+		err = each(rows, len(names), write)
+	}
+	if flushed := out.Flush(); err == nil {
+		err = flushed
+	}
+	return err
 }
 
 // writeJSON writes an array with an object for each row, whose members are in

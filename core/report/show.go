@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // Runs is the table of runs, with a column for each parameter, option and label
@@ -211,7 +212,7 @@ func facts(r record.Account) Table {
 	add("parameters", "%s", format.Pairs(r.Params))
 	add("repeat, seed", "%d, %d", r.Repeat+1, r.Seed)
 	if r.Command != "" {
-		add("command", "%s", r.Command)
+		add("command", "%s", escape.ShellLine(r.Command))
 	}
 	if len(r.Labels) > 0 {
 		add("labels", "%s", format.Pairs(r.Labels))

@@ -116,7 +116,7 @@ func plainCell(cell string) string {
 	if format.Printable(cell) == len(cell) {
 		return cell
 	}
-	return strings.ReplaceAll(strings.ReplaceAll(cell, "\t", "    "), "\r\n", "\n")
+	return format.Plain(strings.ReplaceAll(strings.ReplaceAll(cell, "\t", "    "), "\r\n", "\n"))
 }
 
 // Notes prints remarks beneath a table, each with a sign in front.

@@ -114,8 +114,11 @@ func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
 			parts[i].Name = p.Phase
 		}
 	case of == workload.FigurePerThread:
-		executed := l.Executed()
-		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !slices.Contains(executed, p) })
+		executed := map[comparison.Part]bool{}
+		for _, p := range l.Executed() {
+			executed[p] = true
+		}
+		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !executed[p] })
 	}
 	return parts
 }

@@ -70,8 +70,10 @@ func fsyncOf(runs []*comparison.Run) time.Duration {
 // runsOf are the runs of rows, each once.
 func runsOf(rows []*comparison.Row) []*comparison.Run {
 	var runs []*comparison.Run
+	seen := map[*comparison.Run]bool{}
 	for _, r := range rows {
-		if !slices.Contains(runs, r.Run) {
+		if !seen[r.Run] {
+			seen[r.Run] = true
 			runs = append(runs, r.Run)
 		}
 	}

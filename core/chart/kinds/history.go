@@ -196,6 +196,7 @@ type moment struct {
 // momentsOf are the values of a key in the order of the first run of each.
 func momentsOf(runs []*comparison.Run, key string) []moment {
 	var moments []moment
+	unset := false
 	for _, g := range selection.GroupBy(runs, key) {
 		m := moment{name: g.Values[0], value: g.Values[0], first: g.Rows[0].StartedAt}
 		for _, r := range g.Rows {
@@ -203,8 +204,11 @@ func momentsOf(runs []*comparison.Run, key string) []moment {
 				m.first = r.StartedAt
 			}
 		}
-		if m.name == "" {
-			m.name = "none"
+		switch {
+		case m.name == "":
+			m.name, unset = "none", true
+		case m.name == "none" && unset: // the empty value sorts first
+			m.name = `"none"`
 		}
 		moments = append(moments, m)
 	}

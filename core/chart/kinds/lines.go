@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
@@ -40,12 +41,22 @@ func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T
 		placed[i] = make([]T, len(ls.values))
 	}
 	at := slices.Index(l.Keys, ls.key)
+	lineOf, placeOf := map[string]int{}, map[string]int{}
+	for i, g := range ls.series {
+		lineOf[idOf(g.Values)] = i
+	}
+	for i, value := range ls.values {
+		placeOf[value] = i
+	}
 	for _, s := range l.Series {
 		others := slices.Delete(slices.Clone(s.Values), at, at+1)
-		i := slices.IndexFunc(ls.series, func(g selection.Group[*comparison.Run]) bool { return slices.Equal(g.Values, others) })
-		if place := slices.Index(ls.values, s.Values[at]); i >= 0 && place >= 0 {
+		i, hasLine := lineOf[idOf(others)]
+		if place, hasPlace := placeOf[s.Values[at]]; hasLine && hasPlace {
 			placed[i][place] = of(s)
 		}
 	}
 	return placed
 }
+
+// idOf makes a map key of a list of values.
+func idOf(values []string) string { return fmt.Sprintf("%q", values) }

@@ -78,17 +78,16 @@ func (m *missing) lines() []string {
 // a chart has no value.
 func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 	var failed, others []string
+	succeeded := succeededSeries(l)
+	isEmpty := map[string]bool{}
+	for _, s := range empty {
+		isEmpty[idOf(s.Words)] = true
+	}
 	for _, s := range all {
-		succeeded := func(of *comparison.Series) bool {
-			has := words(l.Keys, of.Values)
-			other := func(word string) bool { return word != "" && !slices.Contains(has, word) }
-			return !slices.ContainsFunc(s.Words, other) && slices.ContainsFunc(of.Operations, func(o comparison.Operation) bool { return o.Succeeded() })
-		}
-		isEmpty := slices.ContainsFunc(empty, func(e chart.Series) bool { return slices.Equal(e.Words, s.Words) })
 		switch {
-		case !slices.ContainsFunc(l.Series, succeeded):
+		case !succeeded.include(s.Words):
 			failed = append(failed, s.Name())
-		case isEmpty:
+		case isEmpty[idOf(s.Words)]:
 			others = append(others, s.Name())
 		}
 	}
@@ -100,4 +99,34 @@ func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 		lines = append(lines, "there is nothing to draw of "+strings.Join(others, "; "))
 	}
 	return lines
+}
+
+// wordIndex lists the names of series under each of their words. The empty word lists all.
+type wordIndex map[string][][]string
+
+// succeededSeries indexes the series in which any operation succeeded.
+func succeededSeries(l *comparison.Workload) wordIndex {
+	index := wordIndex{}
+	for _, s := range l.Series {
+		if slices.ContainsFunc(s.Operations, func(o comparison.Operation) bool { return o.Succeeded() }) {
+			name := append(words(l.Keys, s.Values), "")
+			for _, word := range name {
+				index[word] = append(index[word], name)
+			}
+		}
+	}
+	return index
+}
+
+// include reports whether the name of any series has all of the words.
+func (index wordIndex) include(words []string) bool {
+	candidates := index[""]
+	for _, word := range words {
+		if len(index[word]) < len(candidates) {
+			candidates = index[word]
+		}
+	}
+	return slices.ContainsFunc(candidates, func(name []string) bool {
+		return !slices.ContainsFunc(words, func(word string) bool { return !slices.Contains(name, word) })
+	})
 }

@@ -183,8 +183,10 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 		name = m.Label
 	}
 	panel.YLabel = name + ", " + map[string]string{"higher": "more", "lower": "less"}[table.Better] + " is better"
+	placeOf := map[string]int{}
 	for _, row := range table.Rows {
-		if !slices.Contains(panel.Groups, row.Name) {
+		if _, known := placeOf[row.Name]; !known {
+			placeOf[row.Name] = len(panel.Groups)
 			panel.Groups = append(panel.Groups, row.Name)
 		}
 	}
@@ -196,7 +198,7 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 	}
 	least, greatest := 1.0, 1.0 // of what a side is to the first one
 	for _, row := range table.Rows {
-		place := slices.Index(panel.Groups, row.Name)
+		place := placeOf[row.Name]
 		of := slices.IndexFunc(s.values, func(v []string) bool { return slices.Equal(v, row.Values) })
 		for side, cell := range row.Cells[1:] {
 			if cell.Difference == nil {
