@@ -174,6 +174,7 @@ func (a *app) argumentCompletions() map[string]completion {
 		"benchctl runs": a.selectWords, "benchctl report": a.selectWords, "benchctl compare": a.selectWords, "benchctl plot": a.plotWords, "benchctl export": a.selectWords,
 		"benchctl show": first(a.runNumbers), "benchctl plugin describe": first(a.stores), "benchctl plugin check": others(a.stores),
 		"benchctl plugin lock": others(a.stores), "benchctl plugin install": first(files()), "benchctl import": files(),
+		"benchctl explain":       first(warningCodes),
 		"benchctl archive merge": files("db"), "benchctl archive backup": first(files("db")), "benchctl archive prune": a.selectWords,
 	}
 }

@@ -40,6 +40,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 		"archive upgrade": "archive upgrade",
 		"archive merge":   "archive merge b.db",
 		"archive prune":   "archive prune threads:1",
+		"explain":         "explain cpu-steal",
 		"version":         "version",
 		"import":          "import --published zookeeper-vs-etcd",
 	}

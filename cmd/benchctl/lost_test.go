@@ -30,7 +30,7 @@ func (s *started) says(pattern string, code int, args ...string) {
 // and is left out of what is compared unless it is asked for.
 func TestARunThatLostANodeIsLeftOut(t *testing.T) {
 	t.Parallel()
-	const leftOut = "1 run lost a node while it lasted and is left out: `benchctl report lost:1..` shows it"
+	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1..`"
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "3", "--duration", "4s")
 	s.measuring()
 	if err := syscall.Kill(s.pidOf("benchctl-plugin-raftembed node"), syscall.SIGKILL); err != nil {
@@ -39,7 +39,7 @@ func TestARunThatLostANodeIsLeftOut(t *testing.T) {
 	if code := s.wait(); code != exitDone {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
-	warning := `raftembed, 3 nodes, 3 threads(, [a-z ]+)?: node-\d ended by itself \(signal: killed\) \d+\.\d{3} s into phase create: what was measured from then on is of the nodes that were left`
+	warning := `raftembed, 3 nodes, 3 threads(, [a-z ]+)?, phase create: node-\d exited unexpectedly \(signal: killed\) [\d.]+ \S*s into the phase; later results are from the remaining nodes \[invalid: node-exited\]`
 	if out := s.stdout.String(); !strings.HasPrefix(out, "successful operations per second and thread") || !regexp.MustCompile(warning).MatchString(out) {
 		t.Errorf("standard output:\n%s", out)
 	}
@@ -64,7 +64,7 @@ func TestANodeThatHangsIsLost(t *testing.T) {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	s.expect("select state, lost_nodes from runs", "complete,1")
-	s.says(`node-\d did not answer when the load had ended`, exitDone, "show", "1")
+	s.says(`node-\d did not respond after the load`, exitDone, "show", "1")
 	s.noneLeft()
 }
 
@@ -135,7 +135,7 @@ func TestAnEndpointThatGoesAway(t *testing.T) {
 	if code := s.wait(); code != exitDone {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
-	want := "sessions lost their connection 1 times, to " + servers.Endpoints()[follower] + " (1)"
+	want := "sessions lost their connection 1 time, to " + servers.Endpoints()[follower] + " (1)"
 	if !strings.Contains(s.stdout.String(), want) {
 		t.Errorf("standard output:\n%s\nwant %s", s.stdout.String(), want)
 	}

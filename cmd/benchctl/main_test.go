@@ -344,7 +344,7 @@ func TestDataInMemoryIsWarnedOf(t *testing.T) {
 	if code := s.wait(); code != exitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
-	want := "the nodes' data is in " + dir + ", which is a tmpfs: fsync costs nothing there, so writes are faster than on a disk"
+	want := "the nodes' data is on a tmpfs (" + dir + "), where fsync costs nothing"
 	if !strings.Contains(s.stdout.String(), "! "+want) {
 		t.Errorf("standard output:\n%s", s.stdout.String())
 	}

@@ -81,7 +81,7 @@ Exit codes:
 	root.SetUsageFunc(printUsage)
 	root.SetHelpCommand(helpCommand())
 	root.AddCommand(
-		a.runCommand(), a.runsCommand(), a.showCommand(), a.compareCommand(), a.plotCommand(), a.reportCommand(), a.serveCommand(), a.sqlCommand(),
+		a.runCommand(), a.runsCommand(), a.showCommand(), a.explainCommand(), a.compareCommand(), a.plotCommand(), a.reportCommand(), a.serveCommand(), a.sqlCommand(),
 		a.exportCommand(), a.importCommand(),
 		a.workloadCommand(), a.pluginCommand(), a.hostsCommand(), a.archiveCommand(), a.versionCommand(), a.manCommand(),
 	)

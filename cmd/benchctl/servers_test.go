@@ -194,8 +194,8 @@ func TestEachEndpointIsAskedByItself(t *testing.T) {
 	if code := s.wait(); code != exitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
-	warnings := s.ask("select value from runs, json_each(warnings) where value like '%did not serve%'")
-	for _, want := range []string{"2 of 3 endpoints did not serve", "127.0.0.1:1 (", "connection refused", silent.Addr().String() + " ("} {
+	warnings := s.ask("select value from runs, json_each(warnings) where value like '%were not ready%'")
+	for _, want := range []string{"2 of 3 endpoints were not ready", "127.0.0.1:1 (", "connection refused", silent.Addr().String() + " ("} {
 		if !strings.Contains(warnings, want) {
 			t.Errorf("the warning %q lacks %q", warnings, want)
 		}

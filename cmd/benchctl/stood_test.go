@@ -15,8 +15,8 @@ func TestWhatStoodStillIsSaid(t *testing.T) {
 	t.Parallel()
 	const stopped = 4 * time.Second
 	for name, c := range map[string]struct{ placement, process, want string }{
-		"the load generator": {"embedded", "benchctl-plugin-raftembed", "the load generator stood still for"},
-		"the store":          {"processes", "benchctl-plugin-raftembed node", "no operation ended for"},
+		"the load generator": {"embedded", "benchctl-plugin-raftembed", "the load generator stalled for"},
+		"the store":          {"processes", "benchctl-plugin-raftembed node", "no operation finished for"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -17,6 +17,7 @@ import (
 )
 
 func TestRunIsReadAsItWasWritten(t *testing.T) {
+	hot := record.Warning{Code: "hot", Severity: record.SeverityNote, Numbers: map[string]float64{"kelvin": 400}, Text: "hot"}
 	a := open(t)
 	w, err := begin(t.Context(), a, 2, testPhases)
 	if err != nil {
@@ -27,7 +28,7 @@ func TestRunIsReadAsItWasWritten(t *testing.T) {
 	client := record.Client{CPUSeconds: 0.25, Stalls: 2, Stalled: 3 * time.Millisecond, SpilledBytes: 4}
 	events := []record.Event{{RunID: 1, At: time.Second, Kind: "node-started", Node: "n1", Detail: "pid 3"}, {RunID: 1, At: 2 * time.Second, Kind: "note"}}
 	for _, err := range []error{
-		w.Started(zero, ""), w.Event(events[1]), w.Event(events[0]), w.NodeSecond(node), w.Warn("slow disk"), w.Warn("slow disk"), w.Warn("hot"), w.Client(client),
+		w.Started(zero, ""), w.Event(events[1]), w.Event(events[0]), w.NodeSecond(node), w.Warn("slow disk"), w.Warn("slow disk"), w.AddWarnings(hot, hot), w.Client(client),
 	} {
 		if err != nil {
 			t.Fatal(err)
@@ -53,7 +54,7 @@ func TestRunIsReadAsItWasWritten(t *testing.T) {
 		Setup: json.RawMessage(`{"nodes":3}`), Guarantees: json.RawMessage(`{"durability":"fsync","reads":"linearizable"}`),
 		Workload: "create-set-delete", WorkloadVersion: 1, WorkloadSHA256: "abc", Params: map[string]string{"size": "100"},
 		Threads: 2, Position: 4, Repeat: 2, Seed: math.MaxUint64, Environment: 1, Labels: map[string]string{"branch": "main"},
-		Warnings: []string{"slow disk", "hot"}, Client: &client,
+		Warnings: []string{"slow disk", "hot"}, WarningDetails: []record.Warning{hot}, Client: &client,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

@@ -3,15 +3,14 @@ package archive
 import (
 	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // ending is how a run ended.
@@ -75,16 +74,12 @@ func (e ending) replace(ctx context.Context, tx *sql.Tx, run record.Run, totals 
 		return err
 	}
 	if damage != nil {
-		run.Warnings = append(slices.Clip(run.Warnings), fmt.Sprintf("no summaries: %v", damage))
+		warning.Add(&run, warning.SamplesCorrupt.New(warning.Detail(damage.Error())))
 		nothing := newAggregate(run, nil)
 		nothing.sealed["chunks"] = totals.sealed["chunks"]
 		totals = nothing
 	}
-	warnings, err := json.Marshal(run.Warnings)
-	if err != nil {
-		return err
-	}
-	if _, err = tx.ExecContext(ctx, "update runs set warnings = ? where id = ?", string(warnings), run.ID); err != nil {
+	if err := updateWarnings(ctx, tx, run); err != nil {
 		return err
 	}
 	return e.write(ctx, tx, totals)

@@ -11,6 +11,9 @@ import (
 	"strings"
 
 	"github.com/mattn/go-sqlite3"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Repaired is what Repair has done.
@@ -266,12 +269,16 @@ func copyRows(ctx context.Context, from queryer, insert *sql.Stmt, columns int, 
 
 // warn notes in a run what was changed of what it shares with others, and seals it anew.
 func warn(ctx context.Context, tx *sql.Tx, id int64, problems []Problem) error {
+	run := record.Run{ID: id}
+	row := tx.QueryRowContext(ctx, "select warnings, warning_details from runs where id = ?", id)
+	if err := row.Scan(encodedIn(&run.Warnings, nil), encodedIf[[]record.Warning]{&run.WarningDetails}); err != nil {
+		return err
+	}
 	for _, p := range problems {
-		text := fmt.Sprintf("what the archive says of this run in %s was changed after it had ended", p.shared)
-		_, err := tx.ExecContext(ctx, "update runs set warnings = json_insert(warnings, '$[#]', ?) where id = ?", text, id)
-		if err != nil {
-			return err
-		}
+		warning.Add(&run, warning.RecordChanged.New(warning.String("table", p.shared)))
+	}
+	if err := updateWarnings(ctx, tx, run); err != nil {
+		return err
 	}
 	return seal(ctx, tx, id, nil)
 }

@@ -36,7 +36,8 @@ func TestRepairSetsDamagedRunsAside(t *testing.T) {
 		t.Error(err, diff)
 	}
 	run, err := a.Run(t.Context(), 3)
-	if err != nil || !slices.Equal(run.Warnings, []string{"what the archive says of this run in experiments was changed after it had ended"}) {
+	if err != nil || !slices.Equal(run.Warnings, []string{"this run's row in the table experiments was changed after the run had ended"}) ||
+		len(run.WarningDetails) != 1 || run.WarningDetails[0].Code != "record-changed" {
 		t.Errorf("%q, %v", run.Warnings, err)
 	}
 	if next, _ := finished(t, a, 1, 1, 10); next != 4 {

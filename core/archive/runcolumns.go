@@ -68,6 +68,7 @@ var runColumns = []runColumn{
 		field: func(r *archivedRun) any { return &r.LostNodes }},
 	{name: "labels", compared: true, field: func(r *archivedRun) any { return encodedIn(&r.Labels, map[string]string{}) }},
 	{name: "warnings", compared: true, field: func(r *archivedRun) any { return encodedIn(&r.Warnings, []string{}) }},
+	{name: "warning_details", compared: true, schema: 11, field: func(r *archivedRun) any { return encodedIf[[]record.Warning]{&r.WarningDetails} }},
 	{name: "client_cpu_seconds", schema: 4, field: func(r *archivedRun) any {
 		return within[record.Client, float64]{&r.Client, func(c *record.Client) *float64 { return &c.CPUSeconds }}
 	}},

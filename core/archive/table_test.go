@@ -37,6 +37,9 @@ func fillIn(t *testing.T, v reflect.Value, n *int64) {
 		case *json.RawMessage:
 			*at = json.RawMessage(fmt.Sprintf(`{"n":%d}`, *n))
 			continue
+		case *[]record.Warning:
+			*at = []record.Warning{{Code: "c", Ops: []string{"set"}, Numbers: map[string]float64{"n": float64(*n)}, Text: "t"}}
+			continue
 		case *[]byte:
 			*at = []byte{byte(*n)}
 			continue

@@ -23,7 +23,7 @@ import (
 )
 
 // ofSchema returns the path of an archive that an older benchctl has written.
-// Those of schema 3 to 9 are real ones: complete runs of two stores, one that was
+// Those of schema 3 to 10 are real ones: complete runs of two stores, one that was
 // interrupted, one that lost its node or failed, and in that of schema 3 one whose
 // benchctl was killed.
 func ofSchema(t *testing.T, version int64) string {

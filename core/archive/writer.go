@@ -3,7 +3,6 @@ package archive
 import (
 	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -41,17 +40,17 @@ type RunWriter struct {
 	totals   *aggregate
 	executed map[int]int64 // samples that each phase is said to have had
 
-	mu       sync.Mutex
-	room     *sync.Cond
-	queue    []entry
-	held     int // bytes in the queue and in the worker's batch
-	closed   bool
-	locked   bool      // another program has the archive
-	full     bool      // it was locked until there was no room: no more is taken
-	lost     int64     // samples that were taken and not committed
-	began    time.Time // by the monotonic clock too, where that is known
-	err      error
-	warnings []string
+	mu     sync.Mutex
+	room   *sync.Cond
+	queue  []entry
+	held   int // bytes in the queue and in the worker's batch
+	closed bool
+	locked bool      // another program has the archive
+	full   bool      // it was locked until there was no room: no more is taken
+	lost   int64     // samples that were taken and not committed
+	began  time.Time // by the monotonic clock too, where that is known
+	err    error
+	warned record.Run // only its warnings are set
 }
 
 // entry is something to archive: a chunk, the end of a phase, or any change.
@@ -72,7 +71,7 @@ func (a *Archive) newRunWriter(r record.Run, phases []record.Phase) *RunWriter {
 		wake:     make(chan struct{}, 1),
 		stop:     make(chan struct{}),
 		done:     make(chan struct{}),
-		warnings: slices.Clone(r.Warnings),
+		warned:   record.Run{ID: r.ID, Warnings: slices.Clone(r.Warnings), WarningDetails: slices.Clone(r.WarningDetails)},
 		executed: map[int]int64{},
 		began:    r.StartedAt,
 	}
@@ -240,30 +239,6 @@ func (w *RunWriter) Client(c record.Client) error {
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
 		_, err := tx.ExecContext(ctx, "update runs set client_cpu_seconds = ?, client_stalls = ?, client_stalled_ns = ?, client_spilled_bytes = ?, client_hop_ns = nullif(?, 0) where id = ?",
 			c.CPUSeconds, c.Stalls, c.Stalled.Nanoseconds(), c.SpilledBytes, c.Hop.Nanoseconds(), w.id)
-		return err
-	}})
-}
-
-// Warn archives warnings. The same one twice is one.
-func (w *RunWriter) Warn(texts ...string) error {
-	w.mu.Lock()
-	before := len(w.warnings)
-	for _, text := range texts {
-		if !slices.Contains(w.warnings, text) {
-			w.warnings = append(w.warnings, text)
-		}
-	}
-	if len(w.warnings) == before {
-		w.mu.Unlock()
-		return nil
-	}
-	document, err := json.Marshal(w.warnings)
-	w.mu.Unlock()
-	if err != nil {
-		return err
-	}
-	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
-		_, err := tx.ExecContext(ctx, "update runs set warnings = ? where id = ?", string(document), w.id)
 		return err
 	}})
 }

@@ -385,6 +385,9 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 			return err
 		}
 	}
+	if err := checkWarnings(e); err != nil {
+		return err
+	}
 	i.finished = true
 	return nil
 }

@@ -231,7 +231,12 @@ func TestWhatBreaksTheProtocolIsNamed(t *testing.T) {
 		"waits that took longer":          {14, instead, end(func(f *driverpb.Finished) { f.StalledNs = int64(time.Hour) }), "Finished says that threads waited 0 times and 1h0m0s for room, and that 0 bytes were spilled"},
 
 		// sizes
-		"20,000 warnings":     {14, instead, end(func(f *driverpb.Finished) { f.Warnings = make([]string, 20_000) }), "Finished has 20000 warnings, of which there may be 5000"},
+		"20,000 warnings":           {14, instead, end(func(f *driverpb.Finished) { f.Warnings = make([]string, 20_000) }), "Finished has 20000 warnings, of which there may be 5000"},
+		"details without a warning": {14, instead, end(func(f *driverpb.Finished) { f.WarningDetails = []*driverpb.Warning{{}} }), "Finished has 1 warning details for 0 warnings"},
+		"a warning without a code":  {14, instead, end(detailed(&driverpb.Warning{})), `Finished has a warning with the invalid code ""`},
+		"an unknown severity":       {14, instead, end(detailed(&driverpb.Warning{Code: "new", Severity: "bad"})), `warning new has the invalid severity "bad"`},
+		"an infinite value": {14, instead, end(detailed(&driverpb.Warning{Code: "new", Severity: "note", Scope: "run", Numbers: map[string]float64{"x": math.Inf(1)}})),
+			`warning new has the value +Inf for "x"`},
 		"a warning of 1 MB":   {14, instead, end(func(f *driverpb.Finished) { f.Warnings = []string{strings.Repeat("x", 1e6)} }), "Finished has a warning of 1000000 bytes, more than 65536"},
 		"a version of 1 MB":   {0, instead, protocol.Started(time.Now(), strings.Repeat("x", 1e6)), "Started has a store_version of 1000000 bytes, more than 65536"},
 		"an incident of 1 MB": {5, instead, protocol.Incident(0, driver.Incident{Kind: driver.SessionLost, Detail: strings.Repeat("x", 1e6)}), "Incident has a text of 1000000 bytes, more than 65536"},
@@ -262,4 +267,9 @@ func TestWhatBreaksTheProtocolIsNamed(t *testing.T) {
 			t.Error(err)
 		}
 	})
+}
+
+// detailed gives Finished one structured warning.
+func detailed(w *driverpb.Warning) func(*driverpb.Finished) {
+	return func(f *driverpb.Finished) { f.Warnings, f.WarningDetails = []string{"text"}, []*driverpb.Warning{w} }
 }

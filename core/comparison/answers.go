@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // perThread is what answers where nothing else does.
@@ -167,36 +167,32 @@ func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 }
 
 // notFound warns of searches that found no rate: they count as none in the median.
-func notFound(l *Workload) []string {
-	var warnings []string
+func notFound(l *Workload) (caveats []Caveat) {
 	for _, s := range l.Series {
 		for _, p := range s.Phases {
 			if missed := p.Searches - p.Found; missed > 0 {
-				warnings = append(warnings, fmt.Sprintf("%s, phase %s: in %s of %s no rate kept the bound, which counts as none in the median; what was measured there is at the lowest rate",
-					s.Name, p.Name, format.Integer(missed), format.Count(p.Searches, "run")))
+				w := warning.SearchWithoutRate.New(warning.Phase(p.Name), warning.Int("missed", missed), warning.Count("runs", p.Searches, "run"))
+				caveats = append(caveats, caveat(warning.Named(s.Name, w), Affected{Series: s.Name, Phase: p.Name})...)
 			}
 		}
 	}
-	return warnings
+	return caveats
 }
 
 // apartInTime warns of series that put runs of several experiments together:
 // what has changed on a machine in between is in their spread.
-func apartInTime(l *Workload) []string {
-	mixed, experiments := 0, 0
+func apartInTime(l *Workload) []Caveat {
+	var mixed []Affected
+	experiments := 0
 	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
 		if n := len(selection.ValuesOf(g.Rows, "experiment")); n > 1 {
-			mixed, experiments = mixed+1, max(experiments, n)
+			mixed, experiments = append(mixed, Affected{Series: selection.Name(l.Keys, g.Values)}), max(experiments, n)
 		}
 	}
-	if mixed == 0 {
+	if len(mixed) == 0 {
 		return nil
 	}
 	const minute = "2006-01-02 15:04"
-	rows := "a row puts"
-	if mixed > 1 {
-		rows = fmt.Sprintf("%s rows put", format.Integer(mixed))
-	}
-	return []string{fmt.Sprintf("%s runs of several experiments together, up to %d, begun between %s and %s (UTC): what has changed on the machine in between is in the spread; select an experiment by its number to see it alone",
-		rows, experiments, l.From.UTC().Format(minute), l.Until.UTC().Format(minute))}
+	return caveat(warning.MixedExperiments.New(warning.Int("experiments", experiments), warning.Count("rows", len(mixed), "row"),
+		warning.String("from", l.From.UTC().Format(minute)), warning.String("until", l.Until.UTC().Format(minute))), mixed...)
 }

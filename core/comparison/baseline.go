@@ -36,8 +36,8 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 			both[i].Latency = true
 			err = both[i].read(ctx, archive.Source, k.Needs(), ids) // Archived would hide Lenient
 		}
-		for n, damaged := range both[i].Damaged {
-			both[i].Damaged[n] = archive.Name + ": " + damaged
+		for n := range both[i].corrupt {
+			both[i].corrupt[n].archive = archive.Name
 		}
 		var none *NoRuns
 		if errors.As(err, &none) {
@@ -123,7 +123,7 @@ func renumbered[T any](of map[int64]T, by int64) map[int64]T {
 // with adds what was measured elsewhere, under other numbers.
 func (m Measured) with(more Measured) Measured {
 	m.Runs, m.Summaries, m.Failures = append(m.Runs, more.Runs...), append(m.Summaries, more.Summaries...), append(m.Failures, more.Failures...)
-	m.Faults, m.Damaged = append(m.Faults, more.Faults...), append(m.Damaged, more.Damaged...)
+	m.Faults, m.corrupt = append(m.Faults, more.Faults...), append(m.corrupt, more.corrupt...)
 	m.Verified, m.Offered, m.Costs = joined(m.Verified, more.Verified), joined(m.Offered, more.Offered), joined(m.Costs, more.Costs)
 	m.Sampled, m.Unsettled = joined(m.Sampled, more.Sampled), joined(m.Unsettled, more.Unsettled)
 	m.Environments, m.Definitions = joined(m.Environments, more.Environments), joined(m.Definitions, more.Definitions)

@@ -10,11 +10,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // oneSided leaves out what only one side has, as another archive has other setups, and
 // says so. Where nothing is on two sides all stays.
-func (d *Differences) oneSided() []string {
+func (d *Differences) oneSided() []Caveat {
 	place := func(row *Cells) string {
 		if name := selection.Name(d.Keys, row.Values); name != "" || len(d.Keys) == 0 {
 			return name
@@ -41,12 +42,12 @@ func (d *Differences) oneSided() []string {
 	if len(d.Keys) == 0 || len(alone) == 0 {
 		return nil
 	}
-	return []string{"not compared, as only one side has it: " + few(alone, "; ")}
+	return caveat(warning.OneSided.New(warning.String("series", few(alone, "; "))))
 }
 
 // partly says which figures a side lacks because only some of its runs have them, and
 // leaves out those that no side has.
-func (d *Differences) partly() []string {
+func (d *Differences) partly() []Caveat {
 	var of []string
 	seen := map[string]bool{}
 	for i := range d.Tables {
@@ -62,7 +63,7 @@ func (d *Differences) partly() []string {
 	if len(of) == 0 {
 		return nil
 	}
-	return []string{"left empty where only some runs of a side have it, which may be the faster ones: " + few(of, ", ")}
+	return caveat(warning.PartialMetric.New(warning.String("metrics", few(of, ", "))))
 }
 
 // few lists names, of many the first ones.
@@ -75,8 +76,8 @@ func few(names []string, between string) string {
 }
 
 // besides warns of what differs between the sides beside what was asked for.
-func besides(sides []*Side, keys, asked []string) []string {
-	var warnings []string
+func besides(sides []*Side, keys, asked []string) []Caveat {
+	var warnings []Caveat
 	byFault := slices.Contains(asked, selection.Fault)
 	for _, other := range sides[1:] {
 		pair := slices.Concat(sides[0].runs, other.runs)
@@ -104,7 +105,8 @@ func besides(sides []*Side, keys, asked []string) []string {
 			of = append(of, fmt.Sprintf("%s (%s and %s)", name, listed(a, unset), listed(b, unset)))
 		}
 		if len(of) > 0 {
-			warnings = append(warnings, fmt.Sprintf("%s and %s differ in more than was asked: %s", sides[0].Name, other.Name, strings.Join(of, ", ")))
+			w := warning.Confounded.New(warning.String("baseline", sides[0].Name), warning.String("side", other.Name), warning.String("differences", strings.Join(of, ", ")))
+			warnings = append(warnings, caveat(w, everything)...)
 		}
 	}
 	return warnings
@@ -116,34 +118,46 @@ func listed(values []string, quoted bool) string {
 }
 
 // apart warns of sides that were not measured in the same blocks.
-func apart(sides []*Side) []string {
-	var warnings []string
+func apart(sides []*Side) []Caveat {
+	var warnings []Caveat
 	for _, other := range sides[1:] {
 		if other.Blocks == 0 {
-			warnings = append(warnings, fmt.Sprintf("%s and %s have no repeat in common: what has changed on the machine between them is in the difference; run them in one experiment to keep it out",
-				sides[0].Name, other.Name))
+			w := warning.NotInterleaved.New(warning.String("baseline", sides[0].Name), warning.String("side", other.Name))
+			warnings = append(warnings, caveat(w, everything)...)
 		}
 	}
 	return warnings
 }
 
-// costless names the sides of which it is not known what their servers used, and why.
-func costless(sides []*Side) []string {
+// The reasons why the resource usage of servers is unknown.
+const (
+	writesNotCounted = "the system does not count writes to the data directory reliably"
+	notWatched       = "benchctl does not monitor an external cluster"
+	noProcess        = "the servers have no process of their own"
+	tooShort         = "it is sampled once a second, and no measured phase lasted that long"
+)
+
+// costless warns of the sides whose resource usage is unknown.
+func costless(sides []*Side) []Caveat {
 	unknown := map[string][]string{} // sides, by the reason
 	for _, s := range sides {
 		if why := s.costless(); why != "" {
 			unknown[why] = append(unknown[why], s.Name)
 		}
 	}
-	var warnings []string
+	var warnings []Caveat
 	for _, why := range slices.Sorted(maps.Keys(unknown)) {
-		warnings = append(warnings, fmt.Sprintf(why, strings.Join(unknown[why], " and ")))
+		usage := "resource usage"
+		if why == writesNotCounted {
+			usage = "disk write volume"
+		}
+		w := warning.UsageUnknown.New(warning.String("usage", usage), warning.String("sides", strings.Join(unknown[why], " and ")), warning.String("reason", why))
+		warnings = append(warnings, caveat(w)...)
 	}
 	return warnings
 }
 
-// costless says why it is not known what the servers of a side used, or nothing if it
-// is.
+// costless returns the reason why the resource usage of a side is unknown, or "".
 func (s *Side) costless() string {
 	has := func(known func(record.Cost) bool) bool {
 		return slices.ContainsFunc(s.runs, func(r *Run) bool {
@@ -155,11 +169,11 @@ func (s *Side) costless() string {
 	case has(func(c record.Cost) bool { return c.WrittenBytes != nil }):
 		return ""
 	case has(func(record.Cost) bool { return true }):
-		return "what the servers of %s wrote to storage is not known: the system does not count it truly in the data folder"
+		return writesNotCounted
 	case of.Setup.External:
-		return "what the servers of %s used is not known: they ran already, and benchctl did not watch them"
+		return notWatched
 	case of.Guarantees.Connections == 0:
-		return "what the servers of %s used is not known: they have no process of their own"
+		return noProcess
 	}
-	return "what the servers of %s used is not known: it is counted in whole seconds, and no measured phase lasted one"
+	return tooShort
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// DifferentTransports begins the warning about an in-process store that is compared with
-// one reached over sockets.
+// DifferentTransports is the result of Cell.Incomparable for an in-process store that is compared
+// with one reached over sockets.
 const DifferentTransports = "different transports"
 
 // usage is the set of guarantees that operations depend on.

@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Comparison is what selected runs come to.
@@ -41,6 +42,9 @@ type Comparison struct {
 	Verified    []string            `json:"verified,omitempty"`
 	Machines    []string            `json:"machines"`
 	RunWarnings []string            `json:"run_warnings,omitempty"` // of the runs that are compared, each once; of all if none is
+	// Caveats has all warnings in structured form, the most severe first: Absent, the Warnings of
+	// each workload, and RunWarnings without its limit. Differences have more of their own.
+	Caveats []Caveat `json:"caveats,omitempty"`
 }
 
 // Workload is what the runs of one version of a workload come to: figures of
@@ -65,6 +69,7 @@ type Workload struct {
 	Verified    []string         `json:"verified,omitempty"`
 	Warnings    []string         `json:"warnings,omitempty"`     // of the comparison
 	RunWarnings []string         `json:"run_warnings,omitempty"` // of these runs
+	Caveats     []Caveat         `json:"caveats,omitempty"`      // both in structured form, the most severe first
 	FewRepeats  []string         `json:"-"`                      // those warnings that are of intervals alone
 	Mixture     []string         `json:"-"`                      // those that are of experiments put together
 	LeftOut     []string         `json:"-"`                      // those that are of runs which are not compared
@@ -73,6 +78,7 @@ type Workload struct {
 	Params      map[string]Param `json:"params,omitempty"` // of the workload, if they were asked for
 	Details     Details          `json:"-"`                // of single runs, as far as they were asked for
 
+	computed  []Caveat // the Warnings
 	selected  []*Run   // complete or not
 	requested []string // metrics; see Needs.Metrics
 	namesake  bool     // another workload has the same name and version
@@ -165,7 +171,9 @@ type Measured struct {
 	Lost         bool                             // runs that have lost nodes are compared too
 	Whatever     bool                             // runs are compared that have ended in whatever way
 	Alike        bool                             // workloads that differ in their faults alone are one
-	Damaged      []string                         // sentences of selected runs that are not among them
+	Damaged      []string                         // further warnings about selected runs that are not among Runs
+
+	corrupt []corruptRun
 }
 
 // Of computes a comparison.
@@ -217,6 +225,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		used[run.group] |= ops.of(s.Op) // selected or not: operations affect each other
 		run.noteThroughput(s)
+		run.notePhase(s.Phase)
 		all = append(all, Row{run, s})
 		if row := &all[len(all)-1]; m.Keep == nil || m.Keep(row) {
 			rows[run.group] = append(rows[run.group], row)
@@ -225,22 +234,23 @@ func Of(m Measured) (*Comparison, error) {
 	for i, g := range workloads {
 		narrowGuarantees(g.Rows, used[i])
 	}
-	c := &Comparison{Selected: len(runs), LeftOut: m.leftOut(runs)}
+	lost := m.leftOut(runs)
+	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(messages(lost), "; ")}
 	c.From, c.Until = span(runs)
 	loads, counted := m.loadsOf(rows)
 	var intervals repeats
 	var compared []*Run
 	for i, g := range workloads {
-		left := slices.DeleteFunc([]string{m.incomplete(g.Rows), m.leftOut(g.Rows)}, func(out string) bool { return out == "" })
+		left := slices.Concat(m.incomplete(g.Rows), m.leftOut(g.Rows))
 		if len(rows[i]) == 0 {
 			if !slices.ContainsFunc(g.Rows, m.compares) {
-				c.lacks(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), left)
+				c.lacks(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), messages(left))
 			}
 			continue
 		}
 		load := loads[i]
 		load.selected = g.Rows
-		load.LeftOut, load.Warnings = left, slices.Concat(unsettled(load), load.Warnings, left)
+		load.LeftOut, load.computed = messages(left), ranked(unsettled(load), load.computed, left)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true
@@ -251,10 +261,11 @@ func Of(m Measured) (*Comparison, error) {
 	c.Compared, c.Interval = len(compared), intervals.name()
 	shown := compared
 	if len(compared) == 0 {
-		c.Absent = nil // Nothing says it of all
-		shown = runs   // why there is nothing to compare
+		c.Absent, c.Caveats = nil, lost // Nothing covers all workloads
+		shown = runs                    // why there is nothing to compare
 	}
-	c.Setups, c.Machines, c.RunWarnings = setups(shown), machineNotes(shown, m.Environments), slices.Concat(m.Damaged, runWarnings(shown, c.Workloads...))
+	c.Setups, c.Machines = setups(shown), machineNotes(shown, m.Environments)
+	c.addCaveats(shown, m.corruptCaveats())
 	if len(c.Workloads) == 1 {
 		c.Guarantees, c.Verified = c.Workloads[0].Guarantees, c.Workloads[0].Verified
 	} else {
@@ -300,7 +311,8 @@ func (l *Workload) unite(several []selection.Group[*Run]) {
 // lacks says why nothing of a workload is compared, if runs of it were left out.
 func (c *Comparison) lacks(workload string, left []string) {
 	if len(left) > 0 {
-		c.Absent = append(c.Absent, fmt.Sprintf("nothing of %s is compared: %s", workload, strings.Join(left, "; ")))
+		c.noteSkipped(warning.WorkloadNotCompared.New(
+			warning.String("workload", workload), warning.String("sides", ""), warning.String("reason", strings.Join(left, "; "))))
 	}
 }
 
@@ -355,10 +367,9 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	}
 	l.addFaults()
 	counted := repeatsOf(l)
-	l.Interval, l.FewRepeats = counted.name(), counted.warnings()
-	l.Mixture = apartInTime(l)
-	l.Warnings = slices.Concat(l.FewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), mixedTransports(runs), l.Mixture, drift(l), brief(l))
-	l.RunWarnings = runWarnings(runs, l)
+	fewRepeats, mixture := counted.warnings(), apartInTime(l)
+	l.Interval, l.FewRepeats, l.Mixture = counted.name(), lines(fewRepeats), lines(mixture)
+	l.computed = slices.Concat(fewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), mixedTransports(runs), mixture, drift(l), brief(l))
 	return l, counted
 }
 

@@ -42,15 +42,15 @@ func TestWarnings(t *testing.T) {
 	if got := warnings(t, records); len(got) != 0 {
 		t.Errorf("%q", got)
 	}
-	if got, want := warnings(t, records[:5]), "too few repeats for an interval at 95 %, so the range is shown, which is one at 93.75 %: there are 5 where 6 are needed"; !slices.Equal(got, []string{want}) {
+	if got, want := warnings(t, records[:5]), "too few repeats for a confidence interval: 5 of the 6 needed; the range is shown, which has 93.75 % confidence [caution: few-repeats]"; !slices.Equal(got, []string{want}) {
 		t.Errorf("%q", got)
 	}
 	weaker := of("memory", 1, 1, "set", 1)
 	weaker.Durability, weaker.Errors = "memory", 5
 	want := []string{
-		"too few repeats for an interval: some have only 1 where 6 are needed",
-		"memory, 1 node, 1 thread: 5 of 105 set operations failed; they are not counted in throughput or latency",
-		"unequal guarantees: etcd: writes acknowledged after fsync on a majority; memory: writes acknowledged in memory of a majority",
+		"too few repeats for a confidence interval: 1 of the 6 needed in 1 of 2 results [caution: few-repeats]",
+		"memory, 1 node, 1 thread: 5 of 105 set operations failed and are excluded from throughput and latency [caution: operations-failed]",
+		"unequal guarantees: etcd: writes acknowledged after fsync on a majority; memory: writes acknowledged in memory of a majority [caution: unequal-guarantees]",
 	}
 	if diff := cmp.Diff(want, warnings(t, append(records, weaker))); diff != "" {
 		t.Error(diff)
@@ -64,7 +64,7 @@ func TestFailuresOfManySetupsAreOneWarning(t *testing.T) {
 		r.Params, r.Errors = map[string]string{"size": strconv.Itoa(size)}, int64(size)
 		records = append(records, r)
 	}
-	want := "in 7 of 8 cases operations failed, at most 7 of 107 set operations of etcd, 1 node, 1 thread, size 7; they are not counted in throughput or latency"
+	want := "etcd, 1 node, 1 thread, size 7: 7 of 107 set operations failed and are excluded from throughput and latency (the worst of 7 results with failures) [caution: operations-failed]"
 	if got := warnings(t, records); !slices.Contains(got, want) || len(got) != 2 {
 		t.Errorf("%q", got)
 	}
@@ -83,11 +83,11 @@ func TestTheWorstFailureHasItsMostFrequentReason(t *testing.T) {
 		want     string
 	}{
 		"not known":            {[2][]record.Failure{}, ""},
-		"one":                  {[2][]record.Failure{{reason("other", 5, "etcdserver: request is too large")}}, "; 5 failed of " + large},
-		"more often in a run":  {[2][]record.Failure{{reason("other", 2, "etcdserver: request is too large"), reason("timeout", 3, "timeout")}}, "; 3 failed of timeout"},
-		"more often in all":    {[2][]record.Failure{{reason("other", 2, "etcdserver: request is too large"), reason("timeout", 3, "timeout")}, {reason("other", 4, "etcdserver: request is too large")}}, "; 6 failed of " + large},
-		"what is said differs": {[2][]record.Failure{{reason("other", 2, "a")}, {reason("other", 3, "b")}}, "; 3 failed of other: b"},
-		"nothing is said":      {[2][]record.Failure{{reason("conflict", 2, "")}}, "; 2 failed of conflict"},
+		"one":                  {[2][]record.Failure{{reason("other", 5, "etcdserver: request is too large")}}, "; 5 failed with " + large},
+		"more often in a run":  {[2][]record.Failure{{reason("other", 2, "etcdserver: request is too large"), reason("timeout", 3, "timeout")}}, "; 3 failed with timeout"},
+		"more often in all":    {[2][]record.Failure{{reason("other", 2, "etcdserver: request is too large"), reason("timeout", 3, "timeout")}, {reason("other", 4, "etcdserver: request is too large")}}, "; 6 failed with " + large},
+		"what is said differs": {[2][]record.Failure{{reason("other", 2, "a")}, {reason("other", 3, "b")}}, "; 3 failed with other: b"},
+		"nothing is said":      {[2][]record.Failure{{reason("conflict", 2, "")}}, "; 2 failed with conflict"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -97,8 +97,8 @@ func TestTheWorstFailureHasItsMostFrequentReason(t *testing.T) {
 			better.Failures = []record.Failure{reason("other", 1, "of the better one")}
 			got := warnings(t, []made{better, first, second})
 			want := []string{
-				"etcd, 1 node, 1 thread: 10 of 210 set operations failed; they are not counted in throughput or latency" + c.want,
-				"memory, 1 node, 1 thread: 1 of 101 set operations failed; they are not counted in throughput or latency",
+				"etcd, 1 node, 1 thread: 10 of 210 set operations failed and are excluded from throughput and latency" + c.want + " [caution: operations-failed]",
+				"memory, 1 node, 1 thread: 1 of 101 set operations failed and are excluded from throughput and latency [caution: operations-failed]",
 			}
 			if diff := cmp.Diff(want, got[1:]); diff != "" {
 				t.Error(diff)
@@ -111,7 +111,7 @@ func TestRunsThatLostANodeAreLeftOut(t *testing.T) {
 	whole, lost, more, failed := of("a", 3, 1, "set", 7), of("a", 3, 1, "set", 1), of("a", 3, 1, "set", 2), of("a", 3, 1, "set", 3)
 	lost.LostNodes, lost.Warnings, more.LostNodes = 1, []string{"node-2 ended by itself"}, 2
 	failed.State, failed.LostNodes = record.Failed, 1
-	one := "1 run lost a node while it lasted and is left out: `benchctl report lost:1..` shows it"
+	one := "skipped 1 run that lost a node: see `benchctl report lost:1..`"
 	cases := map[string]struct {
 		records  []made
 		compared int
@@ -121,8 +121,8 @@ func TestRunsThatLostANodeAreLeftOut(t *testing.T) {
 		"one of two":       {[]made{whole, lost}, 1, one},
 		"all":              {[]made{lost}, 0, one},
 		"one that failed":  {[]made{whole, failed}, 1, ""},
-		"several":          {[]made{lost, whole, more, failed}, 1, "2 runs lost a node while they lasted and are left out: `benchctl report lost:1..` shows them"},
-		"the same of more": {[]made{whole, lost, lostAgain(lost)}, 1, "2 runs lost a node while they lasted and are left out: `benchctl report lost:1..` shows them"},
+		"several":          {[]made{lost, whole, more, failed}, 1, "skipped 2 runs that lost a node: see `benchctl report lost:1..`"},
+		"the same of more": {[]made{whole, lost, lostAgain(lost)}, 1, "skipped 2 runs that lost a node: see `benchctl report lost:1..`"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -131,10 +131,10 @@ func TestRunsThatLostANodeAreLeftOut(t *testing.T) {
 				t.Errorf("%d compared; %q", got.Compared, got.LeftOut)
 			}
 			if c.compared == 0 {
-				if got.Nothing() != c.leftOut || !slices.Equal(got.RunWarnings, lost.Warnings) {
+				if got.Nothing() != c.leftOut || !slices.Equal(got.RunWarnings, []string{lost.Warnings[0] + " [caution: unclassified]"}) {
 					t.Errorf("%q, %q", got.Nothing(), got.RunWarnings)
 				}
-			} else if l := got.Workloads[0]; slices.Contains(l.Warnings, c.leftOut) != (c.leftOut != "") || l.Series[0].Operations[0].Throughput.Value != 7 {
+			} else if l := got.Workloads[0]; slices.Contains(l.Warnings, c.leftOut+" [caution: runs-lost-nodes]") != (c.leftOut != "") || l.Series[0].Operations[0].Throughput.Value != 7 {
 				t.Errorf("%q, %+v", l.Warnings, l.Series[0].Operations[0])
 			}
 			m := comparisontest.Measured(t, c.records)
@@ -150,7 +150,7 @@ func TestAWorkloadOfWhichNothingIsComparedIsNamed(t *testing.T) {
 	whole, other, lost, failed := of("a", 3, 1, "set", 7), of("b", 3, 1, "set", 7), of("a", 3, 1, "set", 1), of("b", 3, 1, "set", 1)
 	lost.Workload, lost.LostNodes, failed.Workload, failed.State = "x", 1, "x", record.Failed
 	c := comparisontest.Compare(t, []made{whole, other, lost})
-	want := []string{"nothing of x@1 is compared: 1 run lost a node while it lasted and is left out: `benchctl report lost:1..` shows it"}
+	want := []string{"x@1 is not compared: skipped 1 run that lost a node: see `benchctl report lost:1..` [caution: workload-not-compared]"}
 	if diff := cmp.Diff(want, c.Absent); diff != "" {
 		t.Error(diff)
 	}
@@ -163,7 +163,7 @@ func TestAWorkloadOfWhichNothingIsComparedIsNamed(t *testing.T) {
 	if _, err := c.By([]string{"store"}, ""); err != nil {
 		t.Fatal(err)
 	}
-	want = []string{"nothing of x@1 is compared: of 2 selected runs only complete ones are compared: 1 failed left out"}
+	want = []string{"x@1 is not compared: only complete runs are compared: of 2 selected runs, skipped 1 failed [caution: workload-not-compared]"}
 	if diff := cmp.Diff(want, c.Absent); diff != "" {
 		t.Error(diff)
 	}
@@ -195,13 +195,13 @@ func TestOnlyCompleteRunsAndMeasuredPhasesAreCompared(t *testing.T) {
 	if c.Selected != 3 || c.Compared != 1 || len(c.Workloads) != 1 || len(c.Workloads[0].Rows) != 1 || comparison.Throughput(c.Workloads[0].Rows[0]) != 7 {
 		t.Errorf("%+v", c)
 	}
-	if !slices.Equal(c.RunWarnings, kept.Warnings) {
+	if !slices.Equal(c.RunWarnings, []string{"a warning [caution: unclassified]"}) {
 		t.Errorf("warnings of runs: %q", c.RunWarnings)
 	}
-	if got, want := strings.Join(c.Workloads[0].Warnings, "\n"), "of 3 selected runs only complete ones are compared: 1 failed left out"; !strings.Contains(got, want) {
+	if got, want := strings.Join(c.Workloads[0].Warnings, "\n"), "only complete runs are compared: of 3 selected runs, skipped 1 failed"; !strings.Contains(got, want) {
 		t.Errorf("%q", got)
 	}
-	if c := comparisontest.Compare(t, []made{failed}); c.Selected != 1 || len(c.Workloads) != 0 || !slices.Equal(c.RunWarnings, failed.Warnings) {
+	if c := comparisontest.Compare(t, []made{failed}); c.Selected != 1 || len(c.Workloads) != 0 || !slices.Equal(c.RunWarnings, []string{"of the failed one [caution: unclassified]"}) {
 		t.Errorf("%+v", c)
 	}
 }
@@ -250,7 +250,7 @@ func TestAPromiseThatWasBrokenIsSaidOfRunsThatAreLeftOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "of 2 selected runs only complete ones are compared: 1 failed left out; in 1 of them the store broke what it had acknowledged, first in run " + strconv.FormatInt(failed.Run, 10) + " of a"
+	want := "of 2 selected runs, skipped 1 failed; 1 of them violated a guarantee, first run " + strconv.FormatInt(failed.Run, 10) + " of a [invalid: runs-incomplete]"
 	if got := strings.Join(c.Workloads[0].Warnings, "\n"); !strings.Contains(got, want) {
 		t.Errorf("%q", got)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Differences are what sides of the runs of one workload differ in, each from the
@@ -24,8 +25,10 @@ type Differences struct {
 	Tables   []Table   `json:"tables"`
 	Gaps     []Gap     `json:"not_compared,omitempty"`
 	Warnings []string  `json:"warnings,omitempty"`
-	Primary  string    `json:"primary_metric"` // see Workload.Primary
-	Margin   float64   `json:"margin"`         // for equivalence, as a fraction; set by Judge
+	// Caveats has Warnings and the workload's caveats that apply to these sides, the most severe first.
+	Caveats []Caveat `json:"caveats,omitempty"`
+	Primary string   `json:"primary_metric"` // see Workload.Primary
+	Margin  float64  `json:"margin"`         // for equivalence, as a fraction; set by Judge
 
 	absent []*Differences // see noteAbsent
 }
@@ -125,7 +128,12 @@ type sided struct {
 // the sides apart on purpose.
 func differ(l *Workload, sides []*Side, asked []string) *Differences {
 	d := tabulate(l, sides, asked)
-	d.Warnings = slices.Concat(d.oneSided(), d.partly(), besides(sides, d.Keys, asked), apart(sides), costless(sides))
+	own := l.own(ranked(d.oneSided(), d.partly(), besides(sides, d.Keys, asked), apart(sides), costless(sides)))
+	d.Warnings, d.Caveats = lines(own), ranked(own, l.Caveats)
+	if !slices.ContainsFunc(d.Compared(), func(c Compared) bool { return c.Unequal }) {
+		// Only setups that are not compared with each other differ in their guarantees.
+		d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
+	}
 	return d
 }
 

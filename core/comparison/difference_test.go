@@ -137,7 +137,7 @@ func TestADifferenceIsWithinBlocks(t *testing.T) {
 	if difference := all[0].Tables[0].Rows[0].Cells[1].Difference; difference.Paired {
 		t.Errorf("%+v", difference)
 	}
-	want := "etcd and zookeeper have no repeat in common: what has changed on the machine between them is in the difference; run them in one experiment to keep it out"
+	want := "etcd and zookeeper were not run in the same repeats, so the difference includes any drift of the machine [caution: not-interleaved]"
 	if !slices.Contains(all[0].Warnings, want) {
 		t.Errorf("%q", all[0].Warnings)
 	}
@@ -151,7 +151,7 @@ func TestWhatDiffersBesides(t *testing.T) {
 		r.StoreVersion = map[string]string{"etcd": "3.6", "zookeeper": "3.7"}[r.Labels["build"]]
 	})
 	all := by(t, records, "label.build")
-	want := []string{"etcd and zookeeper differ in more than was asked: store-version (3.6 and 3.7), option.snapshots (10 and 20)"}
+	want := []string{"etcd and zookeeper also differ in store-version (3.6 and 3.7), option.snapshots (10 and 20) [caution: confounded]"}
 	if diff := cmp.Diff(want, all[0].Warnings); diff != "" {
 		t.Error(diff)
 	}
@@ -181,11 +181,11 @@ func TestCostsThatAreNotKnownAreSaid(t *testing.T) {
 			r.Cost = record.Cost{}
 		}
 	}), "store")
-	if want := []string{"what the servers of zookeeper used is not known: they have no process of their own"}; !slices.Equal(embedded[0].Warnings, want) {
+	if want := []string{"the resource usage of zookeeper is unknown: the servers have no process of their own [note: usage-unknown]"}; !slices.Equal(embedded[0].Warnings, want) {
 		t.Errorf("%q", embedded[0].Warnings)
 	}
 	unwritten := by(t, blocks(6, 1, func(r *made) { r.Cost.WrittenBytes = nil }), "store")
-	if want := []string{"what the servers of etcd and zookeeper wrote to storage is not known: the system does not count it truly in the data folder"}; !slices.Equal(unwritten[0].Warnings, want) {
+	if want := []string{"the disk write volume of etcd and zookeeper is unknown: the system does not count writes to the data directory reliably [note: usage-unknown]"}; !slices.Equal(unwritten[0].Warnings, want) {
 		t.Errorf("%q", unwritten[0].Warnings)
 	}
 }
@@ -287,7 +287,7 @@ func TestAFigureThatOnlySomeRunsHaveIsNone(t *testing.T) {
 			t.Errorf("%s: %+v", table.Name, cell)
 		}
 	}
-	if want := "left empty where only some runs of a side have it, which may be the faster ones: p99 of set"; !slices.Contains(all[0].Warnings, want) {
+	if want := "omitted, because only some runs of a side have a value: p99 of set [note: partial-metric]"; !slices.Contains(all[0].Warnings, want) {
 		t.Errorf("%q", all[0].Warnings)
 	}
 }
@@ -296,7 +296,7 @@ func TestWhatOnlyOneSideHasIsLeftOut(t *testing.T) {
 	more := blocks(8, 1, func(r *made) { r.Threads = 50 })
 	more = slices.DeleteFunc(more, func(r made) bool { return r.Store == "zookeeper" })
 	all := by(t, slices.Concat(blocks(8, 0.9), more), "store")
-	if rows := all[0].Tables[0].Rows; len(rows) != 1 || rows[0].Values[0] != "10" || !slices.Contains(all[0].Warnings, "not compared, as only one side has it: 50 threads") {
+	if rows := all[0].Tables[0].Rows; len(rows) != 1 || rows[0].Values[0] != "10" || !slices.Contains(all[0].Warnings, "not compared, because only one side has it: 50 threads [note: one-sided]") {
 		t.Errorf("%d rows, %q", len(rows), all[0].Warnings)
 	}
 }

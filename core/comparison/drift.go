@@ -1,13 +1,12 @@
 package comparison
 
 import (
-	"fmt"
 	"slices"
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 const (
@@ -19,7 +18,7 @@ const (
 // drift warns of a machine that was not the same all the time: all series together were
 // faster in one repeat of an experiment than in another. Neither the processors' load nor
 // what their host took need show why.
-func drift(l *Workload) []string {
+func drift(l *Workload) []Caveat {
 	type repeat struct {
 		experiment int64
 		number     int
@@ -75,7 +74,7 @@ func drift(l *Workload) []string {
 	if most < driftFactor {
 		return nil
 	}
-	return []string{fmt.Sprintf("the machine was not the same all the time: all series together were %s faster in one repeat than in another, which widens the intervals", format.Share(most-1))}
+	return caveat(warning.Drift.New(warning.Fraction(most-1)), everything)
 }
 
 // agreed reports whether series agree on which repeats were the faster ones, more than

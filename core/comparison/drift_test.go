@@ -7,7 +7,7 @@ import (
 )
 
 func TestAMachineThatWasNotTheSameIsSaid(t *testing.T) {
-	const said = "the machine was not the same all the time: all series together were 50 % faster in one repeat than in another"
+	const said = "performance drifted: all series were 50 % faster in one repeat than in another"
 	all := func(int, int) bool { return true }
 	cases := map[string]struct {
 		series  int

@@ -6,11 +6,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // failed warns of operations that failed: each by itself, or if there are more
 // than a reader would look at, all at once. The worst has its most frequent reason.
-func failed(l *Workload, why reasons) []string {
+func failed(l *Workload, why reasons) []Caveat {
 	const few = 6
 	type of struct {
 		series *Series
@@ -18,10 +19,9 @@ func failed(l *Workload, why reasons) []string {
 		share  float64
 	}
 	var all []of
-	worst, cases := 0, 0
+	worst := 0
 	for _, s := range l.Series {
 		for i := range s.Operations {
-			cases++
 			o := &s.Operations[i]
 			if o.Errors == 0 {
 				continue
@@ -32,22 +32,23 @@ func failed(l *Workload, why reasons) []string {
 			}
 		}
 	}
-	words := func(f of) string {
-		return fmt.Sprintf("%s of %s %s operations", format.Integer(f.op.Errors), format.Integer(f.op.Ops+f.op.Errors), f.op.Op)
+	var caveats []Caveat
+	var affects []Affected
+	for i, f := range all {
+		var reason string
+		var count int64
+		if i == worst {
+			reason, count = why.mostFrequent(f.op.Rows)
+		}
+		w := warning.OperationsFailed.New(warning.Phase(f.op.Phase), warning.Ops(f.op.Op), warning.Int("failed", f.op.Errors), warning.Int("total", f.op.Ops+f.op.Errors),
+			warning.Fraction(f.share), warning.Int("most_common", count), warning.Detail(reason), warning.Int("cases", len(all)).If(len(all) > few))
+		at := Affected{Series: f.series.Name, Phase: f.op.Phase, Op: f.op.Op, Severity: w.Severity}
+		caveats, affects = append(caveats, caveat(warning.Named(f.series.Name, w), at)...), append(affects, at)
 	}
 	if len(all) > few {
-		return []string{fmt.Sprintf("in %d of %d cases operations failed, at most %s of %s; they are not counted in throughput or latency%s",
-			len(all), cases, words(all[worst]), all[worst].series.Name, why.mostFrequent(all[worst].op.Rows))}
+		return caveat(caveats[worst].Warning, affects...)
 	}
-	var warnings []string
-	for i, f := range all {
-		reason := ""
-		if i == worst {
-			reason = why.mostFrequent(f.op.Rows)
-		}
-		warnings = append(warnings, fmt.Sprintf("%s: %s failed; they are not counted in throughput or latency%s", f.series.Name, words(f), reason))
-	}
-	return warnings
+	return caveats
 }
 
 // reasons are what operations failed of, by what failed.
@@ -67,9 +68,8 @@ func reasonsOf(failures []record.Failure) reasons {
 	return r
 }
 
-// mostFrequent says what most of the operations of rows that failed did of, if
-// that is known.
-func (r reasons) mostFrequent(rows []*Row) string {
+// mostFrequent returns the most common error of rows and its count, or "" if none is known.
+func (r reasons) mostFrequent(rows []*Row) (reason string, count int64) {
 	counts := map[string]int64{}
 	most := ""
 	for _, row := range rows {
@@ -81,10 +81,7 @@ func (r reasons) mostFrequent(rows []*Row) string {
 			}
 		}
 	}
-	if most == "" {
-		return ""
-	}
-	return fmt.Sprintf("; %s failed of %s", format.Integer(counts[most]), most)
+	return most, counts[most]
 }
 
 // compares reports whether a run is compared.
@@ -93,7 +90,7 @@ func (m *Measured) compares(run *Run) bool {
 }
 
 // incomplete says how many runs are left out because they did not complete.
-func (m *Measured) incomplete(runs []*Run) string {
+func (m *Measured) incomplete(runs []*Run) []Caveat {
 	counts := map[record.State]int{}
 	n, broken, first := 0, 0, ""
 	for _, run := range runs {
@@ -109,7 +106,7 @@ func (m *Measured) incomplete(runs []*Run) string {
 		}
 	}
 	if n == 0 {
-		return ""
+		return nil
 	}
 	var states []string
 	for _, state := range []record.State{record.Failed, record.Interrupted, record.Running} {
@@ -117,29 +114,23 @@ func (m *Measured) incomplete(runs []*Run) string {
 			states = append(states, fmt.Sprintf("%d %s", counts[state], state))
 		}
 	}
-	out := fmt.Sprintf("of %s only complete ones are compared: %s left out", format.Count(len(runs), "selected run"), strings.Join(states, ", "))
-	if broken > 0 {
-		out += fmt.Sprintf("; in %d of them the store broke what it had acknowledged, first in %s", broken, first)
-	}
-	return out
+	return caveat(warning.RunsIncomplete.New(warning.Count("runs", len(runs), "selected run"), warning.String("states", strings.Join(states, ", ")),
+		warning.Int("violations", broken), warning.String("first", first)))
 }
 
 // leftOut says how many complete runs are not compared because they have lost a
 // node, and how they are.
-func (m *Measured) leftOut(runs []*Run) string {
+func (m *Measured) leftOut(runs []*Run) []Caveat {
 	lost := 0
 	for _, run := range runs {
 		if run.State == record.Complete && !m.compares(run) {
 			lost++
 		}
 	}
-	switch lost {
-	case 0:
-		return ""
-	case 1:
-		return "1 run lost a node while it lasted and is left out: `benchctl report lost:1..` shows it"
+	if lost == 0 {
+		return nil
 	}
-	return fmt.Sprintf("%d runs lost a node while they lasted and are left out: `benchctl report lost:1..` shows them", lost)
+	return caveat(warning.RunsLostNodes.New(warning.Count("runs", lost, "run")))
 }
 
 // Nothing says why there is nothing to compare.

@@ -1,16 +1,15 @@
 package comparison
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Fault is what faults of one kind cost in a phase of a series: medians of its runs, in
@@ -267,39 +266,37 @@ func costOfFault(figure func(record.Fault) (float64, bool)) func(*Row) (float64,
 	}
 }
 
-// notBack warns of faults that were not recovered from while anybody looked: of the series that
-// had most of them.
-func notBack(l *Workload) []string {
-	var warnings []string
+// notBack warns of faults whose recovery was not observed. Each warning names the worst case.
+func notBack(l *Workload) (caveats []Caveat) {
 	for _, lack := range []struct {
 		of   func(Fault) int
-		text string
+		kind *warning.Kind
 	}{
-		{func(f Fault) int { return f.Silent }, "no write was acknowledged any more %s of %s%s, before the phase's end or the next fault: that outage counts as longer than any other"},
-		{func(f Fault) int { return f.NotBack - f.Silent }, "the rate was not back %s of %s%s, before the phase's end or the next fault: give the phase a longer duration"},
+		{func(f Fault) int { return f.Silent }, warning.OutageUnended},
+		{func(f Fault) int { return f.NotBack - f.Silent }, warning.NotRecovered},
 	} {
 		var worst Fault
-		var name, several string
-		cases := 0
+		var name string
+		var cases []Affected
 		for _, s := range l.Series {
 			for _, f := range s.Faults {
 				if lack.of(f) == 0 {
 					continue
 				}
-				if cases++; cases == 1 || lack.of(f)*worst.Faults > lack.of(worst)*f.Faults {
+				if len(cases) == 0 || lack.of(f)*worst.Faults > lack.of(worst)*f.Faults {
 					worst, name = f, s.Name
 				}
+				cases = append(cases, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 			}
 		}
-		if cases == 0 {
+		if len(cases) == 0 {
 			continue
 		}
-		if cases > 1 {
-			several = fmt.Sprintf(" (the worst of %d such cases)", cases)
-		}
-		warnings = append(warnings, name+", "+worst.Fault+": "+fmt.Sprintf(lack.text, format.Integer(lack.of(worst)), format.Count(worst.Faults, "time"), several))
+		w := lack.kind.New(warning.Phase(worst.Phase), warning.String("fault", worst.Fault), warning.Int("times", lack.of(worst)),
+			warning.Count("faults", worst.Faults, "time"), warning.Int("cases", len(cases)).If(len(cases) > 1))
+		caveats = append(caveats, caveat(warning.Named(name, w), cases...)...)
 	}
-	return warnings
+	return caveats
 }
 
 // Fault finds what faults of a kind, or the only one, cost the series, or nil.

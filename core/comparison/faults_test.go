@@ -61,7 +61,8 @@ func TestFaultsOfASeries(t *testing.T) {
 		t.Errorf("most do not end, and there is an estimate: %+v", b)
 	}
 	said := slices.ContainsFunc(l.Warnings, func(w string) bool {
-		return strings.HasPrefix(w, "b, 3 nodes, 1 thread, kill:leader: no write was acknowledged any more 6 of 9 times (the worst of 4 such cases)")
+		return strings.HasPrefix(w, "b, 3 nodes, 1 thread, phase ") &&
+			strings.Contains(w, "after kill:leader, no write was acknowledged before the phase ended or the next fault began (6 of 9 times), the worst of 4 cases")
 	})
 	if !said {
 		t.Errorf("warnings %q", l.Warnings)
@@ -146,7 +147,7 @@ func TestKindsOfFaultsAreHeldAgainstEachOther(t *testing.T) {
 	if want := []string{"outage of kill:leader against fault: better", "recovery of kill:leader against fault: better"}; !slices.Equal(said, want) {
 		t.Errorf("%q, want %q", said, want)
 	}
-	if slices.ContainsFunc(all[0].Warnings, func(w string) bool { return strings.Contains(w, "differ in more") }) {
+	if slices.ContainsFunc(all[0].Warnings, func(w string) bool { return strings.Contains(w, "confounded") }) {
 		t.Errorf("warnings %q", all[0].Warnings)
 	}
 }

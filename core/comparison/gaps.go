@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Gap is a result that the baseline measured and that could not be compared with another
@@ -102,7 +103,8 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 		}
 		first.absent = append(first.absent, tabulate(l, pair, first.By))
 		if len(sides) > 1 || len(l.LeftOut) == 0 { // otherwise Comparison.lacks has named it
-			c.Absent = append(c.Absent, fmt.Sprintf("%s is not compared for %s: no complete run", l.Ref(), strings.Join(names, ", ")))
+			c.noteSkipped(warning.WorkloadNotCompared.New(
+				warning.String("workload", l.Ref()), warning.String("sides", strings.Join(names, ", ")), warning.String("reason", "no complete run")))
 		}
 	}
 }

@@ -1,13 +1,13 @@
 package comparison
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // guarantees says what each store's setups promise, one line for each promise
@@ -46,12 +46,12 @@ func hop(runs []*Run) string {
 	return "; the hop takes " + spread(times)
 }
 
-// UnequalGuarantees begins the warning of runs that do not promise the same.
+// UnequalGuarantees is the result of Cell.Incomparable for sides whose guarantees differ.
 const UnequalGuarantees = "unequal guarantees"
 
 // unequal warns of series that do not promise the same. What is not known of one is
 // not the same as what is not known of another.
-func unequal(runs []*Run, series int) []string {
+func unequal(runs []*Run, series int) []Caveat {
 	promises := selection.GroupBy(runs, promiseWords)
 	unknown := slices.ContainsFunc(runs, func(r *Run) bool { return !r.known })
 	if len(promises) < 2 && (!unknown || series < 2) {
@@ -74,19 +74,19 @@ func unequal(runs []*Run, series int) []string {
 		kinds = append(kinds, strings.Join(names, ", ")+": "+g.Rows[0].promise)
 	}
 	if unknown {
-		kinds = append(kinds, "what is not known equals nothing")
+		kinds = append(kinds, "unknown guarantees count as unequal")
 	}
-	return []string{UnequalGuarantees + ": " + strings.Join(kinds, "; ")}
+	return caveat(warning.UnequalGuarantees.New(warning.String("guarantees", strings.Join(kinds, "; "))), everything)
 }
 
 // mixedTransports warns of in-process stores that are compared with stores reached over
 // sockets, which takes longer whatever the store does.
-func mixedTransports(runs []*Run) []string {
+func mixedTransports(runs []*Run) []Caveat {
 	called := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.inProcess() })
 	if len(called) == 0 || len(called) == len(runs) {
 		return nil
 	}
-	return []string{fmt.Sprintf("%s: %s is called in-process and the others over sockets, so neither is called better", DifferentTransports, strings.Join(selection.ValuesOf(called, "store"), ", "))}
+	return caveat(warning.DifferentTransports.New(warning.String("stores", strings.Join(selection.ValuesOf(called, "store"), ", "))), everything)
 }
 
 // distinction names the runs of a store that promise one thing by what those

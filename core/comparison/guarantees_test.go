@@ -1,8 +1,6 @@
 package comparison_test
 
 import (
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -58,7 +56,7 @@ func TestGuaranteesAreToldApartByWhatDecidesThem(t *testing.T) {
 		t.Errorf("of a single series: %q", got)
 	}
 	unknown = append(unknown, promising("zookeeper", 1, driver.NotKnown, "linearizable", nil))
-	want = []string{"unequal guarantees: etcd, zookeeper: writes acknowledged on a majority, whether after fsync is not known, linearizable reads; what is not known equals nothing"}
+	want = []string{"unequal guarantees: etcd, zookeeper: writes acknowledged on a majority, whether after fsync is not known, linearizable reads; unknown guarantees count as unequal"}
 	if diff := cmp.Diff(want, unequal(t, unknown)); diff != "" {
 		t.Error(diff)
 	}
@@ -67,5 +65,11 @@ func TestGuaranteesAreToldApartByWhatDecidesThem(t *testing.T) {
 // unequal returns the warning of guarantees that are not equal.
 func unequal(t *testing.T, records []made) []string {
 	t.Helper()
-	return slices.DeleteFunc(warnings(t, records), func(w string) bool { return !strings.HasPrefix(w, "unequal") })
+	var messages []string
+	for _, c := range comparisontest.Workload(t, records).Caveats {
+		if c.Code == "unequal-guarantees" {
+			messages = append(messages, c.Message)
+		}
+	}
+	return messages
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // OutageSettings are the settings of a run that decide how long its outages are.
@@ -94,7 +95,8 @@ func (l *Workload) FailureDetection() []string {
 }
 
 // timeoutOutages warns of outages that measure the operation timeout.
-func timeoutOutages(l *Workload) []string {
+func timeoutOutages(l *Workload) []Caveat {
+	var affects []Affected
 	var cases []string
 	for _, s := range l.Series {
 		for _, f := range s.Faults {
@@ -107,10 +109,11 @@ func timeoutOutages(l *Workload) []string {
 				continue
 			}
 			cases = append(cases, fmt.Sprintf("%s, %s (%s, %s)", s.Name, f.Fault, name, format.Duration(time.Duration(outage.Value))))
+			affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 		}
 	}
 	if len(cases) == 0 {
 		return nil
 	}
-	return []string{"these outages measure the operation timeout, not the store's recovery: " + few(cases, "; ")}
+	return caveat(warning.OutageIsTimeout.New(warning.String("outages", few(cases, "; "))), affects...)
 }

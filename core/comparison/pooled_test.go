@@ -62,7 +62,7 @@ func TestRunsOfSeveralExperimentsAreWarnedOf(t *testing.T) {
 		r.Experiment, r.Started = int64(i/3), time.Date(2026, 3, 1+20*(i/3), 12, 0, 0, 0, time.UTC)
 		records = append(records, r)
 	}
-	const want = "a row puts runs of several experiments together, up to 2, begun between 2026-03-01 12:00 and 2026-03-21 12:00 (UTC): "
+	const want = "runs from up to 2 experiments are pooled in 1 row (started 2026-03-01 12:00 to 2026-03-21 12:00 UTC)"
 	if got := warnings(t, records); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 		t.Errorf("%q", got)
 	}
@@ -131,9 +131,9 @@ func TestARateIsTheMedianOfWhatSearchesFound(t *testing.T) {
 		none  string
 	}{
 		"found":             {[]float64{400, 500, 600}, 500, ""},
-		"never found":       {[]float64{100, 100}, 0, "in 2 of 2 runs no rate kept the bound"},
-		"found in half":     {[]float64{100, 500}, 0, "in 1 of 2 runs no rate kept the bound"},
-		"found in the most": {[]float64{100, 500, 600}, 500, "in 1 of 3 runs no rate kept the bound"},
+		"never found":       {[]float64{100, 100}, 0, "no rate met the latency target in 2 of 2 runs"},
+		"found in half":     {[]float64{100, 500}, 0, "no rate met the latency target in 1 of 2 runs"},
+		"found in the most": {[]float64{100, 500, 600}, 500, "no rate met the latency target in 1 of 3 runs"},
 	}
 	for name, c := range cases {
 		l := comparisontest.Workload(t, search(c.rates...))
@@ -143,7 +143,7 @@ func TestARateIsTheMedianOfWhatSearchesFound(t *testing.T) {
 		if got := l.Series[0].Answer(workload.FigureRate, l.Parts[0]); got.Value != c.want || got.N != len(c.rates) {
 			t.Errorf("%s: %v", name, got)
 		}
-		if got := strings.Join(l.Warnings, "\n"); strings.Contains(got, "no rate kept") != (c.none != "") || !strings.Contains(got, c.none) {
+		if got := strings.Join(l.Warnings, "\n"); strings.Contains(got, "search-without-rate") != (c.none != "") || !strings.Contains(got, c.none) {
 			t.Errorf("%s: %q", name, got)
 		}
 	}

@@ -217,7 +217,7 @@ func (m *Measured) leaveOut(damaged, ids []int64) {
 	for _, id := range damaged {
 		if len(ids) == 0 || slices.Contains(ids, id) {
 			m.Runs = slices.DeleteFunc(m.Runs, func(r record.Run) bool { return r.ID == id })
-			m.Damaged = append(m.Damaged, fmt.Sprintf("run %d is damaged and left out", id))
+			m.corrupt = append(m.corrupt, corruptRun{id: id})
 		}
 	}
 }

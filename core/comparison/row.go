@@ -37,6 +37,7 @@ type Run struct {
 	offered    map[string]record.Offered
 	achieved   map[string]float64 // throughput of all operations, by fixed-rate phase
 	unsettled  bool               // it was not measured at steady state
+	phases     map[string]bool    // that were measured; nil unless the run has warnings
 	timedOut   []string           // the phases in which operations timed out
 }
 

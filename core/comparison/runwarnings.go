@@ -1,152 +1,156 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// kindsShown is how many kinds of warnings of single runs are kept.
-const kindsShown = 12
+// groupsShown is the number of groups of run warnings that are printed.
+const groupsShown = 12
 
-// runWarnings says what runs themselves warn of. Warnings that differ only in their
-// numbers and in what they are of are one: the worst of them, with the rows that have
-// one, and in how many runs.
-func runWarnings(runs []*Run, of ...*Workload) []string {
-	var kinds []*alike
-	known := map[string]*alike{}
-	read := map[string]warning{} // many runs are warned of in the same words
+// runCaveats groups the warnings of runs. The most severe group comes first, and among equally
+// severe ones the one with the most runs. of are the workloads that the runs belong to, if any.
+func runCaveats(runs []*Run, of ...*Workload) []Caveat {
+	var groups []*warningGroup
+	known := map[string]*warningGroup{}
 	for _, load := range selection.GroupBy(runs, workloadHash) {
-		keys := seriesKeys(load.Rows, of)
+		ref, keys := seriesKeys(load.Rows, of)
 		for _, run := range load.Rows {
-			for _, w := range run.Warnings {
-				phase, text, named := run.warned(w)
-				if _, is := read[text]; !is {
-					read[text] = warning{text, quantities.ReplaceAllString(text, "0"), sizes(text)}
+			if len(run.Warnings) == 0 {
+				continue
+			}
+			series := run.name(keys)
+			for _, w := range warning.Join(run.Warnings, run.WarningDetails) {
+				id := warning.Group(w)
+				if known[id] == nil {
+					known[id] = &warningGroup{runs: map[*Run]bool{}, affects: map[Affected]int{}, seen: map[string]bool{}}
+					groups = append(groups, known[id])
 				}
-				kind := read[text].kind
-				if known[kind] == nil {
-					known[kind] = &alike{runs: map[*Run]bool{}}
-					kinds = append(kinds, known[kind])
-				}
-				known[kind].add(run, phase+run.name(keys), read[text], named)
+				known[id].add(run, Affected{Workload: ref, Series: series, Phase: run.measuredPhase(w.Phase)}, w)
 			}
 		}
 	}
-	slices.SortStableFunc(kinds, func(a, b *alike) int { return len(b.runs) - len(a.runs) })
-	var warnings []string
-	for _, k := range kinds {
-		warnings = append(warnings, k.say(len(runs)))
+	caveats := make([]Caveat, len(groups))
+	for i, g := range groups {
+		caveats[i] = g.caveat(len(runs))
 	}
-	if more := len(warnings) - kindsShown; more > 1 {
-		warnings = append(warnings[:kindsShown], fmt.Sprintf("and %s of single runs: `benchctl runs` counts them, `benchctl show RUN` prints them", format.Count(more, "other warning")))
-	}
-	return warnings
+	slices.SortStableFunc(caveats, func(a, b Caveat) int {
+		return cmp.Or(warning.Weight(b.Severity)-warning.Weight(a.Severity), b.Runs-a.Runs)
+	})
+	return caveats
 }
 
-// seriesKeys tell the series among runs apart. To find them takes a look at every key of
-// every run, so a workload of just these runs is asked first.
-func seriesKeys(runs []*Run, known []*Workload) []string {
-	for _, l := range known {
-		if l.united == "" && slices.Equal(l.Runs, runs) {
-			return l.Keys
-		}
-	}
-	return selection.Series(runs)
-}
-
-// warning is what is said of a run, taken apart.
-type warning struct {
-	text string
-	kind string    // the text without its numbers
-	how  []float64 // those numbers
-}
-
-// alike are warnings that say the same of other rows, or more of it.
-type alike struct {
-	worst  warning
-	differ bool     // in their numbers
-	named  bool     // they say what they are of
-	places []string // the worst first
-	runs   map[*Run]bool
-}
-
-// add adds a warning. What it names first says how bad it is.
-func (k *alike) add(run *Run, place string, w warning, named bool) {
-	worse := len(k.runs) == 0 || slices.Compare(w.how, k.worst.how) > 0
-	k.differ = k.differ || len(k.runs) > 0 && w.text != k.worst.text
-	k.named, k.runs[run] = k.named || named, true
-	at := slices.Index(k.places, place)
-	switch {
-	case worse:
-		k.worst = w
-		if at >= 0 {
-			k.places = slices.Delete(k.places, at, at+1)
-		}
-		k.places = slices.Insert(k.places, 0, place)
-	case at < 0:
-		k.places = append(k.places, place)
-	}
-}
-
-// say says it of what has it: of the worst where they differ, of all where only the
-// runs do, and of nothing if it is said of all of them.
-func (k *alike) say(all int) string {
-	n, of := len(k.runs), fmt.Sprintf("in %s of %s", format.Integer(len(k.runs)), format.Count(all, "run"))
-	switch {
-	case k.differ:
-		return fmt.Sprintf("%s: %s (the worst, %s)", k.places[0], k.worst.text, of)
-	case n == all && !k.named:
-		return k.worst.text
-	case n == 1:
-		return few(k.places, "; ") + ": " + k.worst.text
-	}
-	return fmt.Sprintf("%s: %s (%s)", few(k.places, "; "), k.worst.text, of)
-}
-
-// quantities are numbers with their unit.
-var quantities = regexp.MustCompile(`([0-9][0-9.,]*)( ?(ns|µs|ms|s|%)\b)?`)
-
-// sizes are the numbers of a text, durations in nanoseconds.
-func sizes(text string) []float64 {
-	units := map[string]float64{"µs": 1e3, "ms": 1e6, "s": 1e9}
-	var all []float64
-	for _, found := range quantities.FindAllStringSubmatch(text, -1) {
-		size, err := strconv.ParseFloat(strings.TrimRight(strings.ReplaceAll(found[1], ",", ""), "."), 64)
-		if err != nil {
-			continue // an address
-		}
-		if unit := units[found[3]]; unit > 0 {
-			size *= unit
-		}
-		all = append(all, size)
+// runWarningLines prints the first groups of run warnings, and counts the others.
+func runWarningLines(caveats []Caveat) []string {
+	all := lines(caveats)
+	if more := len(all) - groupsShown; more > 1 {
+		all = append(all[:groupsShown], fmt.Sprintf("and %s: `benchctl runs` counts them, `benchctl show RUN` prints them", format.Count(more, "more run warning")))
 	}
 	return all
 }
 
-// warned takes from a warning what names its run, and puts the phase apart: a run names
-// itself by what told it apart in its own experiment, which may be less than does here.
-func (r *Run) warned(w string) (phase, text string, named bool) {
-	of, text, named := strings.Cut(w, ": ")
-	phase, setup, on := strings.Cut(of, " on ")
-	if !on {
-		phase, setup = "", of
+// seriesKeys returns the name of the workload of runs, and the keys that tell its series apart.
+// Finding those reads every key of every run, so a workload that has the runs is asked first.
+func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
+	for _, l := range known {
+		if slices.Contains(l.Runs, runs[0]) {
+			return l.Ref(), l.Keys
+		}
 	}
-	if !named || !strings.HasPrefix(setup, r.Store+", ") {
-		return "", w, false
+	return fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion), selection.Series(runs)
+}
+
+func (r *Run) notePhase(name string) {
+	if len(r.Warnings) == 0 {
+		return
 	}
-	if i := strings.LastIndex(setup, ", phase "); i >= 0 {
-		phase = setup[i+len(", phase "):]
+	if r.phases == nil {
+		r.phases = map[string]bool{}
 	}
-	if phase != "" {
-		phase += " on "
+	r.phases[name] = true
+}
+
+// measuredPhase returns the name if the run has results for that phase. Otherwise it returns "",
+// because a problem in a warm-up may affect all results of the run.
+func (r *Run) measuredPhase(name string) string {
+	if r.phases[name] {
+		return name
 	}
-	return phase, text, true
+	return ""
+}
+
+// warningGroup collects warnings that have the same warning.Group.
+type warningGroup struct {
+	worst      record.Warning
+	worstPlace string
+	differ     bool     // the messages are not all equal
+	places     []string // in the order of their first warning
+	seen       map[string]bool
+	affected   []Affected
+	affects    map[Affected]int // indexes of affected, by entries without a severity
+	runs       map[*Run]bool
+}
+
+func (g *warningGroup) add(run *Run, at Affected, w record.Warning) {
+	place, first := warning.Place(at.Series, w), len(g.runs) == 0
+	g.differ = g.differ || !first && w.Message != g.worst.Message
+	if first || warning.Compare(w, g.worst) > 0 {
+		g.worst, g.worstPlace = w, place
+	}
+	if !g.seen[place] {
+		g.seen[place], g.places = true, append(g.places, place)
+	}
+	g.runs[run] = true
+	if w.Scope == record.ScopeNode { // the node is also missing from the later phases
+		at.Phase = ""
+	}
+	if len(w.Ops) == 0 {
+		g.affect(at, w.Severity)
+	}
+	for _, at.Op = range w.Ops {
+		g.affect(at, w.Severity)
+	}
+}
+
+func (g *warningGroup) affect(at Affected, severity record.Severity) {
+	i, known := g.affects[at]
+	if !known {
+		i = len(g.affected)
+		g.affects[at], g.affected = i, append(g.affected, at)
+	}
+	if warning.Weight(severity) > warning.Weight(g.affected[i].Severity) {
+		g.affected[i].Severity = severity
+	}
+}
+
+// caveat describes the group. all is the number of runs that are compared.
+func (g *warningGroup) caveat(all int) Caveat {
+	c := Caveat{Warning: g.worst, Runs: len(g.runs), Affects: g.affected}
+	if first := g.affected[0].Workload; !slices.ContainsFunc(g.affected, func(a Affected) bool { return a.Workload != first }) {
+		c.Workload = first
+	}
+	count := fmt.Sprintf("in %s of %s", format.Integer(c.Runs), format.Count(all, "run"))
+	// A text that was archived without its structured form already names its run, if it needs to.
+	stored := c.Code == warning.Unclassified.Code && c.Text == c.Message
+	switch {
+	case g.differ:
+		c.Text = fmt.Sprintf("%s: %s (the worst, %s)", g.worstPlace, c.Message, count)
+	case c.Runs == all && c.Phase == "" && c.Generator == "":
+		c.Text = c.Message
+	case stored:
+		c.Text = fmt.Sprintf("%s (%s)", c.Message, count)
+	case c.Runs == 1:
+		c.Text = few(g.places, "; ") + ": " + c.Message
+	default:
+		c.Text = fmt.Sprintf("%s: %s (%s)", few(g.places, "; "), c.Message, count)
+	}
+	return c
 }
 
 // name names the run by the values of keys.

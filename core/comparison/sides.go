@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // ErrSides is the error of sides that cannot be compared.
@@ -102,9 +103,9 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 	}
 	pins := c.versionsToPin(side)
 	if len(all) == 0 {
-		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(append([]string{c.workloadsOf(side)}, pins...), "; "))
+		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(append([]string{c.workloadsOf(side)}, warning.Texts(pins)...), "; "))
 	}
-	c.Absent = append(c.Absent, pins...)
+	c.noteSkipped(pins...)
 	c.noteAbsent(all, sidesOf, sideNames{})
 	return all, nil
 }

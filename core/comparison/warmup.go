@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // SteadySource is a Source that knows which runs were not measured at steady state.
@@ -31,22 +33,24 @@ func countUnsettled(runs []*Run) (n int) {
 }
 
 // unsettled warns of the series of a workload that have runs which had not reached steady state.
-func unsettled(l *Workload) []string {
+func unsettled(l *Workload) []Caveat {
 	if countUnsettled(l.Runs) == 0 {
 		return nil
 	}
 	var series []string
+	var affects []Affected
 	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
 		if n := countUnsettled(g.Rows); n > 0 {
 			series = append(series, fmt.Sprintf("%s (%s of %s)", selection.Name(l.Keys, g.Values), format.Integer(n), format.Count(len(g.Rows), "run")))
+			affects = append(affects, Affected{Series: selection.Name(l.Keys, g.Values)})
 		}
 	}
-	return []string{"not at steady state, so results and verdicts may change with a longer warm-up: " + few(series, "; ")}
+	return caveat(warning.NotSteady.New(warning.String("series", few(series, "; "))), affects...)
 }
 
 // versionsToPin says which versions to run where the baseline has only other versions of a
 // workload than the second side.
-func (c *Comparison) versionsToPin(side func(run int64) int) (hints []string) {
+func (c *Comparison) versionsToPin(side func(run int64) int) (hints []record.Warning) {
 	has := func(l *Workload, of int) bool {
 		return slices.ContainsFunc(l.Runs, func(r *Run) bool { return side(r.ID) == of })
 	}
@@ -55,8 +59,8 @@ func (c *Comparison) versionsToPin(side func(run int64) int) (hints []string) {
 			return l.Name == old.Name && l.Version != old.Version && !has(l, 0)
 		})
 		if other >= 0 && !has(old, 1) {
-			hints = append(hints, fmt.Sprintf("the baseline ran version %d of %s, not %d: pin it with `benchctl run %s@%d`",
-				old.Version, old.Name, c.Workloads[other].Version, old.Name, old.Version))
+			hints = append(hints, warning.WorkloadVersion.New(
+				warning.String("workload", old.Name), warning.ID("baseline", old.Version), warning.ID("version", c.Workloads[other].Version)))
 		}
 	}
 	return hints

@@ -12,12 +12,14 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // repeats counts the groups of repeats that are too few for an interval.
 type repeats struct {
 	few, groups int
-	least       int // repeats of the smallest group that is too few
+	least       int        // repeats of the smallest group that is too few
+	affects     []Affected // the groups that are too few
 }
 
 func repeatsOf(l *Workload) repeats {
@@ -29,6 +31,7 @@ func repeatsOf(l *Workload) repeats {
 				if n := len(phase.Rows); n < stats.Enough {
 					r.few++
 					r.least = min(r.least, n)
+					r.affects = append(r.affects, Affected{Series: s.Name, Phase: o.Phase, Op: o.Op})
 				}
 			}
 		}
@@ -40,7 +43,7 @@ func (r repeats) and(more repeats) repeats {
 	if r.groups == 0 {
 		return more
 	}
-	return repeats{r.few + more.few, r.groups + more.groups, min(r.least, more.least)}
+	return repeats{few: r.few + more.few, groups: r.groups + more.groups, least: min(r.least, more.least)}
 }
 
 // name names what is given with the medians.
@@ -56,30 +59,25 @@ func (r repeats) name() string {
 	return "interval"
 }
 
-func (r repeats) warnings() []string {
+func (r repeats) warnings() []Caveat {
 	if r.few == 0 {
 		return nil
 	}
-	what := "an interval"
+	confidence := ""
 	if r.least == stats.Fewest {
-		what = fmt.Sprintf("an interval at %g %%, so the range is shown, which is one at %g %%", 100*stats.Confidence, 100*stats.RangeConfidence)
+		confidence = fmt.Sprintf("%g %%", 100*stats.RangeConfidence)
 	}
-	return []string{fmt.Sprintf("too few repeats for %s: %s where %d are needed", what, r.have(), stats.Enough)}
-}
-
-func (r repeats) have() string {
-	switch {
-	case r.few < r.groups:
-		return fmt.Sprintf("some have only %d", r.least)
-	case r.least == 1:
-		return "there is 1"
+	if r.few == r.groups {
+		r.affects = []Affected{everything}
 	}
-	return fmt.Sprintf("there are %d", r.least)
+	return caveat(warning.FewRepeats.New(warning.Int("repeats", r.least), warning.Int("needed", stats.Enough),
+		warning.Int("short", r.few).If(r.few < r.groups), warning.Int("results", r.groups), warning.String("confidence", confidence)), r.affects...)
 }
 
 // brief warns of measured phases that were too short in most runs for what else is
 // looked at.
-func brief(l *Workload) []string {
+func brief(l *Workload) []Caveat {
+	var affects []Affected
 	var phases []string
 	rows := rowsByPhase(l.Rows)
 	for _, phase := range l.Phases {
@@ -90,13 +88,17 @@ func brief(l *Workload) []string {
 			}
 		}
 		if 2*short > len(rows[phase]) {
-			phases = append(phases, phase)
+			phases, affects = append(phases, phase), append(affects, Affected{Phase: phase})
 		}
 	}
 	if len(phases) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("less than a second was measured in %s: of so short phases it is not known whether the store had warmed up, and what else the machine did meanwhile", few(phases, ", "))}
+	noun := "phase "
+	if len(phases) > 1 {
+		noun = "phases "
+	}
+	return caveat(warning.ShortPhase.New(warning.String("phases", noun+few(phases, ", "))), affects...)
 }
 
 // machineNumbers numbers the machines: environments that differ in their

@@ -156,7 +156,7 @@ func TestOperationsThatAreSentAhead(t *testing.T) {
 			}
 		}
 		if !slices.ContainsFunc(s.finished.Warnings, func(w string) bool {
-			return strings.HasPrefix(w, "create, set, get, delete: the hop to the driver's process takes more than 5 % of")
+			return strings.HasPrefix(w, "IPC with the driver's process takes over 5.0 % of the median latency of create, set, get, delete between")
 		}) || s.finished.Client.Hop != time.Minute {
 			t.Errorf("%+v", s.finished)
 		}

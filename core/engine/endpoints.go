@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // answerWithin bounds the check of one endpoint.
@@ -36,8 +37,8 @@ func (e *engine) askEach(ctx context.Context) {
 		}
 	}
 	if len(silent) > 0 {
-		e.doubts = append(e.doubts, fmt.Sprintf("%d of %d endpoints did not serve when the load began, so the load went to the others: %s",
-			len(silent), len(endpoints), strings.Join(silent, ", ")))
+		e.warn(warning.EndpointsNotReady.New(
+			warning.Int("not_ready", len(silent)), warning.Int("endpoints", len(endpoints)), warning.Detail(strings.Join(silent, ", "))))
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -22,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // StopGrace is the time that operations in flight have when a run is stopped.
@@ -62,9 +64,9 @@ type engine struct {
 	cancel     context.CancelCauseFunc // ends the run
 	hung       []int                   // threads that did not come back when they were stopped
 
-	heard  *heard   // by the watchers of the last phase; nil: it had none
-	missed int64    // changes that watchers say they have missed
-	doubts []string // warnings
+	heard    *heard // by the watchers of the last phase; nil: it had none
+	missed   int64  // changes that watchers say they have missed
+	warnings []record.Warning
 
 	incidents incidents
 	hops      hops
@@ -357,7 +359,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		return ending{}, err
 	}
 	if encoder.still != nil {
-		e.doubts = append(e.doubts, encoder.still.warnings(phase.Name)...)
+		e.warn(encoder.still.warnings(phase.Name, ended.at)...)
 		if e.hops.store != nil {
 			e.hops.end(ended.samples, loops[0].ahead && e.workers[0].ahead != nil)
 		}
@@ -468,28 +470,27 @@ func (e *engine) finished(ctx context.Context, busy time.Duration) protocol.Fini
 		}
 	}
 	if e.missed > 0 {
-		f.Warnings = append(f.Warnings, fmt.Sprintf("watchers missed %d changes, as the store told them", e.missed))
+		e.warn(warning.WatchEventsMissed.New(warning.Count("missed", e.missed, "change")))
 	}
 	stalled := f.Client.Stalled
 	if total := time.Since(e.zero) * time.Duration(len(e.workers)); float64(stalled) > worthStallWarn*float64(total) {
-		f.Warnings = append(f.Warnings, fmt.Sprintf(
-			"the threads waited %v in total (%.1f %% of their time) for their samples to be encoded: the machine was too busy, so throughput is understated",
-			stalled.Round(time.Millisecond), 100*float64(stalled)/float64(total)))
+		e.warn(warning.EncoderBacklog.New(warning.Duration("waited_ns", stalled), warning.Fraction(float64(stalled)/float64(total))))
 	}
-	f.Warnings = append(f.Warnings, e.doubts...)
-	f.Warnings = append(f.Warnings, e.hops.warnings()...)
-	f.Warnings = append(f.Warnings, e.incidents.warnings()...)
+	e.warn(e.hops.warnings()...)
+	e.warn(e.incidents.warnings()...)
 	if len(e.hung) > 0 {
-		var threads []int
+		var threads []string
 		for _, i := range e.hung[:min(len(e.hung), 10)] {
-			threads = append(threads, e.workers[i].thread)
+			threads = append(threads, fmt.Sprint("#", e.workers[i].thread))
 		}
-		some := fmt.Sprint(threads)
+		some := strings.Join(threads, ", ")
 		if more := len(e.hung) - 10; more > 0 {
 			some += fmt.Sprintf(" and %d more", more)
 		}
-		f.Warnings = append(f.Warnings, fmt.Sprintf(
-			"threads %s did not stop within %v: their last operation is not counted", some, StopGrace))
+		e.warn(warning.ThreadsHung.New(warning.Count("threads", len(e.hung), "thread"), warning.Detail(some), warning.Duration("grace_ns", StopGrace)))
 	}
+	f.Warnings, f.WarningDetails = warning.Texts(e.warnings), e.warnings
 	return f
 }
+
+func (e *engine) warn(warnings ...record.Warning) { e.warnings = append(e.warnings, warnings...) }

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -9,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // failures is what operations failed of in a phase: one entry for each
@@ -107,22 +107,23 @@ func (e *engine) failed(index int, phase string) (failures, error) {
 		}
 	}
 	if worked != 0 { // else the phase as a whole is no result, which benchctl says
-		e.doubts = append(e.doubts, neverWorked(phase, all, worked)...)
+		e.warn(neverWorked(phase, all, worked)...)
 	}
 	return all, nil
 }
 
 // neverWorked warns of operations of a phase of which none succeeded.
-func neverWorked(phase string, failed failures, worked uint64) []string {
+func neverWorked(phase string, failed failures, worked uint64) []record.Warning {
 	counts := map[sample.Op]int64{}
 	for _, f := range failed {
 		counts[f.op] += f.count
 	}
-	var warnings []string
+	var warnings []record.Warning
 	for _, f := range failed { // the first of an operation has what it said first
 		n := counts[f.op]
 		if delete(counts, f.op); n > 0 && worked&(1<<f.op) == 0 {
-			warnings = append(warnings, fmt.Sprintf("phase %s: of %d %s operations none succeeded; the first said %s", phase, n, f.op, f))
+			warnings = append(warnings, warning.OperationNeverSucceeded.New(
+				warning.Phase(phase), warning.Ops(f.op.String()), warning.Int("failed", n), warning.Detail(f.String())))
 		}
 	}
 	return warnings

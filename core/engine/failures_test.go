@@ -119,7 +119,7 @@ func TestWhatOperationsFailOf(t *testing.T) {
 			}
 			return fmt.Errorf("another: %d", n)
 		}, []record.Failure{{Op: "set", Status: "other", Error: "request is too large [31m"}},
-			"set operations none succeeded; the first said other: request is too large [31m"},
+			" failed, the first with other: request is too large [31m"},
 		"classes are kept apart": {func(op sample.Op, n int64) error {
 			switch {
 			case op == sample.OpGet && n == 1:
@@ -278,7 +278,7 @@ func TestKeysThatCouldNotBeMadeAreNoViolation(t *testing.T) {
 				}
 			}
 		}
-		if got := strings.Join(s.finished.Warnings, "\n"); !strings.Contains(got, "10 could not be created, so operations on them may find nothing") {
+		if got := strings.Join(s.finished.Warnings, "\n"); !strings.Contains(got, ": 10 of ") || !strings.Contains(got, "shared keys could not be created, so operations on them may find nothing") {
 			t.Errorf("%s: %q", name, got)
 		}
 	}

@@ -1,14 +1,14 @@
 package engine
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // worthHop is the share of the median latency from which on the hop to a driver in
@@ -59,15 +59,13 @@ func (h *hops) end(operations int64, ahead bool) {
 	}
 }
 
-// warnings says it of the run.
-func (h *hops) warnings() (warnings []string) {
+// warnings names the operations whose results include IPC overhead.
+func (h *hops) warnings() (warnings []record.Warning) {
 	if len(h.within) > 0 {
-		warnings = append(warnings, fmt.Sprintf("%s: more than %.0f %% of the median latency is the hop to the driver's process",
-			strings.Join(h.within, ", "), 100*worthHop))
+		warnings = append(warnings, warning.IPCLatency.New(warning.Ops(h.within...), warning.Fraction(worthHop)))
 	}
 	if len(h.between) > 0 {
-		warnings = append(warnings, fmt.Sprintf("%s: the hop to the driver's process takes more than %.0f %% of the median latency, between operations: throughput is understated by it",
-			strings.Join(h.between, ", "), 100*worthHop))
+		warnings = append(warnings, warning.IPCThroughput.New(warning.Ops(h.between...), warning.Fraction(worthHop)))
 	}
 	return warnings
 }

@@ -10,6 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // incidentsKept is how many incidents of a run are archived one by one; those
@@ -73,22 +75,22 @@ func (i *incidents) expired() bool {
 }
 
 // warnings sums up the incidents, and takes none from then on.
-func (i *incidents) warnings() []string {
+func (i *incidents) warnings() []record.Warning {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.outbox = nil
-	var warnings []string
+	var warnings []record.Warning
 	if n := i.counts[driver.SessionExpired]; n > 0 {
-		warnings = append(warnings, fmt.Sprintf("sessions expired %d times: their ephemeral keys were gone, and operations failed meanwhile", n))
+		warnings = append(warnings, warning.SessionsExpired.New(warning.Count("times", n, "time")))
 	}
 	if n := i.counts[driver.SessionLost]; n > 0 {
-		warnings = append(warnings, fmt.Sprintf("sessions lost their connection %d times%s", n, i.where()))
+		warnings = append(warnings, warning.ConnectionsLost.New(warning.Count("times", n, "time"), warning.Detail(i.where())))
 	}
 	if n := i.counts[driver.SessionAdded]; n > 0 {
-		warnings = append(warnings, fmt.Sprintf("the driver opened extra sessions %d times, because a session had as many ephemeral keys as the store can hold in one", n))
+		warnings = append(warnings, warning.SessionsAdded.New(warning.Count("sessions", n, "extra session")))
 	}
 	if i.total > incidentsKept {
-		warnings = append(warnings, fmt.Sprintf("only the first %d of %d incidents are among the events", incidentsKept, i.total))
+		warnings = append(warnings, warning.EventsTruncated.New(warning.Int("kept", incidentsKept), warning.Int("events", i.total)))
 	}
 	return warnings
 }
@@ -101,8 +103,5 @@ func (i *incidents) where() string {
 			places = append(places, fmt.Sprintf("%s (%d)", endpoint, i.lost[endpoint]))
 		}
 	}
-	if len(places) == 0 {
-		return ""
-	}
-	return ", to " + strings.Join(places, ", ")
+	return strings.Join(places, ", ")
 }

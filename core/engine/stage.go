@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // stages executes all phases, and the rates that those try which search, and
@@ -114,7 +115,7 @@ func (e *engine) searched(s *search, index int, stage load.Stage) (load.Phase, e
 	}
 	rate, text := s.result()
 	if s.kept == 0 {
-		e.doubts = append(e.doubts, stage.Name+": "+text)
+		e.warn(warning.TargetNeverMet.New(warning.Phase(stage.Name), warning.String("target", stage.Until.String()), warning.Float("rate", rate)))
 	}
 	s.begin()
 	return stage.At(rate), e.outbox.Put(protocol.Incident(now, driver.Incident{Kind: SearchEnded, Detail: text}))
@@ -132,10 +133,10 @@ func (e *engine) judge(s *search, stage load.Stage, phase load.Phase, ended endi
 		return e.outbox.Put(protocol.Incident(ended.at, driver.Incident{Kind: SearchTried, Detail: text}))
 	}
 	if s.few {
-		e.doubts = append(e.doubts, fmt.Sprintf("%s: some rates were tried with fewer operations than %s needs; what was held against the bound there is the greatest latency: try each rate for longer", stage.Name, stage.Until.Of))
+		e.warn(warning.SearchFewSamples.New(warning.Phase(stage.Name), warning.String("statistic", string(stage.Until.Of))))
 	}
 	if found && !kept {
-		e.doubts = append(e.doubts, fmt.Sprintf("%s: when it was measured at the rate that the search had found, %s was not kept (%s)", stage.Name, stage.Until, text))
+		e.warn(warning.TargetMissedAgain.New(warning.Phase(stage.Name), warning.String("target", stage.Until.String()), warning.Detail(text)))
 	}
 	return nil
 }

@@ -1,13 +1,15 @@
 package engine
 
 import (
-	"fmt"
+	"cmp"
 	"math/bits"
 	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // What is said to be a standstill: a second in which no operation ended, and so
@@ -135,24 +137,26 @@ func (s *standstills) runs(bit func(word int) uint64, least time.Duration) (gaps
 	return gaps
 }
 
-// warnings says of a phase when it stood still.
-func (s *standstills) warnings(phase string) (warnings []string) {
+// warnings reports the stalls of a phase, which ended at the given time.
+func (s *standstills) warnings(phase string, ended time.Duration) (warnings []record.Warning) {
 	client, store := s.find()
 	if len(client) > 0 {
-		warnings = append(warnings, fmt.Sprintf("%s: the load generator stood still for %s, as a process does that is stopped or gets no processor; what was to be measured then was not", phase, times(client)))
+		var total time.Duration
+		for _, g := range client {
+			total += g.long()
+		}
+		g := longest(client)
+		warnings = append(warnings, warning.GeneratorStalled.New(warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
+			warning.Int("stalls", len(client)).If(len(client) > 1), warning.Fraction(float64(total)/float64(max(ended-s.began, total)))))
 	}
 	if len(store) > 0 && !s.suffers {
-		warnings = append(warnings, fmt.Sprintf("%s: no operation ended for %s, though some were on their way or due: the store stood still, or the way to it", phase, times(store)))
+		g := longest(store)
+		warnings = append(warnings, warning.StoreStalled.New(warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
+			warning.Int("stalls", len(store)).If(len(store) > 1)))
 	}
 	return warnings
 }
 
-// times names the longest of some times, and how many there are.
-func times(gaps []gap) string {
-	longest := slices.MaxFunc(gaps, func(a, b gap) int { return int(a.long() - b.long()) })
-	text := fmt.Sprintf("%.1f s from %.1f s of the run on", longest.long().Seconds(), longest.from.Seconds())
-	if len(gaps) > 1 {
-		text += fmt.Sprintf(" (the longest of %d times)", len(gaps))
-	}
-	return text
+func longest(gaps []gap) gap {
+	return slices.MaxFunc(gaps, func(a, b gap) int { return cmp.Compare(a.long(), b.long()) })
 }

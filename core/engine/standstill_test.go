@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // going is operations of a thread, one each, that take a time, from one moment to
@@ -37,22 +38,22 @@ func TestAStandstillIsFoundAndNobodyElseAccused(t *testing.T) {
 		"no sample": {nil, nil, ""},
 		"a plugin that was stopped with an operation on its way": {
 			[][]sample.Sample{going(1*s, 3*s, 5*ms, 5*ms), held(3*s, 3*s, 13*s), going(13*s, 15*s, 5*ms, 5*ms)}, []gap{{2990 * ms, 13 * s}},
-			"measure: the load generator stood still for 10.0 s from 3.0 s of the run on",
+			"measure: the load generator stalled for 9.99 s at t=3.01 s",
 		},
 		"a plugin that was stopped between two operations": {
 			[][]sample.Sample{going(1*s, 3*s, 5*ms, 5*ms), going(13*s, 15*s, 5*ms, 5*ms)}, []gap{{2990 * ms, 13 * s}},
-			"the load generator stood still for 10.0 s",
+			"the load generator stalled for 9.99 s",
 		},
 		"an encoder that was late while threads went on": {
 			[][]sample.Sample{going(1*s, 15*s, 5*ms, 5*ms)}, []gap{{3 * s, 13 * s}}, "",
 		},
 		"a store that was stopped": {
 			[][]sample.Sample{going(1*s, 3*s, 5*ms, 5*ms), held(3*s, 3*s, 13*s), going(13*s, 15*s, 5*ms, 5*ms)}, nil,
-			"measure: no operation ended for 10.0 s from 3.0 s of the run on, though some were on their way or due",
+			"measure: no operation finished for 9.99 s at t=3.01 s: the store or the network stalled",
 		},
 		"two stops": {
 			[][]sample.Sample{going(1*s, 3*s, 5*ms, 5*ms), held(3*s, 3*s, 5*s), going(5*s, 6*s, 5*ms, 5*ms), held(6*s, 6*s, 9*s), going(9*s, 12*s, 5*ms, 5*ms)}, nil,
-			"no operation ended for 3.0 s from 6.0 s of the run on (the longest of 2 times)",
+			"no operation finished for 2.99 s at t=6.01 s, the longest of 2 stalls",
 		},
 		"one of two threads is held":     {[][]sample.Sample{going(1*s, 15*s, 5*ms, 5*ms), held(3*s, 3*s, 13*s)}, nil, ""},
 		"a pause that is ordinary":       {[][]sample.Sample{going(1*s, 3*s, 5*ms, 5*ms), held(3*s, 3*s, 3900*ms), going(3900*ms, 6*s, 5*ms, 5*ms)}, nil, ""},
@@ -61,7 +62,7 @@ func TestAStandstillIsFoundAndNobodyElseAccused(t *testing.T) {
 		"an open loop with few arrivals": {[][]sample.Sample{going(1*s, 60*s, 10*s, 5*ms)}, nil, ""},
 		"an open loop whose store stood": {
 			[][]sample.Sample{going(1*s, 3*s, 100*ms, 5*ms), held(3*s, 3*s, 8*s), held(3100*ms, 8*s, 8005*ms), going(8100*ms, 10*s, 100*ms, 5*ms)}, nil,
-			"no operation ended for 5.0 s from 3.0 s",
+			"no operation finished for 5.00 s at t=3.0",
 		},
 	}
 	for name, c := range cases {
@@ -73,8 +74,8 @@ func TestAStandstillIsFoundAndNobodyElseAccused(t *testing.T) {
 			still.look(g.from, 2*ms)
 			still.look(g.until, 2*ms)
 		}
-		got := strings.Join(still.warnings("measure"), "; ")
-		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") || strings.Contains(got, "; measure: ") {
+		got := strings.Join(warning.Texts(still.warnings("measure", 60*s)), "; ")
+		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") || strings.Contains(got, "; phase measure: ") {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}

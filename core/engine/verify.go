@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // The properties that are checked after a phase.
@@ -52,7 +53,7 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 		}
 	}
 	if n := v.unfilled(); phase.Fill && n > 0 {
-		v.doubts = append(v.doubts, fmt.Sprintf("%s: of %d keys that all threads share %d could not be created, so operations on them may find nothing", phase.Name, v.Load.Keys.Count, n))
+		v.warn(warning.FillIncomplete.New(warning.Phase(phase.Name), warning.Int("missing", n), warning.Int("keys", v.Load.Keys.Count)))
 	}
 	if v.Verify == load.VerifyNone || ctx.Err() != nil || len(v.hung) > 0 || !readsBack(phase) {
 		return nil

@@ -158,7 +158,7 @@ func TestPublishedFiguresCompareAsSuch(t *testing.T) {
 		t.Errorf("set of ZooKeeper on one node: %v", got)
 	}
 	if text := strings.Join(slices.Concat(l.Warnings, c.RunWarnings, c.Machines), "\n"); !strings.Contains(text, `published in "Zookeeper vs Etcd" (about 2014)`) ||
-		!strings.Contains(text, "what is not known equals nothing") || !strings.Contains(text, "the machine is not known") {
+		!strings.Contains(text, "unknown guarantees count as unequal") || !strings.Contains(text, "the machine is not known") {
 		t.Errorf("beside them stands\n%s", text)
 	}
 	all, err := compared(t, a, "workload:dbtester-write").By([]string{"store"}, "etcd")

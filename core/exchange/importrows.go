@@ -185,10 +185,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 			r.Copied = r.UID
 			r.UID = uuid.NewHash(sha256.New(), uuid.Nil, fmt.Appendf(content, " %d", seen[digest]), 8).String()
 		}
-		if r.Origin == nil {
-			r.Origin = &origin
-			r.Warnings = append(r.Warnings, originWarning(origin))
-		}
+		addImportWarnings(&r.Run, origin)
 		if r.unknownVersion != "" {
 			if r.Labels == nil {
 				r.Labels = map[string]string{}
@@ -202,14 +199,6 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 		all[i] = r.External
 	}
 	return all, nil
-}
-
-// originWarning is shown with the results of a run that benchctl did not measure.
-func originWarning(o record.Origin) string {
-	if o.Kind == record.Published {
-		return "published in " + o.Source
-	}
-	return "not measured by benchctl, but taken from " + o.Source
 }
 
 // run reads the columns that describe the run.
@@ -240,7 +229,7 @@ func (in *cellReader) run() (*importedRun, error) {
 	r.keepsUID = r.Origin != nil && r.UID != ""
 	if r.Threads == 0 {
 		r.Threads = 1
-		r.Warnings = append(r.Warnings, "the number of threads is not given, and taken for 1")
+		r.Warnings = append(r.Warnings, threadsAssumedMark)
 	}
 	in.deployment(r)
 	in.workload(r)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Archive keeps experiments.
@@ -52,4 +53,34 @@ type NoteWriter interface {
 	Clock(c record.Clock) error
 	LostNodes(n int) error // that have ended by themselves so far
 	Warn(texts ...string) error
+}
+
+// WarningWriter is a RunWriter that archives warnings in structured form. Other writers
+// receive the texts through Warn.
+type WarningWriter interface {
+	AddWarnings(warnings ...record.Warning) error
+}
+
+// warn archives warnings under the name of their run. It drops errors: see RunWriter.
+func warn(into RunWriter, run Run, warnings ...record.Warning) {
+	if len(warnings) == 0 {
+		return
+	}
+	named := make([]record.Warning, len(warnings))
+	for i, w := range warnings {
+		named[i] = warning.Named(run.String(), w)
+	}
+	if structured, ok := into.(WarningWriter); ok {
+		_ = structured.AddWarnings(named...)
+		return
+	}
+	_ = into.Warn(warning.Texts(named)...)
+}
+
+// inPhase sets the phase of warnings.
+func inPhase(name string, warnings []record.Warning) []record.Warning {
+	for i := range warnings {
+		warnings[i].Phase = name
+	}
+	return warnings
 }

@@ -2,10 +2,10 @@ package experiment
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // cleanWithin bounds the removal of a run's keys.
@@ -22,12 +22,12 @@ func (r *running) clean(ctx context.Context, p prepared, failure error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanWithin)
 	defer cancel()
 	if err := r.removeKeys(ctx, p, failure); err != nil {
-		left := fmt.Sprintf("%s: keys of the run are left in the cluster, below %s: remove them there (%v)", r.run, r.keys, err)
+		left := warning.KeysLeft.New(warning.String("prefix", r.keys), warning.Detail(err.Error()))
 		if other, ok := driver.AsLeftBehind(err); ok {
-			left = fmt.Sprintf("%s: the run's keys were removed, but %s", r.run, other)
+			left = warning.ResourcesLeft.New(warning.Detail(other))
 		}
-		observer.Left(left)
-		_ = r.writer.Warn(left) // see RunWriter
+		observer.Left(warning.Line(warning.Named(r.run.String(), left)))
+		warn(r.writer, r.run, left)
 	}
 }
 

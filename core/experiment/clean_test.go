@@ -49,7 +49,7 @@ func TestARunLeavesNothingInAClusterThatIsNotOurs(t *testing.T) {
 			expect(t, "calls", w.asked("launch", "load", "clean", "close"), c.calls)
 			expect(t, "state", string(w.runs[0].state), string(c.state))
 			warnings := strings.Join(w.runs[0].warnings, "; ")
-			if want := "a, 1 node, 1 thread: keys of the run are left in the cluster, below /benchctl/1-"; strings.HasPrefix(warnings, want) != c.warns || (w.asked("show what is left") != "") != c.warns {
+			if want := "a, 1 node, 1 thread: the run's keys are still in the cluster under /benchctl/1-"; strings.HasPrefix(warnings, want) != c.warns || (w.asked("show what is left") != "") != c.warns {
 				t.Errorf("warnings: %s", warnings)
 			}
 		})

@@ -3,7 +3,6 @@ package experiment
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -11,6 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // deployment is a launched plugin and, where it deploys its store, the cluster
@@ -93,27 +94,27 @@ type deployments struct {
 // take returns the deployment that a run is to use. Its nodes run or are still
 // to be deployed: a cluster that was kept and has lost a node since is closed,
 // and a fresh one takes its place, which the warning says.
-func (k *deployments) take(ctx context.Context, r Run) (_ *deployment, warning string, err error) {
+func (k *deployments) take(ctx context.Context, r Run) (_ *deployment, _ []record.Warning, err error) {
 	at := r.Deployment()
 	d := k.kept[at]
 	if d == nil {
 		d, err = k.launch(ctx, r)
-		return d, "", err
+		return d, nil, err
 	}
 	lost := d.lost(ctx)
 	if err := ctx.Err(); err != nil {
-		return nil, "", err
+		return nil, nil, err
 	}
 	if len(lost) == 0 {
-		return d, "", nil
+		return d, nil, nil
 	}
 	delete(k.kept, at)
 	if err := d.close(k.terms.KeepData); err != nil {
-		return nil, "", err
+		return nil, nil, err
 	}
 	fresh, err := k.launch(ctx, r)
 	if err != nil {
-		return nil, "", err
+		return nil, nil, err
 	}
 	d.serve(fresh.event)
 	for name, log := range d.cluster.Logs() {
@@ -121,11 +122,7 @@ func (k *deployments) take(ctx context.Context, r Run) (_ *deployment, warning s
 			fresh.event(logKept(name, log))
 		}
 	}
-	nodes := "node " + lost[0]
-	if len(lost) > 1 {
-		nodes = "nodes " + strings.Join(lost, ", ")
-	}
-	return fresh, fmt.Sprintf("the cluster that was kept had lost %s, so a fresh one was deployed", nodes), nil
+	return fresh, []record.Warning{warning.ClusterReplaced.New(warning.Detail(strings.Join(lost, ", ")))}, nil
 }
 
 func (k *deployments) launch(ctx context.Context, r Run) (*deployment, error) {

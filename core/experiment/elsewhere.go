@@ -83,7 +83,7 @@ func (m *otherMachine) look(groups []string) (machine.Activity, error) {
 
 // end returns what each machine did in the phase, by its name, and what of it weakens the
 // figures. Of one that does not answer nothing is known.
-func (e *elsewhere) end(at time.Duration) (did map[string]record.Surroundings, warnings []string) {
+func (e *elsewhere) end(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
 	found := make([]*record.Surroundings, len(e.machines))
 	var asking errgroup.Group
 	for i, m := range e.machines {

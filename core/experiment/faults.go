@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // faults lets the nodes of a run suffer what its phases say, and archives what befell whom
@@ -32,13 +33,16 @@ type faults struct {
 	each   sync.WaitGroup
 
 	mu        sync.Mutex
-	number    int             // of the next fault
-	suffering map[string]bool // nodes that suffer one
-	away      int             // faults whose nodes do not run meanwhile
-	notes     []string        // of the phase, for people
-	leftOut   map[string]int  // the same, by what was left out and why
-	suffered  map[string]int  // faults that have befallen a node in the phase
+	number    int              // of the next fault
+	suffering map[string]bool  // nodes that suffer one
+	away      int              // faults whose nodes do not run meanwhile
+	warnings  []record.Warning // of the phase
+	skipped   map[skip]int     // in the phase
+	suffered  map[string]int   // faults that have befallen a node in the phase
 }
+
+// skip is a fault that was not injected, and the reason.
+type skip struct{ fault, reason string }
 
 // begin lets the faults of a phase come, which began at a moment of the run.
 func (f *faults) begin(stage load.Stage, at time.Duration) {
@@ -46,27 +50,24 @@ func (f *faults) begin(stage load.Stage, at time.Duration) {
 		return
 	}
 	f.coming, f.over = context.WithCancel(f.running)
-	f.notes, f.leftOut, f.suffered = nil, map[string]int{}, map[string]int{}
+	f.warnings, f.skipped, f.suffered = nil, map[skip]int{}, map[string]int{}
 	f.each.Go(func() { f.follow(stage, f.zero.Add(at)) })
 }
 
 // end undoes what is on when the phase ends, waits until all nodes serve, and returns what
 // is to be said of the phase's faults. When the run is over nothing is undone: the nodes go.
-func (f *faults) end() []string {
+func (f *faults) end() []record.Warning {
 	if f.over == nil {
 		return nil
 	}
 	f.over()
 	f.over = nil // which ends once
 	f.each.Wait()
-	for text, times := range f.leftOut {
-		if times > 1 {
-			text = fmt.Sprintf("%s (%d times)", text, times)
-		}
-		f.notes = append(f.notes, text)
+	for s, times := range f.skipped {
+		f.warn(warning.FaultSkipped.New(warning.String("fault", s.fault), warning.String("reason", s.reason), warning.Int("times", times).If(times > 1)))
 	}
-	slices.Sort(f.notes)
-	return f.notes
+	slices.SortFunc(f.warnings, func(a, b record.Warning) int { return strings.Compare(a.Message, b.Message) })
+	return f.warnings
 }
 
 // holds reports whether nodes are away that are to come back.
@@ -99,7 +100,7 @@ func (f *faults) follow(stage load.Stage, began time.Time) {
 	if slices.ContainsFunc(stage.Faults, load.Fault.NeedsDisk) {
 		// Else a store that has only just been made could lose itself.
 		if err := f.store.cluster.SyncDisks(); err != nil {
-			f.note("what the store had when the phase began may not have been on its disks: %v", err)
+			f.warn(warning.DiskSyncFailed.New(warning.Detail(err.Error())))
 		}
 	}
 	var coming []*due
@@ -111,7 +112,7 @@ func (f *faults) follow(stage load.Stage, began time.Time) {
 		if !sleepUntil(f.coming, began.Add(next.next)) {
 			for _, d := range coming {
 				if d.turn == 1 {
-					f.leave(d.Fault, "the phase had ended before")
+					f.leave(d.Fault, "the phase had already ended")
 				}
 			}
 			return
@@ -131,7 +132,7 @@ func (f *faults) come(stage load.Stage, d *due) {
 	d.on = true
 	f.mu.Unlock()
 	if on {
-		f.leave(d.Fault, "the one before was not over")
+		f.leave(d.Fault, "the previous one was still active")
 		return
 	}
 	names := f.store.names()
@@ -158,7 +159,7 @@ func (f *faults) come(stage load.Stage, d *due) {
 	f.each.Go(func() {
 		leader, err := f.store.cluster.Leader(f.coming)
 		if err != nil {
-			f.leave(d.Fault, "no node led until the phase ended")
+			f.leave(d.Fault, "there was no leader until the phase ended")
 			return
 		}
 		befall(leader)
@@ -172,13 +173,13 @@ func (f *faults) leave(fault load.Fault, why string) {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.leftOut[fmt.Sprintf("%s was left out: %s", fault, why)]++
+	f.skipped[skip{fault.String(), why}]++
 }
 
-func (f *faults) note(format string, args ...any) {
+func (f *faults) warn(w record.Warning) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.notes = append(f.notes, fmt.Sprintf(format, args...))
+	f.warnings = append(f.warnings, w)
 }
 
 // befall lets nodes suffer a fault from its beginning to its end.
@@ -193,7 +194,7 @@ func (f *faults) befall(stage load.Stage, fault load.Fault, nodes []string) {
 		end = nil // the nodes go with the run
 	}
 	if err != nil && f.running.Err() == nil {
-		f.note("%s: %v", fault, err)
+		f.warn(warning.FaultFailed.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
 	}
 	if err != nil && len(suffer) == 0 {
 		return
@@ -220,12 +221,12 @@ func (f *faults) befall(stage load.Stage, fault load.Fault, nodes []string) {
 	case f.running.Err() != nil:
 		return
 	case err != nil:
-		f.note("%s: not every node came back, and what was measured from then on is of those that were left: %v", fault, err)
+		f.warn(warning.FaultNodesLost.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
 		return
 	case early:
-		f.note("%s was not over when phase %s ended: it was undone before the run went on", fault, stage.Name)
+		f.warn(warning.FaultCutShort.New(warning.String("fault", fault.String())))
 	case f.coming.Err() != nil:
-		f.note("%s: the nodes served again only after phase %s", fault, stage.Name)
+		f.warn(warning.FaultLateRecovery.New(warning.String("fault", fault.String())))
 	}
 	r.Undone = time.Since(f.zero)
 	_ = f.writer.Fault(r) // see RunWriter
@@ -274,7 +275,7 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 	from = slices.DeleteFunc(slices.Clone(from), func(name string) bool { return f.suffering[name] })
 	count := fault.To.Count(len(names))
 	if len(from) < count {
-		return nil, "whom it was to befall suffered another fault"
+		return nil, "its target already had an active fault"
 	}
 	nodes = from[:count]
 	slices.Sort(nodes)

@@ -72,7 +72,7 @@ func told(faults []record.Fault) string {
 }
 
 func TestFaults(t *testing.T) {
-	const lost = "and what was measured from then on is of those that were left"
+	const lost = "some nodes did not come back after kill node 2 at 1s; later results are from the remaining nodes"
 	cases := map[string]struct {
 		faults   string
 		world    func(w *world)
@@ -104,27 +104,27 @@ func TestFaults(t *testing.T) {
 		"the same node twice": {
 			faults:   "{do: kill, to: 1, at: 2s, for: 5s}, {do: pause, to: 1, at: 3s, for: 1s}",
 			want:     "2s to 7.1s kill node-1",
-			warnings: "pause node 1 at 3s for 1s was left out: whom it was to befall suffered another fault",
+			warnings: "pause node 1 at 3s for 1s was skipped: its target already had an active fault",
 		},
 		"a majority that is there no more": {
 			faults:   "{do: kill, to: 1, at: 2s, for: 5s}, {do: kill, to: 2, at: 2s, for: 5s}, {do: kill, to: majority, at: 3s}",
 			want:     "2s to 7.1s kill node-1; 2s to 7.1s kill node-2",
-			warnings: "kill majority at 3s was left out: whom it was to befall suffered another fault",
+			warnings: "kill majority at 3s was skipped: its target already had an active fault",
 		},
 		"one that is not over when the next is to come": {
 			faults:   "{do: stop, to: each, every: 2s, for: 1950ms}",
 			want:     "2s to 4.05s stop node-1; 6s to 8.05s stop node-2",
-			warnings: "stop each every 2s for 1.95s was left out: the one before was not over (2 times)",
+			warnings: "stop each every 2s for 1.95s was skipped 2 times: the previous one was still active",
 		},
 		"one that lasts longer than its phase": {
 			faults:   "{do: kill, to: 2, at: 9s, for: 5s}",
 			want:     "9s to 10.1s kill node-2",
-			warnings: "kill node 2 at 9s for 5s was not over when phase bad ended: it was undone before the run went on",
+			warnings: "kill node 2 at 9s for 5s was still active when the phase ended, and was undone early",
 		},
 		"a pause that lasts longer than its phase": {
 			faults:   "{do: pause, to: 2, at: 9s, for: 5s}",
 			want:     "9s to 10s pause node-2",
-			warnings: "pause node 2 at 9s for 5s was not over when phase bad ended: it was undone before the run went on",
+			warnings: "pause node 2 at 9s for 5s was still active when the phase ended, and was undone early",
 		},
 		"a leader that is found late": {
 			faults:  "{do: kill, to: leader, at: 1s}",
@@ -134,25 +134,25 @@ func TestFaults(t *testing.T) {
 		"nobody leads": {
 			faults:   "{do: kill, to: leader, at: 1s}",
 			happens:  func(c *fakeCluster) { c.elect("", 0) },
-			warnings: "kill leader at 1s was left out: no node led until the phase ended",
+			warnings: "kill leader at 1s was skipped: there was no leader until the phase ended",
 		},
 		"a node that does not come back": {
 			faults:   "{do: kill, to: 2, at: 1s}, {do: kill, to: 2, at: 5s}",
 			world:    func(w *world) { w.fails("start node-2") },
 			want:     "1s to never kill node-2",
-			warnings: "kill node 2 at 1s: not every node came back, " + lost + ": no start node-2; kill node 2 at 5s was left out: whom it was to befall suffered another fault; node-2 did not answer when the load had ended, and since when is not known: the figures may be of the nodes that were left",
+			warnings: "kill node 2 at 5s was skipped: its target already had an active fault; " + lost + ": no start node-2; node-2 did not respond after the load; results may be from the remaining nodes only",
 			lost:     1,
 		},
 		"a node that serves too late": {
 			faults:   "{do: kill, to: 2, at: 1s}",
 			happens:  func(c *fakeCluster) { c.takes = time.Hour },
 			want:     "1s to never kill node-2",
-			warnings: "kill node 2 at 1s: not every node came back, " + lost + ": node node-2 did not serve in time: 1m0s have passed",
+			warnings: lost + ": node node-2 did not serve in time: 1m0s have passed",
 		},
 		"a node that cannot be killed": {
 			faults:   "{do: kill, to: 2, at: 1s}",
 			world:    func(w *world) { w.fails("kill node-2") },
-			warnings: "kill node 2 at 1s: no kill node-2",
+			warnings: "kill node 2 at 1s failed: no kill node-2",
 		},
 	}
 	for name, c := range cases {
@@ -176,7 +176,7 @@ func TestFaults(t *testing.T) {
 				run := w.runs[0]
 				expect(t, "faults", told(run.faults), c.want)
 				warnings := strings.Join(run.warnings, "; ")
-				for _, of := range []string{"bad on a, 3 nodes, 1 thread: ", "a, 3 nodes, 1 thread: "} {
+				for _, of := range []string{"a, 3 nodes, 1 thread, phase bad: ", "a, 3 nodes, 1 thread: "} {
 					warnings = strings.ReplaceAll(warnings, of, "")
 				}
 				expect(t, "warnings", warnings, c.warnings)
@@ -306,7 +306,7 @@ func TestDisksSuffer(t *testing.T) {
 		expect(t, "faults", told(run.faults), "1s to 2.1s power node-1 node-2 node-3; 3s to 4s slow-disk node-1; 3s to 4.1s full-disk node-2")
 		expect(t, "calls for disks", w.asked("measure", "sync"), "measure disks of cluster 1, sync disks of cluster 1")
 		expect(t, "calls for a slow one", w.asked("harm"), "harm disk of node-1 by 50ms")
-		expect(t, "warnings", strings.Join(run.warnings, "; "), "a, 3 nodes, 1 thread: the nodes had disks that can lose power and fail, on which an fsync took 2.00 ms, and 1.00 ms without them")
+		expect(t, "warnings", strings.Join(run.warnings, "; "), "a, 3 nodes, 1 thread: the nodes used fault-injection disks, where fsync took 2.00 ms instead of 1.00 ms")
 		for _, f := range run.faults {
 			if (f.Detail == "50ms") != (f.Action == "slow-disk") {
 				t.Errorf("%+v", f)

@@ -1,13 +1,13 @@
 package experiment
 
 import (
-	"fmt"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // losses are the nodes that end by themselves while the load of a run is on, or do
@@ -75,29 +75,27 @@ func (l *losses) silent(names []string) (n int, counts bool) {
 	return len(l.nodes), counts
 }
 
-// warnings say of each node that was lost when that was.
-func (l *losses) warnings() []string {
+// warnings reports each lost node.
+func (l *losses) warnings() []record.Warning {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var warnings []string
+	var warnings []record.Warning
 	for _, e := range l.nodes {
 		if e.Kind == "" {
-			warnings = append(warnings, e.Node+" did not answer when the load had ended, and since when is not known: the figures may be of the nodes that were left")
+			warnings = append(warnings, warning.NodeUnresponsive.New(warning.Node(e.Node)))
 			continue
 		}
-		why := ""
-		if e.Detail != "" {
-			why = " (" + e.Detail + ")"
-		}
-		warnings = append(warnings, fmt.Sprintf("%s ended by itself%s %s: what was measured from then on is of the nodes that were left", e.Node, why, l.moment(e.At)))
+		phase, offset := l.phaseAt(e.At)
+		warnings = append(warnings, warning.NodeExited.New(
+			warning.Node(e.Node), warning.Detail(e.Detail), warning.Phase(phase), warning.Duration("at_ns", offset).If(phase != "")))
 	}
 	return warnings
 }
 
-// moment says when something happened: how far into which phase.
-func (l *losses) moment(at time.Time) string {
+// phaseAt returns the phase at a time and the offset into it. Before the load, the name is empty.
+func (l *losses) phaseAt(at time.Time) (name string, offset time.Duration) {
 	if l.zero.IsZero() || at.Before(l.zero) || len(l.phases) == 0 {
-		return "before the load began"
+		return "", 0
 	}
 	since := at.Sub(l.zero)
 	in := l.phases[0]
@@ -106,5 +104,5 @@ func (l *losses) moment(at time.Time) string {
 			in = p
 		}
 	}
-	return fmt.Sprintf("%s into phase %s", format.Moment(max(0, since-in.at)), in.name)
+	return in.name, max(0, since-in.at)
 }

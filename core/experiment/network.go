@@ -7,11 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Network is hosts of this machine with the links between them, as *virtual.Network is.
@@ -91,19 +92,18 @@ func (k *deployments) launchOnNetwork(ctx context.Context, r Run) (*deployment, 
 }
 
 // costOfDistance says what the network adds to a distance by itself. It is measured once.
-func (e *execution) costOfDistance(ctx context.Context) (string, error) {
+func (e *execution) costOfDistance(ctx context.Context) (record.Warning, error) {
 	if e.networkCost == nil {
 		e.executor.Observer.Doing("measuring what a network costs")
 		cost, err := e.executor.NetworkCost(ctx)
 		if err != nil {
-			return "", err
+			return record.Warning{}, err
 		}
 		e.networkCost = &cost
 	}
 	c := *e.networkCost
 	added := max(c.Shaped.RoundTrip-2*c.Delay-c.Link.RoundTrip, 0)
-	return fmt.Sprintf("the distance between nodes is made on this machine, where a round trip takes %s without it, and with it %s more than was asked for",
-		format.Duration(c.Link.RoundTrip), format.Duration(added)), nil
+	return warning.EmulatedNetwork.New(warning.Duration("base_ns", c.Link.RoundTrip), warning.Duration("overhead_ns", added)), nil
 }
 
 // hosts returns what the nodes are to live on: those of a site, or of the deployment's own

@@ -78,7 +78,7 @@ func TestDistances(t *testing.T) {
 	expect(t, "delays", w.asked("delay"), "delay by 1.5ms [{0 1} {0 2} {1 0} {1 2} {2 0} {2 1}]")
 	expect(t, "cost", w.asked("measure"), "measure a network")
 	for _, run := range w.runs {
-		expect(t, "warnings", fmt.Sprint(run.Warnings), "[the distance between nodes is made on this machine, where a round trip takes 27.0 µs without it, and with it 133 µs more than was asked for]")
+		expect(t, "warnings", fmt.Sprint(run.Warnings), "[the network is emulated: a round trip takes 27.0 µs without delay, and emulation adds 133 µs beyond the requested RTT]")
 	}
 	names := map[string]bool{}
 	for _, run := range plan.Runs {

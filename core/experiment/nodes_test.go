@@ -44,7 +44,7 @@ func TestANodeThatDiesIsAnEventOfTheRun(t *testing.T) {
 }
 
 func TestNodesThatAreLostAreCountedAndWarnedOf(t *testing.T) {
-	const left = ": what was measured from then on is of the nodes that were left"
+	const left = "; later results are from the remaining nodes"
 	cases := map[string]struct {
 		lose     func(w *world)
 		lost     int
@@ -52,14 +52,14 @@ func TestNodesThatAreLostAreCountedAndWarnedOf(t *testing.T) {
 	}{
 		"none": {func(*world) {}, 0, ""},
 		"one": {func(w *world) { w.clusters[0].lose("node-2") }, 1,
-			"a, 3 nodes, 1 thread: node-2 ended by itself (signal: killed) 1.000 s into phase delete" + left},
+			"a, 3 nodes, 1 thread, phase delete: node-2 exited unexpectedly (signal: killed) 1.00 s into the phase" + left},
 		"one twice": {func(w *world) { w.clusters[0].lose("node-2", "node-2") }, 1,
-			"a, 3 nodes, 1 thread: node-2 ended by itself (signal: killed) 1.000 s into phase delete" + left},
+			"a, 3 nodes, 1 thread, phase delete: node-2 exited unexpectedly (signal: killed) 1.00 s into the phase" + left},
 		"two": {func(w *world) { w.clusters[0].lose("node-2", "node-1") }, 2,
-			"a, 3 nodes, 1 thread: node-2 ended by itself (signal: killed) 1.000 s into phase delete" + left + "; " +
-				"a, 3 nodes, 1 thread: node-1 ended by itself (signal: killed) 1.000 s into phase delete" + left},
+			"a, 3 nodes, 1 thread, phase delete: node-2 exited unexpectedly (signal: killed) 1.00 s into the phase" + left + "; " +
+				"a, 3 nodes, 1 thread, phase delete: node-1 exited unexpectedly (signal: killed) 1.00 s into the phase" + left},
 		"one that hangs, of which nobody says so": {func(w *world) { w.clusters[0].hang("node-3") }, 1,
-			"a, 3 nodes, 1 thread: node-3 did not answer when the load had ended, and since when is not known: the figures may be of the nodes that were left"},
+			"a, 3 nodes, 1 thread: node-3 did not respond after the load; results may be from the remaining nodes only"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -177,7 +177,7 @@ func TestEachWayOfDeployingHasAClusterOfItsOwn(t *testing.T) {
 	}
 }
 
-const replaced = "the cluster that was kept had lost node node-3, so a fresh one was deployed"
+const replaced = "the reused cluster had lost node-3, so a new one was deployed"
 
 func TestAKeptClusterThatHasLostANodeIsReplaced(t *testing.T) {
 	died := "node-exited node-3 signal: killed"
@@ -190,7 +190,7 @@ func TestAKeptClusterThatHasLostANodeIsReplaced(t *testing.T) {
 		warning string // of the first run
 	}{
 		"during a run": {func(w *world) { w.clusters[0].lose("node-3") }, func(*world) {}, "4s " + died, "-2s " + log,
-			"a, 3 nodes, 1 thread: node-3 ended by itself (signal: killed) 1.000 s into phase delete: what was measured from then on is of the nodes that were left"},
+			"a, 3 nodes, 1 thread, phase delete: node-3 exited unexpectedly (signal: killed) 1.00 s into the phase; later results are from the remaining nodes"},
 		"between two runs": {func(*world) {}, func(w *world) { w.clusters[0].lose("node-3") }, "", "-2s " + died + "; -2s " + log, ""},
 		"it is hung":       {func(*world) {}, func(w *world) { w.clusters[0].hang("node-3") }, "", "-2s " + log, ""},
 	}

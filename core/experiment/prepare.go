@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // prepared is what is known of a run before its load starts.
@@ -19,7 +20,7 @@ type prepared struct {
 	ports       int  // that each node needs
 	site        site // of the nodes, if they are deployed
 	generators  int  // load generators, if there are several
-	warnings    []string
+	warnings    []record.Warning
 }
 
 // deployed reports whether the run's nodes are ours to start.
@@ -49,12 +50,12 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if n := len(d.generators); n > 1 {
 		p.generators = n
 	}
-	changed, err := e.earlier.CheckPlugin(run.Store, plugin.Identity)
+	changed, err := e.earlier.checkPlugin(run.Store, plugin.Identity)
 	if err != nil {
 		return p, err
 	}
-	p.warn(changed)
-	p.warn(e.earlier.machineWarning(e.environment))
+	p.warn(changed...)
+	p.warn(e.earlier.machineWarnings(e.environment)...)
 	if p.description, err = plugin.Setups.Describe(ctx); err != nil {
 		return p, &runFault{err}
 	}
@@ -102,16 +103,11 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 		p.warn(cost)
 	}
 	p.guarantees.Notes = append(p.guarantees.Notes, p.site.notes...)
-	p.warnings = append(p.warnings, p.site.warnings...)
+	p.warn(p.site.warnings...)
 	return p, nil
 }
 
-// warn adds a warning, if there is one.
-func (p *prepared) warn(text string) {
-	if text != "" {
-		p.warnings = append(p.warnings, text)
-	}
-}
+func (p *prepared) warn(warnings ...record.Warning) { p.warnings = append(p.warnings, warnings...) }
 
 // beginRun archives that a prepared run starts.
 func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, plugin Identity) (RunWriter, error) {
@@ -150,6 +146,7 @@ func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, 
 		Environment:     p.site.environment.ID,
 		Fsync:           p.site.fsync,
 		Labels:          p.run.labels(e.plan.Labels),
-		Warnings:        p.warnings,
+		Warnings:        warning.Texts(p.warnings),
+		WarningDetails:  p.warnings,
 	}, phases)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Earlier is what there is already of an experiment that is resumed. The zero
@@ -47,7 +48,12 @@ var ErrChangedPlugin = errors.New("changed plugin")
 // CheckPlugin compares a plugin's binary with those that the complete runs of
 // its store used. If it is another one it is refused, or warned of where that
 // is allowed.
-func (e Earlier) CheckPlugin(store string, identity Identity) (warning string, err error) {
+func (e Earlier) CheckPlugin(store string, identity Identity) (line string, err error) {
+	warnings, err := e.checkPlugin(store, identity)
+	return strings.Join(warning.Lines(warnings), "\n"), err
+}
+
+func (e Earlier) checkPlugin(store string, identity Identity) ([]record.Warning, error) {
 	var others []string
 	for _, c := range e.Complete {
 		if c.Store == store && c.SHA256 != identity.SHA256 && !slices.Contains(others, short(c.SHA256)) {
@@ -56,28 +62,27 @@ func (e Earlier) CheckPlugin(store string, identity Identity) (warning string, e
 	}
 	switch {
 	case len(others) == 0:
-		return "", nil
+		return nil, nil
 	case e.AllowChangedPlugin:
-		return fmt.Sprintf("the experiment was resumed with another binary of plugin %s (sha256 %s) than earlier runs of it used (%s)",
-			store, short(identity.SHA256), strings.Join(others, ", ")), nil
+		return []record.Warning{warning.PluginChanged.New(
+			warning.String("plugin", store), warning.String("sha256", short(identity.SHA256)), warning.String("earlier", strings.Join(others, ", ")))}, nil
 	}
 	refused := &Refused{fmt.Sprintf(
 		"plugin %s (sha256 %s) differs from the binary that the complete runs of experiment %d used (%s)",
 		store, short(identity.SHA256), e.Experiment, strings.Join(others, ", "))}
-	return "", hint.With(hint.AllowChangedPlugin, errkind.Errorf(ErrChangedPlugin, "%w", refused))
+	return nil, hint.With(hint.AllowChangedPlugin, errkind.Errorf(ErrChangedPlugin, "%w", refused))
 }
 
 func short(sha256 string) string { return fmt.Sprintf("%.12s…", sha256) }
 
-// machineWarning says that complete runs were executed on another machine.
-func (e Earlier) machineWarning(now record.Environment) string {
+// machineWarnings warns if complete runs were executed on another machine.
+func (e Earlier) machineWarnings(now record.Environment) []record.Warning {
 	for _, c := range e.Complete {
 		if describe(c.Environment) != describe(now) {
-			return fmt.Sprintf("the experiment was resumed on another machine (%s) than earlier runs of it were executed on (%s)",
-				describe(now), describe(c.Environment))
+			return []record.Warning{warning.MachineChanged.New(warning.String("machine", describe(now)), warning.String("earlier", describe(c.Environment)))}
 		}
 	}
-	return ""
+	return nil
 }
 
 // describe says what of a machine must not change within an experiment. Memory

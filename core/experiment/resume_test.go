@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -141,7 +142,7 @@ func TestAChangedPluginIsRefusedOrWarnedOf(t *testing.T) {
 		t.Errorf("%q, %v", warning, err)
 	}
 	earlier.AllowChangedPlugin = true
-	const warned = "the experiment was resumed with another binary of plugin a (sha256 fedcba987654…) than earlier runs of it used (0123456789ab…)"
+	const warned = "the experiment was resumed with another binary of plugin a (sha256 fedcba987654…; earlier runs used 0123456789ab…) [caution: plugin-changed]"
 	if warning, err := earlier.CheckPlugin("a", now); warning != warned || err != nil {
 		t.Errorf("%q, %v", warning, err)
 	}
@@ -155,19 +156,19 @@ func TestAnotherMachineIsWarnedOf(t *testing.T) {
 	}{
 		"the same":     {func(*record.Environment) {}, ""},
 		"a new kernel": {func(e *record.Environment) { e.Kernel, e.MemoryBytes = "6.2", e.MemoryBytes-1<<20 }, ""},
-		"processor":    {func(e *record.Environment) { e.CPU = "Baker" }, "(Baker, 2 cores, 4 GiB of memory) than earlier runs of it were executed on (Able, 2 cores, 4 GiB of memory)"},
-		"cores":        {func(e *record.Environment) { e.Cores = 1 }, "(Able, 1 core, 4 GiB of memory)"},
-		"memory":       {func(e *record.Environment) { e.MemoryBytes *= 2 }, "(Able, 2 cores, 8 GiB of memory)"},
+		"processor":    {func(e *record.Environment) { e.CPU = "Baker" }, "(Baker, 2 cores, 4 GiB of memory; earlier runs used Able, 2 cores, 4 GiB of memory)"},
+		"cores":        {func(e *record.Environment) { e.Cores = 1 }, "(Able, 1 core, 4 GiB of memory;"},
+		"memory":       {func(e *record.Environment) { e.MemoryBytes *= 2 }, "(Able, 2 cores, 8 GiB of memory;"},
 	}
 	for name, c := range cases {
 		now := before
 		c.change(&now)
-		got := Earlier{Complete: []Completed{{Environment: before}}}.machineWarning(now)
+		got := strings.Join(warning.Texts(Earlier{Complete: []Completed{{Environment: before}}}.machineWarnings(now)), "")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
-	if got := (Earlier{}).machineWarning(before); got != "" {
-		t.Errorf("a new experiment: %q", got)
+	if got := (Earlier{}).machineWarnings(before); got != nil {
+		t.Errorf("a new experiment: %v", got)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // round is one repeat of a paired comparison: its sides are deployed together and take turns.
@@ -70,7 +71,7 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []R
 	for _, s := range r.sides {
 		stopped := interrupted || s.failure == nil && (failed != nil || !measured)
 		if stopped && !interrupted && failed != nil {
-			_ = s.writer.Warn(fmt.Sprintf("%s: its round was abandoned because run %d (%s) failed", s.run, failed.writer.ID(), failed.name)) // see RunWriter
+			warn(s.writer, s.run, warning.RoundAbandoned.New(warning.ID("run", failed.writer.ID()), warning.Detail(failed.name)))
 		}
 		end, archiving := s.finish(ctx, began, s.failure, stopped)
 		observer.RunEnded(s.run, s.writer.ID(), end.state, time.Since(began), end.failure)

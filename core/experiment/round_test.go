@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // pairedWorld is a world whose plugins take turns. Each turn is a call such as "turn a slice 50ms".
@@ -169,7 +170,7 @@ func TestAFailedSideEndsItsRoundOnly(t *testing.T) {
 			if partner.failure != "" {
 				partner = w.runs[1]
 			}
-			if partner.state != "interrupted" || !strings.Contains(strings.Join(partner.warnings, "\n"), "its round was abandoned because run ") {
+			if partner.state != "interrupted" || !strings.Contains(strings.Join(partner.warnings, "\n"), "the round was abandoned because run ") {
 				t.Errorf("the other side is %s, with the warnings %q", partner.state, partner.warnings)
 			}
 		})
@@ -245,7 +246,7 @@ func TestWarningsOfSlices(t *testing.T) {
 		"slow operations":      {tally{slices: 4, ops: 8, took: 4 * time.Second}, "is long for slices"},
 	} {
 		c.tally.side = one
-		if got := strings.Join(c.tally.warnings(2), "\n"); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+		if got := strings.Join(warning.Texts(c.tally.warnings(2)), "\n"); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}

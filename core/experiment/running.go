@@ -9,11 +9,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 const (
@@ -72,7 +72,7 @@ func (r *running) begin(ctx context.Context, experiment int64) (p prepared, fail
 		r.deployment = d
 		d.serve(r.nodeEvent)
 		p, err = r.execution.prepare(ctx, r.run, d)
-		p.warn(replaced)
+		p.warn(replaced...)
 		r.run = p.run // with its warm-up fitted
 	}
 	var fault *runFault
@@ -147,9 +147,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		suffers.end()
 	}
 	r.nodesLost(ctx, err)
-	if warning := s.sampling.end(r.execution.environment); warning != "" {
-		_ = r.writer.Warn(warning) // see RunWriter
-	}
+	warn(r.writer, r.run, s.sampling.end(r.execution.environment)...)
 	if errors.Is(err, context.Canceled) && loading.Err() != nil && ctx.Err() == nil {
 		err = nil // the load ended because it was told to
 	}
@@ -171,7 +169,8 @@ func (r *running) compareDisks() error {
 	if err != nil {
 		return err
 	}
-	return r.writer.Warn(fmt.Sprintf("%s: the nodes had disks that can lose power and fail, on which an fsync took %s, and %s without them", r.run, format.Duration(cost.Disk), format.Duration(cost.Folder)))
+	warn(r.writer, r.run, warning.FaultDisks.New(warning.Duration("fsync_ns", cost.Disk), warning.Duration("native_fsync_ns", cost.Folder)))
+	return nil
 }
 
 // watch looks at what the machine does beside the run.
@@ -188,9 +187,7 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 			}
 		}
 	}
-	for _, warning := range r.losses.warnings() {
-		_ = r.writer.Warn(fmt.Sprintf("%s: %s", r.run, warning))
-	}
+	warn(r.writer, r.run, r.losses.warnings()...)
 }
 
 // request is what the plugin is to execute.
@@ -288,7 +285,7 @@ func (r *running) nodeEvent(e node.Event) {
 		r.mu.Lock()
 		faults := r.faults
 		r.mu.Unlock()
-		faults.note("node %s was started anew: %s", e.Node, e.Detail)
+		faults.warn(warning.NodeRestarted.New(warning.Node(e.Node), warning.Detail(e.Detail)))
 	}
 }
 

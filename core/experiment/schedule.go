@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Shorter slices cancel more of a machine's noise. But a slice starts and ends with fewer
@@ -223,22 +224,18 @@ func (t *tally) archive(phase load.Phase) {
 		}
 	}
 	_ = t.writer.Event(record.Event{At: t.clock.Elapsed(), Kind: SlicesEvent, Detail: detail}) // see RunWriter
-	for _, warning := range t.warnings(t.cores()) {
-		_ = t.writer.Warn(fmt.Sprintf("%s on %s: %s", phase.Name, t.run, warning))
-	}
+	warn(t.writer, t.run, inPhase(phase.Name, t.warnings(t.cores()))...)
 }
 
 func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }
 
-func (t *tally) warnings(cores float64) (warnings []string) {
+func (t *tally) warnings(cores float64) (warnings []record.Warning) {
 	// CPU time is counted in ticks of 10 ms, which makes short periods meaningless.
 	if used := t.deferred / t.idle.Seconds(); t.idle >= disturbedLeast && cores > 0 && used > deferredWarnRatio*cores {
-		warnings = append(warnings, fmt.Sprintf("it used %s of %s during the other sides' slices, so pairing may favour it; check with an unpaired run",
-			format.Number(used), format.Cores(cores)))
+		warnings = append(warnings, warning.PairingDeferredWork.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores)))
 	}
 	if t.took >= disturbedLeast && t.meanSlice() < latenciesInSlice/2*t.latency() {
-		warnings = append(warnings, fmt.Sprintf("a mean latency of %s is long for slices of %s, so throughput is understated; check with an unpaired run",
-			format.Duration(t.latency()), format.Duration(t.meanSlice())))
+		warnings = append(warnings, warning.PairingShortSlices.New(warning.Duration("latency_ns", t.latency()), warning.Duration("slice_ns", t.meanSlice())))
 	}
 	return warnings
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // sink takes what the load of a run produces, archives it and looks at it for
@@ -88,21 +89,17 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 		}
 	}
 	if !p.Warmup {
-		for _, warning := range append(warnings, more...) {
-			s.warnf("%s on %s, %s: %s", p.Name, s.run.Store, count(s.run.Nodes, "node"), warning)
-		}
+		s.warn(inPhase(p.Name, append(warnings, more...))...)
 	}
 	if unstarted > 0 && !p.Warmup {
-		s.warnf("%s on %s: %d arrivals were due and could not be started before the phase ended, %d were: the threads did not keep up with the rate, and latencies count from when each should have started",
-			p.Name, s.run, unstarted, samples)
+		s.warn(warning.RateNotReached.New(warning.Phase(p.Name), warning.Int("unstarted", unstarted), warning.Count("arrivals", unstarted+samples, "operation"),
+			warning.Fraction(float64(unstarted)/float64(unstarted+samples))))
 	}
 	s.succeeded(p, samples)
-	for _, note := range s.faults.end() {
-		s.warnf("%s on %s: %s", p.Name, s.run, note)
-	}
+	s.warn(inPhase(p.Name, s.faults.end())...)
 	closed := p.Rate == 0 && p.Active == 0 && !p.Faulty // else something other than time has decided how fast it is
 	if !p.Warmup && closed && s.trend.rising(at, samples) {
-		s.warnf("%s on %s, %s: still getting faster while it was measured; a longer warm-up shows what it comes to", p.Name, s.run.Store, count(s.run.Nodes, "node"))
+		s.warn(warning.ThroughputRising.New(warning.Phase(p.Name)))
 		if err := s.writer.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + p.Name}); err != nil {
 			return err
 		}
@@ -127,19 +124,22 @@ func (s *sink) succeeded(p load.Stage, samples int64) {
 	if samples > failed || p.Try > 0 {
 		return
 	}
+	if p.Warmup {
+		s.warn(warning.WarmUpFailed.New(warning.Phase(p.Name), warning.Int("failed", failed), warning.Detail(firstOf(s.failed))))
+		return
+	}
 	text := fmt.Sprintf("%s, phase %s: no operation was executed", s.run, p.Name)
 	if failed > 0 {
 		text = fmt.Sprintf("%s, phase %s: of %s not one succeeded; the first said %s", s.run, p.Name, format.Count(int(failed), "operation"), firstOf(s.failed))
-	}
-	if p.Warmup {
-		s.warnf("%s", text)
-		return
 	}
 	s.empty = append(s.empty, errors.New(text))
 }
 
 // firstOf says how the first of failures was.
 func firstOf(failures []record.Failure) string {
+	if len(failures) == 0 {
+		return ""
+	}
 	first := failures[0]
 	for _, f := range failures {
 		if f.First < first.First {
@@ -172,20 +172,14 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 	case record.Violated:
 		s.violations = append(s.violations, errkind.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))
 	case record.Undecided:
-		s.warnf("%s, phase %s: %s could not be decided: %s", s.run, v.Phase, v.Property, v.Detail)
+		s.warn(warning.VerificationUndecided.New(warning.Phase(v.Phase), warning.String("property", v.Property), warning.Detail(v.Detail)))
 	}
 	return s.writer.Verdict(v)
 }
 
 // Finished archives what the plugin says at the end.
 func (s *sink) Finished(f protocol.Finished) error {
-	var warnings []string
-	for _, warning := range f.Warnings {
-		warnings = append(warnings, fmt.Sprintf("%s: %s", s.run, warning))
-	}
-	if len(warnings) > 0 {
-		_ = s.writer.Warn(warnings...) // see RunWriter
-	}
+	s.warn(warning.Join(f.Warnings, f.WarningDetails)...)
 	return s.writer.Client(f.Client)
 }
 
@@ -209,6 +203,4 @@ func (s *sink) several(errs []error, other string) error {
 	return fmt.Errorf("%w; and %s: `benchctl show %d` has all of them", errs[0], count(len(errs)-1, other), s.writer.ID())
 }
 
-func (s *sink) warnf(format string, args ...any) {
-	_ = s.writer.Warn(fmt.Sprintf(format, args...)) // see RunWriter
-}
+func (s *sink) warn(warnings ...record.Warning) { warn(s.writer, s.run, warnings...) }

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // site is where the nodes of a run live.
@@ -25,7 +26,7 @@ type site struct {
 	fsync       time.Duration      // takes that long there; of several hosts the longest
 	truly       bool               // what they write to storage is counted
 	notes       []string
-	warnings    []string
+	warnings    []record.Warning
 }
 
 // site looks at the machines that the nodes of a run are to live on.
@@ -104,13 +105,9 @@ func (s *site) warnOfMemory(on, filesystem string) {
 	if !machine.KeptInMemory(filesystem) {
 		return
 	}
-	where := cmp.Or(s.dir, "the folder of temporary files")
-	if on != "" {
-		where += " on " + on
-	}
-	warning := fmt.Sprintf("the nodes' data is in %s, which is a %s: fsync costs nothing there, so writes are faster than on a disk", where, filesystem)
-	if !slices.Contains(s.warnings, warning) {
-		s.warnings = append(s.warnings, warning)
+	w := warning.DataInMemory.New(warning.String("filesystem", filesystem), warning.String("directory", cmp.Or(s.dir, "the temporary directory")), warning.String("host", on))
+	if !slices.Contains(warning.Texts(s.warnings), w.Text) {
+		s.warnings = append(s.warnings, w)
 	}
 }
 

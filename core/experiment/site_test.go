@@ -113,7 +113,7 @@ func TestWhatOtherHostsDidIsArchivedAndWarnedOf(t *testing.T) {
 		t.Fatalf("%+v, %v", outcome, err)
 	}
 	for _, r := range w.runs {
-		if said := strings.Join(r.warnings, "\n"); !strings.Contains(said, "other processes used 0.800 of the 2 cores of n1 while it was measured") || strings.Contains(said, "n2") {
+		if said := strings.Join(r.warnings, "\n"); !strings.Contains(said, "other processes used 0.800 of 2 cores on n1 (40 %)") || strings.Contains(said, "n2") {
 			t.Errorf("warnings: %s", said)
 		}
 		for _, p := range r.phases {

@@ -1,12 +1,11 @@
 package experiment
 
 import (
-	"fmt"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // What is worth a warning of what a measured phase had to share. Phases shorter
@@ -41,7 +40,7 @@ func (a *around) start(at time.Duration) { a.began, a.wall, a.since = at, time.N
 
 // end returns what the machine did in the phase, nil where that is not known,
 // and what of it weakens the figures.
-func (a *around) end(p load.Phase, at time.Duration) (s *record.Surroundings, warnings []string) {
+func (a *around) end(p load.Phase, at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
 	if a.since == nil {
 		return nil, nil
 	}
@@ -50,8 +49,7 @@ func (a *around) end(p load.Phase, at time.Duration) (s *record.Surroundings, wa
 		prorate(s, took, a.wall)
 	}
 	if over := took - p.For; p.For > 0 && over > longerLeast && float64(over) > longerShare*float64(p.For) {
-		warnings = append(warnings, fmt.Sprintf("it took %s where %s were planned: something held operations up, and the throughput counts all of that time",
-			format.Duration(took), format.Duration(p.For)))
+		warnings = append(warnings, warning.PhaseOverrun.New(warning.Duration("duration_ns", took), warning.Duration("planned_ns", p.For), warning.Duration("overrun_ns", over)))
 	}
 	if s != nil {
 		warnings = append(warnings, place{environment: a.environment}.disturbed(*s, took, a.external)...)
@@ -67,37 +65,26 @@ type place struct {
 
 // disturbed says what else the machine did while a phase was measured, as far as it weakens
 // the figures. external is whether the store's nodes are not ours, and may run there.
-func (p place) disturbed(s record.Surroundings, took time.Duration, external bool) (warnings []string) {
+func (p place) disturbed(s record.Surroundings, took time.Duration, external bool) (warnings []record.Warning) {
 	if took < disturbedLeast {
 		return nil
 	}
 	cores, seconds := float64(p.environment.Cores), took.Seconds()
-	all, here, virtual, held := "the machine's "+count(p.environment.Cores, "core"), "here", "this virtual machine", "it"
-	if p.name != "" {
-		all, here, virtual, held = "the "+count(p.environment.Cores, "core")+" of "+p.name, "there", "a virtual machine", p.name
+	switch used := s.ForeignCPUSeconds / seconds; {
+	case used <= foreignBusy*cores:
+	case external:
+		warnings = append(warnings, warning.BackgroundOrStoreLoad.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores), warning.String("host", p.name)))
+	default:
+		warnings = append(warnings, warning.BackgroundLoad.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores), warning.String("host", p.name)))
 	}
-	if used := s.ForeignCPUSeconds / seconds; used > foreignBusy*cores {
-		others := "other processes"
-		if external {
-			others += ", the store's among them if it runs " + here + ","
-		}
-		warnings = append(warnings, fmt.Sprintf("%s used %s of %s while it was measured", others, format.Number(used), all))
+	if stolen := s.StolenCPUSeconds / seconds; stolen > stolenBusy*cores {
+		warnings = append(warnings, warning.CPUSteal.New(warning.Float("stolen", stolen), warning.Cores(cores), warning.Fraction(stolen/cores), warning.String("host", p.name)))
 	}
-	if taken := s.StolenCPUSeconds / seconds; taken > stolenBusy*cores {
-		warnings = append(warnings, fmt.Sprintf("the host of %s kept %s of %s from it while it was measured", virtual, format.Number(taken), all))
-	}
-	if s.Throttled.Seconds() > throttledMost*seconds {
-		warnings = append(warnings, fmt.Sprintf("the limit of processor time%s held %s up, for %s in %s, summed over processors",
-			limitOf(p.environment), held, format.Duration(s.Throttled), format.Duration(took)))
+	if quota := p.environment.CPULimit; s.Throttled.Seconds() > throttledMost*seconds {
+		warnings = append(warnings, warning.CPUThrottled.New(warning.Duration("throttled_ns", s.Throttled), warning.Duration("duration_ns", took),
+			warning.Cores(quota).If(quota > 0), warning.Fraction(s.Throttled.Seconds()/seconds), warning.String("host", p.name)))
 	}
 	return warnings
-}
-
-func limitOf(e record.Environment) string {
-	if e.CPULimit == 0 {
-		return ""
-	}
-	return ", " + format.Cores(e.CPULimit) + ","
 }
 
 // usable is how many processors a run may use at a time.

@@ -2,14 +2,13 @@ package experiment
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Shares of the cores that the run may use above which they, and not the store, may be
@@ -62,29 +61,28 @@ func (u *usage) add(s record.NodeSecond) {
 	u.client += s.CPUSeconds
 }
 
-// warning says what the machine may have limited.
-func (u *usage) warning(e record.Environment) string {
+// warnings reports whether CPU may have limited the throughput.
+func (u *usage) warnings(e record.Environment) []record.Warning {
+	saturated := func(name string, used, cores float64) []record.Warning {
+		return []record.Warning{warning.GeneratorSaturated.New(warning.String("name", name), warning.Fraction(used/cores), warning.Cores(cores))}
+	}
 	for _, name := range slices.Sorted(maps.Keys(u.most)) {
 		if cores := u.away[name]; cores > 0 && u.most[name] > clientBusy*cores {
-			return fmt.Sprintf("load generator %s used more than %.0f %% of the %s of its host in some seconds: it may be what limited the throughput, rather than the store", name, 100*clientBusy, format.Cores(cores))
+			return saturated(name, u.most[name], cores)
 		}
 	}
 	cores := usable(e)
 	if u.seconds == 0 || cores == 0 {
-		return ""
-	}
-	of := "the machine's " + count(e.Cores, "core")
-	if cores < float64(e.Cores) {
-		of = "the " + format.Cores(cores) + " that it is limited to"
+		return nil
 	}
 	client, nodes := u.client/u.seconds, u.nodes/u.seconds
 	switch {
 	case client > clientBusy*cores:
-		return fmt.Sprintf("the load generator used more than %.0f %% of %s: it may be what limited the throughput, rather than the store", 100*clientBusy, of)
+		return saturated("", client, cores)
 	case client+nodes > machineBusy*cores:
-		return fmt.Sprintf("load generator and nodes together used all of %s: the throughput is what the machine gives them", of)
+		return []record.Warning{warning.MachineSaturated.New(warning.Fraction((client+nodes)/cores), warning.Cores(cores))}
 	}
-	return ""
+	return nil
 }
 
 // sampling archives every second what the processes of a run use, from its zero
@@ -118,11 +116,11 @@ func (s *sampling) phase(warmup bool) {
 }
 
 // end ends the sampling, and says what the machine may have limited.
-func (s *sampling) end(e record.Environment) (warning string) {
+func (s *sampling) end(e record.Environment) []record.Warning {
 	if s.stop == nil {
-		return ""
+		return nil
 	}
 	s.stop()
 	s.done.Wait()
-	return s.used.warning(e)
+	return s.used.warnings(e)
 }

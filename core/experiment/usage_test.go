@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 func TestAPhaseThatIsStillGettingFaster(t *testing.T) {
@@ -41,8 +42,8 @@ func TestTheMachineIsWarnedOf(t *testing.T) {
 		want          string
 	}{
 		"idle":    {0.2, 0.3, ""},
-		"client":  {1.9, 0, "the load generator used more than 90 % of the machine's 2 cores"},
-		"machine": {0.9, 1.05, "load generator and nodes together used all of the machine's 2 cores"},
+		"client":  {1.9, 0, "the load generator used 95 % of 2 cores"},
+		"machine": {0.9, 1.06, "the load generator and the nodes together used 98 % of 2 cores"},
 	}
 	for name, c := range cases {
 		u := usage{measuring: time.Now().Add(-time.Minute)}
@@ -51,14 +52,14 @@ func TestTheMachineIsWarnedOf(t *testing.T) {
 			u.add(record.NodeSecond{Node: "node-2", Second: second, Seconds: 1, CPUSeconds: c.nodes / 2})
 			u.add(record.NodeSecond{Node: record.ClientNode, Second: second, Seconds: 1, CPUSeconds: c.client})
 		}
-		if got := u.warning(record.Environment{Cores: 2}); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+		if got := strings.Join(warning.Texts(u.warnings(record.Environment{Cores: 2})), ""); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
 	warming := usage{}
 	warming.phase(true)
 	warming.add(record.NodeSecond{Node: record.ClientNode, CPUSeconds: 9})
-	if got := warming.warning(record.Environment{Cores: 2}); got != "" {
-		t.Errorf("a warm-up is warned of: %q", got)
+	if got := warming.warnings(record.Environment{Cores: 2}); got != nil {
+		t.Errorf("a warm-up is warned of: %v", got)
 	}
 }

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // fitWarmUp adapts the automatic warm-up of a prepared run to its plugin and its cluster.
@@ -27,8 +27,7 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	d.warmed[p.run.Workload] = true
 	if !p.description.AutoWarmUp {
 		l = l.WithFixedWarmUp()
-		p.warn(fmt.Sprintf("plugin %s cannot detect steady state, so it warmed up for a fixed %s: rebuild it with the current SDK",
-			p.run.Store, format.ExactDuration(fixedFor(p.run.load, l))))
+		p.warn(warning.FixedWarmUp.New(warning.String("plugin", p.run.Store), warning.Duration("duration_ns", fixedFor(p.run.load, l))))
 	}
 	p.run.load = l
 }
@@ -50,6 +49,6 @@ func (s *sink) warmedUp(i driver.Incident) {
 		s.observer.Left(fmt.Sprintf("%s: steady %s", s.run, i.Detail))
 	case record.WarmUpNotSteady:
 		s.observer.Left(fmt.Sprintf("%s: not steady %s", s.run, i.Detail))
-		s.warnf("%s: the warm-up was not steady %s", s.run, i.Detail)
+		s.warn(warning.WarmUpNotSteady.New(warning.Detail(i.Detail)))
 	}
 }

@@ -34,7 +34,7 @@ func TestFitWarmUp(t *testing.T) {
 		p := prepared{run: c.run, description: description, setup: driver.Setup{External: c.external}}
 		p.fitWarmUp(c.on)
 		if got := *p.run.load.Phases[0].Auto; got != c.want || len(p.warnings) > 0 {
-			t.Errorf("%s: %+v with warnings %q, want %+v", c.name, got, p.warnings, c.want)
+			t.Errorf("%s: %+v with warnings %v, want %+v", c.name, got, p.warnings, c.want)
 		}
 	}
 	if got := run.load.Phases[0].Auto; *got != (load.Auto{Least: time.Second}) {

@@ -41,11 +41,11 @@ func TestWhatWeakensTheFiguresIsWarnedOf(t *testing.T) {
 		want     string
 	}{
 		"nothing":                {closed, func(w *world) { w.load = paced(1, 0, level...) }, ""},
-		"a filesystem in memory": {closed, func(w *world) { w.machine.Filesystem = "tmpfs" }, "the nodes' data is in /data, which is a tmpfs: fsync costs nothing there, so writes are faster than on a disk"},
-		"still rising":           {closed, func(w *world) { w.load = paced(1, 0, faster...) }, "create on a, 3 nodes: still getting faster while it was measured; a longer warm-up shows what it comes to"},
+		"a filesystem in memory": {closed, func(w *world) { w.machine.Filesystem = "tmpfs" }, "the nodes' data is on a tmpfs (/data), where fsync costs nothing"},
+		"still rising":           {closed, func(w *world) { w.load = paced(1, 0, faster...) }, "a, 3 nodes, 1 thread, phase create: throughput had not reached steady state"},
 		"a warm-up may rise":     {closed, func(w *world) { w.load = paced(0, 0, faster...) }, ""},
 		"arrivals set the pace":  {open, func(w *world) { w.load = paced(2, 0, faster...) }, ""},
-		"unstarted arrivals":     {open, func(w *world) { w.load = paced(2, 7, level...) }, "7 arrivals were due and could not be started before the phase ended, 144 were"},
+		"unstarted arrivals":     {open, func(w *world) { w.load = paced(2, 7, level...) }, "7 of 151 operations had not started when the phase ended"},
 		"in a warm-up":           {open, func(w *world) { w.load = paced(1, 7, level...) }, ""},
 		"what the plugin says": {closed, func(w *world) {
 			w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
@@ -55,15 +55,15 @@ func TestWhatWeakensTheFiguresIsWarnedOf(t *testing.T) {
 		"a busy machine": {closed, func(w *world) {
 			w.Sample = busy(1.5)
 			w.load = paced(1, 0, level...)
-		}, "load generator and nodes together used all of the machine's 2 cores"},
+		}, "% of 2 cores, so CPU limited throughput"},
 		"other processes": {closed, func(w *world) {
 			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 1.6}
 			w.load = paced(1, 0, level...)
-		}, "create on a, 3 nodes: other processes used 0.800 of the machine's 2 cores while it was measured"},
+		}, "a, 3 nodes, 1 thread, phase create: other processes used 0.800 of 2 cores (40 %)"},
 		"other processes beside a store that runs already": {closed, func(w *world) {
 			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 1.6}
 			w.load, w.external = paced(1, 0, level...), true
-		}, "other processes, the store's among them if it runs here, used 0.800 of the machine's 2 cores"},
+		}, "other processes used 0.800 of 2 cores (40 %), including the store if it runs there"},
 		"a little of other processes": {closed, func(w *world) {
 			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 0.19}
 			w.load = paced(1, 0, level...)
@@ -71,11 +71,11 @@ func TestWhatWeakensTheFiguresIsWarnedOf(t *testing.T) {
 		"a host that takes": {closed, func(w *world) {
 			w.surroundings = &record.Surroundings{StolenCPUSeconds: 1}
 			w.load = paced(1, 0, level...)
-		}, "create on a, 3 nodes: the host of this virtual machine kept 0.500 of the machine's 2 cores from it while it was measured"},
+		}, "a, 3 nodes, 1 thread, phase create: CPU steal averaged 0.500 of 2 cores (25 %)"},
 		"a limit that holds it up": {closed, func(w *world) {
 			w.surroundings, w.machine.CPULimit = &record.Surroundings{Throttled: 500 * time.Millisecond}, 0.5
 			w.load = paced(1, 0, level...)
-		}, "create on a, 3 nodes: the limit of processor time, 0.5 cores, held it up, for 500 ms in 2.00 s, summed over processors"},
+		}, "a, 3 nodes, 1 thread, phase create: CPU throttling at a quota of 0.5 cores lasted 500 ms in 2.00 s, summed over CPUs"},
 		"a disturbed warm-up": {closed, func(w *world) {
 			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 1.6, StolenCPUSeconds: 1, Throttled: time.Second}
 			w.load = paced(0, 0, level...)
@@ -83,12 +83,12 @@ func TestWhatWeakensTheFiguresIsWarnedOf(t *testing.T) {
 		"all that the limit allows": {closed, func(w *world) {
 			w.Sample, w.machine.CPULimit = busy(0.4), 0.5
 			w.load = paced(1, 0, level...)
-		}, "load generator and nodes together used all of the 0.5 cores that it is limited to"},
+		}, "% of 0.5 cores, so CPU limited throughput"},
 		"a phase that was held up": {closed, func(w *world) {
 			w.load = func(_ context.Context, _ protocol.RunRequest, sink protocol.Sink) error {
 				return errors.Join(sink.Started(time.Now(), ""), sink.PhaseStarted(1, 0), sink.PhaseEnded(1, 12*time.Second, 10, 0))
 			}
-		}, "create on a, 3 nodes: it took 12.0 s where 2.00 s were planned: something held operations up, and the throughput counts all of that time"},
+		}, "a, 3 nodes, 1 thread, phase create: the phase took 12.0 s instead of 2.00 s"},
 		"a busy warm-up": {closed, func(w *world) {
 			w.Sample = busy(1.5)
 			w.load = paced(0, 0, level...)
@@ -184,7 +184,7 @@ func TestAPhaseWithoutASuccessIsNoResult(t *testing.T) {
 	}{
 		"all failed":             {failing("set", 6, 0), fmt.Sprintf(text, "set"), ""},
 		"all but one failed":     {failing("set", 6, 1), "", ""},
-		"all of a warm-up":       {failing("warm-up", 6, 0), "", fmt.Sprintf(text, "warm-up")},
+		"all of a warm-up":       {failing("warm-up", 6, 0), "", "a, 3 nodes, 1 thread, phase warm-up: no operation succeeded: 6 failed, the first with other: mvcc: database space exceeded"},
 		"nothing was executed":   {failing("set", 0, 0), "a, 3 nodes, 1 thread, phase set: no operation was executed", ""},
 		"a plugin without a sum": {steady, "", ""},
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/clock"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 const (
@@ -233,11 +234,9 @@ func (c *conductor) compare(phase int, overs []protocol.Over) {
 	}
 	worth := func(d time.Duration) bool { return float64(d) > spreadMost*float64(took) }
 	if spread := last.Began - first.Began + 2*unsure; worth(spread) {
-		c.streams.warn(fmt.Sprintf("%s: the load generators began it within %v of each other, which is more than %.0f %% of the %v that it took: the throughput counts all of that time",
-			stage.Name, spread.Round(time.Microsecond), 100*spreadMost, took.Round(time.Millisecond)))
+		c.streams.warn(warning.GeneratorsStartSkew.New(warning.Phase(stage.Name), warning.Duration("skew_ns", spread), warning.Fraction(float64(spread)/float64(took))))
 	}
 	if spread := last.Ended - first.Ended; exhausted && worth(spread) {
-		c.streams.warn(fmt.Sprintf("%s: a thread had no key left, and the last load generator heard of it %v later, which is more than %.0f %% of the %v that it took: the throughput counts all of that time",
-			stage.Name, spread.Round(time.Microsecond), 100*spreadMost, took.Round(time.Millisecond)))
+		c.streams.warn(warning.GeneratorsStopSkew.New(warning.Phase(stage.Name), warning.Duration("skew_ns", spread), warning.Fraction(float64(spread)/float64(took))))
 	}
 }

@@ -2,7 +2,6 @@ package generators
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // streams makes one run of what the members send. The zero and the threads' numbers are the
@@ -28,7 +28,7 @@ type streams struct {
 	phase    joined        // the last one that has begun
 	ended    chan struct{} // has one when a phase has ended at all members
 	finished []protocol.Finished
-	warnings []string // of the conductor
+	warnings []record.Warning // of the coordinator and of all members
 }
 
 // joined is a phase of all members.
@@ -63,10 +63,10 @@ func (s *streams) begin(zero time.Time) {
 	s.zero = zero
 }
 
-func (s *streams) warn(text string) {
+func (s *streams) warn(w record.Warning) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.warnings = append(s.warnings, text)
+	s.warnings = append(s.warnings, w)
 }
 
 // stream is the sink of one member.
@@ -211,14 +211,15 @@ func (s *stream) Verdict(phase int, v record.Verdict) error {
 func (s *stream) Finished(f protocol.Finished) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, warning := range f.Warnings {
-		s.warnings = append(s.warnings, fmt.Sprintf("load generator %s: %s", s.members[s.member].Name, warning))
+	for _, w := range warning.Join(f.Warnings, f.WarningDetails) {
+		w.Generator = s.members[s.member].Name
+		s.warnings = append(s.warnings, warning.Named("", w))
 	}
 	s.finished = append(s.finished, f)
 	if len(s.finished) < len(s.members) {
 		return nil
 	}
-	all := protocol.Finished{Warnings: s.warnings}
+	all := protocol.Finished{Warnings: warning.Texts(s.warnings), WarningDetails: s.warnings}
 	for _, f := range s.finished {
 		all.Samples += f.Samples
 		all.Stopped = all.Stopped || f.Stopped

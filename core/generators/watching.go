@@ -2,7 +2,6 @@ package generators
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 const (
@@ -49,8 +49,8 @@ func (c *conductor) doubtDelays(phase int) {
 		return
 	}
 	if apart := off[n-1] + off[n-2]; float64(apart) > worthClocks*float64(median) {
-		c.streams.warn(fmt.Sprintf("%s: delays of watchers may be off by %v, as writer and watcher have clocks of their own, and their median is %v: clocks of hosts that answer sooner are better known",
-			c.stages[phase].Name, apart.Round(time.Microsecond), median.Round(time.Microsecond)))
+		c.streams.warn(warning.WatchClockOffset.New(warning.Phase(c.stages[phase].Name), warning.Ops(sample.OpWatch.String()),
+			warning.Duration("offset_ns", apart), warning.Duration("median_ns", median), warning.Fraction(float64(apart)/float64(max(median, 1)))))
 	}
 }
 

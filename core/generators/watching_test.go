@@ -216,7 +216,7 @@ func TestDelaysThatClocksDoNotTell(t *testing.T) {
 	w.Phases[1].For = 50 * time.Millisecond
 	for off, warns := range map[time.Duration]bool{0: false, 50 * time.Millisecond: true} {
 		got := executeApart(t, newTelling(50*time.Millisecond), request(t, &w), elsewhere{}, elsewhere{off: off})
-		if warned := strings.Contains(strings.Join(got.finished.Warnings, "\n"), "change: delays of watchers may be off by "); warned != warns {
+		if warned := strings.Contains(strings.Join(got.finished.Warnings, "\n"), "phase change: clock offsets between load generators may distort watch delays by "); warned != warns {
 			t.Errorf("times are off by %v: %q", off, got.finished.Warnings)
 		}
 	}

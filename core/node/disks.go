@@ -202,7 +202,7 @@ func (c *Cluster) HealDisk(ctx context.Context, name string) error {
 		case <-p.Ended():
 			c.watch(m, p) // which may not have noted it
 		default:
-			c.event(Restarted, name, fmt.Sprintf("it did not serve within %v after its disk was well again", unaided))
+			c.event(Restarted, name, fmt.Sprintf("it was not ready within %v after its disk had recovered", unaided))
 			if err := c.StopNode(ctx, name); err != nil {
 				return err
 			}

@@ -226,7 +226,7 @@ func TestStopKeepsWhatWasMeasured(t *testing.T) {
 			},
 		},
 		"a thread that hangs": {
-			warn: "threads [1] did not stop within 1s",
+			warn: "1 thread (#1) did not stop within 1.00 s",
 		},
 	}
 	for name, c := range cases {

@@ -30,6 +30,8 @@ type Finished struct {
 	Stopped  bool // before its end, because it was asked to
 	Client   record.Client
 	Warnings []string
+	// WarningDetails has the structured forms of Warnings, matched by Text. Older plugins send none.
+	WarningDetails []record.Warning
 }
 
 // Below stand, for each method of a Sink, the event that brings it about.
@@ -101,7 +103,8 @@ func Failure(phase int, op sample.Op, status sample.Status, f record.Failure) *d
 func End(f Finished) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Finished{Finished: &driverpb.Finished{
 		Samples: f.Samples, Stopped: f.Stopped, CpuSeconds: f.Client.CPUSeconds, Stalls: f.Client.Stalls,
-		StalledNs: int64(f.Client.Stalled), SpilledBytes: f.Client.SpilledBytes, HopNs: int64(f.Client.Hop), Warnings: f.Warnings,
+		StalledNs: int64(f.Client.Stalled), SpilledBytes: f.Client.SpilledBytes, HopNs: int64(f.Client.Hop),
+		Warnings: f.Warnings, WarningDetails: warningMessages(f.WarningDetails),
 	}}}
 }
 
@@ -139,7 +142,7 @@ func Hand(event *driverpb.RunEvent, sink Sink) error {
 	case *driverpb.RunEvent_Finished:
 		f := e.Finished
 		return sink.Finished(Finished{
-			Samples: f.Samples, Stopped: f.Stopped, Warnings: f.Warnings,
+			Samples: f.Samples, Stopped: f.Stopped, Warnings: f.Warnings, WarningDetails: warningRecords(f.WarningDetails),
 			Client: record.Client{CPUSeconds: f.CpuSeconds, Stalls: f.Stalls, Stalled: time.Duration(f.StalledNs), SpilledBytes: f.SpilledBytes, Hop: time.Duration(f.HopNs)},
 		})
 	}

@@ -100,8 +100,9 @@ type Run struct {
 	LostNodes       int               `json:"lost_nodes,omitempty"` // that ended by themselves while it lasted
 	Labels          map[string]string `json:"labels,omitempty"`
 	Warnings        []string          `json:"warnings"`
-	Client          *Client           `json:"client,omitempty"` // nil until the plugin has said it
-	Origin          *Origin           `json:"origin,omitempty"` // nil: benchctl measured it
+	WarningDetails  []Warning         `json:"warning_details,omitempty"` // structured forms of Warnings, matched by Text; older runs have none
+	Client          *Client           `json:"client,omitempty"`          // nil until the plugin has said it
+	Origin          *Origin           `json:"origin,omitempty"`          // nil: benchctl measured it
 	PrunedAt        time.Time         `json:"pruned_at,omitzero"`
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // NewAccount makes the page of a run: everything that Show prints.
@@ -25,7 +26,7 @@ func NewAccount(r record.Account) Page {
 		what.Groups = append(what.Groups, Group{why, []string{r.Error}})
 	}
 	if len(r.Warnings) > 0 {
-		what.Groups = append(what.Groups, Group{"What weakens its figures", r.Warnings})
+		what.Groups = append(what.Groups, Group{"Warnings", warning.Lines(warning.OfRun(&r.Run))})
 	}
 	add("run", "What was run", what)
 	for _, part := range partsOf(r) {

@@ -29,7 +29,7 @@ func TestThePageOfARun(t *testing.T) {
 	if want := []string{"run", "operations", "verified", "logs"}; !slices.Equal(ids, want) {
 		t.Fatalf("sections %v, want %v", ids, want)
 	}
-	if groups := page.Sections[0].Groups; len(groups) != 2 || groups[0].Name != "Why it failed" || groups[1].Notes[0] != "a warning" {
+	if groups := page.Sections[0].Groups; len(groups) != 2 || groups[0].Name != "Why it failed" || groups[1].Notes[0] != "a warning [caution: unclassified]" {
 		t.Errorf("it says %v", groups)
 	}
 	if files := page.Sections[2].Files; len(files) != 1 || !strings.HasSuffix(files[0].Text, "get a: not found") {

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // figured is a table of what a workload came to.
@@ -226,7 +227,12 @@ func isNumber(value string) bool {
 func Print(w io.Writer, c *comparison.Comparison) error {
 	if len(c.Workloads) == 0 {
 		if c.LeftOut != "" {
-			Notes(w, "!", append([]string{c.LeftOut}, c.RunWarnings...))
+			for _, caveat := range c.Caveats {
+				if caveat.Code == warning.RunsLostNodes.Code {
+					Notes(w, "!", []string{caveat.String()})
+				}
+			}
+			Notes(w, "!", c.RunWarnings)
 		}
 		return nil
 	}

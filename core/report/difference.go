@@ -201,11 +201,10 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 			}
 			fmt.Fprintln(w)
 		}
-		unequal := slices.ContainsFunc(d.Compared(), func(c comparison.Compared) bool { return c.Unequal })
-		for _, warning := range slices.Concat(d.Warnings, d.Workload.Warnings) {
-			of := unequal || !strings.HasPrefix(warning, comparison.UnequalGuarantees) // which other setups may have
-			if of && !seen[warning] {
-				warnings, seen[warning] = append(warnings, warning), true
+		for _, caveat := range d.Caveats {
+			// Those of single runs are printed once for all workloads.
+			if line := caveat.String(); caveat.Runs == 0 && !seen[line] {
+				warnings, seen[line] = append(warnings, line), true
 			}
 		}
 	}

@@ -131,7 +131,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 		`etcd .* 1\.25 s +± 20 % +20\.0 ms +5\.03 s +± 0 % \(timeout\) .* 12 +6 +election timeout 1s\n`,
 		`zookeeper [^(\n]* 5\.03 s [^(\n]* –\n`,
 		`node-1 .* 1\.10 s +5\.03 s \(timeout\) .* election timeout 1s\n`,
-		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(outage of a thread, 5\.03 s\)(\n|$)`,
+		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(outage of a thread, 5\.03 s\) \[caution: outage-is-timeout\]`,
 	} {
 		if !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("no match for %s in\n%s", want, got)

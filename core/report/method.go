@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // method says how the figures were measured.
@@ -153,15 +154,18 @@ func (r Review) limits() []Group {
 		if len(r.Workloads) > 1 {
 			of = l.Ref() + ": "
 		}
-		warnings := l.Warnings
+		caveats := l.Caveats
 		if d := r.differences(l); d != nil {
-			warnings = slices.Concat(d.Warnings, warnings)
+			caveats = slices.Concat(d.Caveats, caveats) // the page also shows the setups that d does not compare
 		}
-		for _, w := range warnings {
-			if strings.HasPrefix(w, comparison.UnequalGuarantees) {
-				w = comparison.UnequalGuarantees + ": they stand above, and no setup is called better than one that promises something else"
+		for _, c := range caveats {
+			if c.Runs > 0 { // listed in a group of their own
+				continue
 			}
-			if text := of + w; !seen[text] {
+			if c.Code == warning.UnequalGuarantees.Code {
+				c.Text = "unequal guarantees (listed above): no setup is called better than one with other guarantees"
+			}
+			if text := of + c.String(); !seen[text] {
 				compared, seen[text] = append(compared, text), true
 			}
 		}

@@ -107,7 +107,7 @@ set                set  other      1,234   2.000 s  größer als erlaubt
 func TestWhatIsLeftOutIsPrintedWhereNothingElseIs(t *testing.T) {
 	var b bytes.Buffer
 	err := Print(&b, comparisontest.Compare(t, []comparisontest.Record{{Run: 1, Store: "a", LostNodes: 1, Warnings: []string{"node-2 ended by itself"}, Op: "set", Ops: 1}}))
-	want := "! 1 run lost a node while it lasted and is left out: `benchctl report lost:1..` shows it\n! node-2 ended by itself\n"
+	want := "! skipped 1 run that lost a node: see `benchctl report lost:1..` [caution: runs-lost-nodes]\n! node-2 ended by itself [caution: unclassified]\n"
 	if err != nil || b.String() != want {
 		t.Errorf("%v:\n%s", err, b.String())
 	}
@@ -128,7 +128,7 @@ func TestAWorkloadOfWhichNothingIsComparedIsSaidWithTables(t *testing.T) {
 		"markdown": func(w io.Writer) error { return MarkdownDifferences(w, all, c) },
 	} {
 		var b strings.Builder
-		if err := print(&b); err != nil || !strings.Contains(b.String(), " nothing of x@1 is compared: 1 run lost a node") {
+		if err := print(&b); err != nil || !strings.Contains(b.String(), " x@1 is not compared: skipped 1 run that lost a node") {
 			t.Errorf("%s, %v:\n%s", name, err, b.String())
 		}
 	}

@@ -3,7 +3,6 @@ package report
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"math"
 	"regexp"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // side is what a store does in the repeats of a test.
@@ -121,7 +121,8 @@ func TestThePageAnswersFirst(t *testing.T) {
 func TestThePageSaysEachThingOnce(t *testing.T) {
 	records := measured(8, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableMemory, []int{1}})
 	for i := range records {
-		records[i].Warnings = []string{fmt.Sprintf("set on %s, %d nodes: other processes used %d %% of the cores", records[i].Store, records[i].Nodes, i)}
+		w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", float64(i)/50), warning.Cores(2), warning.Fraction(float64(i)/100))
+		records[i].Warnings, records[i].WarningDetails = []string{w.Text}, []record.Warning{w}
 	}
 	records[0].Errors = 5
 	page := pageOf(t, records)
@@ -139,7 +140,7 @@ func TestThePageSaysEachThingOnce(t *testing.T) {
 		t.Errorf("sections %q, want %q", titles, want)
 	}
 	for _, want := range []string{
-		"- set on b, 1 node, 10 threads: other processes used 23 % of the cores (the worst, in 24 of 24 runs)",
+		"- b, 1 node, 10 threads, phase set: other processes used 0.460 of 2 cores (23 %) (the worst, in 24 of 24 runs)",
 		"| a, 1 node, 10 threads | set | 5 | 800,005 | 0.000625 % |",
 		"\n```sh\nbenchctl report -o review\n",
 		"- 3 series, each run 8 times.",

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Runs is the table of runs, with a column for each parameter, option and label
@@ -120,7 +121,7 @@ func Show(w io.Writer, r record.Account) error {
 	if len(r.Warnings) > 0 || r.Error != "" {
 		fmt.Fprintln(w)
 	}
-	Notes(w, "!", r.Warnings)
+	Notes(w, "!", warning.Lines(warning.OfRun(&r.Run)))
 	if r.Error != "" {
 		Notes(w, "✗", []string{r.Error})
 	}

@@ -69,7 +69,7 @@ func TestLeastPrivilegedUserLeavesNoTrace(t *testing.T) {
 			o := run(t, setup, workload)
 			// Whether changes coalesce or the machine stalls depends on timing alone.
 			warnings := slices.DeleteFunc(o.Warnings, func(w string) bool {
-				return strings.Contains(w, "watchers missed") || strings.Contains(w, "load generator") || strings.Contains(w, "too busy")
+				return strings.Contains(w, "watchers missed") || strings.Contains(w, "load generator") || strings.Contains(w, "to be encoded")
 			})
 			if len(warnings) > 0 || o.version == "" {
 				t.Errorf("%s as %s: version %q, warnings %q", workload, user, o.version, warnings)

@@ -50,7 +50,7 @@ func (o *outcome) Verdict(_ int, v record.Verdict) error {
 
 func (o *outcome) Finished(f protocol.Finished) error {
 	for _, warning := range f.Warnings {
-		if !strings.Contains(warning, "load generator") && !strings.Contains(warning, "too busy") { // these depend on the test machine's load
+		if !strings.Contains(warning, "load generator") && !strings.Contains(warning, "to be encoded") { // these depend on the test machine's load
 			o.problems = append(o.problems, warning)
 		}
 	}
@@ -112,7 +112,7 @@ func TestAnExternalServer(t *testing.T) {
 	t.Run("many ephemeral keys leave a log that the server can read", func(t *testing.T) {
 		const keys = 400 // their paths total more than twice jute.maxbuffer, also in a list response
 		problems := runAndClean(t, setup, keys, sample.OpCreateEphemeral)
-		if len(problems) != 1 || !strings.Contains(problems[0], "the driver opened extra sessions") {
+		if len(problems) != 1 || !strings.Contains(problems[0], " extra session") {
 			t.Errorf("%q", problems)
 		}
 		node := deployed.Names()[0]

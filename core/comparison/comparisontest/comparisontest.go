@@ -50,6 +50,7 @@ type Record struct {
 	Faults           []record.Fault // of the run
 	Timeout          time.Duration  // of an operation
 	FailureDetection string
+	WarningDetails   []record.Warning // the structured forms of Warnings
 }
 
 // Measured returns what a comparison of records is made of.
@@ -149,7 +150,7 @@ func run(t testing.TB, r Record) record.Run {
 		Experiment: r.Experiment, Repeat: r.Repeat, PluginSHA256: r.Plugin, Fsync: fsync,
 		ID: r.Run, State: r.State, StartedAt: r.Started, Store: r.Store, StoreVersion: r.StoreVersion, Nodes: r.Nodes, Threads: r.Threads,
 		Setup: setup, Guarantees: guarantees, Workload: r.Workload, WorkloadVersion: 1, WorkloadSHA256: r.WorkloadSHA256,
-		Params: r.Params, Labels: r.Labels, Warnings: r.Warnings, LostNodes: r.LostNodes,
+		Params: r.Params, Labels: r.Labels, Warnings: r.Warnings, WarningDetails: r.WarningDetails, LostNodes: r.LostNodes,
 	}
 }
 

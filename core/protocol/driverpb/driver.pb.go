@@ -166,7 +166,7 @@ func (x Instruction_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Instruction_Verb.Descriptor instead.
 func (Instruction_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{28, 0}
+	return file_driver_proto_rawDescGZIP(), []int{29, 0}
 }
 
 type DescribeRequest struct {
@@ -1664,17 +1664,18 @@ func (x *Progress) GetErrors() int64 {
 
 // Finished is the last event of a run that the plugin brought to its end.
 type Finished struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Samples       int64                  `protobuf:"varint,1,opt,name=samples,proto3" json:"samples,omitempty"`
-	Stopped       bool                   `protobuf:"varint,2,opt,name=stopped,proto3" json:"stopped,omitempty"`                               // ended early, on request
-	CpuSeconds    float64                `protobuf:"fixed64,3,opt,name=cpu_seconds,json=cpuSeconds,proto3" json:"cpu_seconds,omitempty"`      // the plugin's own, user and system, during the run
-	Stalls        int64                  `protobuf:"varint,4,opt,name=stalls,proto3" json:"stalls,omitempty"`                                 // times a thread waited for the encoder
-	StalledNs     int64                  `protobuf:"varint,5,opt,name=stalled_ns,json=stalledNs,proto3" json:"stalled_ns,omitempty"`          // how long, summed over threads
-	SpilledBytes  int64                  `protobuf:"varint,6,opt,name=spilled_bytes,json=spilledBytes,proto3" json:"spilled_bytes,omitempty"` // chunks that went through the temporary file
-	Warnings      []string               `protobuf:"bytes,7,rep,name=warnings,proto3" json:"warnings,omitempty"`
-	HopNs         int64                  `protobuf:"varint,200,opt,name=hop_ns,json=hopNs,proto3" json:"hop_ns,omitempty"` // to a driver in another process and back; 0: it is in this one
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Samples        int64                  `protobuf:"varint,1,opt,name=samples,proto3" json:"samples,omitempty"`
+	Stopped        bool                   `protobuf:"varint,2,opt,name=stopped,proto3" json:"stopped,omitempty"`                               // ended early, on request
+	CpuSeconds     float64                `protobuf:"fixed64,3,opt,name=cpu_seconds,json=cpuSeconds,proto3" json:"cpu_seconds,omitempty"`      // the plugin's own, user and system, during the run
+	Stalls         int64                  `protobuf:"varint,4,opt,name=stalls,proto3" json:"stalls,omitempty"`                                 // times a thread waited for the encoder
+	StalledNs      int64                  `protobuf:"varint,5,opt,name=stalled_ns,json=stalledNs,proto3" json:"stalled_ns,omitempty"`          // how long, summed over threads
+	SpilledBytes   int64                  `protobuf:"varint,6,opt,name=spilled_bytes,json=spilledBytes,proto3" json:"spilled_bytes,omitempty"` // chunks that went through the temporary file
+	Warnings       []string               `protobuf:"bytes,7,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	WarningDetails []*Warning             `protobuf:"bytes,8,rep,name=warning_details,json=warningDetails,proto3" json:"warning_details,omitempty"` // structured forms of warnings, matched by text
+	HopNs          int64                  `protobuf:"varint,200,opt,name=hop_ns,json=hopNs,proto3" json:"hop_ns,omitempty"`                         // to a driver in another process and back; 0: it is in this one
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Finished) Reset() {
@@ -1756,11 +1757,143 @@ func (x *Finished) GetWarnings() []string {
 	return nil
 }
 
+func (x *Finished) GetWarningDetails() []*Warning {
+	if x != nil {
+		return x.WarningDetails
+	}
+	return nil
+}
+
 func (x *Finished) GetHopNs() int64 {
 	if x != nil {
 		return x.HopNs
 	}
 	return 0
+}
+
+// Warning is a measurement warning in structured form: see docs/warnings.md.
+type Warning struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`
+	Severity      string                 `protobuf:"bytes,2,opt,name=severity,proto3" json:"severity,omitempty"` // invalid, caution or note
+	Scope         string                 `protobuf:"bytes,3,opt,name=scope,proto3" json:"scope,omitempty"`       // run, phase, operation or node
+	Phase         string                 `protobuf:"bytes,4,opt,name=phase,proto3" json:"phase,omitempty"`       // its name
+	Ops           []string               `protobuf:"bytes,5,rep,name=ops,proto3" json:"ops,omitempty"`
+	Node          string                 `protobuf:"bytes,6,opt,name=node,proto3" json:"node,omitempty"`
+	Numbers       map[string]float64     `protobuf:"bytes,7,rep,name=numbers,proto3" json:"numbers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"`
+	Strings       map[string]string      `protobuf:"bytes,8,rep,name=strings,proto3" json:"strings,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Message       string                 `protobuf:"bytes,9,opt,name=message,proto3" json:"message,omitempty"`      // the sentence alone
+	Text          string                 `protobuf:"bytes,10,opt,name=text,proto3" json:"text,omitempty"`           // its entry in Finished.warnings
+	Generator     string                 `protobuf:"bytes,11,opt,name=generator,proto3" json:"generator,omitempty"` // plugins leave it empty: benchctl names the load generator
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Warning) Reset() {
+	*x = Warning{}
+	mi := &file_driver_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Warning) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Warning) ProtoMessage() {}
+
+func (x *Warning) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Warning.ProtoReflect.Descriptor instead.
+func (*Warning) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *Warning) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+func (x *Warning) GetSeverity() string {
+	if x != nil {
+		return x.Severity
+	}
+	return ""
+}
+
+func (x *Warning) GetScope() string {
+	if x != nil {
+		return x.Scope
+	}
+	return ""
+}
+
+func (x *Warning) GetPhase() string {
+	if x != nil {
+		return x.Phase
+	}
+	return ""
+}
+
+func (x *Warning) GetOps() []string {
+	if x != nil {
+		return x.Ops
+	}
+	return nil
+}
+
+func (x *Warning) GetNode() string {
+	if x != nil {
+		return x.Node
+	}
+	return ""
+}
+
+func (x *Warning) GetNumbers() map[string]float64 {
+	if x != nil {
+		return x.Numbers
+	}
+	return nil
+}
+
+func (x *Warning) GetStrings() map[string]string {
+	if x != nil {
+		return x.Strings
+	}
+	return nil
+}
+
+func (x *Warning) GetMessage() string {
+	if x != nil {
+		return x.Message
+	}
+	return ""
+}
+
+func (x *Warning) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *Warning) GetGenerator() string {
+	if x != nil {
+		return x.Generator
+	}
+	return ""
 }
 
 type ProceedRequest struct {
@@ -1771,7 +1904,7 @@ type ProceedRequest struct {
 
 func (x *ProceedRequest) Reset() {
 	*x = ProceedRequest{}
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1783,7 +1916,7 @@ func (x *ProceedRequest) String() string {
 func (*ProceedRequest) ProtoMessage() {}
 
 func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1796,7 +1929,7 @@ func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedRequest.ProtoReflect.Descriptor instead.
 func (*ProceedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{24}
+	return file_driver_proto_rawDescGZIP(), []int{25}
 }
 
 type ProceedReply struct {
@@ -1807,7 +1940,7 @@ type ProceedReply struct {
 
 func (x *ProceedReply) Reset() {
 	*x = ProceedReply{}
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1819,7 +1952,7 @@ func (x *ProceedReply) String() string {
 func (*ProceedReply) ProtoMessage() {}
 
 func (x *ProceedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1832,7 +1965,7 @@ func (x *ProceedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedReply.ProtoReflect.Descriptor instead.
 func (*ProceedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{25}
+	return file_driver_proto_rawDescGZIP(), []int{26}
 }
 
 type StopRequest struct {
@@ -1843,7 +1976,7 @@ type StopRequest struct {
 
 func (x *StopRequest) Reset() {
 	*x = StopRequest{}
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1855,7 +1988,7 @@ func (x *StopRequest) String() string {
 func (*StopRequest) ProtoMessage() {}
 
 func (x *StopRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1868,7 +2001,7 @@ func (x *StopRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRequest.ProtoReflect.Descriptor instead.
 func (*StopRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{26}
+	return file_driver_proto_rawDescGZIP(), []int{27}
 }
 
 type StopReply struct {
@@ -1879,7 +2012,7 @@ type StopReply struct {
 
 func (x *StopReply) Reset() {
 	*x = StopReply{}
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1891,7 +2024,7 @@ func (x *StopReply) String() string {
 func (*StopReply) ProtoMessage() {}
 
 func (x *StopReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1904,7 +2037,7 @@ func (x *StopReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopReply.ProtoReflect.Descriptor instead.
 func (*StopReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{27}
+	return file_driver_proto_rawDescGZIP(), []int{28}
 }
 
 // Instruction is one thing to do. The first of a call opens the store.
@@ -1929,7 +2062,7 @@ type Instruction struct {
 
 func (x *Instruction) Reset() {
 	*x = Instruction{}
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1941,7 +2074,7 @@ func (x *Instruction) String() string {
 func (*Instruction) ProtoMessage() {}
 
 func (x *Instruction) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1954,7 +2087,7 @@ func (x *Instruction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Instruction.ProtoReflect.Descriptor instead.
 func (*Instruction) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{28}
+	return file_driver_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Instruction) GetId() int64 {
@@ -2065,7 +2198,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2077,7 +2210,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2090,7 +2223,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{29}
+	return file_driver_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Outcome) GetId() int64 {
@@ -2162,7 +2295,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2174,7 +2307,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2187,7 +2320,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{30}
+	return file_driver_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Change) GetType() string {
@@ -2226,7 +2359,7 @@ type ClockRequest struct {
 
 func (x *ClockRequest) Reset() {
 	*x = ClockRequest{}
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2238,7 +2371,7 @@ func (x *ClockRequest) String() string {
 func (*ClockRequest) ProtoMessage() {}
 
 func (x *ClockRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2251,7 +2384,7 @@ func (x *ClockRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockRequest.ProtoReflect.Descriptor instead.
 func (*ClockRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{31}
+	return file_driver_proto_rawDescGZIP(), []int{32}
 }
 
 type ClockReply struct {
@@ -2264,7 +2397,7 @@ type ClockReply struct {
 
 func (x *ClockReply) Reset() {
 	*x = ClockReply{}
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2276,7 +2409,7 @@ func (x *ClockReply) String() string {
 func (*ClockReply) ProtoMessage() {}
 
 func (x *ClockReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2289,7 +2422,7 @@ func (x *ClockReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockReply.ProtoReflect.Descriptor instead.
 func (*ClockReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{32}
+	return file_driver_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ClockReply) GetAskedNs() int64 {
@@ -2316,7 +2449,7 @@ type ReadyRequest struct {
 
 func (x *ReadyRequest) Reset() {
 	*x = ReadyRequest{}
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2328,7 +2461,7 @@ func (x *ReadyRequest) String() string {
 func (*ReadyRequest) ProtoMessage() {}
 
 func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2341,7 +2474,7 @@ func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyRequest.ProtoReflect.Descriptor instead.
 func (*ReadyRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{33}
+	return file_driver_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ReadyRequest) GetPhase() int32 {
@@ -2367,7 +2500,7 @@ type ReadyReply struct {
 
 func (x *ReadyReply) Reset() {
 	*x = ReadyReply{}
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2379,7 +2512,7 @@ func (x *ReadyReply) String() string {
 func (*ReadyReply) ProtoMessage() {}
 
 func (x *ReadyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2392,7 +2525,7 @@ func (x *ReadyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyReply.ProtoReflect.Descriptor instead.
 func (*ReadyReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{34}
+	return file_driver_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ReadyReply) GetMemory() []byte {
@@ -2413,7 +2546,7 @@ type Memory struct {
 
 func (x *Memory) Reset() {
 	*x = Memory{}
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2425,7 +2558,7 @@ func (x *Memory) String() string {
 func (*Memory) ProtoMessage() {}
 
 func (x *Memory) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2438,7 +2571,7 @@ func (x *Memory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Memory.ProtoReflect.Descriptor instead.
 func (*Memory) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{35}
+	return file_driver_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Memory) GetMemory() []byte {
@@ -2466,7 +2599,7 @@ type BeginRequest struct {
 
 func (x *BeginRequest) Reset() {
 	*x = BeginRequest{}
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2478,7 +2611,7 @@ func (x *BeginRequest) String() string {
 func (*BeginRequest) ProtoMessage() {}
 
 func (x *BeginRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2491,7 +2624,7 @@ func (x *BeginRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginRequest.ProtoReflect.Descriptor instead.
 func (*BeginRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{36}
+	return file_driver_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *BeginRequest) GetPhase() int32 {
@@ -2526,7 +2659,7 @@ type BeginReply struct {
 
 func (x *BeginReply) Reset() {
 	*x = BeginReply{}
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2538,7 +2671,7 @@ func (x *BeginReply) String() string {
 func (*BeginReply) ProtoMessage() {}
 
 func (x *BeginReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2551,7 +2684,7 @@ func (x *BeginReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginReply.ProtoReflect.Descriptor instead.
 func (*BeginReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{37}
+	return file_driver_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *BeginReply) GetBeganNs() int64 {
@@ -2584,7 +2717,7 @@ type EndRequest struct {
 
 func (x *EndRequest) Reset() {
 	*x = EndRequest{}
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2596,7 +2729,7 @@ func (x *EndRequest) String() string {
 func (*EndRequest) ProtoMessage() {}
 
 func (x *EndRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2609,7 +2742,7 @@ func (x *EndRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndRequest.ProtoReflect.Descriptor instead.
 func (*EndRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{38}
+	return file_driver_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *EndRequest) GetPhase() int32 {
@@ -2627,7 +2760,7 @@ type EndReply struct {
 
 func (x *EndReply) Reset() {
 	*x = EndReply{}
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2639,7 +2772,7 @@ func (x *EndReply) String() string {
 func (*EndReply) ProtoMessage() {}
 
 func (x *EndReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2652,7 +2785,7 @@ func (x *EndReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndReply.ProtoReflect.Descriptor instead.
 func (*EndReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{39}
+	return file_driver_proto_rawDescGZIP(), []int{40}
 }
 
 type AcknowledgedRequest struct {
@@ -2666,7 +2799,7 @@ type AcknowledgedRequest struct {
 
 func (x *AcknowledgedRequest) Reset() {
 	*x = AcknowledgedRequest{}
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2678,7 +2811,7 @@ func (x *AcknowledgedRequest) String() string {
 func (*AcknowledgedRequest) ProtoMessage() {}
 
 func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2691,7 +2824,7 @@ func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedRequest.ProtoReflect.Descriptor instead.
 func (*AcknowledgedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{40}
+	return file_driver_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AcknowledgedRequest) GetPhase() int32 {
@@ -2724,7 +2857,7 @@ type AcknowledgedReply struct {
 
 func (x *AcknowledgedReply) Reset() {
 	*x = AcknowledgedReply{}
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2736,7 +2869,7 @@ func (x *AcknowledgedReply) String() string {
 func (*AcknowledgedReply) ProtoMessage() {}
 
 func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2749,7 +2882,7 @@ func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedReply.ProtoReflect.Descriptor instead.
 func (*AcknowledgedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{41}
+	return file_driver_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *AcknowledgedReply) GetMemory() []byte {
@@ -2770,7 +2903,7 @@ type TurnRequest struct {
 
 func (x *TurnRequest) Reset() {
 	*x = TurnRequest{}
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2782,7 +2915,7 @@ func (x *TurnRequest) String() string {
 func (*TurnRequest) ProtoMessage() {}
 
 func (x *TurnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2795,7 +2928,7 @@ func (x *TurnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnRequest.ProtoReflect.Descriptor instead.
 func (*TurnRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{42}
+	return file_driver_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *TurnRequest) GetSliceNs() int64 {
@@ -2831,7 +2964,7 @@ type TurnReply struct {
 
 func (x *TurnReply) Reset() {
 	*x = TurnReply{}
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2843,7 +2976,7 @@ func (x *TurnReply) String() string {
 func (*TurnReply) ProtoMessage() {}
 
 func (x *TurnReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2856,7 +2989,7 @@ func (x *TurnReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnReply.ProtoReflect.Descriptor instead.
 func (*TurnReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{43}
+	return file_driver_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *TurnReply) GetAtNs() int64 {
@@ -3005,7 +3138,7 @@ const file_driver_proto_rawDesc = "" +
 	"\x05phase\x18\x01 \x01(\x05R\x05phase\x12\x13\n" +
 	"\x05at_ns\x18\x02 \x01(\x03R\x04atNs\x12\x10\n" +
 	"\x03ops\x18\x03 \x01(\x03R\x03ops\x12\x16\n" +
-	"\x06errors\x18\x04 \x01(\x03R\x06errors\"\xef\x01\n" +
+	"\x06errors\x18\x04 \x01(\x03R\x06errors\"\xb5\x02\n" +
 	"\bFinished\x12\x18\n" +
 	"\asamples\x18\x01 \x01(\x03R\asamples\x12\x18\n" +
 	"\astopped\x18\x02 \x01(\bR\astopped\x12\x1f\n" +
@@ -3015,8 +3148,28 @@ const file_driver_proto_rawDesc = "" +
 	"\n" +
 	"stalled_ns\x18\x05 \x01(\x03R\tstalledNs\x12#\n" +
 	"\rspilled_bytes\x18\x06 \x01(\x03R\fspilledBytes\x12\x1a\n" +
-	"\bwarnings\x18\a \x03(\tR\bwarnings\x12\x16\n" +
-	"\x06hop_ns\x18\xc8\x01 \x01(\x03R\x05hopNs\"\x10\n" +
+	"\bwarnings\x18\a \x03(\tR\bwarnings\x12D\n" +
+	"\x0fwarning_details\x18\b \x03(\v2\x1b.benchctl.driver.v1.WarningR\x0ewarningDetails\x12\x16\n" +
+	"\x06hop_ns\x18\xc8\x01 \x01(\x03R\x05hopNs\"\xd7\x03\n" +
+	"\aWarning\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\tR\x04code\x12\x1a\n" +
+	"\bseverity\x18\x02 \x01(\tR\bseverity\x12\x14\n" +
+	"\x05scope\x18\x03 \x01(\tR\x05scope\x12\x14\n" +
+	"\x05phase\x18\x04 \x01(\tR\x05phase\x12\x10\n" +
+	"\x03ops\x18\x05 \x03(\tR\x03ops\x12\x12\n" +
+	"\x04node\x18\x06 \x01(\tR\x04node\x12B\n" +
+	"\anumbers\x18\a \x03(\v2(.benchctl.driver.v1.Warning.NumbersEntryR\anumbers\x12B\n" +
+	"\astrings\x18\b \x03(\v2(.benchctl.driver.v1.Warning.StringsEntryR\astrings\x12\x18\n" +
+	"\amessage\x18\t \x01(\tR\amessage\x12\x12\n" +
+	"\x04text\x18\n" +
+	" \x01(\tR\x04text\x12\x1c\n" +
+	"\tgenerator\x18\v \x01(\tR\tgenerator\x1a:\n" +
+	"\fNumbersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\x1a:\n" +
+	"\fStringsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x10\n" +
 	"\x0eProceedRequest\"\x0e\n" +
 	"\fProceedReply\"\r\n" +
 	"\vStopRequest\"\v\n" +
@@ -3149,7 +3302,7 @@ func file_driver_proto_rawDescGZIP() []byte {
 }
 
 var file_driver_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 44)
+var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 47)
 var file_driver_proto_goTypes = []any{
 	(ControlNodeRequest_Action)(0), // 0: benchctl.driver.v1.ControlNodeRequest.Action
 	(Instruction_Verb)(0),          // 1: benchctl.driver.v1.Instruction.Verb
@@ -3177,26 +3330,29 @@ var file_driver_proto_goTypes = []any{
 	(*Verdict)(nil),                // 23: benchctl.driver.v1.Verdict
 	(*Progress)(nil),               // 24: benchctl.driver.v1.Progress
 	(*Finished)(nil),               // 25: benchctl.driver.v1.Finished
-	(*ProceedRequest)(nil),         // 26: benchctl.driver.v1.ProceedRequest
-	(*ProceedReply)(nil),           // 27: benchctl.driver.v1.ProceedReply
-	(*StopRequest)(nil),            // 28: benchctl.driver.v1.StopRequest
-	(*StopReply)(nil),              // 29: benchctl.driver.v1.StopReply
-	(*Instruction)(nil),            // 30: benchctl.driver.v1.Instruction
-	(*Outcome)(nil),                // 31: benchctl.driver.v1.Outcome
-	(*Change)(nil),                 // 32: benchctl.driver.v1.Change
-	(*ClockRequest)(nil),           // 33: benchctl.driver.v1.ClockRequest
-	(*ClockReply)(nil),             // 34: benchctl.driver.v1.ClockReply
-	(*ReadyRequest)(nil),           // 35: benchctl.driver.v1.ReadyRequest
-	(*ReadyReply)(nil),             // 36: benchctl.driver.v1.ReadyReply
-	(*Memory)(nil),                 // 37: benchctl.driver.v1.Memory
-	(*BeginRequest)(nil),           // 38: benchctl.driver.v1.BeginRequest
-	(*BeginReply)(nil),             // 39: benchctl.driver.v1.BeginReply
-	(*EndRequest)(nil),             // 40: benchctl.driver.v1.EndRequest
-	(*EndReply)(nil),               // 41: benchctl.driver.v1.EndReply
-	(*AcknowledgedRequest)(nil),    // 42: benchctl.driver.v1.AcknowledgedRequest
-	(*AcknowledgedReply)(nil),      // 43: benchctl.driver.v1.AcknowledgedReply
-	(*TurnRequest)(nil),            // 44: benchctl.driver.v1.TurnRequest
-	(*TurnReply)(nil),              // 45: benchctl.driver.v1.TurnReply
+	(*Warning)(nil),                // 26: benchctl.driver.v1.Warning
+	(*ProceedRequest)(nil),         // 27: benchctl.driver.v1.ProceedRequest
+	(*ProceedReply)(nil),           // 28: benchctl.driver.v1.ProceedReply
+	(*StopRequest)(nil),            // 29: benchctl.driver.v1.StopRequest
+	(*StopReply)(nil),              // 30: benchctl.driver.v1.StopReply
+	(*Instruction)(nil),            // 31: benchctl.driver.v1.Instruction
+	(*Outcome)(nil),                // 32: benchctl.driver.v1.Outcome
+	(*Change)(nil),                 // 33: benchctl.driver.v1.Change
+	(*ClockRequest)(nil),           // 34: benchctl.driver.v1.ClockRequest
+	(*ClockReply)(nil),             // 35: benchctl.driver.v1.ClockReply
+	(*ReadyRequest)(nil),           // 36: benchctl.driver.v1.ReadyRequest
+	(*ReadyReply)(nil),             // 37: benchctl.driver.v1.ReadyReply
+	(*Memory)(nil),                 // 38: benchctl.driver.v1.Memory
+	(*BeginRequest)(nil),           // 39: benchctl.driver.v1.BeginRequest
+	(*BeginReply)(nil),             // 40: benchctl.driver.v1.BeginReply
+	(*EndRequest)(nil),             // 41: benchctl.driver.v1.EndRequest
+	(*EndReply)(nil),               // 42: benchctl.driver.v1.EndReply
+	(*AcknowledgedRequest)(nil),    // 43: benchctl.driver.v1.AcknowledgedRequest
+	(*AcknowledgedReply)(nil),      // 44: benchctl.driver.v1.AcknowledgedReply
+	(*TurnRequest)(nil),            // 45: benchctl.driver.v1.TurnRequest
+	(*TurnReply)(nil),              // 46: benchctl.driver.v1.TurnReply
+	nil,                            // 47: benchctl.driver.v1.Warning.NumbersEntry
+	nil,                            // 48: benchctl.driver.v1.Warning.StringsEntry
 }
 var file_driver_proto_depIdxs = []int32{
 	0,  // 0: benchctl.driver.v1.ControlNodeRequest.action:type_name -> benchctl.driver.v1.ControlNodeRequest.Action
@@ -3210,47 +3366,50 @@ var file_driver_proto_depIdxs = []int32{
 	23, // 8: benchctl.driver.v1.RunEvent.verdict:type_name -> benchctl.driver.v1.Verdict
 	22, // 9: benchctl.driver.v1.RunEvent.failure:type_name -> benchctl.driver.v1.Failure
 	19, // 10: benchctl.driver.v1.RunEvent.offered:type_name -> benchctl.driver.v1.Offered
-	1,  // 11: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
-	32, // 12: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
-	37, // 13: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
-	37, // 14: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
-	2,  // 15: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
-	4,  // 16: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
-	6,  // 17: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
-	8,  // 18: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
-	10, // 19: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
-	12, // 20: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
-	14, // 21: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
-	26, // 22: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
-	28, // 23: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
-	30, // 24: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
-	33, // 25: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
-	35, // 26: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
-	38, // 27: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
-	40, // 28: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
-	42, // 29: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
-	44, // 30: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
-	3,  // 31: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
-	5,  // 32: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
-	7,  // 33: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
-	9,  // 34: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
-	11, // 35: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
-	13, // 36: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
-	15, // 37: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
-	27, // 38: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
-	29, // 39: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
-	31, // 40: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
-	34, // 41: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
-	36, // 42: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
-	39, // 43: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
-	41, // 44: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
-	43, // 45: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
-	45, // 46: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
-	31, // [31:47] is the sub-list for method output_type
-	15, // [15:31] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	26, // 11: benchctl.driver.v1.Finished.warning_details:type_name -> benchctl.driver.v1.Warning
+	47, // 12: benchctl.driver.v1.Warning.numbers:type_name -> benchctl.driver.v1.Warning.NumbersEntry
+	48, // 13: benchctl.driver.v1.Warning.strings:type_name -> benchctl.driver.v1.Warning.StringsEntry
+	1,  // 14: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
+	33, // 15: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
+	38, // 16: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
+	38, // 17: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
+	2,  // 18: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
+	4,  // 19: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
+	6,  // 20: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
+	8,  // 21: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
+	10, // 22: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
+	12, // 23: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
+	14, // 24: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
+	27, // 25: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
+	29, // 26: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
+	31, // 27: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
+	34, // 28: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
+	36, // 29: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
+	39, // 30: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
+	41, // 31: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
+	43, // 32: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
+	45, // 33: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
+	3,  // 34: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
+	5,  // 35: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
+	7,  // 36: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
+	9,  // 37: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
+	11, // 38: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
+	13, // 39: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
+	15, // 40: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
+	28, // 41: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
+	30, // 42: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
+	32, // 43: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
+	35, // 44: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
+	37, // 45: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
+	40, // 46: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
+	42, // 47: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
+	44, // 48: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
+	46, // 49: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
+	34, // [34:50] is the sub-list for method output_type
+	18, // [18:34] is the sub-list for method input_type
+	18, // [18:18] is the sub-list for extension type_name
+	18, // [18:18] is the sub-list for extension extendee
+	0,  // [0:18] is the sub-list for field type_name
 }
 
 func init() { file_driver_proto_init() }
@@ -3276,7 +3435,7 @@ func file_driver_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_driver_proto_rawDesc), len(file_driver_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   44,
+			NumMessages:   47,
 			NumExtensions: 0,
 			NumServices:   2,
 		},

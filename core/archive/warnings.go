@@ -1,0 +1,45 @@
+package archive
+
+import (
+	"context"
+	"database/sql"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Warn archives warnings that have only a text. It skips duplicates.
+func (w *RunWriter) Warn(texts ...string) error {
+	return w.addWarnings(func(run *record.Run) {
+		for _, text := range texts {
+			if !slices.Contains(run.Warnings, text) {
+				run.Warnings = append(run.Warnings, text)
+			}
+		}
+	})
+}
+
+// AddWarnings archives warnings and their texts. It skips those whose text the run already has.
+func (w *RunWriter) AddWarnings(warnings ...record.Warning) error {
+	return w.addWarnings(func(run *record.Run) { warning.Add(run, warnings...) })
+}
+
+func (w *RunWriter) addWarnings(add func(*record.Run)) error {
+	w.mu.Lock()
+	before := len(w.warned.Warnings)
+	add(&w.warned)
+	run := w.warned
+	w.mu.Unlock()
+	if len(run.Warnings) == before {
+		return nil
+	}
+	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error { return updateWarnings(ctx, tx, run) }})
+}
+
+// updateWarnings replaces both lists of warnings of a run.
+func updateWarnings(ctx context.Context, tx *sql.Tx, run record.Run) error {
+	_, err := tx.ExecContext(ctx, "update runs set warnings = ?, warning_details = ? where id = ?",
+		encodedIn(&run.Warnings, []string{}), encodedIf[[]record.Warning]{&run.WarningDetails}, run.ID)
+	return err
+}

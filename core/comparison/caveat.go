@@ -1,0 +1,129 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Caveat is a warning about a comparison: one that was computed from its runs, or a group of
+// similar warnings that the runs have. A group has the severity and the values of its worst member.
+type Caveat struct {
+	record.Warning
+	Workload string     `json:"workload,omitempty"` // name@version; empty if it is not about one workload
+	Runs     int        `json:"runs,omitempty"`     // the number of runs in a group; 0 if it was computed
+	Affects  []Affected `json:"affects,omitempty"`  // empty if it is about no particular result
+}
+
+// Affected names results that a caveat applies to. An empty field matches everything.
+type Affected struct {
+	Workload string          `json:"workload,omitempty"`
+	Series   string          `json:"series,omitempty"` // see Series.Name
+	Phase    string          `json:"phase,omitempty"`
+	Op       string          `json:"op,omitempty"`
+	Severity record.Severity `json:"severity"` // for these results; it may be below the caveat's
+}
+
+// String returns the caveat as it is printed, with its severity and code.
+func (c Caveat) String() string { return warning.Line(c.Warning) }
+
+// SeverityFor returns the caveat's severity for one result, or "" if it does not affect it.
+// An empty Op in the part stands for all operations of the phase together.
+func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity {
+	matches := func(field, value string) bool { return field == "" || value == "" || field == value }
+	var worst record.Severity
+	for _, a := range c.Affects {
+		if matches(a.Workload, workload) && matches(a.Series, series) && matches(a.Phase, part.Phase) && matches(a.Op, part.Op) &&
+			warning.Weight(a.Severity) > warning.Weight(worst) {
+			worst = a.Severity
+		}
+	}
+	return worst
+}
+
+// caveat wraps a computed warning. Places without a severity get the warning's.
+func caveat(w record.Warning, affects ...Affected) []Caveat {
+	for i := range affects {
+		if affects[i].Severity == "" {
+			affects[i].Severity = w.Severity
+		}
+	}
+	return []Caveat{{Warning: w, Affects: affects}}
+}
+
+// everything matches all results of a workload.
+var everything = Affected{}
+
+// own marks computed caveats as those of the workload.
+func (l *Workload) own(caveats []Caveat) []Caveat {
+	for i := range caveats {
+		caveats[i].Workload = l.Ref()
+		for j := range caveats[i].Affects {
+			caveats[i].Affects[j].Workload = l.Ref()
+		}
+	}
+	return caveats
+}
+
+// ranked joins lists of caveats, the most severe first. Equally severe ones keep their order.
+func ranked(lists ...[]Caveat) []Caveat {
+	all := slices.Concat(lists...)
+	slices.SortStableFunc(all, func(a, b Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
+	return all
+}
+
+func lines(caveats []Caveat) []string {
+	var all []string
+	for _, c := range caveats {
+		all = append(all, c.String())
+	}
+	return all
+}
+
+func messages(caveats []Caveat) []string {
+	var all []string
+	for _, c := range caveats {
+		all = append(all, c.Message)
+	}
+	return all
+}
+
+// noteSkipped adds warnings about workloads that are not compared.
+func (c *Comparison) noteSkipped(warnings ...record.Warning) {
+	for _, w := range warnings {
+		c.Absent, c.Caveats = append(c.Absent, warning.Line(w)), ranked(c.Caveats, caveat(w))
+	}
+}
+
+// addCaveats fills in the warnings of the comparison and its workloads, whose names are final by now.
+func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
+	all := runCaveats(runs, c.Workloads...)
+	for _, l := range c.Workloads {
+		own := all
+		if len(c.Workloads) > 1 {
+			own = runCaveats(l.Runs, l)
+		}
+		l.Warnings, l.RunWarnings = lines(l.own(l.computed)), runWarningLines(own)
+		l.Caveats = ranked(l.computed, own)
+		c.Caveats = append(c.Caveats, l.computed...)
+	}
+	c.RunWarnings = slices.Concat(lines(corrupt), runWarningLines(all))
+	c.Caveats = ranked(c.Caveats, corrupt, all)
+}
+
+// corruptRun is a selected run that could not be read.
+type corruptRun struct {
+	id      int64
+	archive string // empty unless there are two
+}
+
+func (m Measured) corruptCaveats() (caveats []Caveat) {
+	for _, run := range m.corrupt {
+		caveats = append(caveats, caveat(warning.RunCorrupt.New(warning.String("archive", run.archive), warning.ID("run", run.id)))...)
+	}
+	for _, text := range m.Damaged {
+		caveats = append(caveats, caveat(warning.FromText(text))...)
+	}
+	return caveats
+}

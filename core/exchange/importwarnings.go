@@ -1,0 +1,29 @@
+package exchange
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// threadsAssumedMark stands in a run's warnings while the run's UID is derived from its content.
+// Changing it would make files that were imported earlier import again as new runs.
+const threadsAssumedMark = "the number of threads is not given, and taken for 1"
+
+// addImportWarnings runs after the UID is derived. It sets the origin of a run that has none.
+func addImportWarnings(r *record.Run, origin record.Origin) {
+	if i := slices.Index(r.Warnings, threadsAssumedMark); i >= 0 {
+		r.Warnings = slices.Concat(r.Warnings[:i], r.Warnings[i+1:])
+		warning.Add(r, warning.ThreadsAssumed.New())
+	}
+	if r.Origin != nil {
+		return
+	}
+	r.Origin = &origin
+	if origin.Kind == record.Published {
+		warning.Add(r, warning.Published.New(warning.String("source", origin.Source)))
+	} else {
+		warning.Add(r, warning.Imported.New(warning.String("source", origin.Source)))
+	}
+}

@@ -1,0 +1,38 @@
+package record
+
+// Severity says how far a warning limits the use of a result.
+type Severity string
+
+// The severities.
+const (
+	SeverityInvalid Severity = "invalid" // do not use the affected numbers
+	SeverityCaution Severity = "caution" // they may be distorted
+	SeverityNote    Severity = "note"    // the effect is small, or the warning only informs
+)
+
+// Scope is the part of a run that a warning is about.
+type Scope string
+
+// The scopes.
+const (
+	ScopeRun       Scope = "run"
+	ScopePhase     Scope = "phase"
+	ScopeOperation Scope = "operation"
+	ScopeNode      Scope = "node"
+)
+
+// Warning is a measurement warning in structured form. docs/warnings.md lists the codes and
+// the values of each. Codes and the names of values are stable; the wording is not.
+type Warning struct {
+	Code      string             `json:"code"`
+	Severity  Severity           `json:"severity"`
+	Scope     Scope              `json:"scope"`
+	Phase     string             `json:"phase,omitempty"`
+	Ops       []string           `json:"ops,omitempty"`
+	Node      string             `json:"node,omitempty"`
+	Generator string             `json:"generator,omitempty"` // the load generator that reported it, if there are several
+	Numbers   map[string]float64 `json:"numbers,omitempty"`
+	Strings   map[string]string  `json:"strings,omitempty"`
+	Message   string             `json:"message"` // the sentence alone
+	Text      string             `json:"text"`    // the sentence after the names of its run and phase, as in Run.Warnings
+}

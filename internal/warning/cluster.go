@@ -1,0 +1,89 @@
+package warning
+
+// Warnings about nodes and injected faults.
+var (
+	NodeExited = define(Kind{
+		Code: "node-exited", Scope: node, Severity: invalid,
+		Template: "{node} exited unexpectedly[ ({detail})][ {at_ns} into the phase]; later results are from the remaining nodes",
+		Meaning:  "A server process ended during the run, and no injected fault explains it. If no phase is named, it ended before the load began.",
+		Effect:   "The results describe a smaller cluster than planned. Comparisons omit the run unless it is selected with `lost:1..`.",
+		Remedy:   "Read the node's log in `benchctl show RUN`.",
+	})
+	NodeUnresponsive = define(Kind{
+		Code: "node-unresponsive", Scope: node, Severity: invalid,
+		Template: "{node} did not respond after the load; results may be from the remaining nodes only",
+		Meaning:  "A node failed its health check after the load. The time of its failure is unknown.",
+		Effect:   "The results may describe a smaller cluster than planned. Comparisons omit the run unless it is selected with `lost:1..`.",
+		Remedy:   "Read the node's log in `benchctl show RUN`.",
+	})
+	NodeRestarted = define(Kind{
+		Code: "node-restarted", Scope: node, Severity: caution,
+		Template: "{node} had to be restarted: {detail}",
+		Meaning:  "A node did not become ready by itself after a disk fault was undone, so benchctl restarted it.",
+		Effect:   "Recovery times include the wait and the restart.",
+		Remedy:   "Read the node's log and the events in `benchctl show RUN`.",
+	})
+	ClusterReplaced = define(Kind{
+		Code: "cluster-replaced", Scope: run, Severity: note,
+		Template: "the reused cluster had lost {detail}, so a new one was deployed",
+		Meaning:  "A cluster that was kept from an earlier run had lost nodes before this run.",
+		Effect:   "This run started on a fresh cluster, unlike the other repeats.",
+		Remedy:   "Read the lost node's log in `benchctl show RUN`.",
+	})
+	FaultSkipped = define(Kind{
+		Code: "fault-skipped", Scope: phase, Severity: caution, Rank: "times",
+		Template: "{fault} was skipped[ {times} times]: {reason}",
+		Meaning:  "A planned fault could not be injected at its time.",
+		Effect:   "The phase had fewer faults than planned.",
+		Remedy:   "Space the faults further apart, or lengthen the phase.",
+	})
+	FaultFailed = define(Kind{
+		Code: "fault-failed", Scope: phase, Severity: invalid,
+		Template: "{fault} failed: {detail}",
+		Meaning:  "Injecting a fault returned an error.",
+		Effect:   "The fault did not happen, or hit only some of its targets, so the phase does not show its impact.",
+		Remedy:   "Fix the cause of the error, and repeat the run.",
+	})
+	FaultNodesLost = define(Kind{
+		Code: "fault-nodes-lost", Scope: phase, Severity: invalid,
+		Template: "some nodes did not come back after {fault}; later results are from the remaining nodes: {detail}",
+		Meaning:  "Undoing a fault failed, or a node did not become ready again in time.",
+		Effect:   "The rest of the run describes a smaller cluster than planned.",
+		Remedy:   "Read the node's log in `benchctl show RUN`. Give a slow node more time to become ready.",
+	})
+	FaultCutShort = define(Kind{
+		Code: "fault-cut-short", Scope: phase, Severity: caution,
+		Template: "{fault} was still active when the phase ended, and was undone early",
+		Meaning:  "The phase ended before the fault's duration was over.",
+		Effect:   "The fault was shorter than planned, and the recovery was not measured.",
+		Remedy:   "Lengthen the phase, or inject the fault earlier.",
+	})
+	FaultLateRecovery = define(Kind{
+		Code: "fault-late-recovery", Scope: phase, Severity: caution,
+		Template: "the nodes hit by {fault} were ready again only after the phase",
+		Meaning:  "The fault was undone in time, but its nodes were still starting when the phase ended.",
+		Effect:   "The effect of the nodes rejoining was not measured.",
+		Remedy:   "Lengthen the phase, or inject the fault earlier.",
+	})
+	DiskSyncFailed = define(Kind{
+		Code: "disk-sync-failed", Scope: phase, Severity: caution,
+		Template: "the disks could not be synced before the faults: {detail}",
+		Meaning:  "benchctl flushes the nodes' disks before a phase with disk faults, and that failed.",
+		Effect:   "A power loss may also have dropped data that was written before the phase.",
+		Remedy:   "Fix the cause of the error, and repeat the run.",
+	})
+	KeysLeft = define(Kind{
+		Code: "keys-left", Scope: run, Severity: note,
+		Template: "the run's keys are still in the cluster under {prefix}; remove them by hand ({detail})",
+		Meaning:  "benchctl could not remove its keys from an external cluster.",
+		Effect:   "None on this run. The keys use space and may slow later runs.",
+		Remedy:   "Delete the prefix with the store's own client.",
+	})
+	ResourcesLeft = define(Kind{
+		Code: "resources-left", Scope: run, Severity: note,
+		Template: "the run's keys were removed, but {detail}",
+		Meaning:  "The driver could not remove something else that it had created in an external cluster.",
+		Effect:   "None on this run.",
+		Remedy:   "Remove what the message names with the store's own client.",
+	})
+)

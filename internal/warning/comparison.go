@@ -1,0 +1,152 @@
+package warning
+
+// Warnings that are computed when runs are compared. They are not archived.
+var (
+	FewRepeats = define(Kind{
+		Code: "few-repeats", Scope: operation, Severity: caution,
+		Template: "too few repeats for a confidence interval: {repeats} of the {needed} needed[ in {short} of {results} results][; the range is shown, which has {confidence} confidence]",
+		Meaning:  "A 95 % confidence interval of the median needs 6 runs. With 5, their range is shown instead.",
+		Effect:   "The run-to-run variation is unknown, so differences may be noise.",
+		Remedy:   "Run at least 6 repeats.",
+	})
+	ShortPhase = define(Kind{
+		Code: "short-phase", Scope: phase, Severity: caution,
+		Template: "{phases} ran for under 1 s, too short to check for warm-up or background load",
+		Meaning:  "In most runs, a measured phase lasted less than a second.",
+		Effect:   "The result may reflect a cold store or a brief disturbance.",
+		Remedy:   "Lengthen the phase.",
+	})
+	NotSteady = define(Kind{
+		Code: "not-steady", Scope: run, Severity: caution,
+		Template: "not at steady state, so results and verdicts may change with a longer warm-up: {series}",
+		Meaning:  "Some runs of these series have the warning warmup-not-steady or throughput-rising.",
+		Effect:   "Those series look slower than they are at steady state.",
+		Remedy:   "Lengthen the warm-up.",
+	})
+	Drift = define(Kind{
+		Code: "drift", Scope: run, Severity: caution,
+		Template: "performance drifted: all series were {fraction} faster in one repeat than in another, which widens the confidence intervals",
+		Meaning:  "At least 4 series sped up and slowed down together by 20 % or more, over at least 3 repeats (Friedman test).",
+		Effect:   "Absolute values are unstable. Differences within a repeat are affected less.",
+		Remedy:   "Use a quieter machine, or paired runs.",
+	})
+	MixedExperiments = define(Kind{
+		Code: "mixed-experiments", Scope: run, Severity: note,
+		Template: "runs from up to {experiments} experiments are pooled in {rows} (started {from} to {until} UTC)",
+		Meaning:  "Runs of several experiments have the same settings, so they form one series.",
+		Effect:   "Changes to the machine between the experiments widen the spread.",
+		Remedy:   "Select one experiment by its number.",
+	})
+	OperationsFailed = define(Kind{
+		Code: "operations-failed", Scope: operation, Severity: note, Grade: Grade{By: "fraction", Caution: 0.001, Invalid: 0.5}, Rank: "fraction",
+		Template: "{failed} of {total} {ops} operations failed and are excluded from throughput and latency[; {most_common} failed with {detail}][ (the worst of {cases} results with failures)]",
+		Meaning:  "Operations returned errors or timed out. More than six such results are reported as one warning.",
+		Effect:   "Latency covers only the successful operations, so it can look better than clients experienced.",
+		Remedy:   "Unless a fault was injected, fix the cause. `benchctl show RUN` lists all errors.",
+	})
+	SearchWithoutRate = define(Kind{
+		Code: "search-without-rate", Scope: phase, Severity: caution,
+		Template: "no rate met the latency target in {missed} of {runs}; those count as 0 in the median rate, and were measured at the lowest rate",
+		Meaning:  "Some runs of a series have the warning target-never-met.",
+		Effect:   "The median rate includes zeros, and the other results mix different rates.",
+		Remedy:   "Start the search at a lower rate, or relax the target.",
+	})
+	OutageUnended = define(Kind{
+		Code: "outage-unended", Scope: phase, Severity: caution,
+		Template: "after {fault}, no write was acknowledged before the phase ended or the next fault began ({times} of {faults})[, the worst of {cases} cases]",
+		Meaning:  "The store was still unavailable when the observation ended.",
+		Effect:   "That outage counts as longer than any other. If it is the median, no value is shown.",
+		Remedy:   "Lengthen the phase, or space the faults further apart.",
+	})
+	NotRecovered = define(Kind{
+		Code: "not-recovered", Scope: phase, Severity: caution,
+		Template: "after {fault}, throughput had not recovered before the phase ended or the next fault began ({times} of {faults})[, the worst of {cases} cases]",
+		Meaning:  "Writes succeeded again, but throughput had not returned to its earlier level when the observation ended.",
+		Effect:   "The recovery time of those faults is unknown.",
+		Remedy:   "Lengthen the phase, or space the faults further apart.",
+	})
+	OutageIsTimeout = define(Kind{
+		Code: "outage-is-timeout", Scope: phase, Severity: caution,
+		Template: "these outages measure the operation timeout, not the store's recovery: {outages}",
+		Meaning:  "Operations timed out, and the outage lasted about one or two timeouts.",
+		Effect:   "The store may have recovered much sooner, while clients were still waiting.",
+		Remedy:   "Shorten the operation timeout.",
+	})
+	UnequalGuarantees = define(Kind{
+		Code: "unequal-guarantees", Scope: run, Severity: caution,
+		Template: "unequal guarantees: {guarantees}",
+		Meaning:  "The setups differ in a durability, replication or consistency guarantee that the workload uses, or such a guarantee is unknown.",
+		Effect:   "Weaker guarantees are usually faster, so neither side is called better.",
+		Remedy:   "Configure the stores for the same guarantees.",
+	})
+	DifferentTransports = define(Kind{
+		Code: "different-transports", Scope: run, Severity: caution,
+		Template: "different transports: {stores} is called in-process and the others over sockets, so neither is called better",
+		Meaning:  "An embedded store is compared with stores that are reached over the network.",
+		Effect:   "The embedded store saves a round trip in every operation.",
+		Remedy:   "Compare stores that use the same transport.",
+	})
+	RunsIncomplete = define(Kind{
+		Code: "runs-incomplete", Scope: run, Severity: caution, Grade: Grade{By: "violations", Invalid: 1},
+		Template: "only complete runs are compared: of {runs}, skipped {states}[; {violations} of them violated a guarantee, first {first}]",
+		Meaning:  "Some selected runs failed, were interrupted or are in progress.",
+		Effect:   "The results describe only the runs that went well. A store that violated a guarantee should not be judged by its speed.",
+		Remedy:   "Find the runs with `benchctl runs`, fix the cause, and resume the experiment.",
+	})
+	RunsLostNodes = define(Kind{
+		Code: "runs-lost-nodes", Scope: run, Severity: caution,
+		Template: "skipped {runs} that lost a node: see `benchctl report lost:1..`",
+		Meaning:  "Some complete runs have the warning node-exited or node-unresponsive.",
+		Effect:   "The results are based on fewer repeats, and do not show the crashes.",
+		Remedy:   "Read the nodes' logs in `benchctl show RUN`.",
+	})
+	WorkloadNotCompared = define(Kind{
+		Code: "workload-not-compared", Scope: run, Severity: caution,
+		Template: "{workload} is not compared[ for {sides}]: {reason}",
+		Meaning:  "Runs of the workload were selected, but all of them, or all on one side, were skipped or are missing.",
+		Effect:   "The comparison says nothing about this workload. It does not mean that nothing changed.",
+		Remedy:   "Run the workload to completion on every side.",
+	})
+	WorkloadVersion = define(Kind{
+		Code: "workload-version", Scope: run, Severity: caution,
+		Template: "the baseline ran version {baseline} of {workload}, not {version}: pin it with `benchctl run {workload}@{baseline}`",
+		Meaning:  "The two sides ran different versions of a workload.",
+		Effect:   "Different versions are never compared.",
+		Remedy:   "Run the baseline's version, or record a new baseline.",
+	})
+	OneSided = define(Kind{
+		Code: "one-sided", Scope: run, Severity: note,
+		Template: "not compared, because only one side has it: {series}",
+		Meaning:  "Some setups were measured on only one side.",
+		Effect:   "The comparison says nothing about those setups.",
+		Remedy:   "Run the same setups on every side.",
+	})
+	PartialMetric = define(Kind{
+		Code: "partial-metric", Scope: operation, Severity: note,
+		Template: "omitted, because only some runs of a side have a value: {metrics}",
+		Meaning:  "Some runs lack a metric, usually because they have too few samples for a percentile.",
+		Effect:   "No value is shown. Using only the other runs would favour the fast ones.",
+		Remedy:   "Lengthen the phase.",
+	})
+	Confounded = define(Kind{
+		Code: "confounded", Scope: run, Severity: caution,
+		Template: "{baseline} and {side} also differ in {differences}",
+		Meaning:  "The sides differ in settings other than those being compared.",
+		Effect:   "The difference may come from any of those settings.",
+		Remedy:   "Narrow the selection, or repeat the runs with only one setting changed.",
+	})
+	NotInterleaved = define(Kind{
+		Code: "not-interleaved", Scope: run, Severity: caution,
+		Template: "{baseline} and {side} were not run in the same repeats, so the difference includes any drift of the machine",
+		Meaning:  "The sides come from different experiments or repeats.",
+		Effect:   "A change in the machine's speed looks like a difference between the sides.",
+		Remedy:   "Run both sides in one experiment.",
+	})
+	UsageUnknown = define(Kind{
+		Code: "usage-unknown", Scope: run, Severity: note,
+		Template: "the {usage} of {sides} is unknown: {reason}",
+		Meaning:  "benchctl could not measure the CPU, memory or disk usage of some servers.",
+		Effect:   "Those resource metrics are missing. Throughput and latency are not affected.",
+		Remedy:   "Let benchctl deploy the servers, keep their data on a local disk, and measure for several seconds.",
+	})
+)

@@ -1,0 +1,68 @@
+package warning
+
+// Warnings about how a run was executed, imported or archived.
+var (
+	PluginChanged = define(Kind{
+		Code: "plugin-changed", Scope: run, Severity: caution,
+		Template: "the experiment was resumed with another binary of plugin {plugin} (sha256 {sha256}; earlier runs used {earlier})",
+		Meaning:  "The plugin was rebuilt or replaced between runs of one experiment.",
+		Effect:   "Differences between repeats may come from the plugin.",
+		Remedy:   "Restore the earlier binary, or start a new experiment.",
+	})
+	MachineChanged = define(Kind{
+		Code: "machine-changed", Scope: run, Severity: caution,
+		Template: "the experiment was resumed on another machine ({machine}; earlier runs used {earlier})",
+		Meaning:  "The CPU model, cores, memory or limits changed between runs of one experiment.",
+		Effect:   "Results from the two machines are not comparable, and are shown as separate series.",
+		Remedy:   "Start a new experiment.",
+	})
+	RoundAbandoned = define(Kind{
+		Code: "round-abandoned", Scope: run, Severity: invalid,
+		Template: "the round was abandoned because run {run} ({detail}) failed",
+		Meaning:  "Another side of a paired round failed, so this run was interrupted.",
+		Effect:   "The run is incomplete and is not compared.",
+		Remedy:   "Fix the failure of the other run, then resume the experiment.",
+	})
+	Imported = define(Kind{
+		Code: "imported", Scope: run, Severity: note,
+		Template: "not measured by benchctl; imported from {source}",
+		Meaning:  "Another tool measured these results.",
+		Effect:   "Method and machine may differ from benchctl's, and there are no samples.",
+		Remedy:   "Measure all stores with one tool before relying on a small difference.",
+	})
+	Published = define(Kind{
+		Code: "published", Scope: run, Severity: note,
+		Template: "published in {source}",
+		Meaning:  "These results were copied from a publication.",
+		Effect:   "They come from other hardware, versions and methods.",
+		Remedy:   "Use them for orientation only.",
+	})
+	ThreadsAssumed = define(Kind{
+		Code: "threads-assumed", Scope: run, Severity: note,
+		Template: "the number of threads was not given, so 1 is assumed",
+		Meaning:  "The imported file has no thread count.",
+		Effect:   "Throughput per thread is wrong if there were more threads.",
+		Remedy:   "Add a `threads` column, and import the file again.",
+	})
+	SamplesCorrupt = define(Kind{
+		Code: "samples-corrupt", Scope: run, Severity: invalid,
+		Template: "no summaries: {detail}",
+		Meaning:  "The summaries of an interrupted run could not be computed, because some of its samples are corrupt.",
+		Effect:   "The run has no results.",
+		Remedy:   "Check the archive with `benchctl archive verify`, and repeat the run.",
+	})
+	RecordChanged = define(Kind{
+		Code: "record-changed", Scope: run, Severity: caution,
+		Template: "this run's row in the table {table} was changed after the run had ended",
+		Meaning:  "A repair found that a row which the run shares with others no longer matched the run's checksum.",
+		Effect:   "The measurements are intact, but their machine, workload or experiment may be described wrongly.",
+		Remedy:   "Compare with a backup of the archive.",
+	})
+	RunCorrupt = define(Kind{
+		Code: "run-corrupt", Scope: run, Severity: caution,
+		Template: "[{archive}: ]run {run} is corrupt and was skipped",
+		Meaning:  "A selected run could not be read from the archive.",
+		Effect:   "The results are based on fewer repeats.",
+		Remedy:   "Check the archive with `benchctl archive verify`.",
+	})
+)

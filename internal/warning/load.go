@@ -1,0 +1,194 @@
+package warning
+
+// Warnings about the load of a run.
+var (
+	GeneratorStalled = define(Kind{
+		Code: "generator-stalled", Scope: phase, Severity: caution, Grade: Grade{By: "fraction", Invalid: 0.25}, Rank: "duration_ns",
+		Template: "the load generator stalled for {duration_ns} at t={at_ns}[, the longest of {stalls} stalls] (suspended or starved of CPU)",
+		Meaning:  "For at least 1 s of a measured phase, no operation finished and the load generator's own timers did not fire. `fraction` is the part of the phase that all stalls took.",
+		Effect:   "Nothing was measured in that time. Throughput is too low, and the operations in flight have the stall in their latency.",
+		Remedy:   "Find what suspended the process (swapping, a paused VM, a CPU limit), and repeat the run.",
+	})
+	StoreStalled = define(Kind{
+		Code: "store-stalled", Scope: phase, Severity: caution, Rank: "duration_ns",
+		Template: "no operation finished for {duration_ns} at t={at_ns}[, the longest of {stalls} stalls]: the store or the network stalled",
+		Meaning:  "Operations were in flight or due, but none finished for at least 1 s and 10 times the median latency. Phases with injected faults are not checked.",
+		Effect:   "The stall is real and is part of the result. It lowers throughput and sets the maximum latency.",
+		Remedy:   "Look for an election, a snapshot or a slow disk in the run's timeline and events.",
+	})
+	EncoderBacklog = define(Kind{
+		Code: "encoder-backlog", Scope: run, Severity: note, Grade: Grade{By: "fraction", Caution: 0.01, Invalid: 0.25}, Rank: "fraction",
+		Template: "threads waited {waited_ns} in total ({fraction} of their time) for samples to be encoded, so throughput is understated",
+		Meaning:  "The machine was too busy to encode samples as fast as they were produced, for over 0.1 % of the threads' time.",
+		Effect:   "Throughput is too low by about that fraction. No sample is lost.",
+		Remedy:   "Give the load generator more CPU.",
+	})
+	PhaseOverrun = define(Kind{
+		Code: "phase-overrun", Scope: phase, Severity: caution, Rank: "overrun_ns",
+		Template: "the phase took {duration_ns} instead of {planned_ns}, because operations were slow to finish",
+		Meaning:  "A timed phase lasted over 25 % and at least 1 s longer than planned.",
+		Effect:   "Throughput is computed over the whole time, so it is lower than while the load was running.",
+		Remedy:   "Look for a stall, shorten the operation timeout, or lengthen the phase.",
+	})
+	RateNotReached = define(Kind{
+		Code: "rate-not-reached", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.01}, Rank: "fraction",
+		Template: "the threads did not keep up with the rate: {unstarted} of {arrivals} had not started when the phase ended",
+		Meaning:  "In an open loop, operations became due faster than the threads could execute them.",
+		Effect:   "Latency is measured from the intended start, so it includes queueing and grows with the length of the phase.",
+		Remedy:   "Lower the rate, or add threads if the store is not saturated.",
+	})
+	WarmUpNotSteady = define(Kind{
+		Code: "warmup-not-steady", Scope: run, Severity: caution,
+		Template: "the warm-up was not steady {detail}",
+		Meaning:  "An automatic warm-up ended before performance had settled.",
+		Effect:   "A store that is still warming up, such as one on a JVM, looks slower than it is.",
+		Remedy:   "Raise the maximum time of the warm-up.",
+	})
+	ThroughputRising = define(Kind{
+		Code: "throughput-rising", Scope: phase, Severity: caution,
+		Template: "throughput had not reached steady state; warm up for longer",
+		Meaning:  "In a closed-loop phase of at least 2 s, throughput settled at over 1.05 times the phase's average.",
+		Effect:   "Throughput is below its steady-state value.",
+		Remedy:   "Lengthen the warm-up.",
+	})
+	FixedWarmUp = define(Kind{
+		Code: "fixed-warmup", Scope: run, Severity: note,
+		Template: "plugin {plugin} cannot detect steady state, so it warmed up for a fixed {duration_ns}",
+		Meaning:  "The plugin was built with an SDK that has no automatic warm-up.",
+		Effect:   "A store that needs a longer warm-up looks slower than it is.",
+		Remedy:   "Rebuild the plugin with the current SDK, or set a longer fixed warm-up.",
+	})
+	WarmUpFailed = define(Kind{
+		Code: "warmup-failed", Scope: phase, Severity: caution, Rank: "failed",
+		Template: "no operation succeeded[: {failed} failed, the first with {detail}]",
+		Meaning:  "A warm-up phase executed no operation successfully.",
+		Effect:   "The store was measured cold, and keys that the phase should have created are missing.",
+		Remedy:   "Fix the cause of the error.",
+	})
+	OperationNeverSucceeded = define(Kind{
+		Code: "operation-never-succeeded", Scope: operation, Severity: invalid, Rank: "failed",
+		Template: "no {ops} operation succeeded: {failed} failed, the first with {detail}",
+		Meaning:  "Every operation of one type failed in a phase in which other operations succeeded.",
+		Effect:   "That operation has no throughput or latency, and the others ran under a different mix than planned.",
+		Remedy:   "Fix the cause of the error, such as a size limit or a missing permission.",
+	})
+	FillIncomplete = define(Kind{
+		Code: "fill-incomplete", Scope: phase, Severity: caution, Rank: "missing",
+		Template: "{missing} of {keys} shared keys could not be created, so operations on them may find nothing",
+		Meaning:  "A fill phase failed to create some keys. Verification does not count them against the store.",
+		Effect:   "Later operations on those keys may fail, or be cheaper than intended.",
+		Remedy:   "Check the phase's errors in `benchctl show RUN`.",
+	})
+	TargetNeverMet = define(Kind{
+		Code: "target-never-met", Scope: phase, Severity: caution,
+		Template: "no rate met the latency target {target}, not even the lowest, {rate} per second",
+		Meaning:  "A rate search missed its latency target at the lowest rate.",
+		Effect:   "The run counts as a rate of 0. Its other results were measured at the lowest rate.",
+		Remedy:   "Start the search at a lower rate, or relax the target.",
+	})
+	TargetMissedAgain = define(Kind{
+		Code: "target-not-confirmed", Scope: phase, Severity: caution,
+		Template: "the latency target {target} was missed when the rate that the search had found was measured again ({detail})",
+		Meaning:  "A rate met the target during the search, but not in the measured phase that followed.",
+		Effect:   "The reported rate may not be sustainable.",
+		Remedy:   "Try each rate for longer.",
+	})
+	SearchFewSamples = define(Kind{
+		Code: "search-few-samples", Scope: phase, Severity: caution,
+		Template: "some rates had too few operations to estimate {statistic}, so the search used their maximum latency",
+		Meaning:  "A step of a rate search had too few samples for the percentile in its target.",
+		Effect:   "The search was stricter than asked, so the rate may be too low.",
+		Remedy:   "Try each rate for longer.",
+	})
+	IPCLatency = define(Kind{
+		Code: "ipc-latency", Scope: operation, Severity: caution,
+		Template: "IPC with the driver's process is over {fraction} of the median latency of {ops}",
+		Meaning:  "The driver runs in a separate process from the load generator, and each call crosses that boundary.",
+		Effect:   "Latency is too high by the IPC overhead, which is printed with the guarantees.",
+		Remedy:   "Allow for the overhead when comparing with drivers written in Go.",
+	})
+	IPCThroughput = define(Kind{
+		Code: "ipc-throughput", Scope: operation, Severity: caution,
+		Template: "IPC with the driver's process takes over {fraction} of the median latency of {ops} between operations, so throughput is understated",
+		Meaning:  "The driver runs in a separate process, and threads wait for IPC between pipelined operations.",
+		Effect:   "Throughput is too low. Latency is not affected.",
+		Remedy:   "Add threads, or compare latency instead.",
+	})
+	WatchEventsMissed = define(Kind{
+		Code: "watch-events-missed", Scope: run, Severity: caution, Rank: "missed",
+		Template: "the store reported that watchers missed {missed}",
+		Meaning:  "The store told watchers that it had dropped or compacted changes.",
+		Effect:   "Watch delays cover only the events that arrived.",
+		Remedy:   "Lower the write rate or the number of watchers, or let the store keep more history.",
+	})
+	SessionsExpired = define(Kind{
+		Code: "sessions-expired", Scope: run, Severity: caution, Rank: "times",
+		Template: "sessions expired {times} and lost their ephemeral keys",
+		Meaning:  "The store ended client sessions during the run.",
+		Effect:   "Operations failed until the sessions were replaced, and their locks and ephemeral keys were released.",
+		Remedy:   "Unless a fault was injected, look for stalls, or raise the session timeout.",
+	})
+	ConnectionsLost = define(Kind{
+		Code: "connections-lost", Scope: run, Severity: caution, Rank: "times",
+		Template: "sessions lost their connection {times}[, to {detail}]",
+		Meaning:  "Clients were disconnected during the run. Each disconnection is also an event of the run.",
+		Effect:   "Operations in flight may have failed, and reconnecting adds latency.",
+		Remedy:   "Unless a fault was injected, check the named endpoints and the network.",
+	})
+	SessionsAdded = define(Kind{
+		Code: "sessions-added", Scope: run, Severity: note, Rank: "sessions",
+		Template: "the driver opened {sessions}, because a session had reached the store's limit of ephemeral keys",
+		Meaning:  "The store limits the ephemeral keys of one session, and the workload created more.",
+		Effect:   "The store served more sessions than there were threads.",
+		Remedy:   "Create fewer ephemeral keys per thread if the number of sessions matters.",
+	})
+	EventsTruncated = define(Kind{
+		Code: "events-truncated", Scope: run, Severity: note, Rank: "events",
+		Template: "only the first {kept} of {events} session events were archived",
+		Meaning:  "The run had more session events than are archived individually.",
+		Effect:   "None. The counts in other warnings include all events.",
+		Remedy:   "See the run's other warnings for the cause.",
+	})
+	EndpointsNotReady = define(Kind{
+		Code: "endpoints-not-ready", Scope: run, Severity: caution, Rank: "not_ready",
+		Template: "{not_ready} of {endpoints} endpoints were not ready at the start, so the load went to the others: {detail}",
+		Meaning:  "Some endpoints of an external cluster failed their check before the load began.",
+		Effect:   "The results describe a degraded cluster, or fewer endpoints than intended.",
+		Remedy:   "Repair those endpoints, or remove them from the list.",
+	})
+	ThreadsHung = define(Kind{
+		Code: "threads-hung", Scope: run, Severity: caution, Rank: "threads",
+		Template: "{threads} ({detail}) did not stop within {grace_ns}; the operations in flight are not counted",
+		Meaning:  "Driver calls did not return after they were cancelled.",
+		Effect:   "The slowest operations are missing from the latencies, and the stored data was not verified.",
+		Remedy:   "Make the driver honour the cancellation of its context.",
+	})
+	GeneratorsStartSkew = define(Kind{
+		Code: "start-skew", Scope: phase, Severity: caution, Rank: "fraction",
+		Template: "the load generators started up to {skew_ns} apart, {fraction} of the phase",
+		Meaning:  "The starts of several load generators may be over 1 % of a measured phase apart, including the uncertainty of their clocks.",
+		Effect:   "Throughput is computed over the whole time, so it is slightly too low.",
+		Remedy:   "Lengthen the phase, or use hosts with a shorter RTT to benchctl.",
+	})
+	GeneratorsStopSkew = define(Kind{
+		Code: "stop-skew", Scope: phase, Severity: caution, Rank: "fraction",
+		Template: "a thread ran out of keys, and the last load generator stopped {skew_ns} later, {fraction} of the phase",
+		Meaning:  "A phase ends when one thread has no key left. The other load generators stopped over 1 % of the phase later.",
+		Effect:   "Throughput is computed over the whole time, so it is slightly too low.",
+		Remedy:   "Create more keys, or use hosts with a shorter RTT to benchctl.",
+	})
+	WatchClockOffset = define(Kind{
+		Code: "watch-clock-offset", Scope: operation, Severity: caution, Grade: Grade{By: "fraction", Invalid: 1}, Rank: "fraction",
+		Template: "clock offsets between load generators may distort watch delays by {offset_ns}; the median delay is {median_ns}",
+		Meaning:  "Writer and watcher use different clocks, and the uncertainty of their offset is over 10 % of the median delay.",
+		Effect:   "Watch delays may be too high or too low by that amount.",
+		Remedy:   "Use one load generator, or hosts with a shorter RTT to benchctl.",
+	})
+	VerificationUndecided = define(Kind{
+		Code: "verification-undecided", Scope: phase, Severity: caution,
+		Template: "the check of {property} was inconclusive: {detail}",
+		Meaning:  "A verification could not be completed, for example because keys could not be read back.",
+		Effect:   "Performance results stand, but a violation may have gone unnoticed.",
+		Remedy:   "Remove the cause that the message names, and repeat the run.",
+	})
+)

@@ -1,0 +1,82 @@
+package warning
+
+// Warnings about the machines of a run.
+var (
+	BackgroundLoad = define(Kind{
+		Code: "background-load", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1, Invalid: 0.5}, Rank: "fraction",
+		Template: "other processes used {used} of {cores}[ on {host}] ({fraction})",
+		Meaning:  "Processes that are not part of the run used over 5 % of the cores, on average over a measured phase of at least 1 s.",
+		Effect:   "Throughput is too low and tail latency too high, by an amount that varies between runs.",
+		Remedy:   "Stop the other processes, or use a dedicated machine.",
+	})
+	BackgroundOrStoreLoad = define(Kind{
+		Code: "background-or-store-load", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1}, Rank: "fraction",
+		Template: "other processes used {used} of {cores}[ on {host}] ({fraction}), including the store if it runs there",
+		Meaning:  "Like background-load, but with an external cluster, whose processes benchctl cannot tell from others.",
+		Effect:   "The load generator competed for CPU with the store or with other processes.",
+		Remedy:   "Generate the load on a machine that runs nothing else.",
+	})
+	CPUSteal = define(Kind{
+		Code: "cpu-steal", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1, Invalid: 0.5}, Rank: "fraction",
+		Template: "CPU steal averaged {stolen} of {cores}[ on {host}] ({fraction})",
+		Meaning:  "The hypervisor withheld over 5 % of the virtual machine's CPU time, on average over a measured phase of at least 1 s.",
+		Effect:   "Throughput is too low and tail latency too high, by an amount that varies between runs.",
+		Remedy:   "Use dedicated cores or bare metal. Paired runs expose all sides to nearly the same steal.",
+	})
+	CPUThrottled = define(Kind{
+		Code: "cpu-throttled", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1}, Rank: "fraction",
+		Template: "CPU throttling[ at a quota of {cores}][ on {host}] lasted {throttled_ns} in {duration_ns}, summed over CPUs",
+		Meaning:  "A cgroup CPU quota, such as a container's limit, suspended the run for over 1 % of a measured phase of at least 1 s.",
+		Effect:   "The pauses add to tail latency and reduce throughput.",
+		Remedy:   "Raise or remove the CPU limit.",
+	})
+	GeneratorSaturated = define(Kind{
+		Code: "generator-saturated", Scope: run, Severity: caution, Rank: "fraction",
+		Template: "the load generator[ {name}] used {fraction} of {cores} and may have limited throughput",
+		Meaning:  "The load generator used over 90 % of the cores available to it: on average over the measured phases or, on a remote host, in at least one second.",
+		Effect:   "Throughput may be the limit of the load generator, not of the store.",
+		Remedy:   "Give the load generator more cores, or spread the load over several hosts.",
+	})
+	MachineSaturated = define(Kind{
+		Code: "machine-saturated", Scope: run, Severity: caution, Rank: "fraction",
+		Template: "the load generator and the nodes together used {fraction} of {cores}, so CPU limited throughput",
+		Meaning:  "The run used over 95 % of the available cores, on average over the measured phases.",
+		Effect:   "Throughput reflects the CPU cost of client and servers together. A store with an expensive client is at a disadvantage.",
+		Remedy:   "Use a larger machine, or put the nodes on other hosts.",
+	})
+	DataInMemory = define(Kind{
+		Code: "data-in-memory", Scope: run, Severity: caution,
+		Template: "the nodes' data is on a {filesystem} ({directory}[ on {host}]), where fsync costs nothing",
+		Meaning:  "The data directory is on an in-memory filesystem.",
+		Effect:   "Durable writes are faster than on any disk, which favours stores that fsync often.",
+		Remedy:   "Put the data directory on the kind of disk that production uses.",
+	})
+	EmulatedNetwork = define(Kind{
+		Code: "emulated-network", Scope: run, Severity: note, Rank: "overhead_ns",
+		Template: "the network is emulated: a round trip takes {base_ns} without delay, and emulation adds {overhead_ns} beyond the requested RTT",
+		Meaning:  "The nodes run in local network namespaces with an artificial delay. benchctl measures the overhead once per experiment.",
+		Effect:   "Each round trip is longer than requested, which matters for very short RTTs.",
+		Remedy:   "Allow for the overhead, or use real hosts.",
+	})
+	FaultDisks = define(Kind{
+		Code: "fault-disks", Scope: run, Severity: note, Rank: "fsync_ns",
+		Template: "the nodes used fault-injection disks, where fsync took {fsync_ns} instead of {native_fsync_ns}",
+		Meaning:  "Disk faults need a FUSE filesystem under the nodes' data.",
+		Effect:   "Writes are slower than in runs without disk faults.",
+		Remedy:   "Compare these runs only with other runs that have disk faults.",
+	})
+	PairingDeferredWork = define(Kind{
+		Code: "deferred-work", Scope: phase, Severity: caution, Rank: "fraction",
+		Template: "used {used} of {cores} during the other sides' slices, so pairing may favour it",
+		Meaning:  "In a paired run, the store used over 5 % of the cores while another side was measured, over at least 1 s. Typical causes are garbage collection, compaction and JIT compilation.",
+		Effect:   "The store's own slices are relieved, and the other sides' slices are slowed.",
+		Remedy:   "Warm up for longer, or check the ratio with unpaired runs.",
+	})
+	PairingShortSlices = define(Kind{
+		Code: "short-slices", Scope: phase, Severity: caution, Rank: "latency_ns",
+		Template: "a mean latency of {latency_ns} is long for slices of {slice_ns}, so throughput is understated",
+		Meaning:  "In a paired run, a slice lasted less than 10 times the mean latency.",
+		Effect:   "Threads are idle at the end of each slice, so throughput is too low.",
+		Remedy:   "Use fewer threads, or run unpaired.",
+	})
+)

@@ -1,0 +1,203 @@
+// Package warning is the catalogue of measurement warnings. It creates and renders them,
+// decides their severity, and says how they are grouped and ranked. No code reads their text.
+//
+// To add a warning, define a Kind, call its New method, and regenerate docs/warnings.md with
+// `UPDATE=1 go test -run TestWarningsPage ./cmd/benchctl`.
+package warning
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// Kind is an entry of the catalogue.
+type Kind struct {
+	Code     string
+	Scope    record.Scope
+	Severity record.Severity // unless Grade raises it
+	Grade    Grade
+	Rank     string // the number by which the worst of several warnings is found; may be empty
+	// Template has the names of values in braces. A part in square brackets is omitted if
+	// one of its values is missing or empty.
+	Template string
+
+	Meaning, Effect, Remedy string
+}
+
+// Grade raises the severity when a number reaches a threshold. A threshold of 0 is unused.
+type Grade struct {
+	By               string
+	Caution, Invalid float64
+}
+
+const (
+	invalid = record.SeverityInvalid
+	caution = record.SeverityCaution
+	note    = record.SeverityNote
+
+	run       = record.ScopeRun
+	phase     = record.ScopePhase
+	operation = record.ScopeOperation
+	node      = record.ScopeNode
+)
+
+var catalogue = map[string]*Kind{}
+
+func define(k Kind) *Kind {
+	if catalogue[k.Code] != nil {
+		panic("warning code " + k.Code + " is defined twice")
+	}
+	catalogue[k.Code] = &k
+	return &k
+}
+
+// Lookup returns the kind with a code, or nil. A newer plugin or archive may use unknown codes.
+func Lookup(code string) *Kind { return catalogue[code] }
+
+// Codes returns all codes in alphabetical order.
+func Codes() []string { return slices.Sorted(maps.Keys(catalogue)) }
+
+// New creates a warning of this kind.
+func (k *Kind) New(values ...Value) record.Warning {
+	w := record.Warning{Code: k.Code, Severity: k.Severity, Scope: k.Scope}
+	texts := make(map[string]string, len(values))
+	for _, v := range values {
+		v.store(&w)
+		texts[v.name] = v.text
+	}
+	switch g, n := k.Grade, w.Numbers[k.Grade.By]; {
+	case g.Invalid > 0 && n >= g.Invalid:
+		w.Severity = invalid
+	case g.Caution > 0 && n >= g.Caution:
+		w.Severity = caution
+	}
+	w.Message = render(k.Template, texts)
+	return Named("", w)
+}
+
+// Named sets the text of a warning: the name of its run, which may be empty, its place in the
+// run, and its message.
+func Named(name string, w record.Warning) record.Warning {
+	w.Text = w.Message
+	if place := Place(name, w); place != "" {
+		w.Text = place + ": " + w.Message
+	}
+	return w
+}
+
+// Place names the run or series, the phase and the load generator of a warning.
+func Place(name string, w record.Warning) string {
+	var parts []string
+	if name != "" {
+		parts = append(parts, name)
+	}
+	if w.Phase != "" {
+		parts = append(parts, "phase "+w.Phase)
+	}
+	if w.Generator != "" {
+		parts = append(parts, "load generator "+w.Generator)
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Line is a warning as it is printed: its text, severity and code.
+func Line(w record.Warning) string { return fmt.Sprintf("%s [%s: %s]", w.Text, w.Severity, w.Code) }
+
+// Lines returns the Line of each warning.
+func Lines(warnings []record.Warning) []string {
+	var lines []string
+	for _, w := range warnings {
+		lines = append(lines, Line(w))
+	}
+	return lines
+}
+
+// Texts returns the text of each warning, for the fields that predate codes.
+func Texts(warnings []record.Warning) []string {
+	var texts []string
+	for _, w := range warnings {
+		texts = append(texts, w.Text)
+	}
+	return texts
+}
+
+// FromText wraps a warning that has only a text.
+func FromText(text string) record.Warning {
+	return record.Warning{Code: Unclassified.Code, Severity: Unclassified.Severity, Scope: Unclassified.Scope, Message: text, Text: text}
+}
+
+// Join returns a warning for each text: its structured form if details has one, and otherwise
+// an Unclassified one.
+func Join(texts []string, details []record.Warning) []record.Warning {
+	var all []record.Warning
+	for _, text := range texts {
+		if i := slices.IndexFunc(details, func(w record.Warning) bool { return w.Text == text }); i >= 0 {
+			all = append(all, details[i])
+		} else {
+			all = append(all, FromText(text))
+		}
+	}
+	return all
+}
+
+// Add appends warnings to both lists of a run, unless it has them already. It does not write
+// to the old lists, which runs may share.
+func Add(r *record.Run, warnings ...record.Warning) {
+	r.Warnings, r.WarningDetails = slices.Clip(r.Warnings), slices.Clip(r.WarningDetails)
+	for _, w := range warnings {
+		if !slices.Contains(r.Warnings, w.Text) {
+			r.Warnings, r.WarningDetails = append(r.Warnings, w.Text), append(r.WarningDetails, w)
+		}
+	}
+}
+
+// OfRun returns the warnings of a run, the most severe first.
+func OfRun(r *record.Run) []record.Warning {
+	all := Join(r.Warnings, r.WarningDetails)
+	slices.SortStableFunc(all, func(a, b record.Warning) int { return Weight(b.Severity) - Weight(a.Severity) })
+	return all
+}
+
+// Weight orders severities: it is higher for a more severe one, and 0 for an unknown one.
+func Weight(s record.Severity) int {
+	return 1 + slices.Index([]record.Severity{note, caution, invalid}, s)
+}
+
+// Compare is positive if a is worse than b: more severe or, with the same code, greater in
+// the number that ranks the code.
+func Compare(a, b record.Warning) int {
+	order := Weight(a.Severity) - Weight(b.Severity)
+	if k := Lookup(a.Code); order == 0 && k != nil && a.Code == b.Code {
+		return cmp.Compare(a.Numbers[k.Rank], b.Numbers[k.Rank])
+	}
+	return order
+}
+
+// Group is the same for warnings that can be shown as one: they differ only in their numbers,
+// their Detail and their place. Unclassified warnings must have the same message.
+func Group(w record.Warning) string {
+	if w.Code == Unclassified.Code {
+		return w.Code + "\x00" + w.Message
+	}
+	parts := append([]string{w.Code}, w.Ops...)
+	for name, value := range w.Strings {
+		if name != detail {
+			parts = append(parts, name+"="+value)
+		}
+	}
+	slices.Sort(parts[1:])
+	return strings.Join(parts, "\x00")
+}
+
+// Unclassified is the kind of warnings that have only a text.
+var Unclassified = define(Kind{
+	Code: "unclassified", Scope: run, Severity: caution,
+	Meaning: "The warning has only a text. It comes from an archive or a plugin of an earlier release, or from an imported file.",
+	Effect:  "Unknown: read the text. Such warnings are grouped only if their texts are equal.",
+	Remedy:  "For future runs, rebuild the plugin with the current SDK.",
+})
