@@ -102,6 +102,7 @@ func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 			end, status = w.settle(ctx, due.at(i), x)
 		}
 		n := int64(len(executed))
+		w.prime(ctx)
 		done += n
 		due.pass(len(executed))
 		if l.arrivals == nil && l.deadline > 0 && end >= l.deadline {

@@ -308,7 +308,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 			if w.journal != nil {
 				w.journal.Begin(index)
 			}
-			w.failed, w.worked = w.failed[:0], 0
+			w.failed, w.worked, w.priming = w.failed[:0], 0, e.newPriming(phase, w.thread)
 			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of])
 			ready.Done()
 			<-release

@@ -94,6 +94,7 @@ func (w *worker) runOpen(ctx context.Context, l *phaseLoop) {
 		if !ok {
 			return
 		}
+		w.prime(ctx)
 		if status == sample.Unavailable {
 			time.Sleep(unavailablePause)
 		}

@@ -42,6 +42,8 @@ type worker struct {
 	worked uint64 // operations that have succeeded, a bit for each
 	failed failures
 
+	priming priming
+
 	memory
 	remembers bool          // in this phase
 	read      history.Value // what the operation under way has found, if there is a history
@@ -120,6 +122,7 @@ func (w *worker) run(ctx context.Context, b bounds) {
 		}
 		start := time.Since(w.zero)
 		end, status, ok := w.execute(ctx, op, start, start)
+		w.prime(ctx)
 		over := b.deadline > 0 && end >= b.deadline
 		if b.meets {
 			over = w.meeting.lastRoundDone(n+1, over)
