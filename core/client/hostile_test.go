@@ -129,7 +129,7 @@ func (s *silent) Finished(f protocol.Finished) error {
 
 // A run has ended for the plugin when its last event was sent, so each case is one
 // that says nothing more after so many of a sound run.
-func TestARunOfWhichNothingMoreComesIsGivenUp(t *testing.T) {
+func TestSilentRunTimesOut(t *testing.T) {
 	for _, c := range []struct {
 		events int
 		after  string
@@ -167,8 +167,8 @@ func TestARunOfWhichNothingMoreComesIsGivenUp(t *testing.T) {
 	}
 }
 
-// TestAnAnswerThatDoesNotComeIsGivenUp asks a plugin that hangs in every call.
-func TestAnAnswerThatDoesNotComeIsGivenUp(t *testing.T) {
+// TestUnansweredCallTimesOut asks a plugin that hangs in every call.
+func TestUnansweredCallTimesOut(t *testing.T) {
 	client := dial(t, &hostile{})
 	client.grace = 20 * time.Millisecond
 	ctx := t.Context()
@@ -187,7 +187,7 @@ func TestAnAnswerThatDoesNotComeIsGivenUp(t *testing.T) {
 	}
 }
 
-func TestAnswersThatAreNone(t *testing.T) {
+func TestRejectsInvalidResponses(t *testing.T) {
 	document := func(text string) func(string) (any, error) {
 		return func(what string) (any, error) {
 			return map[string]any{
@@ -229,8 +229,8 @@ func TestAnswersThatAreNone(t *testing.T) {
 	}
 }
 
-// TestAnInterruptEndsWhatTheRunHangsIn interrupts runs of plugins that do not heed it.
-func TestAnInterruptEndsWhatTheRunHangsIn(t *testing.T) {
+// TestInterruptEndsHungRun interrupts runs of plugins that do not heed it.
+func TestInterruptEndsHungRun(t *testing.T) {
 	endless := dial(t, &hostile{deaf: true, run: func(stream driverpb.Driver_RunServer) error {
 		err := errors.Join(stream.Send(sound()[0]), stream.Send(sound()[1]))
 		for err == nil {

@@ -95,7 +95,7 @@ func inspect(t *testing.T, sink protocol.Sink, stopped bool, events []*driverpb.
 	return len(events), nil
 }
 
-func TestASoundRunReachesTheSinkWhole(t *testing.T) {
+func TestValidRunReachesSinkIntact(t *testing.T) {
 	sink := &taken{}
 	if _, err := inspect(t, sink, false, sound()); err != nil {
 		t.Fatal(err)
@@ -110,7 +110,7 @@ func TestASoundRunReachesTheSinkWhole(t *testing.T) {
 	}
 }
 
-func TestARunThatWasStoppedMayEndAnywhere(t *testing.T) {
+func TestStoppedRunMayEndAtAnyEvent(t *testing.T) {
 	early := slices.Concat(sound()[:4], []*driverpb.RunEvent{
 		protocol.PhaseEnded(0, 3*time.Millisecond, 5, 0), // before a sample of a thread that hung, whose failures are not told
 		protocol.End(protocol.Finished{Samples: 5, Stopped: true}),
@@ -124,7 +124,7 @@ func TestARunThatWasStoppedMayEndAnywhere(t *testing.T) {
 }
 
 // Each case puts an event in the place of one of a sound run, or before it.
-func TestWhatBreaksTheProtocolIsNamed(t *testing.T) {
+func TestReportsProtocolViolations(t *testing.T) {
 	const year = 365 * 24 * time.Hour
 	ok := at(0, sample.OpCreate, sample.OK)
 	with := func(change func(*sample.Sample)) *driverpb.RunEvent {

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestWhatIsPromisedInWords(t *testing.T) {
+func TestDescribesGuarantees(t *testing.T) {
 	for want, g := range map[string]Guarantees{
 		"writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread":                      {Durability: DurableFsync, HeldBy: Majority, Reads: Linearizable, Connections: 1},
 		"writes acknowledged after fsync on all nodes, stale reads, no connections":                                     {Durability: DurableFsync, HeldBy: AllNodes, Reads: Stale},
@@ -30,7 +30,7 @@ func TestWhatIsPromisedInWords(t *testing.T) {
 	}
 }
 
-func TestAnAuthorsMistakesAreFound(t *testing.T) {
+func TestRejectsInvalidGuarantees(t *testing.T) {
 	sound := Guarantees{Durability: DurableInterval, Window: time.Second, HeldBy: Majority, Reads: Stale}
 	if err := sound.Check(); err != nil {
 		t.Error(err)
@@ -50,7 +50,7 @@ func TestAnAuthorsMistakesAreFound(t *testing.T) {
 	}
 }
 
-func TestGuaranteesOfBeforeAreReadAsTheyWereMeant(t *testing.T) {
+func TestLegacyGuaranteesKeepTheirMeaning(t *testing.T) {
 	for document, want := range map[string]Guarantees{
 		`{"durability":"fsync","reads":"linearizable"}`:                                        {Durability: DurableFsync, HeldBy: Majority, Reads: Linearizable, Connections: -1},
 		`{"durability":"memory","reads":"sequential","connections":0}`:                         {Durability: DurableMemory, HeldBy: Majority, Reads: Sequential},
@@ -80,7 +80,7 @@ func TestGuaranteesOfBeforeAreReadAsTheyWereMeant(t *testing.T) {
 	}
 }
 
-func TestTheHoldersOfASingleNodeAreOneThing(t *testing.T) {
+func TestHoldersAreEquivalentOnSingleNode(t *testing.T) {
 	for _, c := range []struct {
 		setup         Setup
 		holders, want Holders

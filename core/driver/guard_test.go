@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-func TestGuardEndsWhatTakesTooLong(t *testing.T) {
+func TestGuardTimesOutSlowOperation(t *testing.T) {
 	g := driver.NewGuard(20*time.Millisecond, nil)
 	defer g.Release()
 	for range 3 {
@@ -29,7 +29,7 @@ func TestGuardEndsWhatTakesTooLong(t *testing.T) {
 	}
 }
 
-func TestGuardPassesTheCallersEndOn(t *testing.T) {
+func TestGuardPropagatesCancellation(t *testing.T) {
 	g := driver.NewGuard(time.Hour, nil)
 	defer g.Release()
 	given, cancel := context.WithCancel(t.Context())
@@ -42,7 +42,7 @@ func TestGuardPassesTheCallersEndOn(t *testing.T) {
 }
 
 // A client that heeds no context is broken off, and again when that did not help.
-func TestGuardBreaksOff(t *testing.T) {
+func TestGuardAbortsBlockedOperation(t *testing.T) {
 	for name, end := range map[string]func(*driver.Guard, context.Context, context.CancelFunc){
 		"too long":  func(*driver.Guard, context.Context, context.CancelFunc) {},
 		"cancelled": func(_ *driver.Guard, _ context.Context, cancel context.CancelFunc) { cancel() },
@@ -70,7 +70,7 @@ func TestGuardBreaksOff(t *testing.T) {
 }
 
 // An operation that has ended is not broken off by the timer of one before it.
-func TestGuardLetsTheNextOperationBe(t *testing.T) {
+func TestGuardTimeoutDoesNotAffectNextOperation(t *testing.T) {
 	broken := make(chan bool, 10)
 	g := driver.NewGuard(100*time.Millisecond, func(again bool) { broken <- again })
 	defer g.Release()
@@ -88,7 +88,7 @@ func TestGuardLetsTheNextOperationBe(t *testing.T) {
 }
 
 // What breaks an operation off has ended when the next one begins.
-func TestGuardBreaksOffNoOperationButItsOwn(t *testing.T) {
+func TestGuardAbortsOnlyItsOwnOperation(t *testing.T) {
 	var current, other atomic.Int64 // numbers of operations
 	g := driver.NewGuard(time.Millisecond, func(bool) {
 		mine := current.Load()

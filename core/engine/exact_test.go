@@ -146,7 +146,7 @@ func (s hookedSession) Get(ctx context.Context, key []byte) ([]byte, error) {
 	return s.Session.Get(ctx, key)
 }
 
-func TestAPartialReadBackIsNoPass(t *testing.T) {
+func TestPartialReadBackDoesNotPass(t *testing.T) {
 	var gets atomic.Int64
 	d := hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {
 		if gets.Add(1) > 1000 {
@@ -180,7 +180,7 @@ func TestOnlyRunsWithoutFaultsHaveATimeBudget(t *testing.T) {
 	}
 }
 
-func TestAKeyThatNobodyWroteIsFound(t *testing.T) {
+func TestDetectsUnexpectedKey(t *testing.T) {
 	d := hooked{memory.Driver(), func(ctx context.Context, s driver.Session, _ []byte) error {
 		_ = s.Create(ctx, []byte("/t/t000/extra"), nil) // it exists from the second time on
 		return nil
@@ -233,7 +233,7 @@ func (s *progressing) Progress(int, time.Duration, int64, int64) {
 }
 
 // The read-back would take minutes. It reports progress, upon which the test interrupts it.
-func TestALongReadBackReportsProgressAndAnInterruptedOneIsNoPass(t *testing.T) {
+func TestReadBackReportsProgressAndDoesNotPassIfInterrupted(t *testing.T) {
 	d := hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {
 		time.Sleep(20 * time.Millisecond)
 		return nil

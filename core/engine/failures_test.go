@@ -96,7 +96,7 @@ func failed(t *testing.T, answer func(op sample.Op, number int64) error) ([]reco
 	return s.failures, s.finished.Warnings
 }
 
-func TestWhatOperationsFailOf(t *testing.T) {
+func TestReportsFailureCauses(t *testing.T) {
 	tooLarge := errors.New("request is too large\x1b[31m")
 	cases := map[string]struct {
 		answer   func(op sample.Op, number int64) error
@@ -168,7 +168,7 @@ func TestWhatOperationsFailOf(t *testing.T) {
 }
 
 // What the plugin counts of failures is what is counted of the samples.
-func TestFailuresAreOfTheirPhase(t *testing.T) {
+func TestFailuresAreReportedPerPhase(t *testing.T) {
 	a := archived(t, unwilling{memory.Driver(), func(_ sample.Op, n int64) error {
 		if n%3 == 0 {
 			return driver.ErrTimeout
@@ -190,7 +190,7 @@ func TestFailuresAreOfTheirPhase(t *testing.T) {
 
 // A driver whose watch ends before it should leaves what came before in the
 // figures, and the verdict says why the rest is missing.
-func TestAWatchThatTheDriverEnds(t *testing.T) {
+func TestWatchEndedByDriver(t *testing.T) {
 	t.Parallel()
 	w := reads(50)
 	w.Phases[1] = load.Phase{Name: "set", Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}, Ops: 50, Watchers: 1}
@@ -252,7 +252,7 @@ func (s shortSightedSession) Set(ctx context.Context, key, value []byte) error {
 
 // A store that does not answer while keys are made that all threads share has
 // broken no promise: they may be there or not.
-func TestKeysThatCouldNotBeMadeAreNoViolation(t *testing.T) {
+func TestFailedCreatesAreNotViolations(t *testing.T) {
 	for name, class := range map[string]error{"timeout": driver.ErrTimeout, "unavailable": driver.ErrUnavailable, "refused": errors.New("no space")} {
 		answer := func(op sample.Op, number int64) error {
 			if op == sample.OpCreate && number <= 10 {

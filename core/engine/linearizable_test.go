@@ -246,8 +246,8 @@ func TestLinearizable(t *testing.T) {
 	}
 }
 
-// TestWritesWithLateReads has what writes have overwritten for evidence, and no read.
-func TestWritesWithLateReads(t *testing.T) {
+// TestLinearizableWritesWithStaleReads has what writes have overwritten for evidence, and no read.
+func TestLinearizableWritesWithStaleReads(t *testing.T) {
 	for name, c := range map[string]struct {
 		driver driver.Driver
 		want   record.Result
@@ -265,9 +265,9 @@ func TestWritesWithLateReads(t *testing.T) {
 	}
 }
 
-// TestLinearizableInPart has more operations than there is room for, so that
+// TestPartialLinearizabilityCheck has more operations than there is room for, so that
 // fewer keys are chosen, or less of the run.
-func TestLinearizableInPart(t *testing.T) {
+func TestPartialLinearizabilityCheck(t *testing.T) {
 	verdicts, _ := verified(t, memory.Driver(), mixed(5000, 100_000, plain), 2, driver.Linearizable, load.VerifyLinearizable)
 	v := verdicts[1]["linearizable"]
 	if v.Result != record.Held || v.Checked < 10_000 || v.Checked > 64<<10 || !strings.Contains(v.Detail, "(chosen from 25 % of all)") && !strings.Contains(v.Detail, "(chosen from 12.5 % of all)") {

@@ -142,7 +142,7 @@ func TestArrivalsThatCannotBeStartedAreCounted(t *testing.T) {
 	}
 }
 
-func TestThreadsThink(t *testing.T) {
+func TestThinkTime(t *testing.T) {
 	a := archived(t, memory.Driver(), gets(load.Phase{For: 500 * time.Millisecond, Think: 10 * time.Millisecond}), 3)
 	if s := measured(t, a); s.Ops == 0 || s.Ops > 3*51 { // fewer on a busy machine
 		t.Errorf("%d operations of 3 threads in 500 ms with pauses of 10 ms", s.Ops)
@@ -165,8 +165,8 @@ func TestThreadsThink(t *testing.T) {
 	}
 }
 
-// TestThreadsBecomeActive has threads 0 to 3 join one after the other.
-func TestThreadsBecomeActive(t *testing.T) {
+// TestThreadRampUp has threads 0 to 3 join one after the other.
+func TestThreadRampUp(t *testing.T) {
 	t.Parallel()
 	w := gets(load.Phase{For: 4 * time.Second, Active: 1, ActiveTo: 4, Think: time.Millisecond})
 	a := archived(t, memory.Driver(), w, 4)
@@ -192,9 +192,9 @@ func TestThreadsBecomeActive(t *testing.T) {
 	}
 }
 
-// TestASearchEndsAtWhatTheStoreGives has a store that serves 500 a second, so
+// TestSearchEndsAtStoreCapacity has a store that serves 500 a second, so
 // that a higher rate builds up a queue.
-func TestASearchEndsAtWhatTheStoreGives(t *testing.T) {
+func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	t.Parallel()
 	d := slowed{memory.Driver(), func() { time.Sleep(2 * time.Millisecond) }}
 	w := gets(load.Phase{

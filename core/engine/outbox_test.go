@@ -64,7 +64,7 @@ func TestOutboxKeepsOrderThroughTheFile(t *testing.T) {
 	}
 }
 
-func TestOutboxSaysWhenItCanKeepNoMore(t *testing.T) {
+func TestOutboxReportsOverflow(t *testing.T) {
 	o := NewOutbox("/nowhere", 100)
 	if err := o.Put(chunkEvent(0, 10)); err != nil {
 		t.Fatal(err)

@@ -8,9 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestAFullRingStallsItsThreadAloud lets the encoder sleep, so that a thread
+// TestFullRingStallsThreadAndReportsIt lets the encoder sleep, so that a thread
 // fills its ring: it must wait, lose nothing and say for how long.
-func TestAFullRingStallsItsThreadAloud(t *testing.T) {
+func TestFullRingStallsThreadAndReportsIt(t *testing.T) {
 	r := newRing(ringTotal) // the smallest, which never grows
 	done := make(chan struct{})
 	const n = 5 * ringLeast

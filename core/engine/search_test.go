@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestASearchFindsWhatAQueueBears offers arrivals to one that serves each for 2 ms.
-func TestASearchFindsWhatAQueueBears(t *testing.T) {
+// TestSearchFindsQueueCapacity offers arrivals to one that serves each for 2 ms.
+func TestSearchFindsQueueCapacity(t *testing.T) {
 	const serves, lasts = int64(2 * time.Millisecond), int64(400 * time.Millisecond)
 	for want, phase := range map[float64]load.Phase{
 		500: {Rate: 50, RateTo: 10_000, Until: &load.Bound{Of: "p90", Below: 30 * time.Millisecond}},
@@ -43,7 +43,7 @@ func TestASearchFindsWhatAQueueBears(t *testing.T) {
 
 // A percentile of fewer operations than it needs is their greatest latency: what
 // lies above the bound is not left out of it.
-func TestFewOperationsDoNotHideWhatBreaksTheBound(t *testing.T) {
+func TestFewOperationsDoNotHideMissedLatencyTarget(t *testing.T) {
 	for operations, want := range map[int]bool{50: false, 99: false, 200: true} {
 		s := newSearch(load.Phase{Rate: 100, RateTo: 200, Until: &load.Bound{Of: "p99", Below: 5 * time.Millisecond}})
 		for i := range operations {

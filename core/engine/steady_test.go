@@ -74,7 +74,7 @@ func TestSteadyStateDetection(t *testing.T) {
 	}
 }
 
-func TestTheOutcomeOfAWarmUp(t *testing.T) {
+func TestWarmUpOutcome(t *testing.T) {
 	flat := func(float64) float64 { return 2000 }
 	for _, c := range []struct {
 		auto         load.Auto

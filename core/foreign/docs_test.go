@@ -89,8 +89,8 @@ func played(t *testing.T, v vector) *connection {
 	return &connection{socket: ours, in: bufio.NewReader(ours)}
 }
 
-// TestTheExamplesOfThePage plays each example against the engine's side.
-func TestTheExamplesOfThePage(t *testing.T) {
+// TestDocumentedFrameExamples plays each example against the engine's side.
+func TestDocumentedFrameExamples(t *testing.T) {
 	setup := driver.Setup{Nodes: 1, Reads: driver.Linearizable, Options: map[string]string{"x": "y"}, Timeout: 5 * time.Second}
 	number := 0
 	documents := map[string]struct {

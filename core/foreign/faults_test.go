@@ -49,9 +49,9 @@ func resultOf(status byte, start, latency int64, data string) []byte {
 	return append(order.AppendUint32(r, uint32(len(data))), data...)
 }
 
-// TestFaultsOfTheProcess has a process answer a batch of two operations with what is no
+// TestDriverProcessFailures has a process answer a batch of two operations with what is no
 // answer. Each ends the run with a sentence that says what was wrong.
-func TestFaultsOfTheProcess(t *testing.T) {
+func TestDriverProcessFailures(t *testing.T) {
 	const due = int64(time.Millisecond)
 	ok := resultOf(0, due, 5, "")
 	for name, c := range map[string]struct {

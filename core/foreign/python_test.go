@@ -50,9 +50,9 @@ func python(t *testing.T) string {
 	return parts[3]
 }
 
-// TestThePythonMap plays the page's examples of plain keys against it, and puts it through
+// TestPythonMapDriver plays the page's examples of plain keys against it, and puts it through
 // the suite.
-func TestThePythonMap(t *testing.T) {
+func TestPythonMapDriver(t *testing.T) {
 	address := python(t)
 	d, err := Connect(t.Context(), address)
 	if err != nil {

@@ -299,7 +299,7 @@ func TestAThreadWithoutKeysEndsThePhaseForAll(t *testing.T) {
 	}
 }
 
-func TestRefusals(t *testing.T) {
+func TestRejectsInvalidRequests(t *testing.T) {
 	create := load.Phase{Name: "create", Mix: only(sample.OpCreate), Ops: 1}
 	cases := map[string]struct {
 		change func(*driverpb.RunRequest)
@@ -339,8 +339,8 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-// TestARunWaitsUntilTheStoreIsWhole has a phase with faults before another.
-func TestARunWaitsUntilTheStoreIsWhole(t *testing.T) {
+// TestRunWaitsUntilClusterIsHealthy has a phase with faults before another.
+func TestRunWaitsUntilClusterIsHealthy(t *testing.T) {
 	var whole atomic.Bool
 	var early atomic.Int64
 	d := &scripted{create: func(_ context.Context, _ int, key []byte) error {

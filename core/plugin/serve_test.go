@@ -15,7 +15,7 @@ type mistaken struct{ scripted }
 
 func (*mistaken) Info() driver.Info { return driver.Info{Name: "My Store"} }
 
-func TestAnAuthorsMistakeIsNamed(t *testing.T) {
+func TestReportsInvalidDriver(t *testing.T) {
 	want := protocol.CannotServe + `driver name "My Store": use lower-case letters, digits and hyphens, a letter first`
 	if err := serve(&mistaken{}, nil); err == nil || err.Error() != want {
 		t.Error(err)
@@ -29,7 +29,7 @@ func (*commanding) Commands() []driver.Command {
 	return []driver.Command{{Name: "node", Run: func(context.Context, []string) error { return flag.ErrHelp }}}
 }
 
-func TestCommandsOfABinary(t *testing.T) {
+func TestPluginBinaryCommands(t *testing.T) {
 	for _, args := range [][]string{{"-h"}, {"help"}, {"node", "-h"}, {"describe"}} {
 		if err := serve(&commanding{}, args); err != nil {
 			t.Errorf("%v: %v", args, err)

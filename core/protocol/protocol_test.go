@@ -73,7 +73,7 @@ func over[M proto.Message](t *testing.T, m M, into M) M {
 	return into
 }
 
-func TestARunRequestArrivesWhole(t *testing.T) {
+func TestRunRequestRoundTrip(t *testing.T) {
 	want := filled[protocol.RunRequest]()
 	m, err := want.Message()
 	if err != nil {
@@ -92,7 +92,7 @@ func TestARunRequestArrivesWhole(t *testing.T) {
 }
 
 // What leads one of several load generators arrives whole in both directions.
-func TestWhatLeadsArrivesWhole(t *testing.T) {
+func TestCoordinationMessagesRoundTrip(t *testing.T) {
 	readiness, beginning := filled[protocol.Readiness](), filled[protocol.Beginning]()
 	ended, reading := filled[protocol.Over](), filled[protocol.Reading]()
 	acknowledged := filled[protocol.Acknowledgements]()
@@ -150,7 +150,7 @@ func (c *calls) Finished(f protocol.Finished) error                 { return c.a
 
 // Every event that the one side makes is handed over on the other with all that
 // is in it, and there is none that is not tried.
-func TestEventsArriveWhole(t *testing.T) {
+func TestEventsRoundTrip(t *testing.T) {
 	zero, header, incident, finished := time.Unix(1, 2), filled[sample.Header](), filled[driver.Incident](), filled[protocol.Finished]()
 	verdict, offered := filled[record.Verdict](), filled[record.Offered]()
 	verdict.RunID, verdict.Phase = 0, "" // the other side knows them

@@ -33,7 +33,7 @@ func TestHalvesAreNested(t *testing.T) {
 	}
 }
 
-func TestWhatIsCommonIsInBoth(t *testing.T) {
+func TestCommonKeysAreInBothChoices(t *testing.T) {
 	wide, narrow := New(7), New(7).Half().Half()
 	if common := wide.Common(narrow); common != narrow || narrow.Common(wide) != narrow {
 		t.Errorf("%+v and %+v have %+v in common", wide, narrow, common)

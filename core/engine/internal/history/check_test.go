@@ -308,7 +308,7 @@ func TestBadHistories(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeDecided(t *testing.T) {
+func TestUndecidableHistories(t *testing.T) {
 	testenv.WithoutRace(t)
 	// Any write may explain a conflict.
 	conflict := "0 1-2 create 0:8 ok\n0 3-4 set 0:9 ok\n0 5-6 compare-and-set 0:8>0:10 conflict\n"
@@ -355,7 +355,7 @@ func TestWhatCannotBeDecided(t *testing.T) {
 	}
 }
 
-func TestTheTimeIsKept(t *testing.T) {
+func TestCheckRespectsTimeLimit(t *testing.T) {
 	var tangle strings.Builder
 	for i := range 40 { // any of which may explain that the key is present
 		fmt.Fprintf(&tangle, "%d 1-100 put %d:0 ok\n", i, i)
@@ -382,7 +382,7 @@ func TestTheTimeIsKept(t *testing.T) {
 	}
 }
 
-func TestLongViolationsAreListedInPart(t *testing.T) {
+func TestLongViolationsAreTruncated(t *testing.T) {
 	var h history
 	for i := range int64(5000) {
 		h.operations = append(h.operations, operation{thread: 1000 + int(i), Operation: Operation{

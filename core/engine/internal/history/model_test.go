@@ -187,9 +187,9 @@ func TestExecutionsAgainstAMap(t *testing.T) {
 	}
 }
 
-// TestWhatIsUnderWayMayNotBeReadYet ends a history before the creation without
+// TestInFlightWriteNeedNotBeVisible ends a history before the creation without
 // which a write that is under way, and was read later, cannot take effect.
-func TestWhatIsUnderWayMayNotBeReadYet(t *testing.T) {
+func TestInFlightWriteNeedNotBeVisible(t *testing.T) {
 	keys, _, _ := collected(recorded(t, `
 		0 1-2 create 0:0 ok
 		0 3-4 delete - ok

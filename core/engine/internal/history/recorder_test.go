@@ -29,9 +29,9 @@ func TestValues(t *testing.T) {
 	}
 }
 
-// TestWhatIsKeptIsWhole has one thread that works on many keys and one that
+// TestRetainedHistoriesAreComplete has one thread that works on many keys and one that
 // works on few of them, both far beyond their room.
-func TestWhatIsKeptIsWhole(t *testing.T) {
+func TestRetainedHistoriesAreComplete(t *testing.T) {
 	const room, keys, each = 500, 5000, 4
 	busy, idle := New(3, room, 32), New(3, room, 32)
 	record := func(r *Recorder, key, i int) {

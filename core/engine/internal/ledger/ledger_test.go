@@ -32,7 +32,7 @@ func TestTheLastWriteIsExpected(t *testing.T) {
 	}
 }
 
-func TestAWriteThatWasOverBeforeAnotherBeganIsNotLast(t *testing.T) {
+func TestSupersededWriteIsNotExpected(t *testing.T) {
 	a, b, c := New(7, 100, 32), New(7, 100, 32), New(7, 100, 32)
 	a.Wrote(key(1), Write{Number: 4, From: 10, To: 20})
 	b.Wrote(key(1), Write{Number: 5, From: 19, To: 30}) // beside a's
@@ -43,7 +43,7 @@ func TestAWriteThatWasOverBeforeAnotherBeganIsNotLast(t *testing.T) {
 	}
 }
 
-func TestTheLatestWriteIsKnownInSpiteOfDoubts(t *testing.T) {
+func TestLatestWriteIsKnownDespiteUncertainWrites(t *testing.T) {
 	a, b := New(7, 100, 32), New(7, 100, 32)
 	a.Wrote(key(1), Write{Number: 1, From: 1, To: 2})
 	b.Doubt(key(1))

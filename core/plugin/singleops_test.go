@@ -40,9 +40,9 @@ func converse(ctx context.Context, t *testing.T, d driver.Driver) driverpb.Drive
 	return stream
 }
 
-// TestInstructionsThatWaitAreCancelled cancels one that is under way, and those
+// TestBlockedInstructionsAreCancelled cancels one that is under way, and those
 // that queue behind it, however many they are.
-func TestInstructionsThatWaitAreCancelled(t *testing.T) {
+func TestBlockedInstructionsAreCancelled(t *testing.T) {
 	const first, waiting = 3, 300
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
@@ -127,8 +127,8 @@ func TestNotifyIsCalledBeforeASessionIsOpened(t *testing.T) {
 	}
 }
 
-// TestWhatASessionLacksFails asks the scripted sessions for everything else.
-func TestWhatASessionLacksFails(t *testing.T) {
+// TestUnsupportedOperationFails asks the scripted sessions for everything else.
+func TestUnsupportedOperationFails(t *testing.T) {
 	s := &scriptedSession{}
 	tries := []*driverpb.Instruction{
 		{Verb: driverpb.Instruction_VERB_EXECUTE, Op: int32(sample.OpPut)},

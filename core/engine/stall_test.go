@@ -23,7 +23,7 @@ func held(due, from, until time.Duration) []sample.Sample {
 	return []sample.Sample{{Intended: int64(due), Start: int64(from), Latency: int64(until - from)}}
 }
 
-func TestAStandstillIsFoundAndNobodyElseAccused(t *testing.T) {
+func TestStallIsDetectedWithoutOtherWarnings(t *testing.T) {
 	const (
 		ms = time.Millisecond
 		s  = time.Second

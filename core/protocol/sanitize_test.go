@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-func TestLine(t *testing.T) {
+func TestLineSanitizesText(t *testing.T) {
 	long := strings.Repeat("ä", 400)
 	cases := map[string]struct{ text, want string }{
 		"nothing":          {"", ""},

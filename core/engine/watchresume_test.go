@@ -100,7 +100,7 @@ func (s forgetfulSession) Set(ctx context.Context, key, value []byte) error {
 	return err
 }
 
-func TestWatchesMissedWhileTheStoreSuffers(t *testing.T) {
+func TestWatchEventsMissedDuringFaults(t *testing.T) {
 	none := func(int) bool { return false }
 	for _, c := range []struct {
 		name    string

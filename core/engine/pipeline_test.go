@@ -129,8 +129,8 @@ func phases(ops int64, of ...sample.Op) *load.Load {
 	return w
 }
 
-// TestOperationsThatAreSentAhead come to the same as those that wait for their turn.
-func TestOperationsThatAreSentAhead(t *testing.T) {
+// TestPipelinedOperations come to the same as those that wait for their turn.
+func TestPipelinedOperations(t *testing.T) {
 	w := phases(500, sample.OpCreate, sample.OpSet, sample.OpGet, sample.OpDelete)
 	w.Phases = append(w.Phases[:3], load.Phase{Name: "mix", Ops: 500, Mix: []load.Share{
 		{Op: sample.OpCreate, Weight: 0.3}, {Op: sample.OpGet, Weight: 0.3}, {Op: sample.OpDelete, Weight: 0.4},
@@ -186,8 +186,8 @@ func generated(w *load.Load, thread, phases int) (all []string) {
 	return all
 }
 
-// TestArrivalsThatAreSentAhead are each started or counted.
-func TestArrivalsThatAreSentAhead(t *testing.T) {
+// TestPipelinedArrivals are each started or counted.
+func TestPipelinedArrivals(t *testing.T) {
 	w := gets(load.Phase{For: 300 * time.Millisecond, Rate: 2000})
 	d := &distant{ahead: 64}
 	s, err := sent(t, d, w)
@@ -199,7 +199,7 @@ func TestArrivalsThatAreSentAhead(t *testing.T) {
 	}
 }
 
-func TestAFaultOfTheDriversProcessEndsTheRun(t *testing.T) {
+func TestDriverProcessFailureEndsRun(t *testing.T) {
 	s, err := sent(t, &distant{ahead: 10, after: 100}, phases(1<<30, sample.OpCreate))
 	if !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin memory: run: its process is out of luck" {
 		t.Errorf("error %v", err)
