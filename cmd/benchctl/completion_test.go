@@ -48,8 +48,8 @@ var withFiles = map[string]cobra.ShellCompDirective{
 	"benchctl plugin new --output":     cobra.ShellCompDirectiveFilterDirs, "benchctl plugin new --source": cobra.ShellCompDirectiveFilterDirs,
 }
 
-// TestFilesAreCompletedWhereFilesGo walks every flag and argument of every command.
-func TestFilesAreCompletedWhereFilesGo(t *testing.T) {
+// TestOnlyPathArgumentsCompleteFiles walks every flag and argument of every command.
+func TestOnlyPathArgumentsCompleteFiles(t *testing.T) {
 	places := 0
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
 	var visit func(cmd *cobra.Command)
@@ -84,7 +84,7 @@ func TestFilesAreCompletedWhereFilesGo(t *testing.T) {
 	}
 }
 
-func TestCompletionKnowsWhatThereIs(t *testing.T) {
+func TestCompletionOffersExistingValues(t *testing.T) {
 	defer func(before time.Duration) { describeWithin = before }(describeWithin)
 	describeWithin = time.Minute // nobody waits here, and the machine may be busy
 	dir := t.TempDir()

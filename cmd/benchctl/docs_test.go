@@ -21,9 +21,9 @@ func page(t *testing.T, path string) string {
 	return string(text)
 }
 
-// TestTheFunctionsOnThePage looks at the shape of the table that plugin check
+// TestDocumentedFunctionTable looks at the shape of the table that plugin check
 // has made: a row for each function, a column for each plugin, nothing failed.
-func TestTheFunctionsOnThePage(t *testing.T) {
+func TestDocumentedFunctionTable(t *testing.T) {
 	const by = "<!-- functions: made by benchctl plugin check "
 	_, after, ok := strings.Cut(page(t, "plugins.md"), by)
 	command, table, ok2 := strings.Cut(after, " --format markdown -->")
@@ -59,8 +59,8 @@ func TestTheFunctionsOnThePage(t *testing.T) {
 	}
 }
 
-// TestThePageHasEveryCase compares the table of cases with the suite.
-func TestThePageHasEveryCase(t *testing.T) {
+// TestDocsListEveryConformanceCase compares the table of cases with the suite.
+func TestDocsListEveryConformanceCase(t *testing.T) {
 	_, table, _ := strings.Cut(page(t, "plugins.md"), "| case | function | what it proves |")
 	table, _, _ = strings.Cut(table, "\n\n")
 	var listed []string
@@ -72,9 +72,9 @@ func TestThePageHasEveryCase(t *testing.T) {
 	}
 }
 
-// TestThePagesNameEveryFlag compares what --help lists with what the pages for
+// TestDocsMentionEveryFlag compares what --help lists with what the pages for
 // users say.
-func TestThePagesNameEveryFlag(t *testing.T) {
+func TestDocsMentionEveryFlag(t *testing.T) {
 	text := page(t, "command.md") + page(t, "charts.md")
 	usage := regexp.MustCompile(`(?m)^ +(?:-(\w), )?--([a-z-]+)`)
 	flags := 0

@@ -13,7 +13,7 @@ func divided(t *testing.T) *started {
 		"--hosts", "local,local,local", "--duration", "20s", "--warmup", "100ms")
 }
 
-func TestALoadGeneratorOfSeveralIsKilled(t *testing.T) {
+func TestOneLoadGeneratorIsKilled(t *testing.T) {
 	t.Parallel()
 	s := divided(t)
 	s.measuring()

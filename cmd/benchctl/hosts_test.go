@@ -21,7 +21,7 @@ func startOn(t *testing.T, servers []*sshtest.Server, args ...string) *started {
 	return startIn(t, "", []string{"PATH=" + servers[0].Path}, filepath.Join(t.TempDir(), "a.db"), append(args, "--node-hosts", strings.Join(names, ","))...)
 }
 
-func TestNodesOnOtherMachines(t *testing.T) {
+func TestNodesOnRemoteHosts(t *testing.T) {
 	t.Parallel()
 	servers := sshtest.Servers(t, 3)
 	s := startOn(t, servers, "run", creating(t), "--store", "etcd", "--nodes", "3", "--threads", "2", "--duration", "2500ms")
@@ -49,7 +49,7 @@ func TestNodesOnOtherMachines(t *testing.T) {
 	}
 }
 
-func TestNothingIsLeftOnOtherMachinesOfABenchctlThatIsKilled(t *testing.T) {
+func TestRemoteHostsAreCleanedUpAfterKill(t *testing.T) {
 	t.Parallel()
 	servers := sshtest.Servers(t, 1)
 	s := startOn(t, servers, "run", "--store", "etcd", "--nodes", "1", "--threads", "2", "--duration", "60s", "--warmup", "100ms")
@@ -64,9 +64,9 @@ func TestNothingIsLeftOnOtherMachinesOfABenchctlThatIsKilled(t *testing.T) {
 	}
 }
 
-// TestLoadFromOtherMachines has load generators on two machines and nodes on a third, and
+// TestLoadFromRemoteHosts has load generators on two machines and nodes on a third, and
 // compares what they write with what one load generator does.
-func TestLoadFromOtherMachines(t *testing.T) {
+func TestLoadFromRemoteHosts(t *testing.T) {
 	t.Parallel()
 	servers := sshtest.Servers(t, 3)
 	workload := filepath.Join(t.TempDir(), "counted.yaml")
@@ -122,7 +122,7 @@ func runsOn(t *testing.T, server *sshtest.Server) int {
 	return 0
 }
 
-func TestALoadGeneratorOfAnotherMachineIsLost(t *testing.T) {
+func TestRemoteLoadGeneratorIsLost(t *testing.T) {
 	t.Parallel()
 	servers := sshtest.Servers(t, 2)
 	s := startOn(t, servers[:1], "run", "--store", "etcd", "--nodes", "1", "--threads", "4", "--hosts", "local,ssh:n2", "--duration", "60s", "--warmup", "100ms")

@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// TestALockedArchiveCostsNothing locks the archive while a run is measured and
+// TestLockedArchiveLosesNoData locks the archive while a run is measured and
 // until long after its end.
-func TestALockedArchiveCostsNothing(t *testing.T) {
+func TestLockedArchiveLosesNoData(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "memory", "--nodes", "1", "--threads", "2", "--duration", "500ms", "--warmup", "2s")
 	s.measuring()

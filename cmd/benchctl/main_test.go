@@ -64,7 +64,7 @@ func TestMain(m *testing.M) {
 	})
 }
 
-func TestStories(t *testing.T) {
+func TestScripts(t *testing.T) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
 		Dir:                 "testdata",
@@ -259,7 +259,7 @@ func TestAllNodesKilledMidRun(t *testing.T) {
 	s.noneLeft()
 }
 
-func TestInterruptKeepsWhatWasMeasured(t *testing.T) {
+func TestInterruptKeepsSamples(t *testing.T) {
 	t.Parallel()
 	for name, signal := range map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "HUP": syscall.SIGHUP} {
 		t.Run(name, func(t *testing.T) {
@@ -333,7 +333,7 @@ func TestEveryOperationIsCountedOnceEverywhere(t *testing.T) {
 	s.noneLeft()
 }
 
-func TestDataInMemoryIsWarnedOf(t *testing.T) {
+func TestWarnsAboutDataInMemory(t *testing.T) {
 	t.Parallel()
 	dir, err := os.MkdirTemp("/dev/shm", "benchctl-test-*")
 	if err != nil {

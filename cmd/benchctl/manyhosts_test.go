@@ -311,9 +311,9 @@ phases:
 	s.noneLeft()
 }
 
-// TestWhatIsLeftOnManyHosts does harm to a run, and prints what is kept of it and how long it
+// TestCleanupOnManyHosts does harm to a run, and prints what is kept of it and how long it
 // takes until nothing is left where the harm was done.
-func TestWhatIsLeftOnManyHosts(t *testing.T) {
+func TestCleanupOnManyHosts(t *testing.T) {
 	cut := func(number int) func(*testing.T, *network.Network, *started, *sshtest.Server) {
 		return func(t *testing.T, links *network.Network, _ *started, _ *sshtest.Server) {
 			others := slices.Delete([]int{0, 1, 2, 3, 4, 5}, number, number+1)

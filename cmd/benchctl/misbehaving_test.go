@@ -109,9 +109,9 @@ func serveMisbehaving() {
 	})
 }
 
-// TestAPluginThatMisbehavesFailsItsOwnRunAlone has one experiment in which each run
+// TestMisbehavingPluginFailsOnlyItsRun has one experiment in which each run
 // meets another fault.
-func TestAPluginThatMisbehavesFailsItsOwnRunAlone(t *testing.T) {
+func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 	t.Parallel()
 	faults := map[string]string{ // what is archived of the run, with * for what varies
 		"not":      "",

@@ -45,9 +45,9 @@ func TestNodesAndLoadOnANetwork(t *testing.T) {
 	s.noneLeft()
 }
 
-// TestTheLeaderOfEtcdIsCutOff has the nodes' own logs for witnesses: a leader that hears of no
+// TestEtcdLeaderPartition has the nodes' own logs for witnesses: a leader that hears of no
 // majority gives up.
-func TestTheLeaderOfEtcdIsCutOff(t *testing.T) {
+func TestEtcdLeaderPartition(t *testing.T) {
 	t.Parallel()
 	data := t.TempDir()
 	s := onNetwork(t, "run", "read-write", "--param", "keys=10", "--store", "etcd", "--nodes", "3", "--threads", "3", "--duration", "6s", "--warmup", "50ms",
@@ -94,9 +94,9 @@ func resent(pid int) int {
 	return 0
 }
 
-// TestNothingIsLeftOfANetworkWhoseBenchctlIsKilled kills it while links are lossy, which the
+// TestNetworkIsRemovedAfterKill kills it while links are lossy, which the
 // kernel says.
-func TestNothingIsLeftOfANetworkWhoseBenchctlIsKilled(t *testing.T) {
+func TestNetworkIsRemovedAfterKill(t *testing.T) {
 	t.Parallel()
 	s := onNetwork(t, "run", "read-write", "--param", "keys=10", "--store", "etcd", "--nodes", "3", "--threads", "2", "--duration", "60s", "--warmup", "50ms",
 		"--fault", "loss=20%:2@10ms+50s", "--fault", "partition:1@10ms+50s")

@@ -28,7 +28,7 @@ func content(t *testing.T, path string, others int) string {
 	return string(data)
 }
 
-func TestAFileStaysAsItWasUntilTheNewOneIsWhole(t *testing.T) {
+func TestOutputFileIsReplacedAtomically(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "a.svg")
 	if err := create(path, text("old")); err != nil {
 		t.Fatal(err)
@@ -53,7 +53,7 @@ func TestAFileStaysAsItWasUntilTheNewOneIsWhole(t *testing.T) {
 	}
 }
 
-func TestALinkToAFileStays(t *testing.T) {
+func TestOutputSymlinkIsPreserved(t *testing.T) {
 	dir := t.TempDir()
 	target, link := filepath.Join(dir, "target.svg"), filepath.Join(dir, "link.svg")
 	if err := os.WriteFile(target, []byte("old"), 0o600); err != nil {
@@ -111,7 +111,7 @@ func TestPipesAndDevicesAreWrittenTo(t *testing.T) {
 	}
 }
 
-func TestAFullDiskLeavesTheFileAsItWas(t *testing.T) {
+func TestFullDiskLeavesOutputFileUnchanged(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "a.svg")
 	old := strings.Repeat("old", 100)
 	if err := os.WriteFile(path, []byte(old), 0o600); err != nil {

@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// TestTheRoadOfANewPlugin goes it as an author would, in a folder outside of this
+// TestNewPluginWorkflow goes it as an author would, in a folder outside of this
 // repository: from plugin new to a run in the archive, to its tests, and installed to
 // the conformance suite.
-func TestTheRoadOfANewPlugin(t *testing.T) {
+func TestNewPluginWorkflow(t *testing.T) {
 	t.Parallel()
 	dir, data := t.TempDir(), t.TempDir()
 	s := shell{dir, append(os.Environ(), "XDG_DATA_HOME="+data, "BENCHCTL_ARCHIVE=benchctl.db")}

@@ -61,7 +61,7 @@ func TestNodesAndLoadInPods(t *testing.T) {
 	podsLeft(t)
 }
 
-func TestNoPodsAreLeftOfARunThatIsEnded(t *testing.T) {
+func TestPodsAreRemovedAfterAbortedRun(t *testing.T) {
 	for _, end := range []struct {
 		syscall.Signal
 		code int

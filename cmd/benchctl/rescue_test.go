@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestAnArchiveThatIsRemovedDuringARun(t *testing.T) {
+func TestArchiveRemovedDuringRun(t *testing.T) {
 	t.Parallel()
 	dir, archives := t.TempDir(), t.TempDir()
 	s := startIn(t, dir, nil, filepath.Join(archives, "a.db"), "run", "latency-at-rate", "--store", "memory", "--nodes", "1", "--threads", "1",

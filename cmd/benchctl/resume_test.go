@@ -143,7 +143,7 @@ func TestResumeAfterBenchctlWasKilled(t *testing.T) {
 	s.resumed(before)
 }
 
-func TestAnExperimentUnderWayIsNotResumed(t *testing.T) {
+func TestRunningExperimentIsNotResumed(t *testing.T) {
 	t.Parallel()
 	s := startedExperiment(t)
 	other := start(t, s.archive, "run", "--resume", "1")

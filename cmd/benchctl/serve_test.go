@@ -169,7 +169,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	})
 }
 
-func TestAnAddressThatIsTaken(t *testing.T) {
+func TestServeAddressInUse(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "a.db")
 	if s := start(t, file, "run", "--store", "memory", "--nodes", "1", "--threads", "1", "--duration", "5ms", "--warmup", "5ms", "--serve=127.0.0.1:0"); s.wait() != 0 || !strings.Contains(s.stderr.String(), "/live while they happen") {

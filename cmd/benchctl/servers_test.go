@@ -33,7 +33,7 @@ var hostile = []string{
 	"PLUGIN_MULTIPLEX_GRPC=true", "PLUGIN_UNIX_SOCKET_GROUP=nobody", "LANG=C", "LC_CTYPE=C", "BENCHCTL_MEMORY_CREDENTIALS=a:b",
 }
 
-func TestServersHaveNothingOfTheCallersEnvironment(t *testing.T) {
+func TestServersDoNotInheritEnvironment(t *testing.T) {
 	t.Parallel()
 	for _, store := range []string{"etcd", "zookeeper", "raftembed"} {
 		t.Run(store, func(t *testing.T) {
@@ -80,7 +80,7 @@ func TestServersHaveNothingOfTheCallersEnvironment(t *testing.T) {
 	}
 }
 
-func TestWhatNobodyOwnsIsRemoved(t *testing.T) {
+func TestOrphanedDataIsRemoved(t *testing.T) {
 	t.Parallel()
 	archive, data := filepath.Join(t.TempDir(), "a.db"), t.TempDir()
 	s := start(t, archive, "run", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2", "--duration", "20s", "--warmup", "100ms", "--data-dir", data)
@@ -115,7 +115,7 @@ func TestWhatNobodyOwnsIsRemoved(t *testing.T) {
 }
 
 // A relative path means the same file wherever it is used.
-func TestPathsOfOptionsAreAbsolute(t *testing.T) {
+func TestOptionPathsAreAbsolute(t *testing.T) {
 	t.Parallel()
 	bin := installed(t)
 	here, onPath := t.TempDir(), t.TempDir()
@@ -165,7 +165,7 @@ func outward(t *testing.T) string {
 
 // The endpoints that do not serve are named, and no proxy stands between the load
 // and those that do.
-func TestEachEndpointIsAskedByItself(t *testing.T) {
+func TestEachEndpointIsProbed(t *testing.T) {
 	t.Parallel()
 	address := outward(t)
 	reachable := drivertest.Provisioned{Driver: etcd.Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {

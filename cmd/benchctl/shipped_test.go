@@ -128,9 +128,9 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 	s.noneLeft()
 }
 
-// TestTheExamplesOfThePageRun executes every definition on the page about
+// TestDocumentedWorkloadsRun executes every definition on the page about
 // workloads for a moment, on a store that can do all of it.
-func TestTheExamplesOfThePageRun(t *testing.T) {
+func TestDocumentedWorkloadsRun(t *testing.T) {
 	t.Parallel()
 	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(page(t, "workloads.md"), -1)
 	if len(blocks) < 6 {
@@ -159,9 +159,9 @@ func TestTheExamplesOfThePageRun(t *testing.T) {
 	}
 }
 
-// TestTheWorkloadsOnThePage compares the table of the page with what the
+// TestDocumentedWorkloadTable compares the table of the page with what the
 // command prints.
-func TestTheWorkloadsOnThePage(t *testing.T) {
+func TestDocumentedWorkloadTable(t *testing.T) {
 	t.Parallel()
 	_, after, ok := strings.Cut(page(t, "workloads.md"), "<!-- workloads: made by ")
 	command, table, ok2 := strings.Cut(after, " -->\n")

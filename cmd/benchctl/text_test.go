@@ -14,7 +14,7 @@ import (
 // over, a bell, text that runs backwards, what is not UTF-8.
 const steeringText = "a\x1b[31mb\x1b]0;title\ac\rd\x00\x7fe\u009b31mf\u202eg\u2066h\u200bi\u2028j\U000e0041k\xffl ü 界 \u200d\n\tend"
 
-func TestTextSteersNoTerminal(t *testing.T) {
+func TestTextEscapesControlCharacters(t *testing.T) {
 	for size := 1; size < len(steeringText)+1; size++ {
 		var out bytes.Buffer
 		o := newText(&out)
@@ -30,7 +30,7 @@ func TestTextSteersNoTerminal(t *testing.T) {
 	}
 }
 
-func TestJSONStaysWhatItIs(t *testing.T) {
+func TestEscapedJSONKeepsItsValue(t *testing.T) {
 	var out bytes.Buffer
 	text := strings.ToValidUTF8(steeringText, "") // JSON cannot have anything else
 	if err := json.NewEncoder(newJSON(&out)).Encode(map[string]string{text: text}); err != nil {
@@ -52,7 +52,7 @@ type failing struct{ err error }
 
 func (f failing) Write([]byte) (int, error) { return 0, f.err }
 
-func TestAnOutputThatFailsEndsNothing(t *testing.T) {
+func TestOutputErrorIsNotFatal(t *testing.T) {
 	for err, fails := range map[error]bool{syscall.EPIPE: false, syscall.EIO: false, syscall.EBADF: false, syscall.ENOSPC: true} {
 		o := newText(failing{err})
 		for range 2 {

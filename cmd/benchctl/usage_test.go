@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// TestMistakesOfUsageExitWith2 makes every mistake that a command line has room
+// TestUsageErrorsExitWith2 makes every mistake that a command line has room
 // for, in every command.
-func TestMistakesOfUsageExitWith2(t *testing.T) {
+func TestUsageErrorsExitWith2(t *testing.T) {
 	t.Chdir(t.TempDir())
 	tried := 0
 	mistaken := func(words ...string) {
@@ -82,8 +82,8 @@ func TestMistakesOfUsageExitWith2(t *testing.T) {
 	}
 }
 
-// TestNumbersOfArgumentsAreRefusedInOwnWords gives every command none, and too many.
-func TestNumbersOfArgumentsAreRefusedInOwnWords(t *testing.T) {
+// TestArgumentCountErrors gives every command none, and too many.
+func TestArgumentCountErrors(t *testing.T) {
 	t.Chdir(t.TempDir())
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
 	refused := map[string]string{}

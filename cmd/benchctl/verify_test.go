@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// TestCommandsOnDamagedArchives reads archives of which something is damaged: each command
+// TestCommandsOnCorruptArchives reads archives of which something is damaged: each command
 // answers, or says so in a sentence. core/archive tries what they read on many more.
-func TestCommandsOnDamagedArchives(t *testing.T) {
+func TestCommandsOnCorruptArchives(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}

@@ -70,9 +70,9 @@ func TestAggregateAllocatesNothingPerSample(t *testing.T) {
 	}
 }
 
-// TestLatencyCountsFromTheIntendedStart has a thread that is late from its
+// TestLatencyIsMeasuredFromIntendedStart has a thread that is late from its
 // second operation on, over several seconds.
-func TestLatencyCountsFromTheIntendedStart(t *testing.T) {
+func TestLatencyIsMeasuredFromIntendedStart(t *testing.T) {
 	const service = int64(200e6)
 	var samples []sample.Sample
 	for i := range int64(20) {

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-func TestRunIsReadAsItWasWritten(t *testing.T) {
+func TestRunRoundTrip(t *testing.T) {
 	hot := record.Warning{Code: "hot", Severity: record.SeverityNote, Numbers: map[string]float64{"kelvin": 400}, Text: "hot"}
 	a := open(t)
 	w, err := begin(t.Context(), a, 2, testPhases)
@@ -88,7 +88,7 @@ func TestRunIsReadAsItWasWritten(t *testing.T) {
 	sound(t, a)
 }
 
-func TestSummariesFollowFromSamples(t *testing.T) {
+func TestSummariesMatchSamples(t *testing.T) {
 	a := open(t)
 	const threads, chunks, size = 3, 5, 700 // about 3.5 s of each phase
 	run, all := finished(t, a, threads, chunks, size)
@@ -236,7 +236,7 @@ func TestOnlyErrors(t *testing.T) {
 	sound(t, a)
 }
 
-func TestWorkloadThatChangedIsRefused(t *testing.T) {
+func TestRejectsChangedWorkload(t *testing.T) {
 	a := open(t)
 	w := record.Workload{Name: "w", Version: 3, SHA256: "1", Definition: json.RawMessage("{}")}
 	for range 2 {
@@ -252,7 +252,7 @@ func TestWorkloadThatChangedIsRefused(t *testing.T) {
 	}
 }
 
-func TestEnvironmentIsKeptOnce(t *testing.T) {
+func TestEnvironmentIsStoredOnce(t *testing.T) {
 	a := open(t)
 	var ids []int64
 	for _, cores := range []int{2, 4, 2} {
@@ -327,7 +327,7 @@ func TestChunkAfterItsPhaseFailsTheRun(t *testing.T) {
 	}
 }
 
-func TestUnknownPhaseIsRefused(t *testing.T) {
+func TestRejectsUnknownPhase(t *testing.T) {
 	a := open(t)
 	w, err := begin(t.Context(), a, 1, testPhases)
 	if err != nil {

@@ -51,7 +51,7 @@ func TestBackupWhileARunIsRecorded(t *testing.T) {
 	}
 }
 
-func TestBackupReplacesOnlyWhatIsAskedFor(t *testing.T) {
+func TestBackupOverwritesOnlyOnRequest(t *testing.T) {
 	a, dir := open(t), t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	for _, name := range []string{"taken.db", "used.db-wal"} {

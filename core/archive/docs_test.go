@@ -18,7 +18,7 @@ func page(t *testing.T, name string) string {
 	return string(data)
 }
 
-func TestQueriesOfThePageRun(t *testing.T) {
+func TestDocumentedQueriesRun(t *testing.T) {
 	a := open(t)
 	finished(t, a, 2, 3, 300)
 	blocks := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "format/archive.md"), -1)
@@ -43,8 +43,8 @@ func TestQueriesOfThePageRun(t *testing.T) {
 	}
 }
 
-// TestQueriesOfAReviewRun asks what docs/queries.md does, of an archive of real runs.
-func TestQueriesOfAReviewRun(t *testing.T) {
+// TestDocumentedQueriesRunOnRealData asks what docs/queries.md does, of an archive of real runs.
+func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 	a := openAt(t, ofSchema(t, 6))
 	if _, err := a.writer.ExecContext(t.Context(), "insert into events (run_id, at_ns, kind, node, detail) values (2, 2e9, 'node-exited', 'node-1', 'signal: killed')"); err != nil {
 		t.Fatal(err)
@@ -79,8 +79,8 @@ func TestQueriesOfAReviewRun(t *testing.T) {
 	}
 }
 
-// TestPageNamesEveryColumn checks the page's tables against the schema.
-func TestPageNamesEveryColumn(t *testing.T) {
+// TestDocsListEveryColumn checks the page's tables against the schema.
+func TestDocsListEveryColumn(t *testing.T) {
 	a := open(t)
 	if want := fmt.Sprintf("This page describes version %d.", Schema); !strings.Contains(page(t, "format/archive.md"), want) {
 		t.Errorf("the page lacks: %s", want)

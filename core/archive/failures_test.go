@@ -41,7 +41,7 @@ func failing(t *testing.T, a *Archive) *RunWriter {
 
 // What the plugin says an operation failed of is kept, and what is counted
 // follows from the samples, however the run comes to its end.
-func TestFailuresFollowFromTheSamples(t *testing.T) {
+func TestFailuresAreDerivedFromSamples(t *testing.T) {
 	ends := map[string]func(t *testing.T, a *Archive, w *RunWriter){
 		"finished": func(t *testing.T, _ *Archive, w *RunWriter) {
 			if err := w.Finish(t.Context(), record.Failed, "no result"); err != nil {
@@ -76,7 +76,7 @@ func TestFailuresFollowFromTheSamples(t *testing.T) {
 	}
 }
 
-func TestLostNodesAreKept(t *testing.T) {
+func TestLostNodesAreStored(t *testing.T) {
 	a := open(t)
 	w := failing(t, a)
 	if err := errors.Join(w.LostNodes(1), w.LostNodes(2), w.Finish(t.Context(), record.Complete, "")); err != nil {

@@ -57,7 +57,7 @@ func closeNow(t *testing.T, a *Archive) {
 
 type opener func(context.Context, string) (*Archive, error)
 
-func TestOpenRefuses(t *testing.T) {
+func TestOpenErrors(t *testing.T) {
 	write := func(t *testing.T, content string) string {
 		path := filepath.Join(t.TempDir(), "x.db")
 		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
@@ -148,7 +148,7 @@ func TestOpenRefuses(t *testing.T) {
 	}
 }
 
-func TestDamagedPageIsReported(t *testing.T) {
+func TestCorruptPageIsReported(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "x.db")
 	a := openAt(t, path)
@@ -353,8 +353,8 @@ func TestFullDiskCanBeRead(t *testing.T) {
 	sound(t, a)
 }
 
-// TestAnUpgradeThatFails leaves what was there, and is carried on when it can be.
-func TestAnUpgradeThatFails(t *testing.T) {
+// TestFailedUpgradeCanBeRetried leaves what was there, and is carried on when it can be.
+func TestFailedUpgradeCanBeRetried(t *testing.T) {
 	testenv.WithoutRace(t)
 	for _, c := range []struct {
 		name      string

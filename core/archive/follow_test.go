@@ -69,7 +69,7 @@ func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 	}
 }
 
-func TestWhatRunsProve(t *testing.T) {
+func TestPluginStats(t *testing.T) {
 	a := open(t)
 	id, _ := finished(t, a, 1, 1, 5)
 	proven, err := a.Proven(t.Context())

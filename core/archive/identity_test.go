@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-func TestRunsAreFoundByTheirIdentity(t *testing.T) {
+func TestRunsAreFoundByUID(t *testing.T) {
 	a := open(t)
 	var uids []string
 	for range 3 {

@@ -38,9 +38,9 @@ func killed(t *testing.T, task, path, says string, after time.Duration) {
 	c.Wait()
 }
 
-// TestKilledAtAnyMoment kills who records and who migrates: what is left verifies, and is
+// TestKilledAtAnyTime kills who records and who migrates: what is left verifies, and is
 // gone on with.
-func TestKilledAtAnyMoment(t *testing.T) {
+func TestKilledAtAnyTime(t *testing.T) {
 	testenv.WithoutRace(t)
 	rng := rand.New(rand.NewPCG(9, 10))
 	t.Run("recording", func(t *testing.T) {

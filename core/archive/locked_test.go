@@ -81,7 +81,7 @@ func TestALockedArchiveIsWaitedFor(t *testing.T) {
 	sound(t, a)
 }
 
-func TestWhatIsMadeWaitsToo(t *testing.T) {
+func TestCreationWaitsForLock(t *testing.T) {
 	a := open(t)
 	said := listen(a)
 	release := lockedBy(t, a.Path())
@@ -98,7 +98,7 @@ func TestWhatIsMadeWaitsToo(t *testing.T) {
 	}
 }
 
-func TestALockUntilThereIsNoRoom(t *testing.T) {
+func TestLockHeldUntilQueueIsFull(t *testing.T) {
 	defer func(before int) { heldBytes = before }(heldBytes)
 	a := open(t)
 	said := listen(a)
@@ -140,7 +140,7 @@ func TestALockUntilThereIsNoRoom(t *testing.T) {
 	sound(t, a)
 }
 
-func TestWhoEndsTheWaitIsToldWhatIsLost(t *testing.T) {
+func TestCancelledWaitReportsLostData(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "test.db")
 	a := openAt(t, path)
 	said := listen(a)

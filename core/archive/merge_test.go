@@ -186,8 +186,8 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 	}
 }
 
-// TestAnExperimentOfTwoArchivesIsOne has it carried on in two copies of an archive.
-func TestAnExperimentOfTwoArchivesIsOne(t *testing.T) {
+// TestMergeJoinsSplitExperiment has it carried on in two copies of an archive.
+func TestMergeJoinsSplitExperiment(t *testing.T) {
 	a, b := open(t), filepath.Join(t.TempDir(), "b.db")
 	w, err := begin(t.Context(), a, 1, testPhases)
 	if err != nil {
@@ -238,7 +238,7 @@ func TestAnExperimentOfTwoArchivesIsOne(t *testing.T) {
 	}
 }
 
-func TestWorkloadsOfOneNameMerge(t *testing.T) {
+func TestMergeWorkloadsWithSameName(t *testing.T) {
 	a, path := open(t), filepath.Join(t.TempDir(), "b.db")
 	finished(t, a, 1, 1, 10)
 	b := openAt(t, path)
@@ -258,7 +258,7 @@ func TestWorkloadsOfOneNameMerge(t *testing.T) {
 	}
 }
 
-func TestDamagedRunsDoNotCome(t *testing.T) {
+func TestMergeSkipsCorruptRuns(t *testing.T) {
 	testenv.WithoutRace(t)
 	whole := eventful(t) // three runs
 	for name, c := range map[string]struct{ change, why string }{
@@ -333,7 +333,7 @@ func TestNothingDamagedComes(t *testing.T) {
 	t.Log(came, "runs came")
 }
 
-func TestARunWithOtherContentStays(t *testing.T) {
+func TestMergeKeepsExistingRunOnConflict(t *testing.T) {
 	whole := eventful(t)
 	// The first has a seal here only, and the third was copied while it was recorded.
 	a := openAt(t, tampered(t, whole, "update runs set seal = iif(id = 3, null, 'x'), state = iif(id = 3, 'interrupted', state)"))
@@ -346,8 +346,8 @@ func TestARunWithOtherContentStays(t *testing.T) {
 	}
 }
 
-// TestARunMustHoldItsSealHere has an experiment changed in the archive that lacks a run of it.
-func TestARunMustHoldItsSealHere(t *testing.T) {
+// TestMergeChecksSealInDestination has an experiment changed in the archive that lacks a run of it.
+func TestMergeChecksSealInDestination(t *testing.T) {
 	whole := eventful(t)
 	a := openAt(t, tampered(t, whole, "pragma foreign_keys = on; delete from runs where id = 2; update experiments set command = 'x' where id = 2"))
 	m := mergeFrom(t, a, whole)
@@ -356,7 +356,7 @@ func TestARunMustHoldItsSealHere(t *testing.T) {
 	}
 }
 
-func TestAnInterruptedMergeIsCarriedOn(t *testing.T) {
+func TestInterruptedMergeResumes(t *testing.T) {
 	a, from := open(t), openReadOnly(t, eventful(t))
 	ctx, cancel := context.WithCancel(t.Context())
 	if _, err := a.Merge(ctx, from, func(int, int) { cancel() }); !errors.Is(err, context.Canceled) {

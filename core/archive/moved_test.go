@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-func TestAFileThatMovesDuringARun(t *testing.T) {
+func TestFileMovedDuringRun(t *testing.T) {
 	other := func(t *testing.T, path string) {
 		t.Helper()
 		b := openAt(t, path)

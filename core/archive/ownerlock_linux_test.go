@@ -35,7 +35,7 @@ func TestARunInAnotherContainerIsLeftAlone(t *testing.T) {
 	sound(t, a)
 }
 
-func TestTheLockOfAnOwnerEndsWithIt(t *testing.T) {
+func TestOwnerLockIsReleasedOnExit(t *testing.T) {
 	folder := t.TempDir()
 	elsewhere := owner{Boot: "elsewhere", PID: 1, Started: 2}
 	lock := elsewhere.holdLock(folder)

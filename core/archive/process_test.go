@@ -254,7 +254,7 @@ func TestKilledRunIsInterrupted(t *testing.T) {
 	sound(t, a)
 }
 
-func TestZombieAndLeftRunAreInterrupted(t *testing.T) {
+func TestZombieAndAbandonedRunsAreInterrupted(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "test.db")
 	c := startChild(t, "idle", path)
 	// Once its output has ended it is a zombie, for nobody waits for it yet.
@@ -276,7 +276,7 @@ func TestZombieAndLeftRunAreInterrupted(t *testing.T) {
 	sound(t, a)
 }
 
-func TestRunOfALivingProcessIsLeftAlone(t *testing.T) {
+func TestRunOfLiveProcessIsLeftAlone(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "test.db")
 	c := startChild(t, "hold", path)
 	c.says(t, "running")
@@ -294,7 +294,7 @@ func TestRunOfALivingProcessIsLeftAlone(t *testing.T) {
 
 // A process in another container on a filesystem without locks cannot be seen. Should it
 // live after all, what it does later still counts.
-func TestRunThatWasTakenForDeadCanFinish(t *testing.T) {
+func TestRunPresumedDeadCanFinish(t *testing.T) {
 	a := open(t)
 	w, err := begin(t.Context(), a, 1, testPhases)
 	if err != nil {

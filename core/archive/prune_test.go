@@ -28,7 +28,7 @@ func prune(t *testing.T, a *Archive, ids ...int64) Pruned {
 	return p
 }
 
-func TestPruneDropsSamplesAlone(t *testing.T) {
+func TestPruneDropsOnlySamples(t *testing.T) {
 	a := openAt(t, eventful(t))
 	before := toldBy(t, a)
 	if p, err := a.Prunable(t.Context(), time.Now().Add(-time.Hour)); err != nil || len(p.Runs) != 0 {
@@ -62,7 +62,7 @@ func TestPruneDropsSamplesAlone(t *testing.T) {
 	sound(t, a)
 }
 
-func TestPruneLeavesARunThatIsRecorded(t *testing.T) {
+func TestPruneSkipsRunInProgress(t *testing.T) {
 	a := open(t)
 	finished(t, a, 1, 1, 10)
 	w, err := begin(t.Context(), a, 2, testPhases)
@@ -90,8 +90,8 @@ func TestPruneLeavesARunThatIsRecorded(t *testing.T) {
 	sound(t, a)
 }
 
-// TestWhoNeedsSamplesSaysThatTheyWereDropped asks in each of the ways that there are.
-func TestWhoNeedsSamplesSaysThatTheyWereDropped(t *testing.T) {
+// TestReadersReportPrunedSamples asks in each of the ways that there are.
+func TestReadersReportPrunedSamples(t *testing.T) {
 	a := openAt(t, eventful(t))
 	prune(t, a, 2)
 	ignored := func(sample.Header, []sample.Sample) {}
@@ -126,9 +126,9 @@ func asked(t *testing.T, a *Archive, query string) error {
 	return rows.Err()
 }
 
-// TestAnArchiveOfBeforeIsRewrittenOnce: its free pages could not be given back a few at
+// TestPruneRewritesOldArchiveOnce: its free pages could not be given back a few at
 // a time. Nobody who records has to wait for that.
-func TestAnArchiveOfBeforeIsRewrittenOnce(t *testing.T) {
+func TestPruneRewritesOldArchiveOnce(t *testing.T) {
 	a := openAt(t, ofSchema(t, 3))
 	w, err := begin(t.Context(), a, 1, testPhases)
 	if err != nil {

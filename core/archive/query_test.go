@@ -69,7 +69,7 @@ func answer(t testing.TB, a *Archive, query string) ([]string, error) {
 	return lines, rows.Err()
 }
 
-func TestQueryRefuses(t *testing.T) {
+func TestQueryErrors(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	a := openAt(t, filepath.Join(dir, "test.db"))
@@ -161,7 +161,7 @@ func TestQueryRefuses(t *testing.T) {
 	sound(t, a)
 }
 
-func TestQueriesThatRead(t *testing.T) {
+func TestReadOnlyQueries(t *testing.T) {
 	a := open(t)
 	finished(t, a, 1, 2, 100)
 	for query, want := range map[string]string{
@@ -230,7 +230,7 @@ func TestFunctions(t *testing.T) {
 	}
 }
 
-func TestPercentilesAreThoseOfThreadSeconds(t *testing.T) {
+func TestPercentilesMatchThreadSeconds(t *testing.T) {
 	testenv.WithoutRace(t)
 	a := open(t)
 	finished(t, a, 2, 3, 2000)
@@ -247,7 +247,7 @@ func TestPercentilesAreThoseOfThreadSeconds(t *testing.T) {
 	}
 }
 
-func TestPercentilesOfHistogramsAreThoseOfSummaries(t *testing.T) {
+func TestHistogramPercentilesMatchSummaries(t *testing.T) {
 	a := open(t)
 	finished(t, a, 2, 3, 2000)
 	got, err := answer(t, a, `
@@ -321,7 +321,7 @@ func change(t *testing.T, a *Archive, query string) {
 	}
 }
 
-func TestVerifyFindsWhatIsWrong(t *testing.T) {
+func TestVerifyFindsProblems(t *testing.T) {
 	testenv.WithoutRace(t)
 	const flip = "update chunks set data = cast(substr(data, 1, length(data) - 1) || x'5a' as blob) where run_id = 1 and phase = 1 and thread = 0 and first = 300"
 	cases := []struct{ name, change, want string }{
@@ -381,7 +381,7 @@ func TestVerifyFindsWhatIsWrong(t *testing.T) {
 	})
 }
 
-func TestSamplesOfADamagedChunk(t *testing.T) {
+func TestSamplesOfCorruptChunk(t *testing.T) {
 	testenv.WithoutRace(t)
 	a := open(t)
 	run, _ := finished(t, a, 1, 3, 300)
@@ -402,7 +402,7 @@ func TestSamplesOfADamagedChunk(t *testing.T) {
 	}
 }
 
-func TestOrphanWithADamagedChunk(t *testing.T) {
+func TestOrphanWithCorruptChunk(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "test.db")
 	c := startChild(t, "hold", path)

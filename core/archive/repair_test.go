@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-func TestRepairSetsDamagedRunsAside(t *testing.T) {
+func TestRepairSetsCorruptRunsAside(t *testing.T) {
 	testenv.WithoutRace(t)
 	db, path, _ := changing(t, eventful(t))
 	if _, err := db.Exec(unruly + `
@@ -51,8 +51,8 @@ func TestRepairSetsDamagedRunsAside(t *testing.T) {
 	}
 }
 
-// TestRepairOfDamagedPages: what comes of it verifies, or the archive is as it was.
-func TestRepairOfDamagedPages(t *testing.T) {
+// TestRepairOfCorruptPages: what comes of it verifies, or the archive is as it was.
+func TestRepairOfCorruptPages(t *testing.T) {
 	testenv.WithoutRace(t)
 	whole, err := os.ReadFile(eventful(t))
 	if err != nil {
@@ -84,7 +84,7 @@ func TestRepairOfDamagedPages(t *testing.T) {
 	}
 }
 
-func TestRepairWaitsForNobody(t *testing.T) {
+func TestRepairRejectsArchiveInUse(t *testing.T) {
 	a := open(t)
 	if _, err := begin(t.Context(), a, 1, testPhases); err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-func TestScanHandsEverySampleToOneTaker(t *testing.T) {
+func TestScanDeliversEachSampleOnce(t *testing.T) {
 	a := open(t)
 	run, want := finished(t, a, 3, 5, 40)
 	for _, n := range []int{1, 3} {
@@ -55,7 +55,7 @@ func TestScanHandsEverySampleToOneTaker(t *testing.T) {
 	}
 }
 
-func TestScanSaysWhatIsDamaged(t *testing.T) {
+func TestScanReportsCorruption(t *testing.T) {
 	testenv.WithoutRace(t)
 	none := []func(sample.Header, []sample.Sample){func(sample.Header, []sample.Sample) {}, func(sample.Header, []sample.Sample) {}}
 	for name, c := range map[string]struct{ harm, want string }{
@@ -85,7 +85,7 @@ func TestScanEndsWithItsContext(t *testing.T) {
 	}
 }
 
-func TestQuantilesAreThoseOfTheSummaries(t *testing.T) {
+func TestQuantilesMatchSummaries(t *testing.T) {
 	a := open(t)
 	run, _ := finished(t, a, 3, 5, 40)
 	summaries, err := a.Summaries(t.Context(), run)
@@ -110,8 +110,8 @@ func TestQuantilesAreThoseOfTheSummaries(t *testing.T) {
 	}
 }
 
-// BenchmarkScanBeside counts the samples of a run on two processors.
-func BenchmarkScanBeside(b *testing.B) {
+// BenchmarkScanParallel counts the samples of a run on two processors.
+func BenchmarkScanParallel(b *testing.B) {
 	a := open(b)
 	run, all := finished(b, a, 4, 60, 4096)
 	total := 0

@@ -95,9 +95,9 @@ func verification(t *testing.T, path string) Verification {
 	return v
 }
 
-// TestEveryChangeIsNamed changes a value in each column of each table, and takes a row
+// TestVerifyReportsEveryChange changes a value in each column of each table, and takes a row
 // away from each. Verify says of which run it was, or of which table.
-func TestEveryChangeIsNamed(t *testing.T) {
+func TestVerifyReportsEveryChange(t *testing.T) {
 	testenv.WithoutRace(t)
 	const ofNoMeaning = "says nothing of a run"
 	silent := map[string]string{
@@ -149,9 +149,9 @@ func TestEveryChangeIsNamed(t *testing.T) {
 	}
 }
 
-// TestASealHoldsElsewhere gives every row another number, as an archive does that takes
+// TestSealSurvivesRenumbering gives every row another number, as an archive does that takes
 // a run over, and drops samples.
-func TestASealHoldsElsewhere(t *testing.T) {
+func TestSealSurvivesRenumbering(t *testing.T) {
 	db, copied, _ := changing(t, fewRows(t, 2, testPhases...))
 	change := `
 		update environments set id = id + 3;
@@ -173,9 +173,9 @@ func TestASealHoldsElsewhere(t *testing.T) {
 	}
 }
 
-// TestASealHoldsInLaterSchemas looks at runs that the benchctl of schema 7 has sealed, the
+// TestSealSurvivesMigration looks at runs that the benchctl of schema 7 has sealed, the
 // first that did, and at tables that have got a column since.
-func TestASealHoldsInLaterSchemas(t *testing.T) {
+func TestSealSurvivesMigration(t *testing.T) {
 	db, copied, _ := changing(t, "testdata/schema7.db")
 	if v := verification(t, copied); len(v.Problems)+len(v.Notes) > 0 || v.Runs < 4 {
 		t.Error(v)
@@ -198,8 +198,8 @@ func TestASealHoldsInLaterSchemas(t *testing.T) {
 	}
 }
 
-// TestHowARowIsHashed keeps to the example of the page.
-func TestHowARowIsHashed(t *testing.T) {
+// TestRowHashMatchesDocs keeps to the example of the page.
+func TestRowHashMatchesDocs(t *testing.T) {
 	form := newRowForm([]string{"run_id", "op", "count", "mean", "none"}, "run_id")
 	digest := fmt.Sprintf("%016x", form.digest([]any{int64(9), "get", int64(2), 0.5, nil}))
 	if !strings.Contains(page(t, "format/archive.md"), digest) {
@@ -217,9 +217,9 @@ func TestHowARowIsHashed(t *testing.T) {
 	}
 }
 
-// TestRunsThatNobodySealed are checked by what follows from samples, and by whether their
+// TestVerifyUnsealedRuns are checked by what follows from samples, and by whether their
 // columns agree.
-func TestRunsThatNobodySealed(t *testing.T) {
+func TestVerifyUnsealedRuns(t *testing.T) {
 	db, copied, restore := changing(t, fewRows(t, 2, testPhases...))
 	for _, c := range []struct{ change, problem, note string }{
 		{"", "", "2 of 2 runs are not sealed, as those that an older benchctl has archived: of them only what follows from samples is checked"},

@@ -42,7 +42,7 @@ func three(t *testing.T) (*Archive, []int64) {
 	return a, ids
 }
 
-func TestValuesOfKeysAreThoseOfRunsOrOfTheirOperations(t *testing.T) {
+func TestKeyValuesComeFromRunsOrOperations(t *testing.T) {
 	a, ids := three(t)
 	keys := []string{"store", "nodes", "reads", "durability", "state", "param.size", "param.none", "option.sync", "label.branch", "workload-version", "promised", "plugin", "machine", "filesystem", "lost"}
 	var got []string
@@ -76,7 +76,7 @@ func TestValuesOfKeysAreThoseOfRunsOrOfTheirOperations(t *testing.T) {
 	}
 }
 
-func TestLinesSumUpMeasuredPhasesAndTheWorstVerdict(t *testing.T) {
+func TestRunListSummarizesMeasuredPhasesAndWorstVerdict(t *testing.T) {
 	a, ids := three(t)
 	for _, some := range [][]int64{nil, {ids[0]}, {ids[1], ids[2]}} {
 		lines, err := a.Lines(t.Context(), some...)
@@ -113,7 +113,7 @@ func TestLinesSumUpMeasuredPhasesAndTheWorstVerdict(t *testing.T) {
 	}
 }
 
-func TestFiguresAreThoseOfMeasuredPhases(t *testing.T) {
+func TestMetricsCoverOnlyMeasuredPhases(t *testing.T) {
 	a, ids := three(t)
 	for _, latency := range []bool{false, true} {
 		for _, some := range [][]int64{nil, {ids[1]}, {ids[0], ids[1], ids[2]}} {
@@ -143,7 +143,7 @@ func TestFiguresAreThoseOfMeasuredPhases(t *testing.T) {
 	}
 }
 
-func TestAnAccountHasWhatWasArchived(t *testing.T) {
+func TestRunDetailsMatchArchive(t *testing.T) {
 	a, ids := three(t)
 	account, err := a.Account(t.Context(), ids[0])
 	if err != nil {
@@ -161,7 +161,7 @@ func TestAnAccountHasWhatWasArchived(t *testing.T) {
 	}
 }
 
-func TestGivenKeysAreThoseOfSomeRun(t *testing.T) {
+func TestGivenKeysListsKeysInUse(t *testing.T) {
 	a, _ := three(t)
 	keys, err := a.GivenKeys(t.Context())
 	if err != nil {
@@ -173,7 +173,7 @@ func TestGivenKeysAreThoseOfSomeRun(t *testing.T) {
 }
 
 // Guarantees of before are read alike by selections and by core/driver.
-func TestKeysOfGuaranteesAreWhatTheDriverReads(t *testing.T) {
+func TestGuaranteeKeysMatchDriver(t *testing.T) {
 	a := open(t)
 	for _, document := range []string{
 		`{}`,

@@ -134,7 +134,7 @@ func kept[T any](t *testing.T, table table[T], order string, adjust func(*T), ot
 	})
 }
 
-func TestEveryFieldIsKept(t *testing.T) {
+func TestEveryFieldIsStored(t *testing.T) {
 	full := func(id int64) bool { return id != 0 }
 	kept(t, runTable, "order by id", func(r *archivedRun) {
 		r.State, r.owner = record.Complete, `{"pid":1}`

@@ -167,7 +167,7 @@ func contentsOf(t *testing.T, a *Archive) contents {
 	return c
 }
 
-func TestAnOldArchiveIsReadAsItIs(t *testing.T) {
+func TestOldArchiveIsReadWithoutUpgrade(t *testing.T) {
 	testenv.WithoutRace(t)
 	for version := int64(1); version < Schema; version++ {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {
@@ -305,7 +305,7 @@ func TestUpgradingLosesNothing(t *testing.T) {
 	}
 }
 
-func TestUIDsOfOldRunsFollowFromTheRuns(t *testing.T) {
+func TestUIDsOfOldRunsAreDeterministic(t *testing.T) {
 	var copies []contents
 	for range 2 {
 		path := ofSchema(t, 3)
@@ -334,7 +334,7 @@ func TestUIDsOfOldRunsFollowFromTheRuns(t *testing.T) {
 	}
 }
 
-func TestAnUpgradedArchiveIsWrittenOn(t *testing.T) {
+func TestUpgradedArchiveIsWritable(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := ofSchema(t, 3)
 	db := plainly(t, path) // as somebody else's, which stays

@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestWhatADamagedLogLoses changes a byte of the log in which runs wait that were
+// TestCorruptWALIsReported changes a byte of the log in which runs wait that were
 // committed. SQLite reads what stands before it, and says nothing.
-func TestWhatADamagedLogLoses(t *testing.T) {
+func TestCorruptWALIsReported(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "a.db")
 	a := openAt(t, path)

@@ -49,7 +49,7 @@ var tables = map[exchange.Of]string{
 }
 
 // What is exported is what the archive's columns of these names have, in CSV and in JSON.
-func TestRowsAreThoseOfTheArchive(t *testing.T) {
+func TestExportedRowsMatchArchive(t *testing.T) {
 	a := measured(t, 1)
 	for of, table := range tables {
 		rows := records(t, written(t, a, of, exchange.CSV))
@@ -111,7 +111,7 @@ func TestRowsAreThoseOfTheArchive(t *testing.T) {
 	}
 }
 
-func TestTextHasWarmupsIfTheyAreAskedFor(t *testing.T) {
+func TestTextIncludesWarmupsOnRequest(t *testing.T) {
 	a := measured(t, 1)
 	for format, without := range map[exchange.Format]bool{exchange.CSV: true, exchange.JSONLines: true, exchange.Parquet: false} {
 		var all, some bytes.Buffer
@@ -147,7 +147,7 @@ func TestHistogramLogsAreReadBack(t *testing.T) {
 
 // An OpenMetrics parser that is not ours takes the export: that of Prometheus' client
 // for Python.
-func TestAnOpenMetricsParserTakesTheExport(t *testing.T) {
+func TestOpenMetricsParserAcceptsExport(t *testing.T) {
 	const packages = "/usr/lib/python3/dist-packages"
 	testenv.Need(t, testenv.Python, func() error {
 		_, err := os.Stat(filepath.Join(packages, "prometheus_client"))
@@ -194,7 +194,7 @@ func duckdb(t *testing.T, queries string) string {
 }
 
 // DuckDB reads a file and a folder of Parquet, and finds in both what the archive has.
-func TestDuckDBReadsTheSame(t *testing.T) {
+func TestDuckDBReadsParquetExport(t *testing.T) {
 	testenv.NeedProgram(t, testenv.DuckDB, "duckdb")
 	a := measured(t, 2)
 	folder := t.TempDir()
@@ -251,7 +251,7 @@ func TestDuckDBReadsTheSame(t *testing.T) {
 	}
 }
 
-func TestAFolderIsAddedTo(t *testing.T) {
+func TestDirectoryExportIsIncremental(t *testing.T) {
 	a := measured(t, 1)
 	folder := filepath.Join(t.TempDir(), "lake")
 	all := ids(t, a)

@@ -49,7 +49,7 @@ func compared(t *testing.T, from *archive.Archive, text string) *comparison.Comp
 }
 
 // What is exported as CSV comes back with the same figures, once.
-func TestFiguresComeBackFromCSV(t *testing.T) {
+func TestCSVRoundTrip(t *testing.T) {
 	from, into := measured(t, 2), opened(t)
 	text := written(t, from, exchange.Summaries, exchange.CSV)
 	runs := given(t, text, exchange.CSV)
@@ -82,7 +82,7 @@ func TestFiguresComeBackFromCSV(t *testing.T) {
 }
 
 // What benchstat reads comes back too, as far as the format has it.
-func TestFiguresComeBackFromBenchfmt(t *testing.T) {
+func TestBenchfmtRoundTrip(t *testing.T) {
 	from := measured(t, 2)
 	c := compared(t, from, "")
 	var out bytes.Buffer
@@ -104,7 +104,7 @@ func TestFiguresComeBackFromBenchfmt(t *testing.T) {
 	}
 }
 
-func TestWhatOtherToolsPrintIsRead(t *testing.T) {
+func TestImportsOutputOfOtherTools(t *testing.T) {
 	runs, left, err := exchange.Read("bench.txt", strings.NewReader(`goos: linux
 pkg: go.etcd.io/bbolt
 cpu: some CPU
@@ -130,7 +130,7 @@ PASS
 
 // Published figures stand beside measured ones of the same load, with a name that says
 // so, and equal nothing.
-func TestPublishedFiguresCompareAsSuch(t *testing.T) {
+func TestPublishedResultsAreLabelledInComparisons(t *testing.T) {
 	a := opened(t)
 	for _, name := range published.Names() {
 		set, _ := published.Find(name)

@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestADamagedRunIsLeftOut: the others are read as if it were not there, by whoever is
+// TestCorruptRunIsSkipped: the others are read as if it were not there, by whoever is
 // told of it.
-func TestADamagedRunIsLeftOut(t *testing.T) {
+func TestCorruptRunIsSkipped(t *testing.T) {
 	testenv.WithoutRace(t)
 	db, path, restore := changing(t, eventful(t))
 	ctx := t.Context()
@@ -67,7 +67,7 @@ func TestADamagedRunIsLeftOut(t *testing.T) {
 	}
 }
 
-func TestFaultyRunsAreFoundByHalves(t *testing.T) {
+func TestCorruptRunsAreFoundByBisection(t *testing.T) {
 	ids := make([]int64, 1000)
 	for i := range ids {
 		ids[i] = int64(i + 1)

@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// TestWhatStoodStillIsSaid stops a process of a run for some seconds: the plugin,
+// TestStallsAreReported stops a process of a run for some seconds: the plugin,
 // or the only node.
-func TestWhatStoodStillIsSaid(t *testing.T) {
+func TestStallsAreReported(t *testing.T) {
 	t.Parallel()
 	const stopped = 4 * time.Second
 	for name, c := range map[string]struct{ placement, process, want string }{
@@ -53,8 +53,8 @@ func TestWhatStoodStillIsSaid(t *testing.T) {
 	}
 }
 
-// TestWhatTheMachineDidIsArchived runs on a machine whose kernel tells.
-func TestWhatTheMachineDidIsArchived(t *testing.T) {
+// TestHostUsageIsArchived runs on a machine whose kernel tells.
+func TestHostUsageIsArchived(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--nodes", "1", "--threads", "1", "--duration", "1200ms", "--warmup", "100ms")
 	if code := s.wait(); code != exitDone {

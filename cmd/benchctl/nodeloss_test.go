@@ -28,7 +28,7 @@ func (s *started) says(pattern string, code int, args ...string) {
 
 // A run that lost a node is complete, is shown where it is all that there is, says so,
 // and is left out of what is compared unless it is asked for.
-func TestARunThatLostANodeIsLeftOut(t *testing.T) {
+func TestRunWithLostNodeIsExcluded(t *testing.T) {
 	t.Parallel()
 	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1..`"
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "3", "--duration", "4s")
@@ -91,7 +91,7 @@ phases:
   - {name: create, mix: {create: 1}, ops: 2}
 `
 
-func TestADatabaseThatIsFull(t *testing.T) {
+func TestFullDatabase(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "filling.yaml")
 	if err := os.WriteFile(file, []byte(filling), 0o600); err != nil {
@@ -118,7 +118,7 @@ func TestADatabaseThatIsFull(t *testing.T) {
 
 // The endpoint of a cluster that runs already, to which connections were lost, is
 // named.
-func TestAnEndpointThatGoesAway(t *testing.T) {
+func TestLostEndpointIsReported(t *testing.T) {
 	t.Parallel()
 	servers := drivertest.Deploy(t, etcd.Driver(), driver.Setup{Nodes: 3})
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--store", "etcd", "--endpoints", strings.Join(servers.Endpoints(), ","), "--threads", "3", "--duration", "4s")

@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestCosts has a phase of 2.7 seconds, of which two are whole, after a warm-up,
+// TestResourceUsage has a phase of 2.7 seconds, of which two are whole, after a warm-up,
 // and one that lasted no whole second.
-func TestCosts(t *testing.T) {
+func TestResourceUsage(t *testing.T) {
 	const second = int64(time.Second)
 	a := open(t)
 	w, err := begin(t.Context(), a, 1, testPhases)

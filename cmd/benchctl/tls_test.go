@@ -59,7 +59,7 @@ func (k keys) secrets(t *testing.T) [][]byte {
 	return secrets
 }
 
-func TestProtectedClusters(t *testing.T) {
+func TestClustersWithTLS(t *testing.T) {
 	for _, test := range []struct {
 		store     subject
 		speakTLS  func(driver.Driver, drivertest.Certificates) driver.Driver

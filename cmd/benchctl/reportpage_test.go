@@ -134,8 +134,8 @@ func expectAccessible(ctx context.Context, t *testing.T) {
 	}
 }
 
-// TestAxeIsWhatItSaysItIs compares the file with its hash.
-func TestAxeIsWhatItSaysItIs(t *testing.T) {
+// TestAxeChecksum compares the file with its hash.
+func TestAxeChecksum(t *testing.T) {
 	readme, err := os.ReadFile("testdata/axe/README.md")
 	if err != nil {
 		t.Fatal(err)
@@ -145,7 +145,7 @@ func TestAxeIsWhatItSaysItIs(t *testing.T) {
 	}
 }
 
-func TestThePageInABrowser(t *testing.T) {
+func TestReportInABrowser(t *testing.T) {
 	t.Parallel()
 	address := reviewed(t)
 	ctx := browser(t)

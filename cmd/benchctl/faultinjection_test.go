@@ -32,8 +32,8 @@ func state(pid int) string {
 	return rest[:min(1, len(rest))]
 }
 
-// TestAnInterruptEndsANodeThatIsPaused finds no process that is left.
-func TestAnInterruptEndsANodeThatIsPaused(t *testing.T) {
+// TestInterruptStopsPausedNode finds no process that is left.
+func TestInterruptStopsPausedNode(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--store", "etcd", "--nodes", "3", "--threads", "1", "--duration", "2m",
 		"--fault", "pause:any@100ms+1m")
@@ -225,8 +225,8 @@ var sufferings = []suffering{
 	{"full-disk", writes(0, "No space left on device")},
 }
 
-// TestTheKernelSeesWhatNodesSuffer has a node of every store suffer one fault after the other.
-func TestTheKernelSeesWhatNodesSuffer(t *testing.T) {
+// TestFaultsAreVisibleToKernel has a node of every store suffer one fault after the other.
+func TestFaultsAreVisibleToKernel(t *testing.T) {
 	t.Parallel()
 	testenv.NeedRoot(t) // to enter the namespaces of a node
 	for _, store := range []subject{etcdSubject, zookeeperSubject, raftembedSubject, {driver: nats.Driver()}, {driver: redis.Driver()}, {driver: consul.Driver()}} {

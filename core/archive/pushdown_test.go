@@ -7,9 +7,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestWholeChunksAnswerAlike asks each question in two ways: as it is, and so that only
+// TestPushdownGivesSameResults asks each question in two ways: as it is, and so that only
 // single samples can answer it.
-func TestWholeChunksAnswerAlike(t *testing.T) {
+func TestPushdownGivesSameResults(t *testing.T) {
 	a := open(t)
 	finished(t, a, 2, 3, 100)
 	finished(t, a, 1, 2, 50)
@@ -58,7 +58,7 @@ func TestWholeChunksAnswerAlike(t *testing.T) {
 	}
 }
 
-func TestWholeChunksKeepTheHeadings(t *testing.T) {
+func TestPushdownKeepsColumnNames(t *testing.T) {
 	a := open(t)
 	rows, err := a.Query(t.Context(), "select count( * ), max(latency_ns)/1000 , avg(latency_ns) as mean, phase from samples")
 	if err != nil {

@@ -78,8 +78,8 @@ func contend(t *testing.T, store subject, timeout string, env ...string) (s *sta
 	return s, code, string(text)
 }
 
-// TestHistoriesOfAPartitionThatHeals has the log of the leader for a witness of the partition.
-func TestHistoriesOfAPartitionThatHeals(t *testing.T) {
+// TestLinearizabilityUnderPartition has the log of the leader for a witness of the partition.
+func TestLinearizabilityUnderPartition(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		store   subject
@@ -106,8 +106,8 @@ func TestHistoriesOfAPartitionThatHeals(t *testing.T) {
 	}
 }
 
-// TestADeposedLeaderThatAnswersIsCaught plants the bug that such histories are to find.
-func TestADeposedLeaderThatAnswersIsCaught(t *testing.T) {
+// TestDetectsStaleReadsOfDeposedLeader plants the bug that such histories are to find.
+func TestDetectsStaleReadsOfDeposedLeader(t *testing.T) {
 	t.Parallel()
 	buggy := t.TempDir()
 	if err := os.Link(filepath.Join(installed(t), "benchctl"), filepath.Join(buggy, "benchctl-plugin-raftembed")); err != nil {

@@ -191,10 +191,10 @@ var damages = []struct {
 	{"a bit", true, func(rng *rand.Rand, page, _ []byte) { page[rng.IntN(len(page))] ^= 1 << rng.IntN(8) }},
 }
 
-// TestDamagedCopies damages copies of an archive by chance. Whatever reads one says the same
+// TestRandomCorruption damages copies of an archive by chance. Whatever reads one says the same
 // as before, or names what is damaged; where a value was changed into another one that may
 // be, Verify does.
-func TestDamagedCopies(t *testing.T) {
+func TestRandomCorruption(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := fewRows(t, 2, testPhases...)
 	whole, err := os.ReadFile(path)
@@ -247,10 +247,10 @@ func TestDamagedCopies(t *testing.T) {
 	}
 }
 
-// TestEveryDamagedPageIsNoticed damages the pages of an archive one after the
+// TestEveryCorruptPageIsDetected damages the pages of an archive one after the
 // other. Whatever reads it says the same as before, or that it is damaged; only
 // what a changed value looks like is left to Verify.
-func TestEveryDamagedPageIsNoticed(t *testing.T) {
+func TestEveryCorruptPageIsDetected(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := eventful(t)
 	whole, err := os.ReadFile(path)

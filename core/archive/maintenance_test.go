@@ -67,9 +67,9 @@ func init() {
 	childTasks["record"] = recordUntilTold
 }
 
-// TestKilledWhileItKeepsArchives kills a process that merges, one that copies and one that
+// TestKilledDuringMaintenance kills a process that merges, one that copies and one that
 // prunes, at random moments: none does harm, and the next goes on.
-func TestKilledWhileItKeepsArchives(t *testing.T) {
+func TestKilledDuringMaintenance(t *testing.T) {
 	testenv.WithoutRace(t)
 	const runs = 6
 	t.Setenv("TMPDIR", t.TempDir())
@@ -248,9 +248,9 @@ func TestAllAtOnce(t *testing.T) {
 	}
 }
 
-// TestWhatChangesArchivesWaitsForALock merges and prunes while another program holds the
+// TestMaintenanceWaitsForLock merges and prunes while another program holds the
 // archive.
-func TestWhatChangesArchivesWaitsForALock(t *testing.T) {
+func TestMaintenanceWaitsForLock(t *testing.T) {
 	a, from := open(t), openReadOnly(t, eventful(t))
 	for _, work := range []func() error{
 		func() error { _, err := a.Merge(t.Context(), from, silent); return err },

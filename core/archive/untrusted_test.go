@@ -47,7 +47,7 @@ func tampered(t *testing.T, whole, change string) string {
 	return path
 }
 
-func TestArchivesOfOthers(t *testing.T) {
+func TestTamperedArchives(t *testing.T) {
 	testenv.WithoutRace(t)
 	whole := eventful(t)
 	t.Chdir(t.TempDir())
@@ -101,7 +101,7 @@ func TestArchivesOfOthers(t *testing.T) {
 	}
 }
 
-func TestWhatOthersPutBesideTheTablesIsNotRun(t *testing.T) {
+func TestForeignSchemaObjectsAreNotExecuted(t *testing.T) {
 	t.Chdir(t.TempDir())
 	path := tampered(t, eventful(t), `
 		create table "it's ""theirs""" ("a b'c" text);
@@ -132,7 +132,7 @@ func TestWhatOthersPutBesideTheTablesIsNotRun(t *testing.T) {
 	}
 }
 
-func TestThreadsOfAnyNumber(t *testing.T) {
+func TestArbitraryThreadNumbers(t *testing.T) {
 	path := tampered(t, eventful(t), "update runs set threads = 4000000000; update chunks set thread = 3999999999 where thread = 2")
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
@@ -167,7 +167,7 @@ func bomb(t *testing.T) []byte {
 	return chunk
 }
 
-func TestAChunkThatUnpacksToMuch(t *testing.T) {
+func TestDecompressionBomb(t *testing.T) {
 	testenv.WithoutRace(t)
 	chunk := bomb(t)
 	var before, after runtime.MemStats

@@ -46,7 +46,7 @@ func faulted(t *testing.T, a *Archive) *RunWriter {
 }
 
 // What a fault cost follows from the samples, however the run comes to its end.
-func TestWhatFaultsCostFollowsFromTheSamples(t *testing.T) {
+func TestFaultImpactIsDerivedFromSamples(t *testing.T) {
 	for name, again := range map[string]bool{"finished": false, "counted again": true} {
 		t.Run(name, func(t *testing.T) {
 			a := open(t)
@@ -79,7 +79,7 @@ func TestWhatFaultsCostFollowsFromTheSamples(t *testing.T) {
 	}
 }
 
-func TestAChangedCostIsNoticed(t *testing.T) {
+func TestVerifyDetectsChangedFaultImpact(t *testing.T) {
 	a := open(t)
 	w := faulted(t, a)
 	if err := w.Finish(t.Context(), record.Complete, ""); err != nil {

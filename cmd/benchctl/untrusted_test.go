@@ -68,7 +68,7 @@ func steered(text string) (lines []string) {
 	return lines
 }
 
-func TestNothingThatOthersWroteSteersTheTerminal(t *testing.T) {
+func TestUntrustedTextIsEscaped(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "X="+steering)}
@@ -139,9 +139,9 @@ func wellFormed(t *testing.T, path string) {
 	}
 }
 
-// TestWhoeverStopsReadingEndsNothing closes what benchctl prints to, before it
+// TestClosedOutputDoesNotAbortRun closes what benchctl prints to, before it
 // runs and while it does.
-func TestWhoeverStopsReadingEndsNothing(t *testing.T) {
+func TestClosedOutputDoesNotAbortRun(t *testing.T) {
 	t.Parallel()
 	for name, line := range map[string]string{
 		"no standard error":           "benchctl $RUN 2>&-",

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-func TestTheLongestTimeWithoutAnOperation(t *testing.T) {
+func TestLongestIdleTime(t *testing.T) {
 	const ms = int64(time.Millisecond)
 	type span [2]int64 // in milliseconds
 	cases := map[string]struct {
@@ -40,7 +40,7 @@ func TestTheLongestTimeWithoutAnOperation(t *testing.T) {
 	}
 }
 
-func TestWhatThereWasBesideAPhaseIsArchived(t *testing.T) {
+func TestPhaseInterferenceIsArchived(t *testing.T) {
 	a := open(t)
 	w, err := begin(t.Context(), a, 1, []record.Phase{{Name: "create"}, {Name: "set"}})
 	if err != nil {

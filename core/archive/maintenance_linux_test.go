@@ -55,9 +55,9 @@ func external(t *testing.T, path string) []External {
 	return figures
 }
 
-// TestAFullDiskKeepsNobodyFromArchives fills the disk before a merge, an import, a backup
+// TestMaintenanceOnFullDisk fills the disk before a merge, an import, a backup
 // and prune: each says so, does no harm, and does all of it when there is room.
-func TestAFullDiskKeepsNobodyFromArchives(t *testing.T) {
+func TestMaintenanceOnFullDisk(t *testing.T) {
 	testenv.WithoutRace(t)
 	source := filepath.Join(t.TempDir(), "from.db")
 	from := openAt(t, source)
