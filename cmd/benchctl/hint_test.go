@@ -97,7 +97,7 @@ func TestEveryRemedyNamesExistingFlags(t *testing.T) {
 // flagsLeft are the files of core that may: one is a command line of its own, a plugin's,
 // one writes a file that says which command made it, and the others speak of those of
 // other programs.
-var flagsLeft = []string{"plugin/serve.go", "launch/lock.go", "host/kube", "disk/server.go", "network/rights_linux.go"}
+var flagsLeft = []string{"plugin/serve.go", "launch/lock.go", "host/kube", "disk/server.go", "network/privileges_linux.go"}
 
 func TestCoreNamesNoFlags(t *testing.T) {
 	flag := regexp.MustCompile(`(^|[^\w-])--[a-z]`)

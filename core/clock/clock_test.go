@@ -38,7 +38,7 @@ func way(random *rand.Rand, usual time.Duration) time.Duration {
 
 // The true offset lies within the bounds at any time, whatever ways and clocks do, and the
 // bounds are as narrow as the quickest probes nearby allow.
-func TestTheTrueOffsetIsWithinTheBounds(t *testing.T) {
+func TestBoundsContainTrueOffset(t *testing.T) {
 	for seed := range uint64(300) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		o := &other{random: random, ahead: (2*random.Float64() - 1) * 1e18, now: time.Duration(random.Int64N(1e15))}
@@ -73,7 +73,7 @@ func TestTheTrueOffsetIsWithinTheBounds(t *testing.T) {
 	}
 }
 
-func TestBoundsAreTheWayThereAndBackAndTheDriftSince(t *testing.T) {
+func TestBoundsAreRoundTripPlusDrift(t *testing.T) {
 	var c clock.Comparison
 	if i := c.At(0); i.Most < time.Hour || i.Least > -time.Hour {
 		t.Errorf("without a probe the bounds are %v", i)

@@ -160,7 +160,7 @@ func (s rootedSession) Create(ctx context.Context, key, value []byte) error {
 	return s.wholeSession.Create(ctx, key, value)
 }
 
-func TestTheSuiteStaysBelowTheKeyPrefix(t *testing.T) {
+func TestSuiteStaysUnderKeyPrefix(t *testing.T) {
 	t.Parallel()
 	drivertest.Run(t, rooted{wholeDriver("")}, driver.Setup{KeyPrefix: "/team/bench"}, "create", "list", "clean", "counting")
 }

@@ -15,7 +15,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-func TestAWholeDriverPasses(t *testing.T) {
+func TestCorrectDriverPasses(t *testing.T) {
 	t.Parallel()
 	var group sync.WaitGroup
 	for name, test := range map[string]struct {
@@ -91,7 +91,7 @@ var faults = map[string][]fault{
 	"counting":            {"loses an acknowledged create"},
 }
 
-func TestABrokenDriverFailsInTheCaseThatSaysSo(t *testing.T) {
+func TestBrokenDriverFailsMatchingCase(t *testing.T) {
 	t.Parallel()
 	var group sync.WaitGroup
 	for _, name := range conformance.Cases() {

@@ -39,7 +39,7 @@ func steps(t *testing.T, dir, all string) (last error) {
 	return last
 }
 
-func TestRequestsThatFail(t *testing.T) {
+func TestInjectedErrors(t *testing.T) {
 	_, d, seen := one(t)
 	check(t, steps(t, seen, "write a.log old, fsync a.log, mkdir sub, write sub/b old, fsync sub/b"))
 	for _, c := range []struct {
@@ -66,7 +66,7 @@ func TestRequestsThatFail(t *testing.T) {
 }
 
 // After an fsync has failed the next one succeeds, and what the first was for is lost.
-func TestWhatAFailedFsyncLeavesOut(t *testing.T) {
+func TestFailedFsyncLosesDirtyPages(t *testing.T) {
 	for _, c := range []struct{ do, left string }{
 		{"write a new", "a=old"},
 		{"write a new, fsync a", "a=old"},
@@ -92,7 +92,7 @@ func TestWhatAFailedFsyncLeavesOut(t *testing.T) {
 	}
 }
 
-func TestADiskThatIsFull(t *testing.T) {
+func TestFullDisk(t *testing.T) {
 	_, d, seen := one(t)
 	check(t, steps(t, seen, "write a 12345678"), d.Fill(4), steps(t, seen, "append a 90, write a 87654321"))
 	for _, more := range []string{"append a abc", "write b abc", "truncate a 99", "allocate a 99"} {
@@ -112,7 +112,7 @@ func TestADiskThatIsFull(t *testing.T) {
 	check(t, d.Heal(), steps(t, seen, "append a abc"))
 }
 
-func TestRequestsThatWait(t *testing.T) {
+func TestDelayedAndHangingRequests(t *testing.T) {
 	_, d, seen := one(t)
 	const delay = 30 * time.Millisecond
 	check(t, steps(t, seen, "write a new"), d.Inject(Fault{On: Fsync, Delay: delay}))
@@ -139,7 +139,7 @@ func TestRequestsThatWait(t *testing.T) {
 
 // Who is killed while the disk hangs does not have to wait for it; who gets another signal
 // does.
-func TestWhoWaitsForADiskCanBeKilled(t *testing.T) {
+func TestBlockedProcessCanBeKilled(t *testing.T) {
 	s, d, seen := one(t)
 	check(t, steps(t, seen, "write a new"), d.Inject(Fault{On: Fsync, Hang: true}))
 	command := s.Inside(d.folder, "/bin/sh", "-c", "trap : TERM; exec sync a")
@@ -163,7 +163,7 @@ func TestWhoWaitsForADiskCanBeKilled(t *testing.T) {
 
 // With the same seed the same survives. Of pages that are written in order the first do, or
 // any, and nothing that fsync asked for is ever lost.
-func TestSomeWritesSurviveALossOfPower(t *testing.T) {
+func TestSomeUnsyncedWritesSurvivePowerLoss(t *testing.T) {
 	const pages = 16
 	write := func(f *os.File, what byte) {
 		for i := range pages {
@@ -213,7 +213,7 @@ func TestSomeWritesSurviveALossOfPower(t *testing.T) {
 	}
 }
 
-func TestWhatADiskCosts(t *testing.T) {
+func TestDiskOverhead(t *testing.T) {
 	_, d, seen := one(t)
 	c, err := d.Cost()
 	if err != nil || c.Disk <= 0 || c.Folder <= 0 || tree(t, seen) != "" {
@@ -223,7 +223,7 @@ func TestWhatADiskCosts(t *testing.T) {
 	check(t, steps(t, seen, "write a new, fsync .")) // the disk serves as before
 }
 
-func TestFilesAreUsedAsElsewhere(t *testing.T) {
+func TestOrdinaryFileOperations(t *testing.T) {
 	_, d, dir := one(t)
 	name := filepath.Join(dir, "a")
 	f, err := os.Create(name)
@@ -282,7 +282,7 @@ func TestFilesAreUsedAsElsewhere(t *testing.T) {
 }
 
 // What is remembered has a limit. What is beyond it reaches the disk without an fsync.
-func TestNotEverythingIsRemembered(t *testing.T) {
+func TestUndoDataIsBounded(t *testing.T) {
 	defer func(names int, bytes int64) { mostPending, mostHeld = names, bytes }(mostPending, mostHeld)
 	mostPending, mostHeld = 8, 2*page
 	j := journal{marks: map[uint64]mark{}}

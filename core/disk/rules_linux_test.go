@@ -113,7 +113,7 @@ var rules = []struct {
 	{rule: "one of the folder does", do: "write a new, fsync a, fsync .", left: "a=new", strict: true},
 }
 
-func TestWhatALossOfPowerLeaves(t *testing.T) {
+func TestStateAfterPowerLoss(t *testing.T) {
 	disks := make([]Options, len(rules))
 	for i, r := range rules {
 		disks[i] = Options{Folder: filepath.Join(t.TempDir(), "disk"), Strict: r.strict}

@@ -53,7 +53,7 @@ func self(variable string) *exec.Cmd {
 	return cmd
 }
 
-func TestProcessesInside(t *testing.T) {
+func TestProcessesInMountNamespace(t *testing.T) {
 	testenv.NeedFUSE(t)
 	folder := t.TempDir()
 	s, err := Start("", Options{Folder: folder})
@@ -81,8 +81,8 @@ func TestProcessesInside(t *testing.T) {
 	}
 }
 
-// TestNothingIsLeftOfDisks kills who has started a server, and a process inside as nodes are.
-func TestNothingIsLeftOfDisks(t *testing.T) {
+// TestDisksAreCleanedUpAfterKill kills who has started a server, and a process inside as nodes are.
+func TestDisksAreCleanedUpAfterKill(t *testing.T) {
 	testenv.NeedFUSE(t)
 	folder := t.TempDir()
 	owner := self("DISK_TEST_OWNER")
@@ -142,7 +142,7 @@ func own(folder string) error {
 	return err
 }
 
-func TestWhatCannotBeADisk(t *testing.T) {
+func TestRejectsInvalidDisk(t *testing.T) {
 	testenv.NeedFUSE(t)
 	for _, folder := range []string{"/nowhere", "/proc"} {
 		s, err := Start("", Options{Folder: folder})

@@ -201,7 +201,7 @@ var own = &load.Load{
 
 // Whatever their number, load generators execute the same operations, and what they measure
 // is one run.
-func TestSeveralExecuteWhatOneDoes(t *testing.T) {
+func TestSeveralGeneratorsExecuteSameOperationsAsOne(t *testing.T) {
 	for name, w := range map[string]*load.Load{"keys of threads": own, "shared keys": shared} {
 		t.Run(name, func(t *testing.T) {
 			var one map[int][]string
@@ -245,7 +245,7 @@ func TestSeveralExecuteWhatOneDoes(t *testing.T) {
 	}
 }
 
-func TestARunOfWhichNothingIsChecked(t *testing.T) {
+func TestRunWithoutVerification(t *testing.T) {
 	r := request(t, shared)
 	r.Verify = load.VerifyNone
 	got, err := execute(t, newNoted(), 2, r)
@@ -256,7 +256,7 @@ func TestARunOfWhichNothingIsChecked(t *testing.T) {
 
 // What a store loses of what one load generator has written is found, though another one
 // looks for it.
-func TestALossIsFoundByAnother(t *testing.T) {
+func TestLostWriteIsFoundByAnotherGenerator(t *testing.T) {
 	d := newNoted()
 	sets := 0
 	d.lose = func([]byte) bool {
@@ -304,7 +304,7 @@ func TestPhasesEndTogether(t *testing.T) {
 	}
 }
 
-func TestALostMemberEndsTheRun(t *testing.T) {
+func TestLostMemberEndsRun(t *testing.T) {
 	w := *own
 	w.Phases = []load.Phase{{Name: "create", For: time.Hour, Mix: shares(sample.OpCreate)}}
 	d := newNoted()
@@ -383,7 +383,7 @@ func (w waitingSink) PhaseEnded(phase int, at time.Duration, samples, unstarted 
 	return err
 }
 
-func TestNoneGoesOnBeforeTheStoreIsWhole(t *testing.T) {
+func TestMembersWaitForHealthyCluster(t *testing.T) {
 	w := *own
 	w.Phases = []load.Phase{{Name: "create", Ops: 50, Mix: shares(sample.OpCreate), Faulty: true}}
 	into, l, d := &healing{run: &run{t: t, samples: map[string][]sample.Sample{}}}, &generators.Load{}, newNoted()
@@ -395,7 +395,7 @@ func TestNoneGoesOnBeforeTheStoreIsWhole(t *testing.T) {
 	}
 }
 
-func TestAStoppedRunKeepsWhatWasMeasured(t *testing.T) {
+func TestStoppedRunKeepsSamples(t *testing.T) {
 	w := *own
 	w.Phases = []load.Phase{{Name: "create", For: time.Hour, Mix: shares(sample.OpCreate)}}
 	d := newNoted()
@@ -412,7 +412,7 @@ func TestAStoppedRunKeepsWhatWasMeasured(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeDividedIsRefused(t *testing.T) {
+func TestRejectsIndivisibleLoad(t *testing.T) {
 	search := *own
 	search.Phases = []load.Phase{{
 		Name: "search", For: time.Second, Mix: shares(sample.OpCreate), Rate: 1, RateTo: 2, Steps: 2, Per: load.PerTotal, Arrivals: load.ProcessConstant,

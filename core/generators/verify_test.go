@@ -11,7 +11,7 @@ import (
 )
 
 // The first load generator finds one lost write of any of them, among writes that time out.
-func TestOneLostWriteOfSeveralLoadGeneratorsIsFound(t *testing.T) {
+func TestFindsSingleLostWriteAcrossGenerators(t *testing.T) {
 	for _, lose := range []string{planted.Nothing, planted.Create, planted.Overwrite, planted.Delete} {
 		w := &load.Load{Name: "once", Version: 1, Values: load.Values{Size: 16}}
 		r := request(t, w)

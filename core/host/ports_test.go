@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestPortsAreFreeAndNotForOutgoingConnections(t *testing.T) {
+func TestPortsAreFreeAndOutsideEphemeralRange(t *testing.T) {
 	l := NewLocal(About{Address: "127.0.0.1"}).(*local)
 	ports, err := l.TakePorts(t.Context(), 50)
 	if err != nil {

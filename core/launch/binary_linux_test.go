@@ -21,9 +21,9 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 )
 
-// TestTheBytesThatRunAreThoseThatWereHashed swaps a plugin for another while it is
+// TestExecutedBinaryMatchesHash swaps a plugin for another while it is
 // launched, in both ways in which a file is swapped. Each says which one it is.
-func TestTheBytesThatRunAreThoseThatWereHashed(t *testing.T) {
+func TestExecutedBinaryMatchesHash(t *testing.T) {
 	good, evil := []byte("#!/bin/sh\necho good\n"), []byte("#!/bin/sh\necho evil\n")
 	sums := map[string]string{}
 	for _, text := range [][]byte{good, evil} {
@@ -73,8 +73,8 @@ func TestTheBytesThatRunAreThoseThatWereHashed(t *testing.T) {
 	}
 }
 
-// TestAPluginThatChangesBetweenLaunchesIsHashedAnew gives it the size and the time that it had.
-func TestAPluginThatChangesBetweenLaunchesIsHashedAnew(t *testing.T) {
+// TestChangedPluginIsRehashed gives it the size and the time that it had.
+func TestChangedPluginIsRehashed(t *testing.T) {
 	t.Parallel()
 	path := script(t, "exit 3")
 	had, err := os.Stat(path)
@@ -102,9 +102,9 @@ func TestAPluginThatChangesBetweenLaunchesIsHashedAnew(t *testing.T) {
 	}
 }
 
-// TestNodesOfThePluginsOwnBinaryRunItsBytes replaces a plugin that runs: the
+// TestNodesRunSameBinaryAsPlugin replaces a plugin that runs: the
 // processes of its nodes are still of the binary that was hashed, under its name.
-func TestNodesOfThePluginsOwnBinaryRunItsBytes(t *testing.T) {
+func TestNodesRunSameBinaryAsPlugin(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -146,9 +146,9 @@ func TestNodesOfThePluginsOwnBinaryRunItsBytes(t *testing.T) {
 	}
 }
 
-// TestWhatAPluginLeavesBehindEndsWithIt has plugins start others, which keep their
+// TestPluginChildrenExitWithPlugin has plugins start others, which keep their
 // output open, and end.
-func TestWhatAPluginLeavesBehindEndsWithIt(t *testing.T) {
+func TestPluginChildrenExitWithPlugin(t *testing.T) {
 	for name, start := range map[string]string{
 		"in its group":           "sleep 600 &",
 		"in a group of its own":  "setsid sleep 600 &",

@@ -81,7 +81,7 @@ func TestPluginsAreFoundInOrder(t *testing.T) {
 	}
 }
 
-func TestAPluginBesideTheBinaryComesBeforePATH(t *testing.T) {
+func TestExecutableDirectoryPrecedesPATH(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -101,7 +101,7 @@ func TestAPluginBesideTheBinaryComesBeforePATH(t *testing.T) {
 	}
 }
 
-func TestAFolderMayBeRelative(t *testing.T) {
+func TestRelativePluginDirectory(t *testing.T) {
 	t.Chdir(filepath.Dir(binary(t, "benchctl-plugin-scripted")))
 	path, err := launch.NewSearch(getenv(map[string]string{"BENCHCTL_PLUGIN_PATH": "."})).Find("scripted")
 	if err != nil || !filepath.IsAbs(path) {
@@ -116,7 +116,7 @@ func TestAFolderMayBeRelative(t *testing.T) {
 	}
 }
 
-func TestWithoutPluginsTheErrorSaysSo(t *testing.T) {
+func TestErrorWhenNoPluginsAreFound(t *testing.T) {
 	_, err := launch.NewSearch(getenv(nil)).Find("etcd")
 	if err == nil || !strings.Contains(err.Error(), `no plugin for store "etcd": none is found; put benchctl-plugin-etcd`) {
 		t.Errorf("Find: %v", err)

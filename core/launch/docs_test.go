@@ -14,7 +14,7 @@ import (
 
 // Each example on the protocol's page has to be a document of its kind, every
 // member known.
-func TestTheExamplesOfTheProtocol(t *testing.T) {
+func TestProtocolDocExamples(t *testing.T) {
 	page, err := os.ReadFile("../../docs/format/protocol.md")
 	if err != nil {
 		t.Fatal(err)

@@ -29,7 +29,7 @@ func serveEngineless() {
 	syscall.Exit(0) // without the warning that a binary built for coverage prints at exit
 }
 
-func TestAPluginWithoutAnEngine(t *testing.T) {
+func TestPluginWithoutEngine(t *testing.T) {
 	path := binary(t, "benchctl-plugin-engineless")
 	engine := binary(t, "benchctl-engine")
 	for _, c := range []struct{ folder, want string }{

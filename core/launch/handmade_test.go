@@ -64,7 +64,7 @@ func serveHandmade() error {
 	return server.Serve(listener)
 }
 
-func TestAPluginMadeFromTheProtocolsPage(t *testing.T) {
+func TestPluginWrittenFromProtocolDoc(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	seen := &logs{}
 	p := launched(t, "handmade", launch.Options{Log: seen.at(hclog.Info)})

@@ -35,7 +35,7 @@ func listenMutely() {
 	}
 }
 
-func TestAPluginThatIsReachedAndSaysNothing(t *testing.T) {
+func TestUnresponsivePlugin(t *testing.T) {
 	t.Parallel()
 	describe := func(patience time.Duration) error {
 		p, err := launch.Launch(t.Context(), "mute", binary(t, protocol.BinaryPrefix+"mute"), launch.Options{StartTimeout: patience})
@@ -55,7 +55,7 @@ func TestAPluginThatIsReachedAndSaysNothing(t *testing.T) {
 	}
 }
 
-func TestAFloodOfLogsEndsThePlugin(t *testing.T) {
+func TestLogFloodKillsPlugin(t *testing.T) {
 	launch.AllowLogs(t, 2<<20) // a busy machine reads no faster than is allowed
 	seen := &logs{}
 	p := launched(t, "scripted", launch.Options{Log: seen.at(hclog.Error)})
@@ -68,8 +68,8 @@ func TestAFloodOfLogsEndsThePlugin(t *testing.T) {
 	}
 }
 
-// TestPluginsThatOthersCanChange gives others a right in turn, and takes it away again.
-func TestPluginsThatOthersCanChange(t *testing.T) {
+// TestPluginsWritableByOthers gives others a right in turn, and takes it away again.
+func TestPluginsWritableByOthers(t *testing.T) {
 	testenv.NeedRoot(t) // to give files to other users
 	above := t.TempDir()
 	folder := filepath.Join(above, "bin")
@@ -124,8 +124,8 @@ func TestPluginsThatOthersCanChange(t *testing.T) {
 	}
 }
 
-// TestACopyRunsWhereAnOpenFileCannot does as on systems without /proc.
-func TestACopyRunsWhereAnOpenFileCannot(t *testing.T) {
+// TestRunsCopyWithoutProcfs does as on systems without /proc.
+func TestRunsCopyWithoutProcfs(t *testing.T) {
 	defer launch.WithoutDescriptors()()
 	p := launched(t, "scripted", launch.Options{})
 	if _, err := p.Describe(t.Context()); err != nil {

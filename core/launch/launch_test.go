@@ -88,7 +88,7 @@ func TestCallsCarryEveryField(t *testing.T) {
 	}
 }
 
-func TestRefusalsAndFailuresAreToldApart(t *testing.T) {
+func TestDistinguishesRejectionsFromFailures(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{})
 	ctx := t.Context()
 	many := setup("")
@@ -113,7 +113,7 @@ func TestRefusalsAndFailuresAreToldApart(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoPluginIsNamed(t *testing.T) {
+func TestErrorNamesNonPluginBinary(t *testing.T) {
 	const patience = 500 * time.Millisecond // with the one that will not speak
 	cases := []struct{ name, script, want string }{
 		{"prints something else", "echo hello, world", `PATH did not begin to speak as a plugin does (it said: "hello, world"): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
@@ -148,7 +148,7 @@ func TestWhatIsNoPluginIsNamed(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeRunIsNamed(t *testing.T) {
+func TestErrorNamesUnrunnableFile(t *testing.T) {
 	binary := filepath.Join(t.TempDir(), "benchctl-plugin-x")
 	if err := os.WriteFile(binary, []byte("no program"), 0o755); err != nil {
 		t.Fatal(err)
@@ -173,7 +173,7 @@ func TestWhatCannotBeRunIsNamed(t *testing.T) {
 	}
 }
 
-func TestALaunchCanBeGivenUp(t *testing.T) {
+func TestLaunchCanBeCancelled(t *testing.T) {
 	t.Parallel()
 	pidFile := filepath.Join(t.TempDir(), "pid")
 	path := filepath.Join(t.TempDir(), "benchctl-plugin-x")

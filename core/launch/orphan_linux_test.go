@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-func TestAPluginDiesWithItsController(t *testing.T) {
+func TestPluginDiesWithController(t *testing.T) {
 	for _, state := range []string{"running", "stopped"} {
 		t.Run(state, func(t *testing.T) {
 			controller := exec.Command(binary(t, "controller"), binary(t, protocol.BinaryPrefix+"scripted"))
@@ -63,7 +63,7 @@ func ended(pid int) bool {
 
 // The kernel kills a plugin with the thread that started it, not with the
 // process, so the thread has to outlive whoever called Launch.
-func TestAPluginOutlivesTheThreadThatLaunchedIt(t *testing.T) {
+func TestPluginOutlivesLaunchingThread(t *testing.T) {
 	launched := make(chan *launch.Plugin)
 	thread := make(chan int, 1)
 	path := binary(t, protocol.BinaryPrefix+"scripted")
@@ -88,7 +88,7 @@ func TestAPluginOutlivesTheThreadThatLaunchedIt(t *testing.T) {
 	}
 }
 
-func TestAPluginHasItsOwnProcessGroup(t *testing.T) {
+func TestPluginHasOwnProcessGroup(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{})
 	if group, err := syscall.Getpgid(p.PID()); err != nil || group != p.PID() {
 		t.Errorf("group %d of process %d: %v", group, p.PID(), err)

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-func TestARunDeliversEverythingInOrder(t *testing.T) {
+func TestRunDeliversEventsInOrder(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{})
 	for range 2 { // a plugin can execute another run after the first
 		before := time.Now()
@@ -38,7 +38,7 @@ func TestARunDeliversEverythingInOrder(t *testing.T) {
 	}
 }
 
-func TestAStoppedRunKeepsWhatWasMeasured(t *testing.T) {
+func TestStoppedRunKeepsSamples(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{})
 	ctx, cancel := context.WithCancel(t.Context())
 	s := &sink{chunk: func() error { cancel(); return nil }}
@@ -55,7 +55,7 @@ func TestAStoppedRunKeepsWhatWasMeasured(t *testing.T) {
 	}
 }
 
-func TestARunIsStoppedWhileItOpens(t *testing.T) {
+func TestRunStoppedWhileOpening(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{})
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
@@ -71,7 +71,7 @@ func TestARunIsStoppedWhileItOpens(t *testing.T) {
 	}
 }
 
-func TestASinkThatFailsStopsTheRun(t *testing.T) {
+func TestSinkErrorStopsRun(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{})
 	full := errors.New("disk full")
 	if err := p.Run(t.Context(), request(t, "", endless), &sink{chunk: func() error { return full }}); !errors.Is(err, full) || errors.Is(err, client.ErrPlugin) {
@@ -83,7 +83,7 @@ func TestASinkThatFailsStopsTheRun(t *testing.T) {
 	})
 }
 
-func TestRunsThatFail(t *testing.T) {
+func TestFailingRuns(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{})
 	if err := p.Run(t.Context(), request(t, "fail", 1), &sink{}); errors.Is(err, client.ErrPlugin) || err == nil || err.Error() != "plugin scripted: open the store: connection refused: start the store" {
 		t.Errorf("error %v", err)
@@ -101,7 +101,7 @@ func TestRunsThatFail(t *testing.T) {
 	}
 }
 
-func TestAPluginThatIsKilledMidRun(t *testing.T) {
+func TestPluginKilledMidRun(t *testing.T) {
 	seen := &logs{}
 	p := launched(t, "scripted", launch.Options{Log: seen.at(hclog.Info)})
 	s := &sink{chunk: func() error { return ignore(syscall.Kill(p.PID(), syscall.SIGKILL), syscall.ESRCH) }}

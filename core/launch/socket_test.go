@@ -22,7 +22,7 @@ func script(t *testing.T, text string) string {
 	return path
 }
 
-func TestASocketElsewhereIsRefusedAndStays(t *testing.T) {
+func TestSocketOutsideDirectoryIsRejectedAndKept(t *testing.T) {
 	precious := filepath.Join(t.TempDir(), "precious")
 	if err := os.WriteFile(precious, []byte("content"), 0o600); err != nil {
 		t.Fatal(err)
@@ -58,7 +58,7 @@ func TestASocketElsewhereIsRefusedAndStays(t *testing.T) {
 	}
 }
 
-func TestAFolderForTheSocket(t *testing.T) {
+func TestSocketDirectory(t *testing.T) {
 	t.Run("a path too long", func(t *testing.T) {
 		long := filepath.Join(t.TempDir(), strings.Repeat("long", 30))
 		if err := os.Mkdir(long, 0o700); err != nil {
@@ -97,7 +97,7 @@ func TestAFolderForTheSocket(t *testing.T) {
 }
 
 // What the caller's environment holds reaches no plugin, but for what is listed.
-func TestAPluginsEnvironment(t *testing.T) {
+func TestPluginEnvironment(t *testing.T) {
 	for _, name := range []string{"PLUGIN_MULTIPLEX_GRPC", "PLUGIN_UNIX_SOCKET_GROUP", "PLUGIN_MIN_PORT", "GOGC", "GODEBUG", "LD_LIBRARY_PATH", "HTTPS_PROXY", "BENCHCTL_OTHER_CREDENTIALS", "OTHER_HOME"} {
 		t.Setenv(name, "inherited")
 	}

@@ -78,7 +78,7 @@ func needsRoot(t *testing.T) {
 	testenv.NeedRoot(t)
 }
 
-func TestAFilesystemThatOnlyThisProcessSees(t *testing.T) {
+func TestFilesystemInPrivateMountNamespace(t *testing.T) {
 	needsRoot(t)
 	dir := t.TempDir()
 	e := readElsewhere(t, dir, &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNS}, "MACHINE_TEST_MOUNT=1")
@@ -90,9 +90,9 @@ func TestAFilesystemThatOnlyThisProcessSees(t *testing.T) {
 	}
 }
 
-// TestALimitOfARealGroup makes groups where this machine has room for them, of
+// TestRealCgroupLimit makes groups where this machine has room for them, of
 // either version.
-func TestALimitOfARealGroup(t *testing.T) {
+func TestRealCgroupLimit(t *testing.T) {
 	needsRoot(t)
 	made := func(parent string) string {
 		dir, err := os.MkdirTemp(parent, "benchctl-test-*")
@@ -141,10 +141,10 @@ func TestALimitOfARealGroup(t *testing.T) {
 	}
 }
 
-// TestAnotherProcessIsForeign lets a process work that nobody here has started any
+// TestUnrelatedProcessCountsAsBackgroundLoad lets a process work that nobody here has started any
 // more.
 
-func TestAnotherProcessIsForeign(t *testing.T) {
+func TestUnrelatedProcessCountsAsBackgroundLoad(t *testing.T) {
 	tells := machine.Watch()
 	time.Sleep(100 * time.Millisecond) // the system counts in ticks of ten milliseconds
 	if tells() == nil {

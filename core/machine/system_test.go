@@ -33,7 +33,7 @@ const (
 		"32 20 0:28 / /sys/fs/cgroup/memory rw - cgroup cgroup rw,memory\n"
 )
 
-func TestLimitsOfControlGroups(t *testing.T) {
+func TestCgroupLimits(t *testing.T) {
 	const memory = 8 << 30
 	cases := map[string]struct {
 		files map[string]string
@@ -117,7 +117,7 @@ func machineOf(allowed, first, second string, processes map[string]string) map[s
 	return files
 }
 
-func TestWhatOthersUseIsWhatIsNeitherOursNorTheKernels(t *testing.T) {
+func TestBackgroundLoadExcludesOwnAndKernelCPU(t *testing.T) {
 	const (
 		// Name, state, parent, group … flags … user, system, of ended children.
 		self   = " (benchctl) S 1 70 70 0 0 0 0 0 0 0 "

@@ -11,7 +11,7 @@ import (
 
 // A node is its process and all that this one has started, whoever their parent is
 // by now. Files of strangers are not opened again.
-func TestWhatAFamilyUses(t *testing.T) {
+func TestProcessTreeUsage(t *testing.T) {
 	page := int64(os.Getpagesize())
 	files := map[string]string{}
 	process := func(id, parent, group, ticks int, resident, shared, bytes int64) {
@@ -49,7 +49,7 @@ func TestWhatAFamilyUses(t *testing.T) {
 	}
 }
 
-func TestWhatAControlGroupUses(t *testing.T) {
+func TestCgroupUsage(t *testing.T) {
 	number := func(n int64) *int64 { return &n }
 	for name, test := range map[string]struct {
 		files map[string]string
@@ -78,7 +78,7 @@ func TestWhatAControlGroupUses(t *testing.T) {
 	}
 }
 
-func BenchmarkLookingAtAllProcesses(b *testing.B) {
+func BenchmarkScanAllProcesses(b *testing.B) {
 	for b.Loop() {
 		here.processes(func(int) bool { return true })
 	}

@@ -126,7 +126,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func TestACutIsOneWay(t *testing.T) {
+func TestCutIsOneWay(t *testing.T) {
 	n := start(t, 3)
 	a, b := connect(t, n.Hosts[0], n.Hosts[1]), connect(t, n.Hosts[1], n.Hosts[2])
 	pass(t, a.near, a.far, "before")
@@ -147,7 +147,7 @@ func TestACutIsOneWay(t *testing.T) {
 	}
 }
 
-func TestAPartitionInHalvesHeals(t *testing.T) {
+func TestPartitionInHalvesHeals(t *testing.T) {
 	n := start(t, 4)
 	left, right := []int{0, 1}, []int{2, 3}
 	var inside, across []pair
@@ -174,7 +174,7 @@ func TestAPartitionInHalvesHeals(t *testing.T) {
 	}
 }
 
-func TestTheMostHosts(t *testing.T) {
+func TestMaximumHostCount(t *testing.T) {
 	n := start(t, network.Most)
 	var all []int
 	for i := range n.Hosts {
@@ -205,7 +205,7 @@ func roundTrip(t *testing.T, p pair) time.Duration {
 	return shortest
 }
 
-func TestADelayIsAddedToEachDirection(t *testing.T) {
+func TestDelayAppliesToEachDirection(t *testing.T) {
 	n := start(t, 3)
 	shaped, other := connect(t, n.Hosts[0], n.Hosts[1]), connect(t, n.Hosts[0], n.Hosts[2])
 	before := roundTrip(t, shaped)
@@ -222,7 +222,7 @@ func TestADelayIsAddedToEachDirection(t *testing.T) {
 	}
 }
 
-func TestANarrowWayTakesItsTime(t *testing.T) {
+func TestBandwidthLimit(t *testing.T) {
 	n := start(t, 2)
 	p := connect(t, n.Hosts[0], n.Hosts[1])
 	const rate, size = 100e6, 1 << 20
@@ -283,7 +283,7 @@ func line(t *testing.T, r *bufio.Reader) string {
 	return strings.TrimSuffix(l, "\n")
 }
 
-func TestFramesAreLostAndStayInOrder(t *testing.T) {
+func TestFrameLossPreservesOrder(t *testing.T) {
 	n := start(t, 2)
 	way := network.Way{From: 0, To: 1}
 	listener, out := launch(t, n.Hosts[1], "datagrams")
@@ -377,7 +377,7 @@ func clock() error {
 	return err
 }
 
-func TestAHostCanHaveAClockOfItsOwn(t *testing.T) {
+func TestHostClockOffset(t *testing.T) {
 	const ahead = 3*time.Hour + 17*time.Nanosecond
 	n := startWith(t, []network.HostOptions{{}, {Clock: ahead}})
 	for i, want := range []time.Duration{0, ahead} {
@@ -395,7 +395,7 @@ func TestAHostCanHaveAClockOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestAProcessEndsWithAllThatItHasStarted(t *testing.T) {
+func TestProcessExitsWithItsChildren(t *testing.T) {
 	n := start(t, 1)
 	for _, c := range []struct {
 		script string
@@ -440,7 +440,7 @@ func TestAProcessEndsWithAllThatItHasStarted(t *testing.T) {
 	}
 }
 
-func TestWhatTheHubSays(t *testing.T) {
+func TestHubErrors(t *testing.T) {
 	n := start(t, 2)
 	_, err := n.Hosts[0].Dial(t.Context(), "tcp", n.Hosts[1].Address.String()+":1")
 	if !errors.Is(err, syscall.ECONNREFUSED) {

@@ -142,7 +142,7 @@ func logOf(dir string) string {
 
 func gone(pid int) bool { return errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) }
 
-func TestANodeIsStartedStoppedAndKilled(t *testing.T) {
+func TestStartStopAndKillNode(t *testing.T) {
 	c, seen, dir := one(t)
 	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)
@@ -182,7 +182,7 @@ func TestANodeIsStartedStoppedAndKilled(t *testing.T) {
 	}
 }
 
-func TestANodeThatDoesNotServe(t *testing.T) {
+func TestNodeNeverReady(t *testing.T) {
 	cases := map[string]struct {
 		command []string
 		want    string
@@ -215,7 +215,7 @@ func TestANodeThatDoesNotServe(t *testing.T) {
 	}
 }
 
-func TestAPortThatIsTaken(t *testing.T) {
+func TestPortInUse(t *testing.T) {
 	c, _, _ := one(t)
 	l, err := net.Listen("tcp", c.Endpoints()[0])
 	if err != nil {
@@ -228,7 +228,7 @@ func TestAPortThatIsTaken(t *testing.T) {
 	}
 }
 
-func TestSampleSeesWhatProcessesUse(t *testing.T) {
+func TestSampleReportsResourceUsage(t *testing.T) {
 	c, _, _ := one(t)
 	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)
@@ -290,7 +290,7 @@ func stateOf(t *testing.T, pid int) string {
 	return rest[:1]
 }
 
-func TestANodeIsPaused(t *testing.T) {
+func TestPauseNode(t *testing.T) {
 	c, seen, _ := one(t)
 	if err := c.PauseNode("a"); err == nil || err.Error() != "pause node a: it has no process that runs" {
 		t.Errorf("PauseNode: %v", err)
@@ -327,7 +327,7 @@ func TestANodeIsPaused(t *testing.T) {
 	}
 }
 
-func TestALeaderIsAskedForWhileAnotherNodeHangs(t *testing.T) {
+func TestFindsLeaderWhileAnotherNodeHangs(t *testing.T) {
 	c, _, _ := one(t)
 	c.nodes[0].Leads = driver.Probe{Address: "127.0.0.1:1"}
 	hung := &member{Node: driver.Node{Name: "b", Leads: c.nodes[0].Ready}, place: c.nodes[0].place, host: host.This, running: true}

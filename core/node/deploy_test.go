@@ -62,7 +62,7 @@ func deploy(t *testing.T, nodes int, provision func(driver.Setup, []driver.Place
 }
 
 // Each process of a node finds what it needs, and they live and end together.
-func TestANodeOfSeveralProcesses(t *testing.T) {
+func TestMultiProcessNode(t *testing.T) {
 	c, seen, err := deploy(t, 1, func(_ driver.Setup, places []driver.Place) []driver.Node {
 		at := places[0]
 		n := nodeOf("a", server(t, "", at, 0, at.Address(1)), at)
@@ -102,7 +102,7 @@ func TestANodeOfSeveralProcesses(t *testing.T) {
 	}
 }
 
-func TestNodesAreStartedInTheirOrder(t *testing.T) {
+func TestNodesStartInOrder(t *testing.T) {
 	chain := func(command ...string) func(_ driver.Setup, places []driver.Place) []driver.Node {
 		return func(_ driver.Setup, places []driver.Place) []driver.Node {
 			var nodes []driver.Node
@@ -131,7 +131,7 @@ func TestNodesAreStartedInTheirOrder(t *testing.T) {
 	}
 }
 
-func TestNodesAreMadeAStore(t *testing.T) {
+func TestClusterIsInitiated(t *testing.T) {
 	var secret, given string
 	provision := func(setup driver.Setup, places []driver.Place) []driver.Node {
 		secret = setup.Secret
@@ -167,7 +167,7 @@ func TestNodesAreMadeAStore(t *testing.T) {
 
 // A secret that a server prints is archived with its log, and one in a command shows
 // in the table of processes.
-func TestASecretIsNotTold(t *testing.T) {
+func TestSecretIsNotDisclosed(t *testing.T) {
 	c, _, err := deploy(t, 1, func(setup driver.Setup, places []driver.Place) []driver.Node {
 		return []driver.Node{{Name: "a", Command: []string{"/bin/sh", "-c", "echo my password is $PASSWORD; exit 1"}, Env: []string{"PASSWORD=" + setup.Secret}, Ready: driver.Probe{Address: places[0].Address(0)}}}
 	}, nil)
@@ -192,7 +192,7 @@ func TestASecretIsNotTold(t *testing.T) {
 }
 
 // What a service has started for a node is no child of ours, and goes all the same.
-func TestWhatANodeLeavesIsEnded(t *testing.T) {
+func TestLeftoverProcessesAreKilled(t *testing.T) {
 	c, _, err := deploy(t, 1, func(driver.Setup, []driver.Place) []driver.Node {
 		return []driver.Node{{
 			Name: "a", Command: []string{"/bin/sh", "-c", "setsid sleep 60 & echo $! > left; wait"},
@@ -214,7 +214,7 @@ func TestWhatANodeLeavesIsEnded(t *testing.T) {
 	eventually(t, "that has ended", func() bool { return ended(left) })
 }
 
-func TestNodesThatAreDescribedWrongly(t *testing.T) {
+func TestRejectsInvalidNodeDescriptions(t *testing.T) {
 	run := []string{"server"}
 	cases := map[string][]driver.Node{
 		"node b is there twice": {{Name: "b", Command: run}, {Name: "b", Command: run}},

@@ -90,7 +90,7 @@ func TestNodesOnSeveralHosts(t *testing.T) {
 	}
 }
 
-func TestHostsThatDoNotReachEachOther(t *testing.T) {
+func TestMutuallyUnreachableHosts(t *testing.T) {
 	hosts := []host.Host{host.NewLocal(host.About{Name: "n1", Address: "127.0.0.2"}), host.NewLocal(host.About{Name: "n2", Address: "203.0.113.7"})}
 	for want, of := range map[string][]host.Host{
 		"the nodes on n1 would listen at 127.0.0.2, where those on n2 do not reach them":    hosts,
@@ -104,7 +104,7 @@ func TestHostsThatDoNotReachEachOther(t *testing.T) {
 }
 
 // What a host cannot do is said of the host.
-func TestHostsThatLackSomething(t *testing.T) {
+func TestHostsWithMissingRequirements(t *testing.T) {
 	n1, _ := other(t, "n1", "127.0.0.2")
 	on := func(d *Deployment) { d.Hosts, d.Inside = []host.Host{n1}, &insider{} }
 	for want, node := range map[string]driver.Node{

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-func TestALostNodeIsFound(t *testing.T) {
+func TestDetectsLostNode(t *testing.T) {
 	c, _, _ := one(t)
 	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)
@@ -46,7 +46,7 @@ func TestALostNodeIsFound(t *testing.T) {
 	}
 }
 
-func TestANodeInsideThePluginIsLostOnceItWasKilled(t *testing.T) {
+func TestInPluginNodeIsLostAfterKill(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "cluster")
 	places, err := Places(dir, 2, 1)
 	if err != nil {

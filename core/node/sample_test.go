@@ -35,9 +35,9 @@ func sampled(t *testing.T, c *Cluster, zero time.Time, work func()) (covered map
 	return covered, rows, time.Since(began).Seconds()
 }
 
-// TestRowsCoverTheTimeThatWasSampled has a process that lives for two and a
+// TestRowsCoverSampledTime has a process that lives for two and a
 // half seconds: its three rows are no three seconds.
-func TestRowsCoverTheTimeThatWasSampled(t *testing.T) {
+func TestRowsCoverSampledTime(t *testing.T) {
 	c, _, _ := one(t)
 	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)
@@ -54,9 +54,9 @@ func TestRowsCoverTheTimeThatWasSampled(t *testing.T) {
 	}
 }
 
-// TestAWallClockThatWasSetMakesNoRows has a zero that lies far off, as if the
+// TestWallClockJumpAddsNoRows has a zero that lies far off, as if the
 // clock had been set since: only the time that has passed is covered.
-func TestAWallClockThatWasSetMakesNoRows(t *testing.T) {
+func TestWallClockJumpAddsNoRows(t *testing.T) {
 	zero := time.Now().Add(-time.Hour).Round(0) // without the monotonic clock
 	covered, rows, around := sampled(t, nil, zero, func() { time.Sleep(300 * time.Millisecond) })
 	if n := len(rows[record.ClientNode]); n < 1 || n > int(around)+2 || covered[record.ClientNode] > around {
@@ -64,9 +64,9 @@ func TestAWallClockThatWasSetMakesNoRows(t *testing.T) {
 	}
 }
 
-// TestAProcessThatIsStartedAgainIsCoveredFromItsStart starts a node again
+// TestRestartedProcessIsCoveredFromStart starts a node again
 // within a second: the time between its two processes is nobody's.
-func TestAProcessThatIsStartedAgainIsCoveredFromItsStart(t *testing.T) {
+func TestRestartedProcessIsCoveredFromStart(t *testing.T) {
 	c, _, _ := one(t)
 	c.nodes[0].Ready = driver.Probe{}
 	if err := c.Start(t.Context()); err != nil {

@@ -98,7 +98,7 @@ func folder(t *testing.T, h host.Host) string {
 	return dir
 }
 
-func TestAHostOverAPipe(t *testing.T) {
+func TestHostOverPipe(t *testing.T) {
 	h, _, _ := served(t, 1<<30)
 	ctx := t.Context()
 	if about := h.About(); about.Name != "n1" || about.Address != "127.0.0.1" {
@@ -164,7 +164,7 @@ func TestAHostOverAPipe(t *testing.T) {
 	}
 }
 
-func TestProcessesOfAHost(t *testing.T) {
+func TestHostProcesses(t *testing.T) {
 	h, _, _ := served(t, 1<<30)
 	ctx := t.Context()
 	dir := folder(t, h)
@@ -205,7 +205,7 @@ func TestProcessesOfAHost(t *testing.T) {
 	}
 }
 
-func TestAProgramIsSentOnce(t *testing.T) {
+func TestProgramIsUploadedOnce(t *testing.T) {
 	h, programs, _ := served(t, 1<<30)
 	dir := folder(t, h)
 	content := []byte("#!/bin/sh\necho " + strings.Repeat("x", 1<<20) + "\n")

@@ -12,7 +12,7 @@ import (
 
 // At a port that is open to many the agent speaks to the controller alone, and that to no
 // other agent.
-func TestOnlyTheControllerIsHeard(t *testing.T) {
+func TestAcceptsOnlyController(t *testing.T) {
 	controller, err := NewIdentity()
 	if err != nil {
 		t.Fatal(err)
@@ -73,7 +73,7 @@ func TestOnlyTheControllerIsHeard(t *testing.T) {
 	}
 }
 
-func TestAnAgentThatNobodyComesTo(t *testing.T) {
+func TestAgentExitsWithoutController(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	tell := writer(func() { cancel() })
 	if conn, err := await(ctx, "127.0.0.1:0", "", tell); conn != nil || err == nil {

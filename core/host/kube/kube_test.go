@@ -52,7 +52,7 @@ func TestPodsAreHosts(t *testing.T) {
 	empty(t, ns)
 }
 
-func TestAPodThatIsDeleted(t *testing.T) {
+func TestDeletedPod(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t)
 	hosts, err := kube.Start(t.Context(), kube.Options{Namespace: ns, Image: image}, 2)
@@ -81,7 +81,7 @@ func TestAPodThatIsDeleted(t *testing.T) {
 	empty(t, ns)
 }
 
-func TestPodsOfAControllerThatIsKilled(t *testing.T) {
+func TestPodsOfKilledController(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t)
 	controller := exec.Command(os.Args[0])
@@ -170,7 +170,7 @@ func TestPodsThatDoNotStart(t *testing.T) {
 	t.Cleanup(func() { empty(t, ns) })
 }
 
-func TestPodsBeyondAQuota(t *testing.T) {
+func TestPodsOverQuota(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t)
 	admin(t, "", "create", "quota", "few", "--namespace", ns, "--hard=pods=0")
@@ -181,7 +181,7 @@ func TestPodsBeyondAQuota(t *testing.T) {
 	empty(t, ns)
 }
 
-func TestPodsOfWhichTheClusterSaysNothing(t *testing.T) {
+func TestPodsWithoutClusterDiagnostics(t *testing.T) {
 	t.Parallel()
 	ns, patch := namespace(t), filepath.Join(t.TempDir(), "none.yaml")
 	if err := os.WriteFile(patch, []byte("spec: {parallelism: 0}"), 0o600); err != nil {

@@ -44,7 +44,7 @@ func TestLoginShellOutput(t *testing.T) {
 	}
 }
 
-func TestAHostThatFallsSilentAfterItsGreeting(t *testing.T) {
+func TestHostSilentAfterGreeting(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "ssh"), []byte("#!/bin/sh\necho "+marker+"platform Linux x86_64; exec sleep 600\n"), 0o700); err != nil {
 		t.Fatal(err)

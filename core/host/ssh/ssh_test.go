@@ -35,7 +35,7 @@ func itself(t *testing.T) ssh.Agents {
 	return func(string, string) (*host.Program, error) { return program, nil }
 }
 
-func TestAHostBySSH(t *testing.T) {
+func TestHostOverSSH(t *testing.T) {
 	server := sshtest.Servers(t, 1)[0]
 	t.Setenv("PATH", server.Path)
 	for _, address := range []string{"", "127.0.0.9"} { // the second time the agent is there
@@ -74,7 +74,7 @@ func TestAHostBySSH(t *testing.T) {
 }
 
 // What keeps a host from being reached is one sentence that says what to do.
-func TestHostsThatCannotBeReached(t *testing.T) {
+func TestUnreachableHosts(t *testing.T) {
 	server := sshtest.Servers(t, 1)[0]
 	t.Setenv("PATH", server.Path)
 	refused := func(destination, want string) {
@@ -98,7 +98,7 @@ func TestHostsThatCannotBeReached(t *testing.T) {
 	}
 }
 
-func TestAnUnknownKeyIsRefused(t *testing.T) {
+func TestRejectsUnknownHostKey(t *testing.T) {
 	server := sshtest.Servers(t, 1)[0]
 	t.Setenv("PATH", server.Path)
 	path, _, _ := strings.Cut(server.Path, ":")
@@ -112,7 +112,7 @@ func TestAnUnknownKeyIsRefused(t *testing.T) {
 }
 
 // Who waits for ssh can give up.
-func TestAConnectionThatIsGivenUp(t *testing.T) {
+func TestCancelledConnection(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "ssh"), []byte("#!/bin/sh\nexec sleep 600\n"), 0o700); err != nil {
 		t.Fatal(err)

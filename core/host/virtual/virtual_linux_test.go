@@ -69,7 +69,7 @@ func work() error {
 	select {}
 }
 
-func TestNoFolderIsLeftOfABenchctlThatIsKilled(t *testing.T) {
+func TestDirectoriesAreRemovedAfterKill(t *testing.T) {
 	hosts(t, 1) // or it is skipped
 	cmd := exec.Command("/proc/self/exe", "benchctl")
 	cmd.Env = append(os.Environ(), "TMPDIR="+t.TempDir())
@@ -113,7 +113,7 @@ func hosts(t *testing.T, n int) (*network.Network, []host.Host) {
 	return links, all
 }
 
-func TestANodeIsReachedFromAnotherHost(t *testing.T) {
+func TestNodeIsReachableFromAnotherHost(t *testing.T) {
 	links, all := hosts(t, 2)
 	server, client := all[0], all[1]
 	dir, err := server.MakeFolder(t.Context(), host.Folder{In: t.TempDir(), Name: "test"})
@@ -163,7 +163,7 @@ func TestANodeIsReachedFromAnotherHost(t *testing.T) {
 	}
 }
 
-func TestAHostIsLostWithItsNetwork(t *testing.T) {
+func TestHostIsLostWithItsNetwork(t *testing.T) {
 	links, all := hosts(t, 1)
 	links.Close()
 	_, err := all[0].TakePorts(t.Context(), 1)

@@ -57,7 +57,7 @@ func TestValues(t *testing.T) {
 	}
 }
 
-func TestTheDocsListTheRegistry(t *testing.T) {
+func TestDocsListRegistry(t *testing.T) {
 	var want strings.Builder
 	for _, m := range All() {
 		name, compared, unit := "`"+m.Name+"`", "on request", m.Benchfmt

@@ -82,7 +82,7 @@ func names(t *testing.T, dir string) (all []string) {
 	return all
 }
 
-func TestOnlyFoldersWithoutAnOwnerAreRemoved(t *testing.T) {
+func TestRemovesOnlyOrphanedDirectories(t *testing.T) {
 	temporary, data := t.TempDir(), t.TempDir()
 	t.Setenv("TMPDIR", temporary)
 	alive := killed(t, temporary, data)
@@ -137,7 +137,7 @@ func TestOnlyFoldersWithoutAnOwnerAreRemoved(t *testing.T) {
 
 // Whoever may write to the folder of temporary files may put there what looks
 // like a folder of ours.
-func TestWhatOthersPutThereIsNotFollowed(t *testing.T) {
+func TestIgnoresEntriesPlantedByOthers(t *testing.T) {
 	dir, theirs := t.TempDir(), t.TempDir()
 	file := filepath.Join(theirs, "file")
 	if err := os.WriteFile(file, []byte("precious"), 0o600); err != nil {
@@ -180,7 +180,7 @@ func TestWhatOthersPutThereIsNotFollowed(t *testing.T) {
 	}
 }
 
-func TestWithoutAFolderOfTemporaryFiles(t *testing.T) {
+func TestMissingTempDirectory(t *testing.T) {
 	missing := filepath.Join(t.TempDir(), "missing")
 	t.Setenv("TMPDIR", missing)
 	made, err := Make(t.TempDir(), "x")

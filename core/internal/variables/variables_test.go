@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestOnlyWhatIsListedIsInherited(t *testing.T) {
+func TestInheritsOnlyListedVariables(t *testing.T) {
 	for _, name := range Inherited {
 		t.Setenv(name, "")
 	}
@@ -39,7 +39,7 @@ func TestOnlyWhatIsListedIsInherited(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeAdded(t *testing.T) {
+func TestRejectsInvalidVariables(t *testing.T) {
 	for name, value := range map[string]string{"": "", "1A": "", "A B": "", "A=": "", "Ä": "", "PLUGIN_MIN_PORT": "1", "BENCHCTL_PLUGIN": "x", "A": "x\x00y"} {
 		if Check(name, value) == nil {
 			t.Errorf("%q=%q can be added", name, value)

@@ -37,7 +37,7 @@ func indented(levels int) string {
 	return b.String()
 }
 
-func TestWhatIsNoTextAndWhatIsTooMuch(t *testing.T) {
+func TestRejectsBinaryAndOversizedInput(t *testing.T) {
 	cases := map[string]struct{ source, want string }{
 		"nothing":              {"", "x:1:1: the file is empty: a definition begins with a: and b:"},
 		"only a mark":          {"\ufeff", "the file is empty"},

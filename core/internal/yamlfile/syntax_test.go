@@ -7,7 +7,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 )
 
-func TestSyntaxErrorsDescribeWhatWasTyped(t *testing.T) {
+func TestSyntaxErrorsDescribeInput(t *testing.T) {
 	const noBreak = "found a no-break space (U+00A0): replace it with an ordinary space"
 	for name, c := range map[string]struct{ source, want string }{
 		"tab indent":              {"a:\n  r:\n\tdefault: 90\n    help: x\n", "3:1: this line is indented with a tab: indent with spaces, not tabs"},

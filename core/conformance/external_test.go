@@ -22,9 +22,9 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// TestADriverInAnotherProcess has the driver with every capability pass the suite by
+// TestOutOfProcessDriver has the driver with every capability pass the suite by
 // frames, as a plugin without an engine does.
-func TestADriverInAnotherProcess(t *testing.T) {
+func TestOutOfProcessDriver(t *testing.T) {
 	t.Parallel()
 	d, err := foreign.Connect(t.Context(), listen(t, wholeDriver("")))
 	if err != nil {

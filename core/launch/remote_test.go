@@ -53,7 +53,7 @@ func otherWith(t *testing.T, reason func() string) (h host.Host, cut func()) {
 	return h, func() { far.Close() }
 }
 
-func TestAPluginOnAnotherHost(t *testing.T) {
+func TestRemotePlugin(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	h, cut := other(t)
 	t.Setenv("SECRET", "x") // of this machine alone
@@ -90,7 +90,7 @@ func TestAPluginOnAnotherHost(t *testing.T) {
 	eventually(t, "it has ended", func() bool { return gone(lost.PID()) })
 }
 
-func TestAPluginIsNotSaidToLiveOnAHostThatIsLost(t *testing.T) {
+func TestPluginOnLostHostIsNotReportedAlive(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	launch.AwaitCrashes(t, time.Millisecond)
 	var asked atomic.Int32
@@ -119,7 +119,7 @@ func (d distant) PlaceProgram(ctx context.Context, p *host.Program, path string)
 	return d.Host.PlaceProgram(ctx, p, path)
 }
 
-func TestSendingAPluginIsNoPartOfItsStart(t *testing.T) {
+func TestUploadDoesNotCountTowardsStartTimeout(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	h, _ := other(t)
 	launched(t, "scripted", launch.Options{Host: distant{h}})

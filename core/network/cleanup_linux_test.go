@@ -54,7 +54,7 @@ func marked(t *testing.T, variable string) map[int]string {
 	return found
 }
 
-func TestNothingIsLeftWhenTheCallerIsKilled(t *testing.T) {
+func TestCleansUpWhenCallerIsKilled(t *testing.T) {
 	start(t, 1) // or it is skipped
 	mine, err := os.Readlink("/proc/self/ns/net")
 	must(t, err)
@@ -101,7 +101,7 @@ func TestNothingIsLeftWhenTheCallerIsKilled(t *testing.T) {
 	}
 }
 
-func TestNothingIsLeftWheneverTheCallerIsKilled(t *testing.T) {
+func TestCleansUpWhenCallerIsKilledAtAnyTime(t *testing.T) {
 	start(t, 1) // or it is skipped
 	for i := range 10 {
 		mark := fmt.Sprintf("NETWORK_TEST_MARK=%d.%d.", os.Getpid(), i)
@@ -149,7 +149,7 @@ func refused() error {
 	return nil
 }
 
-func TestCheckSaysWhatIsMissing(t *testing.T) {
+func TestCheckReportsMissingRequirement(t *testing.T) {
 	start(t, 1) // or it is skipped
 	must(t, network.Check(t.Context(), ""))
 	if os.Geteuid() != 0 {

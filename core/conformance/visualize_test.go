@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestAFailureIsDrawn looks for what a page has to show: why the case failed, and the
+// TestFailureIsVisualized looks for what a page has to show: why the case failed, and the
 // operations, in order or out of every order.
-func TestAFailureIsDrawn(t *testing.T) {
+func TestFailureIsVisualized(t *testing.T) {
 	t.Parallel()
 	for broken, want := range map[fault][]string{
 		"creates what is present": {"create", "create of a present key succeeded", `create \"2\" → ok`},

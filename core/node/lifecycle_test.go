@@ -82,7 +82,7 @@ func childOf(t *testing.T, dir string) (pid int) {
 	return pid
 }
 
-func TestWhatANodeStartedEndsWithIt(t *testing.T) {
+func TestNodeChildrenExitWithNode(t *testing.T) {
 	cases := map[string]struct {
 		command []string
 		end     func(*Cluster) error
@@ -133,7 +133,7 @@ func (n *insider) StartNode(_ context.Context, node string) error { return n.not
 func (n *insider) StopNode(_ context.Context, node string) error  { return n.note("stop " + node) }
 func (n *insider) KillNode(_ context.Context, node string) error  { return n.note("kill " + node) }
 
-func TestNodesInsideThePlugin(t *testing.T) {
+func TestNodesInPluginProcess(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "cluster")
 	places, err := Places(dir, 2, 1)
 	if err != nil {
@@ -176,7 +176,7 @@ func TestNodesInsideThePlugin(t *testing.T) {
 	}
 }
 
-func TestCloseEndsAStart(t *testing.T) {
+func TestCloseCancelsStart(t *testing.T) {
 	c, _, _ := one(t, "/bin/sh", "-c", "exec sleep 60")
 	started := make(chan error, 1)
 	go func() { started <- c.Start(context.Background()) }()
@@ -192,7 +192,7 @@ func TestCloseEndsAStart(t *testing.T) {
 	}
 }
 
-func TestSamplingGoesOnWhileANodeIsStopped(t *testing.T) {
+func TestSamplingContinuesWhileNodeIsStopped(t *testing.T) {
 	c, _, dir := one(t, script("trap '' TERM;", "while :; do wait; done")...)
 	c.nodes[0].Ready = driver.Probe{}
 	if err := c.Start(t.Context()); err != nil {
@@ -235,7 +235,7 @@ func TestSamplingGoesOnWhileANodeIsStopped(t *testing.T) {
 // busy is a script that computes, says so and stays.
 const busy = "i=0; while [ $i -lt 300000 ]; do i=$((i+1)); done; echo busy; exec sleep 60"
 
-func TestANodeThatIsStartedAgainIsSampledFromItsStart(t *testing.T) {
+func TestRestartedNodeIsSampledFromStart(t *testing.T) {
 	c, _, dir := one(t, "/bin/sh", "-c", "/bin/sh -c '"+busy+"' & wait") // a wrapper: its child works
 	c.nodes[0].Ready = driver.Probe{}
 	if err := c.Start(t.Context()); err != nil {
@@ -278,7 +278,7 @@ func TestANodeThatIsStartedAgainIsSampledFromItsStart(t *testing.T) {
 	}
 }
 
-func TestAnErrorShowsTheLogOfThisStartOnly(t *testing.T) {
+func TestErrorShowsLogOfLatestStartOnly(t *testing.T) {
 	c, _, dir := one(t, "/bin/sh", "-c", "test -e again && exit 4; touch again; echo first start; exec sleep 60")
 	c.nodes[0].Ready = driver.Probe{}
 	if err := c.Start(t.Context()); err != nil {
@@ -294,7 +294,7 @@ func TestAnErrorShowsTheLogOfThisStartOnly(t *testing.T) {
 	}
 }
 
-func TestFilesStayBelowTheFolder(t *testing.T) {
+func TestFilesStayInNodeDirectory(t *testing.T) {
 	for _, name := range []string{"../x", "/tmp/x", ""} {
 		c, _, _ := one(t)
 		c.nodes[0].Files = map[string]string{name: "x"}

@@ -167,7 +167,7 @@ var watched = &load.Load{
 
 // Watchers are told of what all threads write, and how long each change took, whichever load
 // generator has written it and whatever its clock shows.
-func TestWatchersOfSeveral(t *testing.T) {
+func TestWatchersAcrossGenerators(t *testing.T) {
 	for n := range 4 {
 		t.Run(fmt.Sprint(n+1), func(t *testing.T) {
 			r := request(t, watched)
@@ -196,7 +196,7 @@ func TestWatchersOfSeveral(t *testing.T) {
 	}
 }
 
-func TestAChangeThatAWatcherElsewhereIsNotToldOf(t *testing.T) {
+func TestRemoteWatcherMissesEvent(t *testing.T) {
 	t.Parallel() // it waits for the change
 	w := *watched
 	w.Phases = slices.Clone(w.Phases)
@@ -210,7 +210,7 @@ func TestAChangeThatAWatcherElsewhereIsNotToldOf(t *testing.T) {
 }
 
 // What times of two clocks may be off by stands beside delays that are not much longer.
-func TestDelaysThatClocksDoNotTell(t *testing.T) {
+func TestWatchDelaysBelowClockUncertainty(t *testing.T) {
 	w := *watched
 	w.Phases = slices.Clone(w.Phases)
 	w.Phases[1].For = 50 * time.Millisecond
@@ -224,7 +224,7 @@ func TestDelaysThatClocksDoNotTell(t *testing.T) {
 
 // A history of several load generators is checked as what is known of their clocks: without
 // that, threads whose clock is behind would have read what was written later.
-func TestHistoriesOfClocksThatAreNotAlike(t *testing.T) {
+func TestHistoriesWithSkewedClocks(t *testing.T) {
 	w := &load.Load{
 		Name: "test", Version: 1,
 		Keys:   load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 2},

@@ -71,7 +71,7 @@ func empty(t *testing.T, dir string) {
 	})
 }
 
-func TestNothingIsLeftOfAControllerThatIsKilled(t *testing.T) {
+func TestCleansUpAfterKilledController(t *testing.T) {
 	dir := t.TempDir()
 	controller := exec.Command(os.Args[0])
 	controller.Env = append(os.Environ(), "AGENT_TEST=controller", "AGENT_TEST_DIR="+dir, "AGENT_TEST_PROGRAMS="+t.TempDir())
@@ -95,7 +95,7 @@ func TestNothingIsLeftOfAControllerThatIsKilled(t *testing.T) {
 	empty(t, dir)
 }
 
-func TestAStreamThatIsCut(t *testing.T) {
+func TestClosedStream(t *testing.T) {
 	h, _, cut := served(t, 1<<30)
 	dir := t.TempDir()
 	p, pids, err := working(t.Context(), h, dir)
@@ -135,7 +135,7 @@ func (m *mute) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func TestACableThatIsCut(t *testing.T) {
+func TestSilentConnectionLoss(t *testing.T) {
 	agent.Hurry(t, 4*time.Second) // a busy machine takes some of it to answer
 	near, far := net.Pipe()
 	cable, served := &mute{Conn: near}, make(chan error, 1)
@@ -164,7 +164,7 @@ func TestACableThatIsCut(t *testing.T) {
 	}
 }
 
-func TestAnAgentThatIsKilled(t *testing.T) {
+func TestKilledAgent(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("only Linux ends processes with the one that started them")
 	}
@@ -210,7 +210,7 @@ func (b *brittle) Write(p []byte) (int, error) {
 	return b.Conn.Write(p)
 }
 
-func TestAStreamThatIsCutInTheMiddleOfAFile(t *testing.T) {
+func TestStreamClosedDuringUpload(t *testing.T) {
 	large := filepath.Join(t.TempDir(), "program")
 	if err := os.WriteFile(large, make([]byte, 1<<20), 0o700); err != nil {
 		t.Fatal(err)
@@ -224,7 +224,7 @@ func TestAStreamThatIsCutInTheMiddleOfAFile(t *testing.T) {
 }
 
 // A disk that is full has room for nothing that it is sent, and the error says so.
-func TestAHostWithoutFreeSpace(t *testing.T) {
+func TestHostWithFullDisk(t *testing.T) {
 	testenv.NeedRoot(t)
 	small := t.TempDir()
 	if err := unix.Mount("tmpfs", small, "tmpfs", 0, "size=64k"); err != nil {

@@ -56,7 +56,7 @@ func TestNodesDieWithTheirController(t *testing.T) {
 
 // The kernel kills a node with the thread that started it, not with the
 // process, so the thread has to outlive whoever called StartNode.
-func TestANodeOutlivesTheThreadThatStartedIt(t *testing.T) {
+func TestNodeOutlivesStartingThread(t *testing.T) {
 	c, _, _ := one(t)
 	thread := make(chan string)
 	var onThread func()
@@ -83,7 +83,7 @@ func TestANodeOutlivesTheThreadThatStartedIt(t *testing.T) {
 
 // What a service starts for a node, as one for containers does, is nobody's child
 // here: it is sampled by its control group.
-func TestAControlGroupIsSampled(t *testing.T) {
+func TestCgroupIsSampled(t *testing.T) {
 	testenv.NeedRoot(t)
 	group := ""
 	for _, root := range []string{"/sys/fs/cgroup/cpuacct", "/sys/fs/cgroup/unified", "/sys/fs/cgroup"} {
