@@ -1,6 +1,6 @@
-// Package clock bounds how far the monotonic clock of another process is ahead of this
-// one's, by asking it for its time. The bounds hold whatever the way there and the way back
-// take, as long as the two clocks drift apart by no more than Drift.
+// Package clock estimates the offset between another process's monotonic clock and the
+// local one by probing it. The bounds hold for any network delay in either direction, as
+// long as the clocks drift apart by no more than Drift.
 package clock
 
 import (
@@ -10,54 +10,54 @@ import (
 	"time"
 )
 
-// Drift is how far two clocks may drift apart at most, as a share of the time that goes by.
-// It is the most by which the kernel lets a clock's rate be corrected: MAXFREQ in Linux's
+// Drift is the maximum drift between two clocks, as a fraction of elapsed time. It is the
+// largest rate correction that the kernel allows: MAXFREQ in Linux's
 // include/linux/timex.h.
 const Drift = 500e-6
 
 var epoch = time.Now()
 
-// Now is the monotonic clock of this process.
+// Now returns the time on this process's monotonic clock.
 func Now() time.Duration { return time.Since(epoch) }
 
-// At returns the moment at which the clock of this process shows a time.
+// At converts a reading of this process's monotonic clock to a time.Time.
 func At(now time.Duration) time.Time { return epoch.Add(now) }
 
-// Reading is the time of a moment on the clock of this process.
+// Reading converts t to a reading of this process's monotonic clock.
 func Reading(t time.Time) time.Duration { return t.Sub(epoch) }
 
-// Probe is one question for the time of another clock, and its answer.
+// Probe holds the four timestamps of one request for a remote clock's time.
 type Probe struct {
-	Sent, Received  time.Duration // on this clock
-	Asked, Answered time.Duration // on the other one
+	Sent, Received  time.Duration // on the local clock
+	Asked, Answered time.Duration // on the remote clock
 }
 
-// RoundTrip is how long the way there and the way back took together.
+// RoundTrip returns the round-trip time, excluding the remote processing time.
 func (p Probe) RoundTrip() time.Duration { return (p.Received - p.Sent) - (p.Answered - p.Asked) }
 
-// Interval is what the other clock is ahead of this one by, at least and at most.
+// Interval holds the lower and upper bound of a clock offset (remote minus local).
 type Interval struct{ Least, Most time.Duration }
 
-// Middle is the best guess.
+// Middle returns the midpoint, which is the best estimate of the offset.
 func (i Interval) Middle() time.Duration { return i.Least + (i.Most-i.Least)/2 }
 
-// Off is how far a value may be from the truth.
+// Off returns the maximum error of using from as the offset.
 func (i Interval) Off(from time.Duration) time.Duration { return max(i.Most-from, from-i.Least) }
 
-// Possible reports whether anything lies in the interval. If not, a clock was stopped or set,
-// or drifts by more than Drift.
+// Possible reports whether the interval is non-empty. An empty interval means that a clock
+// was stopped or set, or drifts by more than Drift.
 func (i Interval) Possible() bool { return i.Least <= i.Most }
 
-// unknown is when nothing is known.
+// unknown is the interval before any probe.
 var unknown = Interval{math.MinInt64 / 4, math.MaxInt64 / 4}
 
-// Comparison is what probes have told of another clock. The zero value knows nothing.
+// Comparison collects probes of a remote clock. The zero value is ready to use.
 type Comparison struct{ probes []Probe }
 
-// Add takes another probe.
+// Add records a probe.
 func (c *Comparison) Add(p Probe) { c.probes = append(c.probes, p) }
 
-// RoundTrip is the shortest that a probe has taken; 0: there was none.
+// RoundTrip returns the shortest round-trip time of all probes, or 0 if there are none.
 func (c *Comparison) RoundTrip() time.Duration {
 	if len(c.probes) == 0 {
 		return 0
@@ -65,8 +65,8 @@ func (c *Comparison) RoundTrip() time.Duration {
 	return slices.MinFunc(c.probes, func(a, b Probe) int { return cmp.Compare(a.RoundTrip(), b.RoundTrip()) }).RoundTrip()
 }
 
-// At bounds the offset at a time of this clock. Every probe bounds it, the less the longer
-// ago it was or the later it came; what lies within all bounds is left.
+// At bounds the offset at a local time. It intersects the bounds of all probes, each
+// widened by the drift possible between the probe and that time.
 func (c *Comparison) At(now time.Duration) Interval {
 	i := unknown
 	for _, p := range c.probes {
@@ -77,13 +77,13 @@ func (c *Comparison) At(now time.Duration) Interval {
 	return i
 }
 
-// Within bounds the offset at all times from one to another.
+// Within returns bounds that hold for the whole period between from and to.
 func (c *Comparison) Within(from, to time.Duration) Interval {
 	before, at := from, c.At(from)
 	all := at
 	visit := func(now time.Duration) {
 		next := c.At(now)
-		// Between two moments a bound is no further out than their bounds and the drift allow.
+		// Drift limits how far the offset can move beyond the bounds at the two ends.
 		drifted := drift(now - before)
 		all.Most = max(all.Most, at.Most/2+next.Most/2+drifted/2+1)
 		all.Least = min(all.Least, at.Least/2+next.Least/2-drifted/2-1)

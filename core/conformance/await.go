@@ -10,17 +10,17 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// waits is what is proven of waits for one key.
+// waits is the summary that the await cases report.
 const waits = "waits for one key"
 
-// wait is a wait that goes on beside the case.
+// wait is an await call that runs concurrently with the case.
 type wait struct {
 	trial *trial
 	what  string
 	over  chan error
 }
 
-// until begins a wait.
+// until starts an await call in the background.
 func (t *trial) until(ctx context.Context, what string, s *client.Session, await func(*client.Session, context.Context, []byte) error, key []byte) wait {
 	t.current(s)
 	w := wait{t, what, make(chan error, 1)}
@@ -28,13 +28,13 @@ func (t *trial) until(ctx context.Context, what string, s *client.Session, await
 	return w
 }
 
-// present and absent are the two waits.
+// present and absent are the two kinds of await call.
 var (
 	present = (*client.Session).AwaitPresent
 	absent  = (*client.Session).AwaitAbsent
 )
 
-// ended fails unless the wait comes to its end soon, without an error.
+// ended fails the case unless the wait returns soon and without an error.
 func (w wait) ended() {
 	select {
 	case err := <-w.over:
@@ -44,7 +44,7 @@ func (w wait) ended() {
 	}
 }
 
-// goesOn fails if the wait ends within a time.
+// goesOn fails the case if the wait returns within the given time.
 func (w wait) goesOn(within time.Duration) {
 	select {
 	case err := <-w.over:
@@ -77,7 +77,7 @@ func await(t *trial) (string, string) {
 	return waits, "to be present and to be absent, and what is so already"
 }
 
-// awaitMany: one change ends every wait for it.
+// awaitMany checks that one change wakes all sessions that wait for it.
 func awaitMany(t *trial) (string, string) {
 	const sessions = 10
 	writer, key := t.session(), t.key("a")
@@ -104,8 +104,8 @@ func awaitMany(t *trial) (string, string) {
 	return waits, fmt.Sprintf("%d sessions at once", sessions)
 }
 
-// awaitRecreated: a key that is gone for a moment has been absent. As nobody
-// tells when a wait has begun, there are some such moments.
+// awaitRecreated checks that a wait notices a key that is absent only briefly. It deletes
+// and recreates the key several times, because it cannot know when the wait became active.
 func awaitRecreated(t *trial) (string, string) {
 	s, other, key := t.session(), t.session(), t.key("a")
 	t.must("create", other.Create(t.ctx, key, nil))
@@ -124,8 +124,8 @@ func awaitRecreated(t *trial) (string, string) {
 	return waits, "a key that is gone for a moment"
 }
 
-// awaitCancelled: a wait ends with its context, and leaves the session as it
-// was.
+// awaitCancelled checks that cancelling the context ends a wait and leaves the session
+// usable.
 func awaitCancelled(t *trial) (string, string) {
 	s, other, key := t.session(), t.session(), t.key("a")
 	for round := range 3 {
@@ -153,7 +153,7 @@ func awaitCancelled(t *trial) (string, string) {
 	return waits, "a wait ends with its context, and its session serves on"
 }
 
-// awaitLong waits for longer than an operation may take.
+// awaitLong checks that a wait can outlast the operation timeout.
 func awaitLong(t *trial) (string, string) {
 	setup := t.claims.setup
 	setup.Timeout = min(setup.Timeout, 2*time.Second)

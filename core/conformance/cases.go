@@ -10,18 +10,17 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// testCase is one thing that a driver must do. run returns what was proven of
-// the function, in the same words for every driver that does it, and what was
-// tried.
+// testCase checks one requirement on drivers. run returns a summary of the proven
+// behaviour, worded the same for all drivers, and details of what it tried.
 type testCase struct {
 	name     string
 	function Function
-	needs    func(claims) bool // nil: every driver has it
+	needs    func(claims) bool // nil if the case applies to every driver
 	run      func(t *trial) (proven, detail string)
-	waits    bool // more than it works
+	waits    bool // the case is mostly idle, so it can run in parallel
 }
 
-// cases is the suite.
+// cases lists all cases of the suite.
 var cases = []testCase{
 	{name: "create", function: Create, run: create},
 	{name: "set", function: Set, run: set},
@@ -112,8 +111,8 @@ func get(t *trial) (string, string) {
 	return "fails if absent", ""
 }
 
-// values must come back as they were given, whatever becomes of the driver's
-// buffers.
+// values checks that values are read back unchanged, even if the driver's buffers are
+// reused.
 func values(t *trial) (string, string) {
 	s := t.session()
 	big := make([]byte, t.claims.largestValue())
@@ -185,7 +184,8 @@ func compareAndSet(t *trial) (string, string) {
 	return "fails if changed", ""
 }
 
-// compareAndSetContended counts with many sessions: no count may be lost.
+// compareAndSetContended increments a counter from several sessions and checks that no
+// increment is lost.
 func compareAndSetContended(t *trial) (string, string) {
 	const sessions, counts = 4, 5
 	key := t.key("counter")
@@ -198,7 +198,7 @@ func compareAndSetContended(t *trial) (string, string) {
 		for n := 0; n < counts; {
 			text, version, err := s.GetVersion(t.ctx, key)
 			if t.claims.back() && driver.Classify(err) == sample.NotFound {
-				continue // it went back to before the creation
+				continue // a stale read from before the key was created
 			}
 			t.must("get-version", err)
 			count, err := strconv.Atoi(string(text))
@@ -206,7 +206,7 @@ func compareAndSetContended(t *trial) (string, string) {
 			switch _, err = s.CompareAndSet(t.ctx, key, []byte(strconv.Itoa(count+1)), version); driver.Classify(err) {
 			case sample.OK:
 				n++
-			case sample.Conflict: // another was first, or the read was late
+			case sample.Conflict: // another session won, or the read was stale
 			default:
 				t.must("compare-and-set", err)
 			}

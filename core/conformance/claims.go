@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// claims is what a plugin says that it can do and promises in a setup. All that the
-// suite asks of its description and guarantees, it asks here.
+// claims holds the capabilities and guarantees that a plugin declares for a setup. The
+// suite reads the plugin's description and guarantees only through this type.
 type claims struct {
 	setup       driver.Setup
 	description protocol.Description
@@ -35,25 +35,26 @@ func (c claims) has(capability driver.Capability) bool { return c.description.Ha
 
 func (c claims) reads() driver.Consistency { return c.guarantees.Reads }
 
-// late reports whether a read may miss what was acknowledged before it began, and
-// nothing tells when it no longer does.
+// late reports whether reads may be stale and the driver has no sync operation to make
+// them current.
 func (c claims) late() bool { return c.reads() != driver.Linearizable && !c.has(driver.CapabilitySync) }
 
-// back reports whether a session's reads may go back in time.
+// back reports whether a session's reads may be non-monotonic.
 func (c claims) back() bool {
 	return c.reads() != driver.Linearizable && c.reads() != driver.Sequential
 }
 
-// coalesces reports whether a watch may miss changes that follow each other closely.
+// coalesces reports whether a watch may skip changes that happen in quick succession.
 func (c claims) coalesces() bool { return c.guarantees.WatchCoalesces }
 
-// What a driver must take that declares no less: bytes of a value, keys of a transaction.
+// The largest value (in bytes) and transaction (in keys) that a driver must accept. The
+// defaults apply if it declares no limit.
 
 func (c claims) largestValue() int       { return cmp.Or(c.guarantees.LargestValue, 1<<20) }
 func (c claims) largestTransaction() int { return cmp.Or(c.guarantees.LargestTransaction, 100) }
 
-// sessionTimeout returns the silence after which the store gives a session up, if
-// the plugin has an option that says so.
+// sessionTimeout returns how long the store keeps a silent session alive. ok is false if
+// the plugin has no such option.
 func (c claims) sessionTimeout() (timeout time.Duration, ok bool, err error) {
 	for _, o := range c.description.Options {
 		if o.Name == driver.OptionSessionTimeout {
@@ -68,7 +69,7 @@ func (c claims) sessionTimeout() (timeout time.Duration, ok bool, err error) {
 	return 0, false, nil
 }
 
-// flaw is the first thing that should be said and is not, or wrongly.
+// flaw describes the first missing or invalid declaration, or returns "".
 func (c claims) flaw() string {
 	if err := c.guarantees.Check(); err != nil {
 		return err.Error()
@@ -84,10 +85,10 @@ func (c claims) flaw() string {
 	return ""
 }
 
-// promise says in few words what is promised.
+// promise returns a short summary of the guarantees.
 func (c claims) promise() string { return c.guarantees.Promise() }
 
-// What a case may need of a plugin.
+// The following predicates are used as testCase.needs.
 
 func offers(op sample.Op) func(claims) bool { return func(c claims) bool { return c.can(op) } }
 
@@ -95,11 +96,11 @@ func has(capability driver.Capability) func(claims) bool {
 	return func(c claims) bool { return c.has(capability) }
 }
 
-// knowsClean reports whether the plugin knows the verb CLEAN.
+// knowsClean reports whether the plugin supports the CLEAN verb.
 func knowsClean(c claims) bool { return !c.description.Legacy() }
 
-// abandons: what becomes of an abandoned session shows only in its ephemeral
-// keys.
+// abandons reports whether abandoning a session can be tested. Its effect is visible only
+// through ephemeral keys.
 func abandons(c claims) bool {
 	return c.has(driver.CapabilityAbandon) && c.can(sample.OpCreateEphemeral)
 }

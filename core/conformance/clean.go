@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// cleans writes below a prefix all that a run may, and has it removed.
+// cleans creates every kind of key under a prefix and checks that Clean removes them.
 func cleans(t *trial) (string, string) {
 	const keys = 40
 	s, neighbour := t.session(), t.key("run-2/a")
@@ -32,11 +32,11 @@ func cleans(t *trial) (string, string) {
 	return sound, "all keys below a prefix, and no neighbour"
 }
 
-// cleanWithin bounds the removal of a case's keys.
+// cleanWithin is the timeout for removing a case's keys.
 const cleanWithin = 30 * time.Second
 
-// leave removes the keys of a case from a store that is not ours, and returns what
-// is to be said if they stay.
+// leave removes the case's keys from an external cluster. If that fails, it returns a note
+// to append to the result.
 func (t *trial) leave(ctx context.Context) string {
 	if !t.claims.setup.External {
 		return ""

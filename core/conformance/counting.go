@@ -11,16 +11,16 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// countingThreads and countingOps are the size of the run that is counted.
+// The parameters of the counting case's run.
 const (
 	countingThreads = 4
-	countingOps     = 15 // of each thread
+	countingOps     = 15 // per thread
 	countingSeed    = 1
 	countingOpens   = 30 * time.Second
 )
 
-// counting executes a run as benchctl does: there must be one sample for every
-// operation, and the store must hold what was created.
+// counting executes a real run and checks that every operation yields one sample and that
+// the store holds all created keys.
 func counting(t *trial) (string, string) {
 	creates := &load.Load{
 		Name: "counting", Version: 1,

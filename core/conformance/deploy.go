@@ -8,13 +8,13 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 )
 
-// Deployment is a store that was deployed to be tried.
+// Deployment is a store deployed for testing.
 type Deployment struct {
-	*node.Cluster // nil where nothing was to be deployed
+	*node.Cluster // nil if nothing had to be deployed
 	Setup         driver.Setup
 }
 
-// Close takes the store down. It may be called where nothing was deployed.
+// Close shuts the store down. It does nothing if no cluster was deployed.
 func (d *Deployment) Close() error {
 	if d.Cluster == nil {
 		return nil
@@ -22,17 +22,20 @@ func (d *Deployment) Close() error {
 	return d.Cluster.Close(false)
 }
 
-// NodeEvent is something that happened to a node.
+// NodeEvent is an event in a node's lifecycle.
 type NodeEvent = node.Event
 
-// deployWithin bounds a deployment, on a busy machine too.
+// deployWithin is the deployment timeout. It allows for a busy machine.
 const deployWithin = 3 * time.Minute
 
-// Deploy deploys a driver's store in a folder, in this process, and tells report
-// what happens to its nodes; check, which may be nil, sees them before they are
-// started. With disks their data can lose power: see node.Deployment. What the setup leaves out has a default: the
-// driver's options, one node, linearizable reads, a timeout of 5 s. A setup with
-// endpoints, or of a driver that deploys nothing, is only filled in.
+// Deploy deploys a driver's store in dir, calling the driver in this process, and passes
+// node events to report. If check is not nil, it can inspect the nodes before they start.
+// If disks is true, the nodes' data directories support simulated power loss (see
+// node.Deployment).
+//
+// Unset fields of setup default to the driver's options, one node, linearizable reads and
+// a 5 s timeout. If setup has endpoints or the driver cannot deploy, Deploy only fills in
+// these defaults.
 func Deploy(ctx context.Context, dir string, d driver.Driver, setup driver.Setup, check func([]driver.Node) error, report func(NodeEvent), disks bool) (*Deployment, error) {
 	setup, err := fill(d, setup)
 	if err != nil {
@@ -72,7 +75,7 @@ func Deploy(ctx context.Context, dir string, d driver.Driver, setup driver.Setup
 	return deployed, nil
 }
 
-// fill gives what a setup leaves out.
+// fill applies defaults to the unset fields of setup.
 func fill(d driver.Driver, setup driver.Setup) (driver.Setup, error) {
 	info := d.Info()
 	setup.Nodes = max(setup.Nodes, 1)
@@ -91,8 +94,8 @@ func fill(d driver.Driver, setup driver.Setup) (driver.Setup, error) {
 	return setup, nil
 }
 
-// Missing says what is to be installed before a driver can deploy its store on
-// this machine.
+// Missing returns an error that names any software that must be installed before the
+// driver can deploy its store on this machine.
 func Missing(ctx context.Context, d driver.Driver) error {
 	setup, err := fill(d, driver.Setup{})
 	if err == nil {

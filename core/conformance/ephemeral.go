@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// vanishWithin is how soon an ephemeral key should be gone after its session
-// was closed in order, or was given up.
+// vanishWithin is how soon an ephemeral key must disappear after its session closes or
+// expires.
 const vanishWithin = 10 * time.Second
 
 func ephemeralVanishes(t *trial) (string, string) {
@@ -32,8 +32,8 @@ func ephemeralVanishes(t *trial) (string, string) {
 	return "lives as long as its session", "it vanishes when its session is closed, and others do not"
 }
 
-// ephemeralReplaced: what is created where an ephemeral key was deleted is another
-// key. It does not go with the session that had the one before.
+// ephemeralReplaced checks that a key created in place of a deleted ephemeral key is not
+// removed when the original key's session closes.
 func ephemeralReplaced(t *trial) (string, string) {
 	observer, closing, living := t.session(), t.session(), t.session()
 	last := t.key("last")
@@ -57,8 +57,8 @@ func ephemeralReplaced(t *trial) (string, string) {
 	return "lives as long as its session", "what takes its place when it was deleted does not go with its session"
 }
 
-// ephemeralStays waits past the session's timeout, in which a driver must have
-// given signs of life.
+// ephemeralStays checks that an ephemeral key outlives the session timeout, which requires
+// the driver to send keepalives.
 func ephemeralStays(t *trial) (string, string) {
 	wait := 2 * time.Second
 	timeout, ok, err := t.claims.sessionTimeout()
@@ -76,8 +76,8 @@ func ephemeralStays(t *trial) (string, string) {
 	return "", fmt.Sprintf("it stays while its session lives: watched for %v", wait)
 }
 
-// ephemeralSequence has two sessions take turns, and lasting keys with numbers
-// among theirs.
+// ephemeralSequence creates ephemeral sequential keys from two sessions in turn, mixed
+// with persistent sequential keys.
 func ephemeralSequence(t *trial) (string, string) {
 	const rounds = 4
 	observer, leaving, living := t.session(), t.session(), t.session()
@@ -106,7 +106,8 @@ func ephemeralSequence(t *trial) (string, string) {
 	return "numbered too", fmt.Sprintf("%d keys of two sessions in turn; those of the one that was closed vanished", len(left)+len(kept))
 }
 
-// ephemeralSequenceShared: the numbers are unique among all keys of a prefix.
+// ephemeralSequenceShared checks that sequence numbers are unique across ephemeral and
+// persistent keys with the same prefix.
 func ephemeralSequenceShared(t *trial) (string, string) {
 	lasting := t.claims.can(sample.OpCreateSequential)
 	detail := t.crowd(func(s *client.Session, n int, prefix []byte) (string, error) {
@@ -118,7 +119,7 @@ func ephemeralSequenceShared(t *trial) (string, string) {
 	return "numbered too", detail
 }
 
-// abandon: a dead client's keys stay until the store gives its session up.
+// abandon checks that a dead client's ephemeral keys remain until its session expires.
 func abandon(t *trial) (string, string) {
 	timeout, ok, err := t.claims.sessionTimeout()
 	t.must("session-timeout", err)
@@ -133,7 +134,7 @@ func abandon(t *trial) (string, string) {
 	t.must("delete", living.Delete(t.ctx, t.key("replaced")))
 	t.must("create", living.Create(t.ctx, t.key("replaced"), []byte("4")))
 	lived := time.Now()
-	t.must("create ephemeral", dying.CreateEphemeral(t.ctx, mine, []byte("1"))) // a sign of life
+	t.must("create ephemeral", dying.CreateEphemeral(t.ctx, mine, []byte("1"))) // also acts as a keepalive
 	t.reads(observer, mine, "1", "its creation")
 	t.current(observer)
 	t.must("abandon", dying.Abandon())

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	failoverTimeout = time.Second      // of an operation in this case
-	failoverWithin  = 30 * time.Second // until a session must work again
+	failoverTimeout = time.Second      // operation timeout in this case
+	failoverWithin  = 30 * time.Second // time allowed for a session to recover
 	// failoverTimeouts is one more than the policy allows, for a slow machine.
 	failoverTimeouts = 2
 	// failoverValue is large enough to tell a write from keepalives by its size.
@@ -38,7 +38,7 @@ func failsOver(c claims) bool {
 		!slices.ContainsFunc(c.setup.Endpoints, unproxied)
 }
 
-// proxied is a store that is reached through a proxy for each node.
+// proxied is a store that is reached through one proxy per node.
 type proxied struct {
 	*trial
 	proxies []*proxy
@@ -157,11 +157,12 @@ func (p *proxied) nodeOf(s *client.Session) *proxy {
 	return node
 }
 
-// leaves fails unless a session moves to another node when its own enters a state.
+// leaves puts the proxy of the session's node into state and fails the case unless the
+// session moves to another node.
 func (p *proxied) leaves(s *client.Session, state proxyState, what string) {
 	node := p.nodeOf(s)
 	if node == nil {
-		return // it has found the nodes' own addresses
+		return // the driver discovered the nodes' real addresses
 	}
 	before := node.received.Load()
 	node.set(state)
@@ -184,7 +185,7 @@ func (p *proxied) keepsTrying(s *client.Session) {
 	p.setAll(closing)
 	for deadline := time.Now().Add(attemptsWithin); attempts()-before < want; time.Sleep(pauseLeast) {
 		if s.Set(p.ctx, p.key("a"), p.value) == nil {
-			return // it has found the nodes' own addresses
+			return // the driver discovered the nodes' real addresses
 		}
 		if made := attempts() - before; made < want && time.Now().After(deadline) {
 			p.failf("only %d connection attempts in %v while all nodes were down: a session must not pause for longer than %v between attempts",

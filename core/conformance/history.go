@@ -17,15 +17,15 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// history is what the sessions of a case were asked, and what came of it.
+// history records the operations of a case's sessions and their results.
 type history struct {
 	began time.Time
 
 	mu         sync.Mutex
 	operations []client.Operation
-	writes     int                     // that have ended: all operations that are not reads
-	written    time.Time               // when the last did
-	current    map[*client.Session]int // how many writes a session has seen for sure
+	writes     int                     // number of completed operations other than reads
+	written    time.Time               // when the last write completed
+	current    map[*client.Session]int // number of writes that each session is known to have seen
 }
 
 func (h *history) add(o client.Operation) {
@@ -38,14 +38,14 @@ func (h *history) add(o client.Operation) {
 	}
 }
 
-// lastWrite returns how many writes have ended, and when the last did.
+// lastWrite returns the number of completed writes and when the last one completed.
 func (h *history) lastWrite() (writes int, ended time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.writes, h.written
 }
 
-// sees notes that a session has seen the first writes.
+// sees records that a session has seen the given number of writes.
 func (h *history) sees(s *client.Session, writes int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -63,14 +63,14 @@ func (h *history) seen(s *client.Session) bool {
 	return asked && writes == h.writes
 }
 
-// all returns what has ended until now.
+// all returns the operations completed so far.
 func (h *history) all() []client.Operation {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return slices.Clone(h.operations)
 }
 
-// latest returns the key of the operation that ended last, "" if it has none.
+// latest returns the key of the last completed operation, or "" if it has no key.
 func (h *history) latest() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -80,11 +80,11 @@ func (h *history) latest() string {
 	return ""
 }
 
-// stepsMost is how many operations are shown of a failure.
+// stepsMost is the maximum number of operations shown for a failure.
 const stepsMost = 20
 
-// of returns the last operations that have to do with a key: those on it, on several
-// with it, on a prefix of it, and the ends of sessions. Those of any key if it is "".
+// of returns the most recent operations that affect a key: operations on the key or on a
+// prefix of it, and session closes. An empty key matches all operations.
 func (h *history) of(key string) []client.Operation {
 	var some []client.Operation
 	for _, o := range h.all() {
@@ -101,7 +101,7 @@ func (h *history) of(key string) []client.Operation {
 	return some[max(0, len(some)-stepsMost):]
 }
 
-// again reports whether a key was read again, with the same answer.
+// again reports whether o repeats the previous read with the same result.
 func again(before, o client.Operation) bool {
 	return o.Name == "get" && before.Name == o.Name && before.Session == o.Session && answer(before) == answer(o)
 }
@@ -117,7 +117,7 @@ type Step struct {
 	Answer    string        `json:"answer"`
 }
 
-// steps are operations in words, in the order in which they began.
+// steps formats operations as Steps, sorted by start time.
 func steps(operations []client.Operation, began time.Time) []Step {
 	var all []Step
 	for _, o := range operations {
@@ -132,7 +132,7 @@ func steps(operations []client.Operation, began time.Time) []Step {
 	return all
 }
 
-// answer is what came of an operation, in few words.
+// answer returns a short description of an operation's result.
 func answer(o client.Operation) string {
 	switch {
 	case o.Err != nil:
@@ -149,7 +149,7 @@ func answer(o client.Operation) string {
 	return "ok"
 }
 
-// shown is a value as people can read it.
+// shown formats a value for display.
 func shown(value []byte) string {
 	const most = 24
 	if len(value) > most || !utf8.Valid(value) || bytes.ContainsAny(value, "\x00") {
@@ -158,10 +158,10 @@ func shown(value []byte) string {
 	return strconv.Quote(string(value))
 }
 
-// caseDirectory matches the beginning that all keys of a case share.
+// caseDirectory matches the prefix shared by all keys of a case.
 var caseDirectory = regexp.MustCompile(`^.*/check-[a-z0-9]+-[a-z-]+/`)
 
-// Table shows steps, a line each, with keys as they are below the case's folder.
+// Table formats steps one per line, with keys relative to the case's prefix.
 func Table(history []Step) string {
 	if len(history) == 0 {
 		return ""
@@ -179,6 +179,6 @@ func Table(history []Step) string {
 		below := func(text string) string { return strings.ReplaceAll(text, folder, "") }
 		fmt.Fprintf(table, "%d\t%.6f\t%.6f\t%s\t%s\t%s\t%s\n", s.Session, s.From.Seconds(), s.To.Seconds(), s.Operation, below(s.Key), s.Value, below(s.Answer))
 	}
-	_ = table.Flush() // a builder takes all
+	_ = table.Flush() // writing to a strings.Builder cannot fail
 	return text.String()
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// sound is what is proven of a plugin's conduct.
+// sound is the summary that the Conduct cases report.
 const sound = "sound"
 
-// isolation: what sessions do at the same time does not mix.
+// isolation checks that concurrent sessions do not interfere with each other.
 func isolation(t *trial) (string, string) {
 	const sessions, rounds = 8, 4
 	all := t.sessions(sessions)
@@ -34,7 +34,8 @@ func isolation(t *trial) (string, string) {
 	return sound, fmt.Sprintf("what %d sessions do does not mix", sessions)
 }
 
-// cancellation: an operation ends with its context, and its session lives on.
+// cancellation checks that cancelling the context ends an operation and leaves the session
+// usable.
 func cancellation(t *trial) (string, string) {
 	s := t.session()
 	t.must("create", s.Create(t.ctx, t.key("a"), []byte("1")))
@@ -70,7 +71,8 @@ func closeTwice(t *trial) (string, string) {
 	return sound, "sessions and store"
 }
 
-// declares: what is archived beside every figure must be said.
+// declares checks that the plugin declares the metadata that is archived with every
+// result.
 func declares(t *trial) (string, string) {
 	if flaw := t.claims.flaw(); flaw != "" {
 		t.failf("%s", flaw)

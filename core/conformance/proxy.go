@@ -74,7 +74,7 @@ func (p *proxy) serve(ctx context.Context, client net.Conn) {
 	if !p.track(node) {
 		return
 	}
-	// An error ends a copy as the end of the stream does.
+	// A copy error is treated like the end of the stream.
 	p.running.Go(func() {
 		_, _ = io.Copy(gate{p, client, nil}, node)
 		if !p.is(silent) {
@@ -84,7 +84,7 @@ func (p *proxy) serve(ctx context.Context, client net.Conn) {
 	_, _ = io.Copy(gate{p, node, &p.received}, client)
 }
 
-// gate discards what is written while its proxy is silent.
+// gate discards writes while its proxy is silent.
 type gate struct {
 	proxy *proxy
 	to    io.Writer
@@ -122,8 +122,8 @@ func (p *proxy) drop(conn net.Conn) {
 	_ = conn.Close() // it may be closed already
 }
 
-// set changes the state. The end of a silence closes the connections too, because their
-// streams have gaps.
+// set changes the state. Leaving the silent state also closes the connections, because
+// their streams have gaps.
 func (p *proxy) set(state proxyState) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -136,7 +136,7 @@ func (p *proxy) set(state proxyState) {
 }
 
 func (p *proxy) close() {
-	_ = p.listener.Close() // nothing depends on it
+	_ = p.listener.Close() // the error does not matter here
 	p.set(closing)
 	p.running.Wait()
 }

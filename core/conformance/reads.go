@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// syncs: after a sync a session sees all that was acknowledged before it.
+// syncs checks that after a sync, a session sees all writes acknowledged before it.
 func syncs(t *trial) (string, string) {
 	const sessions, rounds = 3, 12
 	writer, readers := t.session(), t.sessions(sessions)
@@ -33,7 +33,7 @@ func syncs(t *trial) (string, string) {
 	return "", fmt.Sprintf("%d reads after a sync, all current", sessions*rounds)
 }
 
-// consistency tries what the driver declares of its reads.
+// consistency checks the read consistency that the driver declares.
 func consistency(t *trial) (string, string) {
 	switch t.claims.reads() {
 	case driver.Linearizable:
@@ -44,7 +44,8 @@ func consistency(t *trial) (string, string) {
 	return string(t.claims.reads()), "as declared"
 }
 
-// linearizable has sessions ask the same few keys at once.
+// linearizable runs concurrent operations on a few keys and checks that the history is
+// linearizable.
 func linearizable(t *trial) (string, string) {
 	const sessions, keys, asks, within = 5, 3, 150, 30 * time.Second
 	ops := []func(ctx context.Context, s *client.Session, key, value []byte) error{
@@ -74,7 +75,7 @@ func linearizable(t *trial) (string, string) {
 	return "linearizable", fmt.Sprintf("a history of %d operations of %d sessions", len(asked), sessions)
 }
 
-// writing puts the context of a session's method first.
+// writing adapts a session method to a function that takes the context first.
 func writing(method func(s *client.Session, ctx context.Context, key, value []byte) error) func(context.Context, *client.Session, []byte, []byte) error { //nolint:revive // as a method has it
 	return func(ctx context.Context, s *client.Session, key, value []byte) error {
 		return method(s, ctx, key, value)
@@ -88,8 +89,7 @@ func read(ctx context.Context, s *client.Session, key, _ []byte) error {
 	return err
 }
 
-// sequential: a session never sees an older state after a newer one, and its
-// own writes at once.
+// sequential checks that a session's reads are monotonic and that it reads its own writes.
 func sequential(t *trial) (string, string) {
 	key := t.key("a")
 	reads, _ := t.ascends(4, [][]byte{key}, func(writer *client.Session, count string) {
@@ -101,11 +101,10 @@ func sequential(t *trial) (string, string) {
 	return "sequential", fmt.Sprintf("%d reads beside one writer", reads)
 }
 
-// ascends has one session write ever greater counts, each to all of the keys, while
-// others read: who has read a count must not read a smaller one after it, at whatever
-// key. It goes on until there are enough of both. Reads come in bursts, as two that
-// follow each other closely show the most, with pauses, as they cost the more the
-// slower the writes are.
+// ascends checks that reads are monotonic across keys. One session writes an increasing
+// counter to all keys while the others read, until there are enough reads and writes.
+// Reads come in bursts because back-to-back reads best expose reordering. Pauses between
+// bursts limit the number of reads when writes are slow.
 func (t *trial) ascends(readers int, keys [][]byte, write func(writer *client.Session, count string)) (reads, writes int64) {
 	const leastReads, leastWrites, burst = 400, 60, 4
 	all := t.sessions(1 + readers)

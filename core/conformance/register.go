@@ -13,18 +13,18 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// A register is a key that is absent or has a value. Histories of one are decided by
-// porcupine: whether an order of the operations, each at a moment between its
-// beginning and its end, explains all answers.
+// A register models a key that is either absent or holds a value. Porcupine checks whether
+// a register's history is linearizable: whether some order of the operations, each taking
+// effect between its start and end, explains all results.
 
 // access is an operation on a register.
 type access struct {
 	client.Operation
-	maybe bool // it may have taken effect in its time, or not
+	maybe bool // the operation may or may not have taken effect
 }
 
 func (a access) op() sample.Op {
-	op, _ := sample.ParseOp(a.Name) // only such are in a history of registers
+	op, _ := sample.ParseOp(a.Name) // register histories contain only valid operation names
 	return op
 }
 
@@ -35,8 +35,8 @@ func (a access) wrote() string {
 	return string(a.Values[0])
 }
 
-// step returns what an operation makes of a key's value, "" for none, and whether
-// it can have been answered as it was.
+// step applies the operation to a value ("" for an absent key). It returns the new value
+// and whether the recorded result is consistent with the old one.
 func (a access) step(value string) (next string, explained bool) {
 	status := sample.OK
 	next = value
@@ -53,7 +53,7 @@ func (a access) step(value string) (next string, explained bool) {
 	return next, driver.Classify(a.Err) == status
 }
 
-// register is the model of a key that may have one of some values at first.
+// register returns the model of a key whose initial value is one of starts.
 func register(starts []any) porcupine.Model {
 	model := porcupine.NondeterministicModel{
 		Init: func() []any { return starts },
@@ -111,10 +111,10 @@ func decide(operations []client.Operation, within time.Duration) *failure {
 	return nil
 }
 
-// shortest returns the part of a history in which it shows that it is not
-// linearizable: up to the first answer that has no place in any order, from as late as
-// it shows whatever the key had before, and without what need not have been. With it
-// comes what the key may have had before.
+// shortest reduces a non-linearizable history to a small counterexample. It cuts the
+// history after the first result that no order explains, starts it as late as possible for
+// any initial value, and drops unneeded operations. It also returns the possible initial
+// values.
 func shortest(accesses []access) (part []access, starts []any) {
 	slices.SortFunc(accesses, func(a, b access) int { return a.From.Compare(b.From) })
 	starts = []any{""}
@@ -145,8 +145,8 @@ func shortest(accesses []access) (part []access, starts []any) {
 	return part, starts
 }
 
-// between returns the operations from one time to another. A write that lies there
-// only in part may have taken effect there, or not.
+// between returns the operations between two times. A write that only partly overlaps the
+// period is marked as possibly applied.
 func between(accesses []access, from, to time.Time) []access {
 	var some []access
 	for _, a := range accesses {
@@ -164,7 +164,7 @@ func between(accesses []access, from, to time.Time) []access {
 	return some
 }
 
-// withWriters adds the operations that wrote what others have read.
+// withWriters returns the operations in some, plus the writes whose values they read.
 func withWriters(some, all []access) []client.Operation {
 	var shown []client.Operation
 	for _, a := range all {

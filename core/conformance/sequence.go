@@ -9,17 +9,18 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 )
 
-// numbers are those that keys below a prefix were given, one after the other.
+// numbers checks the sequence numbers assigned to successive keys with one prefix.
 type numbers struct {
 	trial  *trial
 	prefix []byte
 	last   int64
-	digits int // of all numbers
+	digits int // width that all numbers must have
 }
 
 func (t *trial) numbers(prefix []byte) *numbers { return &numbers{t, prefix, -1, 0} }
 
-// next fails unless a key's number is greater than the one before, and as long.
+// next fails the case unless the key's number is greater than the previous number and has
+// the same width.
 func (n *numbers) next(key string) {
 	digits, ok := strings.CutPrefix(key, string(n.prefix))
 	number, err := strconv.ParseInt(digits, 10, 64)
@@ -34,7 +35,7 @@ func (n *numbers) next(key string) {
 	n.last, n.digits = number, len(digits)
 }
 
-// sequence gives more than ten numbers, so that they would grow in length.
+// sequence creates more than ten keys, so that unpadded numbers would change width.
 func sequence(t *trial) (string, string) {
 	const keys = 12
 	all := t.sessions(3)
@@ -54,7 +55,8 @@ func sequenceConcurrent(t *trial) (string, string) {
 	})
 }
 
-// crowd has sessions create numbered keys at once, and says what it tried.
+// crowd creates sequential keys from several sessions concurrently and returns the detail
+// text for the result.
 func (t *trial) crowd(create func(s *client.Session, n int, prefix []byte) (string, error)) string {
 	const sessions, keys = 5, 8
 	given := make([][]string, sessions)

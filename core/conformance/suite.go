@@ -1,6 +1,6 @@
-// Package conformance is what every driver must do: a suite that is tried over
-// the protocol on a store that runs. `benchctl plugin check` puts any plugin
-// through it, and drivertest.Run a driver in its author's own tests.
+// Package conformance is the test suite that every driver must pass. It runs over the
+// plugin protocol against a live store. `benchctl plugin check` runs it on any plugin, and
+// drivertest.Run runs it in a driver's own tests.
 package conformance
 
 import (
@@ -17,41 +17,40 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// Subject is a plugin whose store serves.
+// Subject is the plugin under test. Its store must be running.
 type Subject struct {
 	Plugin *client.Client
-	Setup  driver.Setup // with the endpoints of the store
+	Setup  driver.Setup // includes the store's endpoints
 }
 
-// Verdict is what a case came to.
+// Verdict is the outcome of a case.
 type Verdict string
 
 // The verdicts.
 const (
 	Passed  Verdict = "passed"
 	Failed  Verdict = "failed"
-	Lacking Verdict = "lacking" // the plugin does not offer the function
+	Lacking Verdict = "lacking" // the plugin does not support the function
 )
 
-// Result is what one case showed.
+// Result is the result of one case.
 type Result struct {
 	Case     string        `json:"case"`
 	Function Function      `json:"function"`
 	Verdict  Verdict       `json:"verdict"`
-	Proven   string        `json:"proven,omitempty"` // of the function, in few words
+	Proven   string        `json:"proven,omitempty"` // short summary of the proven behaviour
 	Detail   string        `json:"detail,omitempty"` // what was tried, or why it failed
 	Took     time.Duration `json:"took_ns"`
-	History  []Step        `json:"history,omitempty"` // that shows why it failed
-	Picture  string        `json:"picture,omitempty"` // the file that Draw has written
+	History  []Step        `json:"history,omitempty"` // operations that show the failure
+	Picture  string        `json:"picture,omitempty"` // file written by Draw
 
 	failure *failure
 }
 
-// Function is what a store can do for its clients.
+// Function is a store feature that cases test.
 type Function string
 
-// The functions: those of the comparison that the project began with, and what
-// else a driver has.
+// The functions that the suite covers.
 const (
 	Create        Function = "create"
 	Set           Function = "set"
@@ -73,24 +72,25 @@ func Functions() []Function {
 	return []Function{Create, Set, Delete, List, Ephemeral, Sequence, Watch, Get, Put, CompareAndSet, Transaction, Reads, Conduct}
 }
 
-// caseWithin bounds a case. Ephemeral keys are watched for longer than that
-// of a session's timeout.
+// caseWithin is the timeout of a case. It must allow for cases that observe ephemeral keys
+// for longer than a session timeout.
 const caseWithin = 3 * time.Minute
 
-// Suite is the cases for one plugin.
+// Suite runs the cases against one plugin.
 type Suite struct {
 	subject Subject
 	claims  claims
 }
 
-// Begin asks a plugin what it claims, which its cases then try.
+// Begin fetches the plugin's capabilities and guarantees and returns a suite that tests
+// them.
 func Begin(ctx context.Context, subject Subject) (*Suite, error) {
 	claims, err := claimsOf(ctx, subject)
 	return &Suite{subject, claims}, err
 }
 
-// Check carries out the cases that are named, or all if none is, and reports each as
-// it ends, when it can be drawn. It returns what they came to in the suite's order.
+// Check runs the named cases, or all cases if names is empty. It calls report as each case
+// ends; report may call Draw on the result. Results are returned in suite order.
 func (s *Suite) Check(ctx context.Context, names []string, report func(*Result)) ([]Result, error) {
 	var reporting sync.Mutex
 	all := map[string]Result{}
@@ -113,9 +113,8 @@ func (s *Suite) Check(ctx context.Context, names []string, report func(*Result))
 	return results, ctx.Err()
 }
 
-// Each has try carry out the cases that are named, or all if none is: one after the
-// other those that keep a store busy, then at once those that wait more than they
-// work.
+// Each calls try for the named cases, or for all cases if names is empty. Cases that load
+// the store run first, one at a time. Cases that mostly wait then run concurrently.
 func Each(names []string, try func(name string)) {
 	var waiting sync.WaitGroup
 	defer waiting.Wait()
@@ -132,7 +131,7 @@ func Each(names []string, try func(name string)) {
 	}
 }
 
-// Cases returns the names of the cases, in their order.
+// Cases returns the names of all cases in suite order.
 func Cases() []string {
 	names := make([]string, len(cases))
 	for i, c := range cases {
@@ -141,7 +140,7 @@ func Cases() []string {
 	return names
 }
 
-// Known returns an error if one of the names is that of no case.
+// Known returns an error if any name is not the name of a case.
 func Known(names []string) error {
 	for _, name := range names {
 		if !slices.Contains(Cases(), name) {
@@ -162,8 +161,8 @@ func Violations(results []Result) []Result {
 	return failed
 }
 
-// Proven sums up in few words what was seen of a function, and is empty if nothing was
-// tried of it.
+// Proven summarizes the results for a function. It returns "" if no case of that function
+// ran.
 func Proven(results []Result, function Function) string {
 	var parts []string
 	tried := false
@@ -183,7 +182,7 @@ func Proven(results []Result, function Function) string {
 	return strings.Join(parts, "; ")
 }
 
-// Try carries out one case on a store that is opened for it.
+// Try runs one case on a newly opened store.
 func (s *Suite) Try(ctx context.Context, name string) (result Result) {
 	c := cases[slices.IndexFunc(cases, func(c testCase) bool { return c.name == name })]
 	result = Result{Case: c.name, Function: c.function, Verdict: Passed}
@@ -219,7 +218,7 @@ func (s *Suite) Try(ctx context.Context, name string) (result Result) {
 	return result
 }
 
-// failed takes down why a case has failed.
+// failed records why a case failed.
 func (r *Result) failed(t *trial, f *failure) {
 	r.Verdict, r.Detail = Failed, f.text
 	if t.ctx.Err() != nil {

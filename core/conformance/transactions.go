@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// numbered creates keys with one value.
+// numbered creates n keys that all have the same value.
 func (t *trial) numbered(s *client.Session, n int, value string) [][]byte {
 	var keys [][]byte
 	for i := range n {
@@ -57,7 +57,8 @@ func transaction(t *trial) (string, string) {
 	return "all or none", fmt.Sprintf("%d keys; of one that failed nothing was set", len(keys))
 }
 
-// ephemeralInTransaction: a key that a transaction sets stays its session's.
+// ephemeralInTransaction checks that an ephemeral key still belongs to its session after a
+// transaction sets it.
 func (t *trial) ephemeralInTransaction(s *client.Session, keys [][]byte) {
 	owner, key := t.session(), t.key("ephemeral")
 	t.must("create ephemeral", owner.CreateEphemeral(t.ctx, key, nil))
@@ -66,7 +67,7 @@ func (t *trial) ephemeralInTransaction(s *client.Session, keys [][]byte) {
 	t.gone(s, key, vanishWithin, "its session was closed")
 }
 
-// transactionReaders: keys are only ever set together.
+// transactionReaders checks that readers never see a partly applied transaction.
 func transactionReaders(t *trial) (string, string) {
 	if t.claims.back() {
 		return "", "not seen by readers, whose reads may go back in time"
@@ -78,8 +79,8 @@ func transactionReaders(t *trial) (string, string) {
 	return "all or none", fmt.Sprintf("%d reads beside %d transactions saw none half done", reads, writes)
 }
 
-// transactionContended: of transactions on the same keys at once, one is last
-// on all of them.
+// transactionContended checks that after concurrent transactions on the same keys, all
+// keys hold the value of a single transaction.
 func transactionContended(t *trial) (string, string) {
 	const writers, rounds = 4, 8
 	all := t.sessions(writers)
@@ -97,7 +98,7 @@ func transactionContended(t *trial) (string, string) {
 	return "all or none", fmt.Sprintf("%d times %d transactions at once on the same keys", rounds, writers)
 }
 
-// alike fails unless all keys have the same value, which begins so.
+// alike fails the case unless all keys have the same value and it starts with begins.
 func (t *trial) alike(s *client.Session, keys [][]byte, begins string) {
 	t.look(s, func() (string, string) {
 		var first []byte

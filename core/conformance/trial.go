@@ -13,42 +13,42 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// trial is a case on its way.
+// trial is the state of a running case.
 type trial struct {
 	plugin *client.Client
 	claims claims
 
 	ctx     context.Context
-	prefix  string // of the case's keys
+	prefix  string // prefix of the case's keys
 	store   *client.Store
 	history history
 }
 
-// failure ends a case.
+// failure is the panic value that fails a case.
 type failure struct {
 	text  string
-	shown []client.Operation // that show it
+	shown []client.Operation // operations that show the failure
 
-	// Of a history that is not linearizable:
-	judged []access // the part in which it shows
-	starts []any    // what the key may have had before
+	// Set only for a non-linearizable history:
+	judged []access // the counterexample
+	starts []any    // possible initial values of the key
 }
 
-// notOffered ends a case that turns out not to apply to the driver, and says why.
+// notOffered is the panic value that ends a case that does not apply to the driver. It
+// holds the reason.
 type notOffered string
 
-// failf ends the case. What shows why is what was done last to the key that was
-// last asked for.
+// failf fails the case, and shows the recent operations on the most recently used key.
 func (t *trial) failf(format string, args ...any) {
 	t.failAt(t.history.latest(), format, args...)
 }
 
-// failAt ends the case for what befell a key.
+// failAt fails the case, and shows the recent operations on key.
 func (t *trial) failAt(key string, format string, args ...any) {
 	panic(&failure{text: fmt.Sprintf(format, args...), shown: t.history.of(key)})
 }
 
-// want fails unless err is of the class of target, nil for none.
+// want fails the case unless err has the same class as target. A nil target means success.
 func (t *trial) want(what string, err, target error) {
 	if driver.Classify(err) == driver.Classify(target) {
 		return
@@ -93,8 +93,8 @@ func (t *trial) sessions(n int) []*client.Session {
 	return all
 }
 
-// together has sessions act at the same time. What one of them finds wrong ends the
-// case, once all have come back.
+// together runs act concurrently for all sessions. If any call fails, the case fails after
+// all calls have returned.
 func (t *trial) together(all []*client.Session, act func(i int, s *client.Session)) {
 	found := make([]*failure, len(all))
 	var group sync.WaitGroup
@@ -119,19 +119,19 @@ func (t *trial) together(all []*client.Session, act func(i int, s *client.Sessio
 	}
 }
 
-// How what was written is read back. This is the one place that knows what reads of
-// a setup may do: whether a session has to sync before, or whether what it reads may
-// be late and nothing tells how long. Such reads are repeated until they are right.
+// Timing for reading back writes. Only the functions below deal with a setup's read
+// consistency: a session may need to sync first, or its reads may be stale for an unknown
+// time. Stale reads are retried until they return the expected result.
 
 const (
-	lateWithin = 30 * time.Second     // a late read must be right
-	settles    = time.Second          // after which late reads are taken to be current
-	pauseLeast = 5 * time.Millisecond // between two looks, which come ever more rarely
+	lateWithin = 30 * time.Second     // time allowed for stale reads to catch up
+	settles    = time.Second          // age of a write after which reads are assumed to see it
+	pauseLeast = 5 * time.Millisecond // first pause between retries, which back off
 	pauseMost  = 500 * time.Millisecond
 )
 
-// current makes sessions see all that was acknowledged. What must not have changed is
-// read after it: a late read would not show that it has.
+// current makes the sessions see all acknowledged writes. Call it before checking that a
+// key is unchanged, because a stale read would hide a change.
 func (t *trial) current(all ...*client.Session) {
 	if t.claims.late() {
 		_, ended := t.history.lastWrite()
@@ -143,8 +143,8 @@ func (t *trial) current(all ...*client.Session) {
 	}
 }
 
-// sync makes one session see all that was acknowledged, where it can be made to. One
-// that has seen all writes need not ask again, unless its reads may go back.
+// sync makes a session see all acknowledged writes, if the driver supports that. It skips
+// a session that has already seen all writes, unless its reads are non-monotonic.
 func (t *trial) sync(s *client.Session) {
 	if t.claims.reads() == driver.Linearizable || t.claims.late() || !t.claims.back() && t.history.seen(s) {
 		return
@@ -154,7 +154,8 @@ func (t *trial) sync(s *client.Session) {
 	t.history.sees(s, writes)
 }
 
-// look fails unless what a session sees is right; wrong says of a key what is not.
+// look fails the case if see reports a problem with a key. It retries while reads may be
+// stale.
 func (t *trial) look(s *client.Session, see func() (key, wrong string)) {
 	t.sync(s)
 	began := time.Now()
@@ -172,7 +173,8 @@ func (t *trial) look(s *client.Session, see func() (key, wrong string)) {
 	}
 }
 
-// reads fails unless a key has a value, after what was done.
+// reads fails the case unless key has the value want. after names the preceding step for
+// the message.
 func (t *trial) reads(s *client.Session, key []byte, want, after string) {
 	t.look(s, func() (string, string) {
 		got, err := s.Get(t.ctx, key)
@@ -188,7 +190,8 @@ func (t *trial) reads(s *client.Session, key []byte, want, after string) {
 	})
 }
 
-// lacks fails unless a key is absent, after what was done.
+// lacks fails the case unless key is absent. after names the preceding step for the
+// message.
 func (t *trial) lacks(s *client.Session, key []byte, after string) {
 	t.look(s, func() (string, string) {
 		got, err := s.Get(t.ctx, key)
@@ -202,8 +205,8 @@ func (t *trial) lacks(s *client.Session, key []byte, after string) {
 	})
 }
 
-// lists fails unless the keys below a prefix are those that are wanted, in ascending
-// order, after what was done.
+// lists fails the case unless listing prefix returns exactly want, in ascending order.
+// after names the preceding step for the message.
 func (t *trial) lists(s *client.Session, prefix []byte, want []string, after string) {
 	want = slices.Sorted(slices.Values(want))
 	t.look(s, func() (string, string) {
@@ -219,7 +222,7 @@ func (t *trial) lists(s *client.Session, prefix []byte, want []string, after str
 	})
 }
 
-// difference names the first keys that a list has too few or too many.
+// difference describes the first missing or unexpected keys in a list.
 func difference(got, want []string) (key, how string) {
 	lacking := func(from, of []string) []string {
 		return slices.DeleteFunc(slices.Clone(of), func(key string) bool { return slices.Contains(from, key) })
@@ -239,7 +242,7 @@ func difference(got, want []string) (key, how string) {
 	return key, strings.Join(parts, ", ")
 }
 
-// some names the first of some keys.
+// some formats the first few keys.
 func some(keys []string) string {
 	const most = 3
 	if more := len(keys) - most; more > 0 {

@@ -13,10 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 )
 
-// Draw writes the history that shows why a case failed as a page for a browser, with
-// a row for each session, and notes the file in Picture. A failure of which no
-// operation tells is not drawn. Porcupine draws: of a history that is not linearizable
-// it shows the orders that explain the most.
+// Draw uses Porcupine to write the history of a failed case as an HTML page with one row
+// per session, and sets Picture to the path. It does nothing if the failure involves no
+// operations. For a non-linearizable history, the page shows the longest partial
+// linearizations.
 func (r *Result) Draw(path string) error {
 	f := r.failure
 	if f == nil || len(f.shown) == 0 {
@@ -43,13 +43,14 @@ func (r *Result) Draw(path string) error {
 	return nil
 }
 
-// drawn is an operation that is not judged.
+// drawn returns the annotation for an operation that is not part of the linearizability
+// check.
 func drawn(o client.Operation) porcupine.Annotation {
 	a := porcupine.Annotation{
 		ClientId: o.Session, Start: o.From.UnixNano(), End: o.To.UnixNano(),
 		Description: described(o), Details: html.EscapeString(some(o.Keys)),
 	}
-	if o.Event() { // it comes beside what the session does meanwhile
+	if o.Event() { // events overlap the session's operations, so they get their own row
 		a.Tag = fmt.Sprintf("watch of %d", o.Session)
 	}
 	return a

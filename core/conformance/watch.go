@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// quiet is how long a watch must be silent for all to have come.
+// eventWithin is the timeout for an event. After a silence of quiet, no more events are
+// expected.
 const (
 	eventWithin = 30 * time.Second
 	quiet       = 300 * time.Millisecond
 )
 
-// watch makes one change at a time: each must be seen before the next is made.
+// watch makes one change at a time and expects its event before making the next.
 func watch(t *trial) (string, string) {
 	ctx, cancel := context.WithCancel(t.ctx)
 	defer cancel()
@@ -42,8 +43,8 @@ func watch(t *trial) (string, string) {
 	return "", "15 changes, each seen before the next was made"
 }
 
-// saw fails unless the next event of a watch is a certain change, and returns
-// the value that it carries.
+// saw fails the case unless the next event is the given change, and returns the event's
+// value.
 func (t *trial) saw(events <-chan driver.WatchEvent, kind driver.WatchType, key []byte) []byte {
 	select {
 	case got, ok := <-events:
@@ -60,7 +61,7 @@ func (t *trial) saw(events <-chan driver.WatchEvent, kind driver.WatchType, key 
 	return nil
 }
 
-// told is an event in few words.
+// told returns a short description of an event.
 func told(e driver.WatchEvent) string {
 	text := fmt.Sprintf("%s of %s with %s", e.Type, e.Key, shown(e.Value))
 	if e.Missed > 0 {
@@ -69,7 +70,7 @@ func told(e driver.WatchEvent) string {
 	return text
 }
 
-// watchValues: an event carries what the key has become.
+// watchValues checks that events carry the key's new value.
 func watchValues(t *trial) (string, string) {
 	ctx, cancel := context.WithCancel(t.ctx)
 	defer cancel()
@@ -96,8 +97,8 @@ func watchValues(t *trial) (string, string) {
 	return "with the value", fmt.Sprintf("%d changes, up to %d bytes", 3*len(values), big)
 }
 
-// watchBurst makes changes as fast as it can. A watch of a driver that declares
-// it may miss some of them, but not the state that they lead to.
+// watchBurst makes changes as fast as possible. A driver that declares coalescing watches
+// may skip events, but must deliver the final state.
 func watchBurst(t *trial) (string, string) {
 	const keys = 24
 	ctx, cancel := context.WithCancel(t.ctx)
@@ -148,10 +149,10 @@ func (t *trial) notMore(made, seen []driver.WatchEvent, missed int) {
 	}
 }
 
-// same compares what happened to which key.
+// same reports whether two events have the same type and key.
 func same(a, b driver.WatchEvent) bool { return a.Type == b.Type && a.Key == b.Key }
 
-// gather takes events until those that have come are enough and nothing else comes.
+// gather collects events until enough returns true and the watch has gone quiet.
 func (t *trial) gather(events <-chan driver.WatchEvent, enough func(seen []driver.WatchEvent, missed int) bool) (seen []driver.WatchEvent, missed int) {
 	patience := eventWithin
 	for {
@@ -172,9 +173,9 @@ func (t *trial) gather(events <-chan driver.WatchEvent, enough func(seen []drive
 	}
 }
 
-// outOfOrder says what is wrong, and of which key, unless the events of each key come
-// in the order in which it was changed, though some may be missing, and the last is the
-// last change.
+// outOfOrder checks that each key's events arrive in the order of its changes, possibly
+// with gaps, and end with its last change. If not, it returns the key and a description of
+// the problem.
 func outOfOrder(made, seen []driver.WatchEvent) (key, wrong string) {
 	at, last := map[string]int{}, map[string]driver.WatchEvent{}
 	for _, e := range seen {
@@ -194,7 +195,7 @@ func outOfOrder(made, seen []driver.WatchEvent) (key, wrong string) {
 	for key, end := range ends {
 		saw, ok := last[key]
 		switch {
-		case !ok && end.Type == driver.Deleted: // it came and went between two looks
+		case !ok && end.Type == driver.Deleted: // created and deleted before the watch saw it
 		case !ok:
 			return key, fmt.Sprintf("the watch saw nothing of %s, and the last change was %s", key, told(end))
 		case (saw.Type == driver.Deleted) != (end.Type == driver.Deleted) || !bytes.Equal(saw.Value, end.Value):
@@ -204,7 +205,7 @@ func outOfOrder(made, seen []driver.WatchEvent) (key, wrong string) {
 	return "", ""
 }
 
-// watchEnds: a watch ends with its context, and others go on.
+// watchEnds checks that cancelling one watch's context ends that watch and no other.
 func watchEnds(t *trial) (string, string) {
 	watcher, writer := t.session(), t.session()
 	ctx, cancel := context.WithCancel(t.ctx)

@@ -10,25 +10,25 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// page is what memory and disk exchange at once, in bytes.
+// page is the unit of writeback, in bytes.
 const page = 4096
 
 var zeros [page]byte
 
-// content is what a file has, and what the disk has of it.
+// content tracks how a file's current data differs from its durable data.
 type content struct {
-	fd      atomic.Int32  // by which it is read and written; 0: it is not open
-	changed atomic.Bool   // since it has reached the disk
-	held    *atomic.Int64 // bytes that are remembered, of all files
+	fd      atomic.Int32  // descriptor for reads and writes; 0 if closed
+	changed atomic.Bool   // the file has unsynced changes
+	held    *atomic.Int64 // bytes of undo data, shared by all files
 
-	mu sync.Mutex // held by who changes the file or brings it to the disk
-	// What the disk has, once the file has changed.
+	mu sync.Mutex // held while changing or syncing the file
+	// The durable size. It is valid only while changed is set.
 	size  int64
-	pages map[int64][]byte // by offset: pages below that size that have changed; nil: zeros
-	lost  map[int64][]byte // likewise: those that a failed fsync has left out
+	pages map[int64][]byte // durable data of dirty pages below size, by offset; nil means zeros
+	lost  map[int64][]byte // the same for pages dropped by a failed fsync
 }
 
-// open opens the file, which can be found at a path.
+// open opens the file at path unless it is already open.
 func (c *content) open(path string) error {
 	if c.fd.Load() != 0 {
 		return nil
@@ -47,7 +47,7 @@ func (c *content) close() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if fd := c.fd.Swap(0); fd != 0 {
-		_ = unix.Close(int(fd)) // what was written is not waited for
+		_ = unix.Close(int(fd)) // writeback errors do not matter here
 	}
 }
 
@@ -57,7 +57,7 @@ func (c *content) length() (int64, error) {
 	return st.Size, err
 }
 
-// change prepares a change, and returns how long the file is.
+// change marks the file as dirty and returns its current length.
 func (c *content) change() (length int64, err error) {
 	length, err = c.length()
 	if err == nil && !c.changed.Load() {
@@ -67,7 +67,7 @@ func (c *content) change() (length int64, err error) {
 	return length, err
 }
 
-// keep remembers what the disk has of a part that is about to change.
+// keep saves the durable data of a range that is about to change.
 func (c *content) keep(from, to int64) error {
 	to = min(to, c.size)
 	for at := from - from%page; at < to; at += page {
@@ -76,7 +76,7 @@ func (c *content) keep(from, to int64) error {
 		}
 		old, lost := c.lost[at]
 		if lost {
-			delete(c.lost, at) // it will be written again
+			delete(c.lost, at) // the page becomes dirty again
 		} else {
 			var err error
 			if old, err = c.read(at, c.size); err != nil {
@@ -92,11 +92,11 @@ func (c *content) keep(from, to int64) error {
 	return nil
 }
 
-// read returns a page as far as a size, or nil if it has nothing but zeros.
+// read returns the page at an offset, cut off at size, or nil if it is all zeros.
 func (c *content) read(at, size int64) ([]byte, error) {
 	var buffer [page]byte
 	old := buffer[:max(0, min(page, size-at))]
-	if _, err := unix.Pread(int(c.fd.Load()), old, at); err != nil { // where the file has ended are zeros
+	if _, err := unix.Pread(int(c.fd.Load()), old, at); err != nil { // bytes past the end of the file stay zero
 		return nil, err
 	}
 	if bytes.Equal(old, zeros[:len(old)]) {
@@ -105,8 +105,8 @@ func (c *content) read(at, size int64) ([]byte, error) {
 	return bytes.Clone(old), nil
 }
 
-// appended returns the pages that have changed because the file has grown to a length,
-// but for those that are remembered.
+// appended returns the offsets of the pages that are dirty because the file grew to
+// length, except pages that already have undo data.
 func (c *content) appended(length int64) (pages []int64) {
 	if length <= c.size {
 		return nil
@@ -120,7 +120,7 @@ func (c *content) appended(length int64) (pages []int64) {
 	return pages
 }
 
-// written notes that the disk has what the file has, but for what was lost.
+// written marks the file's data as durable, except for pages dropped by a failed fsync.
 func (c *content) written() error {
 	length, err := c.length()
 	if err != nil {
@@ -140,7 +140,8 @@ func (c *content) written() error {
 	return nil
 }
 
-// sync brings the file to the disk without an fsync having asked for it.
+// sync makes the file durable without a request from the application, like background
+// writeback.
 func (c *content) sync() error {
 	if err := unix.Fdatasync(int(c.fd.Load())); err != nil {
 		return err
@@ -148,8 +149,8 @@ func (c *content) sync() error {
 	return c.written()
 }
 
-// leaveOut notes that an fsync has failed. The system takes what has changed for
-// written all the same: the disk gets it only once it has changed again.
+// leaveOut records a failed fsync. Like the kernel, it marks the dirty pages as clean, so
+// they become durable only if they are written again.
 func (c *content) leaveOut() error {
 	if !c.changed.Load() {
 		return nil

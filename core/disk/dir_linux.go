@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// list reads a folder.
+// list returns the entries of a directory.
 func (v *volume) list(n *node) ([]fuse.DirEntry, error) {
 	fd, err := unix.Openat(n.fd, ".", unix.O_RDONLY|unix.O_DIRECTORY|unix.O_CLOEXEC, 0)
 	if err != nil {
@@ -34,7 +34,7 @@ func (v *volume) list(n *node) ([]fuse.DirEntry, error) {
 	return all, nil
 }
 
-// OpenDir reads a folder, for ReadDir.
+// OpenDir takes a snapshot of a directory's entries for ReadDir.
 func (v *volume) OpenDir(_ <-chan struct{}, in *fuse.OpenIn, out *fuse.OpenOut) fuse.Status {
 	v.journal.mu.RLock()
 	defer v.journal.mu.RUnlock()
@@ -50,7 +50,7 @@ func (v *volume) OpenDir(_ <-chan struct{}, in *fuse.OpenIn, out *fuse.OpenOut) 
 	return fuse.OK
 }
 
-// ReadDir returns a part of what OpenDir has read.
+// ReadDir returns entries from the snapshot taken by OpenDir.
 func (v *volume) ReadDir(_ <-chan struct{}, in *fuse.ReadIn, out *fuse.DirEntryList) fuse.Status {
 	v.mu.Lock()
 	all := v.lists[in.Fh]
@@ -63,14 +63,14 @@ func (v *volume) ReadDir(_ <-chan struct{}, in *fuse.ReadIn, out *fuse.DirEntryL
 	return fuse.OK
 }
 
-// ReleaseDir forgets what OpenDir has read.
+// ReleaseDir discards the snapshot taken by OpenDir.
 func (v *volume) ReleaseDir(in *fuse.ReleaseIn) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	delete(v.lists, in.Fh)
 }
 
-// FsyncDir brings the names in a folder to the disk.
+// FsyncDir makes a directory's entries durable.
 func (v *volume) FsyncDir(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status {
 	n := v.node(in.NodeId)
 	errno := v.begin(Fsync, n, cancel, in.Pid)
@@ -91,10 +91,10 @@ func (v *volume) FsyncDir(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status 
 	return fuse.OK
 }
 
-// dataOnly is the flag by which the kernel says that an fsync is an fdatasync.
+// dataOnly is the FUSE flag that marks an fsync as an fdatasync.
 const dataOnly = 1
 
-// timed is an fsync, or fdatasync, of the real disk.
+// timed calls fsync or fdatasync on the real disk and records its duration.
 func (v *volume) timed(fd int, flags uint32) error {
 	call := unix.Fsync
 	if flags&dataOnly != 0 {

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// add makes a name, the first one of something new or another, and notes how to take it
-// back.
+// add creates a directory entry and journals how to undo it. first is true for a new inode
+// and false for a hard link.
 func (v *volume) add(in *fuse.InHeader, name string, out *fuse.EntryOut, first bool, create func(parent int) error) (*node, error) {
 	v.power.RLock()
 	defer v.power.RUnlock()
@@ -23,7 +23,7 @@ func (v *volume) add(in *fuse.InHeader, name string, out *fuse.EntryOut, first b
 	if err := create(parent.fd); err != nil {
 		return nil, err
 	}
-	name = strings.Clone(name) // what the kernel sends is gone when it is answered
+	name = strings.Clone(name) // the request buffer is reused after the reply
 	undo := func() error { return removeAll(parent, name) }
 	if first && in.Uid != uint32(os.Geteuid()) && os.Geteuid() == 0 {
 		if err := unix.Fchownat(parent.fd, name, int(in.Uid), int(in.Gid), unix.AT_SYMLINK_NOFOLLOW); err != nil {
@@ -49,30 +49,31 @@ func (v *volume) add(in *fuse.InHeader, name string, out *fuse.EntryOut, first b
 	return n, nil
 }
 
-// removeAll removes what has a name, with what somebody may have put there past the disk.
+// removeAll removes an entry recursively, including any files created in it without going
+// through the disk.
 func removeAll(parent *node, name string) error {
 	return os.RemoveAll(parent.path() + "/" + name)
 }
 
-// Mkdir makes a folder.
+// Mkdir creates a directory.
 func (v *volume) Mkdir(_ <-chan struct{}, in *fuse.MkdirIn, name string, out *fuse.EntryOut) fuse.Status {
 	_, err := v.add(&in.InHeader, name, out, true, func(parent int) error { return unix.Mkdirat(parent, name, in.Mode) })
 	return fuse.ToStatus(err)
 }
 
-// Mknod makes a file, a pipe or a socket.
+// Mknod creates a file, pipe or socket.
 func (v *volume) Mknod(_ <-chan struct{}, in *fuse.MknodIn, name string, out *fuse.EntryOut) fuse.Status {
 	_, err := v.add(&in.InHeader, name, out, true, func(parent int) error { return unix.Mknodat(parent, name, in.Mode, int(in.Rdev)) })
 	return fuse.ToStatus(err)
 }
 
-// Symlink makes a symbolic link.
+// Symlink creates a symbolic link.
 func (v *volume) Symlink(_ <-chan struct{}, in *fuse.InHeader, target, name string, out *fuse.EntryOut) fuse.Status {
 	_, err := v.add(in, name, out, true, func(parent int) error { return unix.Symlinkat(target, parent, name) })
 	return fuse.ToStatus(err)
 }
 
-// Link gives a file one more name.
+// Link creates a hard link.
 func (v *volume) Link(_ <-chan struct{}, in *fuse.LinkIn, name string, out *fuse.EntryOut) fuse.Status {
 	from := v.node(in.Oldnodeid)
 	_, err := v.add(&in.InHeader, name, out, false, func(parent int) error {
@@ -81,7 +82,7 @@ func (v *volume) Link(_ <-chan struct{}, in *fuse.LinkIn, name string, out *fuse
 	return fuse.ToStatus(err)
 }
 
-// Create makes a file and opens it.
+// Create creates and opens a file.
 func (v *volume) Create(_ <-chan struct{}, in *fuse.CreateIn, name string, out *fuse.CreateOut) fuse.Status {
 	n, err := v.add(&in.InHeader, name, &out.EntryOut, true, func(parent int) error {
 		fd, err := unix.Openat(parent, name, unix.O_CREAT|unix.O_EXCL|unix.O_RDWR|unix.O_NOFOLLOW|unix.O_CLOEXEC, in.Mode)
@@ -90,7 +91,7 @@ func (v *volume) Create(_ <-chan struct{}, in *fuse.CreateIn, name string, out *
 		}
 		return err
 	})
-	if errors.Is(err, unix.EEXIST) && in.Flags&unix.O_EXCL == 0 { // somebody was faster
+	if errors.Is(err, unix.EEXIST) && in.Flags&unix.O_EXCL == 0 { // lost a race with another create
 		n, err = v.find(v.node(in.NodeId), name, &out.EntryOut)
 	}
 	if err == nil {
@@ -99,12 +100,12 @@ func (v *volume) Create(_ <-chan struct{}, in *fuse.CreateIn, name string, out *
 	return fuse.ToStatus(err)
 }
 
-// Unlink takes a file's name away.
+// Unlink removes a link to a file.
 func (v *volume) Unlink(_ <-chan struct{}, in *fuse.InHeader, name string) fuse.Status {
 	return fuse.ToStatus(v.remove(in, name))
 }
 
-// Rmdir removes a folder.
+// Rmdir removes a directory.
 func (v *volume) Rmdir(_ <-chan struct{}, in *fuse.InHeader, name string) fuse.Status {
 	return fuse.ToStatus(v.remove(in, name))
 }
@@ -124,7 +125,7 @@ func (v *volume) remove(in *fuse.InHeader, name string) error {
 	return nil
 }
 
-// takeAway removes a name as a part of a change.
+// takeAway removes a directory entry as part of change c.
 func (v *volume) takeAway(parent *node, name string, c *change) error {
 	var st unix.Stat_t
 	if err := unix.Fstatat(parent.fd, name, &st, unix.AT_SYMLINK_NOFOLLOW); err != nil {
@@ -159,7 +160,7 @@ func (v *volume) checkEmpty(parent *node, name string) error {
 	return err
 }
 
-// Rename gives something another name, which may have been that of something else.
+// Rename renames an entry, replacing any existing target.
 func (v *volume) Rename(_ <-chan struct{}, in *fuse.RenameIn, name, newName string) fuse.Status {
 	v.power.RLock()
 	defer v.power.RUnlock()

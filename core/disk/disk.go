@@ -1,30 +1,27 @@
-// Package disk serves folders as a disk does that loses power, fails, fills up or
-// is slow, for the data of a store's nodes.
+// Package disk injects disk faults into the data directories of a store's nodes: power
+// loss, I/O errors, a full disk and slow I/O.
 //
-// A disk lies over a folder: who looks through it sees the folder, and writes to
-// it. It also remembers, in memory, what of that an fsync has not yet asked for, and
-// how to take it back. PowerLoss takes it back: what is left is what a real disk
-// would have had. So an fsync is an fsync of the real disk, reads and writes are
-// those of the real folder, and nothing waits in memory that has to be written first.
+// A disk is a FUSE filesystem mounted over a directory. Reads, writes and fsyncs pass
+// straight through to the real directory. The disk also keeps undo data in memory for
+// every change that has not been fsynced. PowerLoss undoes these changes, which leaves the
+// data that a real disk would have kept.
 //
-// What reaches the disk, and when, is what ext4 and XFS have in common, which is the least
-// that one of them keeps:
+// The durability rules are the guarantees that ext4 and XFS have in common:
 //
-//   - The content and the size of a file, with an fsync or fdatasync of it.
-//   - Changes of names (create, link, rename, remove, also of folders), in the order in
-//     which they were made: an fsync takes along all up to the last that concerned the
-//     file or folder it is for; an fdatasync, up to the one that made the file. A Strict
-//     disk does so for an fsync of a folder alone, which is all that POSIX asks for.
-//   - Nothing by itself, however long it waits, as long as there is room to remember it.
-//   - With an fsync that fails: nothing. What it was for counts as written all the same,
-//     and stays lost until it is written again, as on ext4, XFS and btrfs.
+//   - A file's content and size become durable when it is fsynced or fdatasynced.
+//   - Directory changes (create, link, rename and remove) become durable in order. An
+//     fsync commits them up to the last change that involved the synced file or
+//     directory, and an fdatasync up to the change that created the file. On a Strict
+//     disk only an fsync of a directory commits them, which is all that POSIX requires.
+//   - Nothing becomes durable just by waiting, unless the undo data exceeds its limit.
+//   - A failed fsync makes nothing durable. Its pages are still marked clean and stay
+//     lost until they are written again, as on ext4, XFS and btrfs.
 //
-// docs/disk.md argues this, with what real filesystems did where the same was done, and
-// says what a real disk could do worse or better.
+// docs/disk.md explains these rules, compares them with real filesystems, and lists where
+// a real disk can behave better or worse.
 //
-// Disks are served by a process of their own, in a mount namespace of its own: only
-// what is started inside sees them, and nothing is left when it has ended, however it
-// ends.
+// A separate process serves the disks in its own mount namespace. Only processes started
+// in that namespace see them, and no mount outlives the server, however it exits.
 package disk
 
 import (
@@ -32,64 +29,65 @@ import (
 	"time"
 )
 
-// Request is what a disk is asked for and can do wrong.
+// Request is a kind of I/O request that a fault can target.
 type Request string
 
-// The requests with faults.
+// The requests that support faults.
 const (
-	Fsync Request = "fsync" // also fdatasync, and writes to files that are opened with O_SYNC or O_DSYNC
+	Fsync Request = "fsync" // also fdatasync, and writes to files opened with O_SYNC or O_DSYNC
 	Write Request = "write"
 )
 
-// Fault is what a disk does wrong until it is healed.
+// Fault is a disk fault. It stays active until the disk is healed.
 type Fault struct {
 	On Request
-	// Files are those that it happens to, by a pattern as in path.Match: of the name,
-	// or of the path below the folder if it has a slash. "" is all.
+	// Files is a path.Match pattern that selects the affected files. It matches the base
+	// name or, if it contains a slash, the path relative to the disk's root. "" matches
+	// all files.
 	Files string
-	Delay time.Duration // that each request takes longer
-	Hang  bool          // each waits until the disk is healed or who asks is killed
-	Error syscall.Errno // that each fails with after that; 0: none fails
+	Delay time.Duration // added to each request
+	Hang  bool          // block each request until the disk is healed or the caller is killed
+	Error syscall.Errno // returned after the delay or hang; 0 for no error
 }
 
-// Loss is how a disk loses power.
+// Loss configures a simulated power loss.
 type Loss struct {
-	// Survives says which of the changes that no fsync asked for have reached the disk
-	// all the same.
+	// Survives selects which unsynced changes survive.
 	Survives Survival
-	Seed     uint64 // of the choice
+	Seed     uint64 // seeds the random selection
 }
 
-// Survival is a way to choose from what may have been written.
+// Survival is a policy for choosing the unsynced writes that survive a power loss.
 type Survival string
 
-// The ways to choose. Of names it is always the first so many changes that survive.
+// The survival policies. The directory changes that survive are always a prefix of those
+// made.
 const (
-	Nothing  Survival = ""      // the worst: only what had to survive does
-	InOrder  Survival = "order" // of each file the first so many of the pages that changed
-	AnyPages Survival = "pages" // of each file any of them
+	Nothing  Survival = ""      // worst case: only synced data survives
+	InOrder  Survival = "order" // a random prefix of each file's dirty pages
+	AnyPages Survival = "pages" // a random subset of each file's dirty pages
 )
 
-// Lost is what was taken back in a loss of power.
+// Lost counts the changes that a power loss undid.
 type Lost struct {
-	Names int   // changes of names
-	Files int   // whose content has changed
-	Bytes int64 // of these files, in whole pages
+	Names int   // directory changes
+	Files int   // files with unsynced content
+	Bytes int64 // bytes undone in those files, in whole pages
 }
 
-// Cost is what a small write with its fsync takes, the median of many.
+// Cost holds the median latency of a small write followed by an fsync.
 type Cost struct {
-	Disk   time.Duration // on the disk
-	Folder time.Duration // in the folder that it lies over
+	Disk   time.Duration // through the FUSE disk
+	Folder time.Duration // directly in the underlying directory
 }
 
-// Counters count what a disk has done since it was made.
+// Counters holds a disk's statistics since it was mounted.
 type Counters struct {
-	Fsyncs   int64         // that succeeded
-	Fsyncing time.Duration // that the real disk took for them
-	Writes   int64         // that succeeded
-	Written  int64         // bytes
-	Failed   int64         // requests that failed or were held up by a fault
-	Pending  int           // changes of names that no fsync has asked for
-	Held     int64         // bytes remembered to take changes back
+	Fsyncs   int64         // successful fsyncs
+	Fsyncing time.Duration // time that the real disk spent on them
+	Writes   int64         // successful writes
+	Written  int64         // bytes written
+	Failed   int64         // requests failed or delayed by a fault
+	Pending  int           // unsynced directory changes
+	Held     int64         // bytes of undo data
 }

@@ -17,13 +17,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// faults are those that a disk has.
+// faults holds a disk's active faults.
 type faults struct {
 	mu  sync.Mutex
-	now atomic.Pointer[ills] // nil: none, which costs the disk nothing
+	now atomic.Pointer[ills] // nil if there are none, which keeps that path cheap
 }
 
-// ills are faults that are healed together.
+// ills is a set of active faults that are healed together.
 type ills struct {
 	faults []Fault
 	healed chan struct{}
@@ -54,9 +54,9 @@ func (f *faults) heal() {
 	}
 }
 
-// begin lets a request suffer what the disk does wrong, and returns the error that it
-// fails with, 0 for none. EINTR says that who asks has been killed, or the disk lost power
-// meanwhile. The disk does not lose power until power.RUnlock is called.
+// begin applies the active faults to a request and returns its error, or 0. EINTR means
+// that the caller was killed or the disk lost power in the meantime. begin read-locks
+// v.power, which blocks power loss until the caller unlocks it.
 func (v *volume) begin(what Request, n *node, cancel <-chan struct{}, pid uint32) syscall.Errno {
 	losses := v.losses.Load()
 	errno := v.suffer(what, n, cancel, pid)
@@ -87,7 +87,7 @@ func (v *volume) suffer(what Request, n *node, cancel <-chan struct{}, pid uint3
 	return 0
 }
 
-// concerns reports whether a pattern is one of a file.
+// concerns reports whether a file matches a pattern.
 func (v *volume) concerns(pattern string, n *node) bool {
 	if pattern == "" {
 		return true
@@ -103,15 +103,16 @@ func (v *volume) concerns(pattern string, n *node) bool {
 	if !strings.Contains(pattern, "/") {
 		name = filepath.Base(name)
 	}
-	matches, _ := path.Match(pattern, name) // it was checked
+	matches, _ := path.Match(pattern, name) // add validated the pattern
 	return matches
 }
 
-// killedEvery is how often it is looked whether somebody who waits was killed.
+// killedEvery is the interval for checking whether a blocked caller was killed.
 const killedEvery = 20 * time.Millisecond
 
-// wait lets a request wait as the fault says, and returns false if who asks was killed.
-// Other signals do not end the wait: programs do not expect that of a disk.
+// wait delays or blocks a request as the fault specifies, and returns false if the caller
+// was killed. Other signals do not interrupt it, because programs do not expect EINTR from
+// disk I/O.
 func (f Fault) wait(healed, cancel <-chan struct{}, pid uint32) bool {
 	if f.Delay == 0 && !f.Hang {
 		return true
@@ -129,7 +130,7 @@ func (f Fault) wait(healed, cancel <-chan struct{}, pid uint32) bool {
 			return true
 		case <-over:
 			return true
-		case <-cancel: // it was sent some signal; only the first is told of
+		case <-cancel: // the caller got a signal; FUSE reports only the first, so poll from now on
 			ticker := time.NewTicker(killedEvery)
 			defer ticker.Stop()
 			cancel, look = nil, ticker.C
@@ -141,7 +142,8 @@ func (f Fault) wait(healed, cancel <-chan struct{}, pid uint32) bool {
 	}
 }
 
-// killed reports whether a thread was sent SIGKILL, which it cannot follow while it waits.
+// killed reports whether a thread has a pending SIGKILL, which cannot take effect while
+// the thread is blocked.
 func killed(pid uint32) bool {
 	status, err := os.ReadFile("/proc/" + strconv.Itoa(int(pid)) + "/status")
 	if err != nil {
@@ -153,7 +155,8 @@ func killed(pid uint32) bool {
 	return err == nil && signals&(1<<(unix.SIGKILL-1)) != 0
 }
 
-// room is what a disk has left, if it is limited. It is counted in lengths of files.
+// room tracks the free space of a disk with a space limit. Usage is counted by file
+// length.
 type room struct {
 	mu      sync.Mutex
 	limited bool

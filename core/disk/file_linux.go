@@ -7,9 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// mostHeld is how many bytes are remembered to take writes back. When there are more, the
-// file that is written to is brought to the disk without an fsync, as by a system that has
-// too many changed pages in its memory.
+// mostHeld is the limit on undo data, in bytes. Above it, a write also syncs its file, as
+// the kernel does when there are too many dirty pages.
 var mostHeld int64 = 1 << 30
 
 // Open opens a file.
@@ -43,16 +42,17 @@ func (v *volume) close(n *node) {
 	v.release(n)
 }
 
-// Flush would be told of each close, which promises nothing. The kernel asks no second time.
+// Flush returns ENOSYS, so that the kernel stops calling it on each close. Closing a file
+// guarantees no durability.
 func (v *volume) Flush(<-chan struct{}, *fuse.FlushIn) fuse.Status { return fuse.ENOSYS }
 
-// Read reads what the file has, whether it has reached the disk or not.
+// Read returns the file's current data, synced or not.
 func (v *volume) Read(_ <-chan struct{}, in *fuse.ReadIn, buffer []byte) (fuse.ReadResult, fuse.Status) {
 	fd := v.node(in.NodeId).content.fd.Load()
 	return fuse.ReadResultFd(uintptr(fd), int64(in.Offset), len(buffer)), fuse.OK
 }
 
-// Write writes to the file, and remembers what the disk has there.
+// Write saves undo data for the range and writes to the file.
 func (v *volume) Write(cancel <-chan struct{}, in *fuse.WriteIn, data []byte) (uint32, fuse.Status) {
 	n := v.node(in.NodeId)
 	errno := v.begin(Write, n, cancel, in.Pid)
@@ -84,7 +84,7 @@ func (v *volume) write(n *node, data []byte, at int64) (int, error) {
 	return written, err
 }
 
-// prepare lets a part of a file change, and the file grow to a length.
+// prepare saves undo data for a range and reserves space for the file to grow to length.
 func (v *volume) prepare(c *content, from, to, length int64) error {
 	now, err := c.change()
 	if err != nil {
@@ -122,7 +122,7 @@ func (v *volume) truncate(n *node, length int64) error {
 	return err
 }
 
-// Fallocate makes room for what will be written, or holes.
+// Fallocate preallocates space, zeroes a range or punches a hole.
 func (v *volume) Fallocate(_ <-chan struct{}, in *fuse.FallocateIn) fuse.Status {
 	v.power.RLock()
 	defer v.power.RUnlock()
@@ -130,7 +130,7 @@ func (v *volume) Fallocate(_ <-chan struct{}, in *fuse.FallocateIn) fuse.Status 
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	from, to := int64(in.Offset), int64(in.Offset+in.Length)
-	length, changed := to, from // nothing that is there changes
+	length, changed := to, from // by default no existing data changes
 	switch in.Mode {
 	case 0:
 	case unix.FALLOC_FL_KEEP_SIZE:
@@ -148,7 +148,8 @@ func (v *volume) Fallocate(_ <-chan struct{}, in *fuse.FallocateIn) fuse.Status 
 	return fuse.ToStatus(unix.Fallocate(int(c.fd.Load()), in.Mode, from, to-from))
 }
 
-// Fsync brings a file to the disk, and the changes of names up to those about it.
+// Fsync makes a file durable, together with all directory changes up to the last one that
+// involved it.
 func (v *volume) Fsync(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status {
 	n := v.node(in.NodeId)
 	errno := v.begin(Fsync, n, cancel, in.Pid)
@@ -179,7 +180,7 @@ func (v *volume) Fsync(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status {
 	return fuse.OK
 }
 
-// sync brings the whole disk to what it shows, as far as it can be.
+// sync makes all changes durable, except for pages dropped by a failed fsync.
 func (v *volume) sync() error {
 	v.power.RLock()
 	defer v.power.RUnlock()

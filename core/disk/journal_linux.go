@@ -8,24 +8,25 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// journal has the changes of names that have not reached the disk, in their order.
+// journal holds the unsynced directory changes in order.
 type journal struct {
-	mu      sync.RWMutex // held while names change, and for reading by who looks for one
-	first   uint64       // number of the first of the changes
+	mu      sync.RWMutex // write-locked for directory changes, read-locked for lookups
+	first   uint64       // sequence number of changes[0]
 	changes []change
 	marks   map[uint64]mark // by inode
-	removed int             // descriptor of the folder of what was removed
-	count   uint64          // of all that was ever removed
-	links   tally           // names in that folder
+	removed int             // descriptor of removedFolder
+	count   uint64          // removals so far
+	links   tally           // links in removedFolder
 }
 
-// mark says which changes were about an inode, by the number after them.
+// mark locates the changes that involve an inode. Each field is a change's sequence number
+// plus one.
 type mark struct {
-	made uint64 // that which gave it its first name
+	made uint64 // the change that created the inode
 	last uint64
 }
 
-// tally counts by inode.
+// tally counts links per inode.
 type tally struct {
 	mu    sync.Mutex
 	links map[uint64]int
@@ -45,20 +46,20 @@ func (t *tally) of(ino uint64) int {
 	return t.links[ino]
 }
 
-// mostPending is how many changes may wait. More are brought to the disk without an fsync,
-// half of them, as by a filesystem whose journal is full.
+// mostPending is the limit on unsynced directory changes. Above it, the older half is
+// committed without an fsync, as when a filesystem's journal is full.
 var mostPending = 1 << 16
 
-// change is one that is made at once, or not at all.
+// change is an atomic directory change.
 type change struct {
 	undo   func() error
-	settle func()   // gives up what undo would have needed; nil: nothing
-	about  []uint64 // inodes
-	makes  uint64   // the inode that is new, 0: none
-	frees  int64    // bytes
+	settle func()   // frees the resources that undo needs; may be nil
+	about  []uint64 // inodes involved
+	makes  uint64   // inode created, or 0
+	frees  int64    // bytes freed
 }
 
-// add notes a change that was just made, by who holds the mutex.
+// add appends a change that was just made. The caller must hold j.mu.
 func (j *journal) add(c change) {
 	j.changes = append(j.changes, c)
 	number := j.first + uint64(len(j.changes))
@@ -74,14 +75,14 @@ func (j *journal) add(c change) {
 	}
 }
 
-// about returns which changes were about an inode.
+// about returns the mark of an inode.
 func (j *journal) about(ino uint64) mark {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
 	return j.marks[ino]
 }
 
-// reached notes that all changes before a number are on the disk.
+// reached marks all changes with a sequence number below upto as durable.
 func (j *journal) reached(upto uint64) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -104,7 +105,7 @@ func (j *journal) settle(upto uint64) {
 	}
 }
 
-// undo takes changes back, the last first, until only so many are left.
+// undo reverts changes, newest first, until only left changes remain.
 func (j *journal) undo(left int) (undone int, err error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -115,12 +116,12 @@ func (j *journal) undo(left int) (undone int, err error) {
 		}
 		j.changes = j.changes[:last]
 	}
-	j.settle(j.first + uint64(left)) // they are on the disk, too
+	j.settle(j.first + uint64(left)) // the surviving changes are now durable
 	clear(j.marks)
 	return undone, nil
 }
 
-// end returns the number after the last change.
+// end returns the sequence number that the next change will get.
 func (j *journal) end() uint64 {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
@@ -133,8 +134,8 @@ func (j *journal) pending() int {
 	return len(j.changes)
 }
 
-// remove takes a name away. What it was the name of is kept under another, until
-// that has reached the disk.
+// remove removes a directory entry by moving it to removedFolder, where it stays until the
+// removal is durable.
 func (j *journal) remove(parent *node, name string, ino uint64, folder bool) (undo func() error, settle func(), err error) {
 	j.count++
 	kept := strconv.FormatUint(j.count, 10)
@@ -142,7 +143,7 @@ func (j *journal) remove(parent *node, name string, ino uint64, folder bool) (un
 		return nil, nil, err
 	}
 	j.links.add(ino, 1)
-	name = strings.Clone(name) // what the kernel sends is gone when it is answered
+	name = strings.Clone(name) // the request buffer is reused after the reply
 	undo = func() error {
 		j.links.add(ino, -1)
 		return unix.Renameat(j.removed, kept, parent.fd, name)

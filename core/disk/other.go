@@ -13,5 +13,5 @@ func attributes() (*syscall.SysProcAttr, bool, error) {
 	return nil, false, errors.New("disks that fail need Linux")
 }
 
-// Main does nothing: only Linux has disks that fail.
+// Main does nothing, because disk faults require Linux.
 func Main() {}

@@ -12,10 +12,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// cost measures what the disk costs, by a process of its own: this one could not serve the
-// disk while it waits for it.
+// cost measures the disk's overhead. It uses a child process, because this process could
+// not serve the disk while blocked on it.
 func (v *volume) cost(folder string) (c Cost, err error) {
-	fd, err := unix.FcntlInt(uintptr(v.below), unix.F_DUPFD_CLOEXEC, 0) // which below closes
+	fd, err := unix.FcntlInt(uintptr(v.below), unix.F_DUPFD_CLOEXEC, 0) // closed by below.Close
 	if err != nil {
 		return c, err
 	}
@@ -40,7 +40,7 @@ const (
 	costSize  = 512 // bytes
 )
 
-// compare writes to both folders in turn, and prints the medians.
+// compare writes to the directories in turn and prints the median latency of each.
 func compare(folders ...string) error {
 	block := make([]byte, costSize)
 	times := make([][]time.Duration, len(folders))

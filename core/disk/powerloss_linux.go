@@ -9,12 +9,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// lose takes back what has not reached the disk.
+// lose simulates a power loss by undoing unsynced changes.
 func (v *volume) lose(l Loss) (lost Lost, err error) {
 	if !slices.Contains([]Survival{Nothing, InOrder, AnyPages}, l.Survives) {
 		return lost, fmt.Errorf("%q is no way in which writes survive a loss of power: take %q or %q, or none", l.Survives, InOrder, AnyPages)
 	}
-	v.refresh() // who was killed may have left changed pages of files that he had mapped
+	v.refresh() // a killed process may have left dirty pages in memory-mapped files
 	v.power.Lock()
 	v.losses.Add(1)
 	chance := rand.New(rand.NewPCG(l.Seed, 0))
@@ -40,7 +40,7 @@ func (v *volume) lose(l Loss) (lost Lost, err error) {
 	return lost, nil
 }
 
-// changed returns the files that are not on the disk as they are, in a fixed order.
+// changed returns the files with unsynced changes, in a deterministic order.
 func (v *volume) changed() (all []*node) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -53,8 +53,8 @@ func (v *volume) changed() (all []*node) {
 	return all
 }
 
-// refresh lets the kernel write what it has of files that were mapped, and forget what
-// it knows of all files. What nobody uses is given up.
+// refresh makes the kernel write back memory-mapped pages and drop its caches of all
+// files. It also releases unused nodes.
 func (v *volume) refresh() {
 	v.mu.Lock()
 	var ids []uint64
@@ -64,12 +64,12 @@ func (v *volume) refresh() {
 	}
 	v.mu.Unlock()
 	for _, id := range ids {
-		_ = v.server.InodeNotify(id, 0, 0) // it may know nothing of it
+		_ = v.server.InodeNotify(id, 0, 0) // the kernel may have forgotten the inode
 	}
 }
 
-// takeBack makes a file what the disk has, and returns how many bytes there are on the
-// pages that were taken back.
+// takeBack reverts a file to its durable state and returns the size of the reverted pages
+// in bytes.
 func (c *content) takeBack(s Survival, chance *rand.Rand) (bytes int64, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -79,13 +79,13 @@ func (c *content) takeBack(s Survival, chance *rand.Rand) (bytes int64, err erro
 	}
 	size := c.size
 	if length < size && s != Nothing && chance.IntN(2) == 0 {
-		size = length // that the file was cut has reached the disk
+		size = length // the truncation survives
 	}
 	old := map[int64][]byte{}
 	maps.Copy(old, c.lost)
 	pages := append(slices.Collect(maps.Keys(c.pages)), c.appended(length)...)
 	slices.Sort(pages)
-	first := 0 // so many of them survive
+	first := 0 // number of leading pages that survive
 	if s == InOrder {
 		first = chance.IntN(len(pages) + 1)
 	}
@@ -112,7 +112,7 @@ func (c *content) takeBack(s Survival, chance *rand.Rand) (bytes int64, err erro
 	return int64(len(old)) * page, c.written()
 }
 
-// restore gives a file its old size, and the old content of some pages.
+// restore sets a file's size and rewrites the given pages with their old data.
 func (c *content) restore(old map[int64][]byte, size int64) error {
 	fd := int(c.fd.Load())
 	if err := unix.Ftruncate(fd, size); err != nil {

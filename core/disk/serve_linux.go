@@ -14,8 +14,9 @@ import (
 
 const service = "Disk"
 
-// Main is the whole life of a process that Start or Command has started, and returns at once in any
-// other. A program that is to serve disks calls it first.
+// Main runs the disk server and exits if this process was started by Start or Command.
+// Otherwise it returns immediately. A program that serves disks must call it first in
+// main.
 func Main() {
 	if filepath.Base(os.Args[0]) != ProcessName {
 		return
@@ -34,7 +35,7 @@ func Main() {
 	os.Exit(0)
 }
 
-// serveAt serves who connects first to an address.
+// serveAt serves the first client that connects to a Unix socket.
 func serveAt(address string) error {
 	listener, err := net.Listen("unix", address)
 	if err != nil {
@@ -48,9 +49,9 @@ func serveAt(address string) error {
 	return serve(conn, conn)
 }
 
-// serve does what it is told through in, until that has ended.
+// serve handles RPC requests until in is closed.
 func serve(in io.Reader, out io.WriteCloser) error {
-	unix.Umask(0) // the kernel has applied that of who makes a file
+	unix.Umask(0) // the kernel has already applied the caller's umask
 	c := &control{volumes: map[string]*volume{}}
 	server := rpc.NewServer()
 	if err := server.RegisterName(service, c); err != nil {
@@ -58,16 +59,16 @@ func serve(in io.Reader, out io.WriteCloser) error {
 	}
 	server.ServeConn(pipes{in, out})
 	for folder := range c.volumes {
-		// Who still uses it keeps it until this process has ended.
+		// After a lazy unmount, current users keep access until this process exits.
 		_ = unix.Unmount(folder, unix.MNT_DETACH)
 	}
 	return nil
 }
 
-// control is what a server can be told.
+// control is the server's RPC service.
 type control struct {
 	mu      sync.Mutex
-	volumes map[string]*volume // by folder
+	volumes map[string]*volume // by directory
 }
 
 func (c *control) volume(folder string) (*volume, error) {
@@ -79,7 +80,7 @@ func (c *control) volume(folder string) (*volume, error) {
 	return nil, fmt.Errorf("no disk lies over %s", folder)
 }
 
-// Mount lays a disk over a folder.
+// Mount mounts a disk over a directory.
 func (c *control) Mount(o Options, _ *struct{}) error {
 	v, err := mount(o)
 	if err != nil {
@@ -100,7 +101,7 @@ func (c *control) Inject(o Order, _ *struct{}) error {
 	return v.faults.add(o.Fault)
 }
 
-// Fill limits the room.
+// Fill limits the free space.
 func (c *control) Fill(o Order, _ *struct{}) error {
 	v, err := c.volume(o.Folder)
 	if err != nil {
@@ -110,7 +111,7 @@ func (c *control) Fill(o Order, _ *struct{}) error {
 	return nil
 }
 
-// Heal ends what Inject and Fill have begun.
+// Heal removes the faults added by Inject and the limit set by Fill.
 func (c *control) Heal(o Order, _ *struct{}) error {
 	v, err := c.volume(o.Folder)
 	if err != nil {
@@ -121,7 +122,7 @@ func (c *control) Heal(o Order, _ *struct{}) error {
 	return nil
 }
 
-// Cost measures what the disk costs.
+// Cost measures the disk's overhead.
 func (c *control) Cost(o Order, cost *Cost) error {
 	v, err := c.volume(o.Folder)
 	if err != nil {
@@ -131,7 +132,7 @@ func (c *control) Cost(o Order, cost *Cost) error {
 	return err
 }
 
-// Sync brings everything to the disk.
+// Sync makes all changes durable.
 func (c *control) Sync(o Order, _ *struct{}) error {
 	v, err := c.volume(o.Folder)
 	if err != nil {
@@ -140,7 +141,7 @@ func (c *control) Sync(o Order, _ *struct{}) error {
 	return v.sync()
 }
 
-// PowerLoss takes back what has not reached the disk.
+// PowerLoss undoes unsynced changes.
 func (c *control) PowerLoss(o Order, lost *Lost) error {
 	v, err := c.volume(o.Folder)
 	if err != nil {
@@ -150,7 +151,7 @@ func (c *control) PowerLoss(o Order, lost *Lost) error {
 	return err
 }
 
-// Counters tells what the disk has done.
+// Counters returns the disk's statistics.
 func (c *control) Counters(o Order, counted *Counters) error {
 	v, err := c.volume(o.Folder)
 	if err != nil {

@@ -13,27 +13,27 @@ import (
 	"syscall"
 )
 
-// ProcessName is what a process that serves disks is called.
+// ProcessName is the process name of a disk server.
 const ProcessName = "benchctl-disk"
 
-// Options are those of a disk.
+// Options configures a disk.
 type Options struct {
-	Folder string // that it lies over
-	Strict bool   // a file's name reaches the disk only with an fsync of its folder
+	Folder string // directory to mount the disk over
+	Strict bool   // a directory entry becomes durable only with an fsync of its directory
 }
 
 // Server is a process that serves disks.
 type Server struct {
-	cmd     *exec.Cmd // nil: somebody else has started it
+	cmd     *exec.Cmd // nil if the server was started by other code (see Join)
 	pid     int
 	client  *rpc.Client
-	wait    func() // for its end
-	foreign bool   // it has a user namespace of its own
+	wait    func() // blocks until the server exits
+	foreign bool   // the server has its own user namespace
 }
 
-// Start starts a program whose main calls Main, and lets it serve disks. If it is empty it is
-// the program that this process runs. Who is not root needs a system that lets users have
-// namespaces.
+// Start starts program as a server for the given disks. The program's main function must
+// call Main. An empty program means the current executable. Users other than root need
+// unprivileged user namespaces.
 func Start(program string, disks ...Options) (*Server, error) {
 	cmd := exec.Command(cmp.Or(program, "/proc/self/exe"))
 	cmd.Args, cmd.Stderr = []string{ProcessName}, os.Stderr
@@ -54,25 +54,26 @@ func Start(program string, disks ...Options) (*Server, error) {
 		return nil, fmt.Errorf("start a process with mounts of its own, for disks that fail: %w%s", err, s.advice(err))
 	}
 	s.pid, s.client = cmd.Process.Pid, rpc.NewClient(pipes{out, in})
-	s.wait = func() { _ = cmd.Wait() } // it may have been killed, which ends the disks too
+	s.wait = func() { _ = cmd.Wait() } // a killed server takes its disks with it, so the error does not matter
 	return s, s.mount(disks)
 }
 
-// Command starts a server where this process has no part in it, such as among the processes of
-// a host in a network namespace. program is named ProcessName, and its main calls Main. It
-// serves who connects first to an address, which is a unix socket's.
+// Command returns a command line that starts a server, for callers that start it
+// themselves, for example on a host in a network namespace. program must be named
+// ProcessName and call Main. The server accepts one client on the Unix socket at address.
 func Command(program, address string) []string {
 	return []string{"unshare", "--mount", program, address}
 }
 
-// Join lets a server serve disks that Command has started: over a connection to it, with its
-// number there. wait returns when it has ended. The disks are for processes beside it.
+// Join mounts disks on a server started with Command. conn is a connection to the server,
+// pid is its process ID on its host, and wait must block until it exits. The disks are for
+// processes on the same host.
 func Join(conn io.ReadWriteCloser, pid int, wait func(), disks ...Options) (*Server, error) {
 	s := &Server{pid: pid, client: rpc.NewClient(conn), wait: wait}
 	return s, s.mount(disks)
 }
 
-// mount lays disks over their folders, or ends the server.
+// mount mounts the disks. It closes the server on failure.
 func (s *Server) mount(disks []Options) (err error) {
 	for _, o := range disks {
 		if o.Folder, err = filepath.Abs(o.Folder); err == nil {
@@ -98,8 +99,8 @@ func (s *Server) advice(err error) string {
 	return ": this machine refuses user namespaces: allow them, or run as root"
 }
 
-// pipes are the two ends that a server and who has started it speak through. Nothing
-// is left of them in any folder, and their end tells the server that it is time to end.
+// pipes connects a server to its parent. Pipes leave no files behind, and closing them
+// makes the server exit.
 type pipes struct {
 	io.Reader
 	io.WriteCloser
@@ -109,17 +110,18 @@ func (s *Server) call(method string, question, answer any) error {
 	return s.client.Call(service+"."+method, question, answer)
 }
 
-// Close ends the disks. What is in the folders stays there.
+// Close unmounts the disks and stops the server. The directories keep their contents.
 func (s *Server) Close() error {
 	err := s.client.Close()
 	s.wait()
 	return err
 }
 
-// Inside returns the command that executes another one where the disks are to be seen,
-// as the same process, in a folder.
+// Inside wraps a command so that it runs in the disks' mount namespace, with folder as its
+// working directory. The wrapper execs the command, so the process ID stays the same.
 func (s *Server) Inside(folder string, command ...string) []string {
-	// The folder that nsenter is started in lies below the disk.
+	// Change directory after entering: nsenter's own working directory is underneath the
+	// mount.
 	enter := []string{"nsenter", "--target", strconv.Itoa(s.pid), "--mount", "--", "/bin/sh", "-c", `cd -- "$0" && exec "$@"`, folder}
 	if s.foreign {
 		enter = []string{"/bin/sh", "-c", enterAsUser, folder, strconv.Itoa(s.pid)}
@@ -127,23 +129,24 @@ func (s *Server) Inside(folder string, command ...string) []string {
 	return append(enter, command...)
 }
 
-// enterAsUser enters a user namespace too. From there nobody can follow a link to a file that
-// another process has open, as those to a plugin's binary are: so it is opened before.
+// enterAsUser also enters the user namespace. Links to another process's open files, such
+// as the link to a plugin's binary, cannot be followed from inside, so the script opens
+// the program first.
 const enterAsUser = `folder=$0 server=$1 program=$2
 shift 2
 case $(readlink -- "$program") in /proc/*) exec 9<"$program"; program=/proc/self/fd/9;; esac
 exec nsenter --target "$server" --user --preserve-credentials --mount -- /bin/sh -c 'cd -- "$0" && exec "$@"' "$folder" "$program" "$@"`
 
-// Disk returns the disk that lies over a folder.
+// Disk returns the disk mounted over a directory.
 func (s *Server) Disk(folder string) *Disk { return &Disk{s, folder} }
 
-// Disk is one that a server serves.
+// Disk is a handle to one of a server's disks.
 type Disk struct {
 	server *Server
 	folder string
 }
 
-// Order is what a disk is told.
+// Order is the argument of an RPC to a disk.
 type Order struct {
 	Folder string
 	Fault  Fault
@@ -159,29 +162,28 @@ func (d *Disk) tell(method string, o Order, answer any) error {
 	return d.server.call(method, o, answer)
 }
 
-// Inject adds a fault to those that the disk has.
+// Inject adds a fault to the disk's active faults.
 func (d *Disk) Inject(f Fault) error { return d.tell("Inject", Order{Fault: f}, &struct{}{}) }
 
-// Fill leaves the disk room for so many more bytes.
+// Fill limits the disk's free space to room bytes.
 func (d *Disk) Fill(room int64) error { return d.tell("Fill", Order{Room: room}, &struct{}{}) }
 
-// Heal ends all faults, and gives the disk its room again. Requests that hang go on.
+// Heal removes all faults and the space limit. Blocked requests continue.
 func (d *Disk) Heal() error { return d.tell("Heal", Order{}, &struct{}{}) }
 
-// Sync brings everything to the disk, as the system does by itself when half a minute has
-// passed.
+// Sync makes all changes durable, as the kernel's writeback does after about 30 seconds.
 func (d *Disk) Sync() error { return d.tell("Sync", Order{}, &struct{}{}) }
 
-// PowerLoss takes back what had not reached the disk. Nobody may use the disk
-// meanwhile: kill the processes first, and wait for their end.
+// PowerLoss undoes unsynced changes. The disk must not be in use: first kill its processes
+// and wait for them to exit.
 func (d *Disk) PowerLoss(l Loss) (lost Lost, err error) {
 	return lost, d.tell("PowerLoss", Order{Loss: l}, &lost)
 }
 
-// Cost measures what the disk costs. It takes some hundredths of a second.
+// Cost measures the disk's overhead. It takes tens of milliseconds.
 func (d *Disk) Cost() (c Cost, err error) { return c, d.tell("Cost", Order{}, &c) }
 
-// Counters returns what the disk has done.
+// Counters returns the disk's statistics.
 func (d *Disk) Counters() (c Counters, err error) {
 	return c, d.tell("Counters", Order{}, &c)
 }

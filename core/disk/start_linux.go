@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// attributes give a process mounts of its own, and who may not mount a user namespace
-// of its own too, in which he may. He stays who he is there.
+// attributes returns process attributes for a new mount namespace. Without CAP_SYS_ADMIN
+// it adds a user namespace with the same user and group IDs, and foreign is true.
 func attributes() (a *syscall.SysProcAttr, foreign bool, err error) {
 	device, err := os.OpenFile("/dev/fuse", os.O_RDWR, 0)
 	switch {

@@ -13,27 +13,26 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// volume is a disk, as the kernel asks it.
+// volume is the FUSE filesystem that implements a disk.
 //
-// Nothing is found by its path: every file and folder that the kernel knows is held
-// open, so that neither a change of names nor the disk itself, which lies over the
-// folder, comes between.
+// It never resolves paths. It keeps a descriptor for every file and directory that the
+// kernel knows, so neither renames nor its own mount over the directory get in the way.
 type volume struct {
-	fuse.RawFileSystem // says of what is not below that it does not exist
+	fuse.RawFileSystem // returns ENOSYS for unimplemented operations
 	server             *fuse.Server
 	dev                uint64
 	strict             bool
-	below              int // descriptor of the folder that it lies over
+	below              int // descriptor of the underlying directory
 
-	power  sync.RWMutex // held by all who change something, and alone by who takes it back
-	losses atomic.Int64 // of power
+	power  sync.RWMutex // read-locked for changes, write-locked for power loss
+	losses atomic.Int64 // number of power losses
 
-	mu     sync.Mutex                 // guards the tables
-	nodes  map[uint64]*node           // by the kernel's number
-	inodes map[uint64]*node           // by that of the filesystem below
-	last   uint64                     // number that the kernel was given
-	lists  map[uint64][]fuse.DirEntry // of open folders
-	opened uint64                     // folders
+	mu     sync.Mutex                 // guards the fields below
+	nodes  map[uint64]*node           // by FUSE node ID
+	inodes map[uint64]*node           // by inode number in the underlying filesystem
+	last   uint64                     // last node ID assigned
+	lists  map[uint64][]fuse.DirEntry // entries of open directories, by handle
+	opened uint64                     // last directory handle assigned
 
 	journal journal
 	faults  faults
@@ -42,11 +41,11 @@ type volume struct {
 	fsyncs, fsyncing, writes, written, failed, held atomic.Int64
 }
 
-// removedFolder is where what was removed stays until that has reached the disk. It lies
-// in the folder below the disk, and is not to be seen through it.
+// removedFolder holds removed entries until their removal is durable. It is in the
+// underlying directory and is hidden from the disk's users.
 const removedFolder = ".removed-from-disk"
 
-// attributesFor is how long the kernel may remember the size and the times of a file.
+// attributesFor is how long the kernel may cache a file's attributes.
 const attributesFor = time.Second
 
 func mount(o Options) (*volume, error) {
@@ -80,7 +79,7 @@ func mount(o Options) (*volume, error) {
 	v.server, err = fuse.NewServer(v, o.Folder, &fuse.MountOptions{
 		Name: "benchctl", FsName: "benchctl", DirectMountStrict: true, AllowOther: true, Options: []string{"default_permissions"},
 		MaxWrite: 1 << 20, DisableReadDirPlus: true, DisableXAttrs: true,
-		DisableSplice: true, // the largest reads fit into no pipe, which the library logs each time
+		DisableSplice: true, // large reads do not fit in a pipe, and go-fuse would log each one
 	})
 	if err != nil {
 		return nil, fmt.Errorf("mount: %w", err)
@@ -89,7 +88,7 @@ func mount(o Options) (*volume, error) {
 	return v, v.server.WaitMount()
 }
 
-// String names the filesystem.
+// String returns the filesystem's name.
 func (v *volume) String() string { return "benchctl" }
 
 func (v *volume) counters() Counters {
@@ -99,19 +98,19 @@ func (v *volume) counters() Counters {
 	}
 }
 
-// node is a file or folder.
+// node is a file or directory.
 type node struct {
-	id      uint64 // by which the kernel knows it
-	ino     uint64 // of the filesystem below
-	fd      int    // of it there, by which it can be found and not read
+	id      uint64 // FUSE node ID
+	ino     uint64 // inode number in the underlying filesystem
+	fd      int    // O_PATH descriptor of the underlying file
 	folder  bool
-	lookups uint64 // that the kernel has not forgotten; guarded by the tables' mutex
-	handles int    // that are open; guarded likewise
-	gone    bool   // it has no name and will never have one again; guarded likewise
+	lookups uint64 // kernel references; guarded by volume.mu
+	handles int    // open handles; guarded by volume.mu
+	gone    bool   // permanently unlinked; guarded by volume.mu
 	content content
 }
 
-// path is one by which the system finds the node, whatever its names are.
+// path returns a path to the node that stays valid across renames.
 func (n *node) path() string { return "/proc/self/fd/" + strconv.Itoa(n.fd) }
 
 func (v *volume) node(id uint64) *node {
@@ -120,7 +119,8 @@ func (v *volume) node(id uint64) *node {
 	return v.nodes[id]
 }
 
-// find makes a node of what has a name in a folder, and tells the kernel of it.
+// find looks up a name in a directory, creates its node if needed, and fills in the reply
+// to the kernel.
 func (v *volume) find(parent *node, name string, out *fuse.EntryOut) (*node, error) {
 	fd, err := unix.Openat(parent.fd, name, unix.O_PATH|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
 	if err != nil {
@@ -128,7 +128,7 @@ func (v *volume) find(parent *node, name string, out *fuse.EntryOut) (*node, err
 	}
 	var st syscall.Stat_t
 	if err = syscall.Fstat(fd, &st); err == nil && st.Dev != v.dev {
-		err = unix.EXDEV // something else is mounted there
+		err = unix.EXDEV // another filesystem is mounted there
 	}
 	if err != nil {
 		_ = unix.Close(fd)
@@ -158,8 +158,8 @@ func (v *volume) describe(st *syscall.Stat_t, out *fuse.Attr) {
 	}
 }
 
-// release gives up a node that nobody uses and that has nothing to take back. Folders
-// stay open while they are there: what was changed in them is taken back there.
+// release frees a node that is unused and has no undo data. Directories stay open as long
+// as they exist, because undoing their changes needs the descriptor.
 func (v *volume) release(n *node) {
 	if n.lookups > 0 || n.handles > 0 || !n.gone && (n.folder || n.content.changed.Load()) {
 		return
@@ -170,7 +170,7 @@ func (v *volume) release(n *node) {
 	delete(v.inodes, n.ino)
 }
 
-// Forget is told that the kernel has forgotten a node.
+// Forget drops kernel references to a node.
 func (v *volume) Forget(id, lookups uint64) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -180,7 +180,7 @@ func (v *volume) Forget(id, lookups uint64) {
 	}
 }
 
-// left notes that an inode may have lost its last name for good.
+// left releases an inode if it has no links left.
 func (v *volume) left(ino uint64) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -195,7 +195,7 @@ func (v *volume) left(ino uint64) {
 	}
 }
 
-// Lookup finds what has a name.
+// Lookup looks up a name in a directory.
 func (v *volume) Lookup(_ <-chan struct{}, in *fuse.InHeader, name string, out *fuse.EntryOut) fuse.Status {
 	if in.NodeId == fuse.FUSE_ROOT_ID && name == removedFolder {
 		return fuse.ENOENT
@@ -206,7 +206,7 @@ func (v *volume) Lookup(_ <-chan struct{}, in *fuse.InHeader, name string, out *
 	return fuse.ToStatus(err)
 }
 
-// GetAttr returns the size, the times and so on.
+// GetAttr returns a file's attributes.
 func (v *volume) GetAttr(_ <-chan struct{}, in *fuse.GetAttrIn, out *fuse.AttrOut) fuse.Status {
 	return v.attributes(v.node(in.NodeId), out)
 }
@@ -221,7 +221,7 @@ func (v *volume) attributes(n *node, out *fuse.AttrOut) fuse.Status {
 	return fuse.OK
 }
 
-// SetAttr changes the size, which can be taken back, and others, which cannot.
+// SetAttr changes a file's attributes. A power loss undoes only changes of size.
 func (v *volume) SetAttr(_ <-chan struct{}, in *fuse.SetAttrIn, out *fuse.AttrOut) fuse.Status {
 	v.power.RLock()
 	defer v.power.RUnlock()
@@ -233,7 +233,7 @@ func (v *volume) SetAttr(_ <-chan struct{}, in *fuse.SetAttrIn, out *fuse.AttrOu
 	}
 	uid, changesUID := in.GetUID()
 	gid, changesGID := in.GetGID()
-	if changesUID || changesGID { // the other is -1
+	if changesUID || changesGID { // an ID that does not change is -1
 		if err := unix.Fchownat(n.fd, "", int(int32(uid)), int(int32(gid)), unix.AT_EMPTY_PATH); err != nil {
 			return fuse.ToStatus(err)
 		}
@@ -258,7 +258,7 @@ func (v *volume) SetAttr(_ <-chan struct{}, in *fuse.SetAttrIn, out *fuse.AttrOu
 	return v.attributes(n, out)
 }
 
-// Readlink returns where a symbolic link leads.
+// Readlink returns the target of a symbolic link.
 func (v *volume) Readlink(_ <-chan struct{}, in *fuse.InHeader) ([]byte, fuse.Status) {
 	target := make([]byte, unix.PathMax)
 	n, err := unix.Readlinkat(v.node(in.NodeId).fd, "", target)
@@ -268,7 +268,7 @@ func (v *volume) Readlink(_ <-chan struct{}, in *fuse.InHeader) ([]byte, fuse.St
 	return target[:n], fuse.OK
 }
 
-// StatFs returns the room that there is.
+// StatFs returns filesystem statistics, with the free space capped by any limit.
 func (v *volume) StatFs(_ <-chan struct{}, in *fuse.InHeader, out *fuse.StatfsOut) fuse.Status {
 	var st syscall.Statfs_t
 	if err := syscall.Fstatfs(v.node(in.NodeId).fd, &st); err != nil {

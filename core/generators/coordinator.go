@@ -14,34 +14,34 @@ import (
 )
 
 const (
-	probes     = 8           // of each clock between two phases
-	probeEvery = time.Second // while a phase is on: one, so that drift does not widen the bounds
+	probes     = 8           // per clock, between phases
+	probeEvery = time.Second // during a phase, so that drift does not widen the bounds
 
-	// A start is named so long before it that every member has heard of it, and woken its
-	// threads.
+	// A phase's start is scheduled far enough ahead for every member to receive the
+	// request and wake its threads.
 	startsIn        = 50 * time.Millisecond
 	startsInTrips   = 4 // round trips
 	startsInThreads = 5 * time.Microsecond
 
-	spreadMost = 0.01 // of a phase, in which not all members were at it
+	spreadMost = 0.01 // fraction of a phase above which start or stop skew triggers a warning
 )
 
-// conductor leads the members through the phases.
+// conductor coordinates the members through the phases.
 type conductor struct {
 	*Load
 	stages  []load.Stage
 	threads int
 	streams *streams
-	clocks  []clock.Comparison  // of the members
-	zero    time.Duration       // of the run, on this process's clock
-	unsure  []time.Duration     // by how much the times of each member may have been off so far
-	news    [][]protocol.Memory // for each member, of the others' writes
+	clocks  []clock.Comparison  // by member
+	zero    time.Duration       // run start, on the local clock
+	unsure  []time.Duration     // maximum timestamp error so far, by member
+	news    [][]protocol.Memory // other members' writes still to be relayed, by member
 }
 
-// conduct returns when the members have ended the last phase.
+// conduct runs all phases and returns when the members have finished the last one.
 func (c *conductor) conduct(ctx context.Context) error {
 	c.unsure = make([]time.Duration, len(c.Members))
-	if err := c.probe(ctx, 1); err != nil { // also whether all can be led
+	if err := c.probe(ctx, 1); err != nil { // also checks that every member supports coordination
 		return err
 	}
 	for phase := range len(c.stages) + 1 {
@@ -49,7 +49,7 @@ func (c *conductor) conduct(ctx context.Context) error {
 			return err
 		}
 		if phase < len(c.stages) && c.stages[phase].Watchers > 0 {
-			if err := c.relay(ctx, phase, false); err != nil { // which returns when all watch
+			if err := c.relay(ctx, phase, false); err != nil { // returns once all watches are established
 				return err
 			}
 		}
@@ -73,7 +73,7 @@ func (c *conductor) conduct(ctx context.Context) error {
 	return nil
 }
 
-// each does something with all members at once.
+// each calls do for all members concurrently.
 func (c *conductor) each(do func(i int, m Member) error) error {
 	var group errgroup.Group
 	for i, m := range c.Members {
@@ -82,7 +82,7 @@ func (c *conductor) each(do func(i int, m Member) error) error {
 	return group.Wait()
 }
 
-// probe asks each clock for its time.
+// probe probes each member's clock the given number of times.
 func (c *conductor) probe(ctx context.Context, times int) error {
 	return c.each(func(i int, m Member) error {
 		for range times {
@@ -96,8 +96,9 @@ func (c *conductor) probe(ctx context.Context, times int) error {
 	})
 }
 
-// ready waits until all members could begin a phase. The first one is given what the threads
-// of the others remember of the phase before, and checks the store for all.
+// ready waits until all members are ready for a phase. The first member receives the
+// others' verification state from the previous phase and verifies the store for all of
+// them.
 func (c *conductor) ready(ctx context.Context, phase int) error {
 	memories := make([]protocol.Memory, len(c.Members))
 	err := c.each(func(i int, m Member) (err error) {
@@ -120,7 +121,7 @@ func (c *conductor) ready(ctx context.Context, phase int) error {
 	return err
 }
 
-// execute has all members execute a phase.
+// execute runs a phase on all members.
 func (c *conductor) execute(ctx context.Context, phase int) error {
 	now := clock.Now()
 	if phase == 0 {
@@ -143,7 +144,7 @@ func (c *conductor) execute(ctx context.Context, phase int) error {
 	defer done()
 	var meanwhile errgroup.Group
 	probeAgain, watched := probeEvery, c.stages[phase].Watchers > 0
-	if watched { // whose delays are no better known than the clocks
+	if watched { // watch delays are only as accurate as the clock offsets, so probe more often
 		probeAgain = relayEvery
 		meanwhile.Go(func() error { return every(on, relayEvery, func() error { return c.relay(ctx, phase, false) }) })
 	}
@@ -177,7 +178,7 @@ func (c *conductor) execute(ctx context.Context, phase int) error {
 	return err
 }
 
-// end ends a phase at all members but the one that has no key left.
+// end ends a phase on all members except the one that ran out of keys.
 func (c *conductor) end(ctx context.Context, phase, but int) error {
 	return c.each(func(i int, m Member) error {
 		if i == but {
@@ -187,8 +188,7 @@ func (c *conductor) end(ctx context.Context, phase, but int) error {
 	})
 }
 
-// every does something again and again while a phase is on. What has begun is not cut short by
-// its end.
+// every calls do at an interval until on is done. A call in progress is not interrupted.
 func every(on context.Context, interval time.Duration, do func() error) error {
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
@@ -204,8 +204,8 @@ func every(on context.Context, interval time.Duration, do func() error) error {
 	}
 }
 
-// account finds out by how much the times of a phase may be off, which began at a time of
-// this process's clock and was counted with these offsets.
+// account updates each member's maximum timestamp error after a phase that started at
+// local time from and used the given clock offsets.
 func (c *conductor) account(from time.Duration, offsets []time.Duration) {
 	now := clock.Now()
 	for i := range c.clocks {
@@ -219,7 +219,8 @@ func (c *conductor) account(from time.Duration, offsets []time.Duration) {
 	}
 }
 
-// compare warns of a phase that not all members were at for a part that is worth it.
+// compare warns if the members started or stopped a phase at significantly different
+// times.
 func (c *conductor) compare(phase int, overs []protocol.Over) {
 	first, last := overs[0], overs[0]
 	unsure, exhausted := time.Duration(0), false

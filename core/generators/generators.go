@@ -1,8 +1,8 @@
-// Package generators executes one load on several load generators: each runs some of the
-// threads, and together they execute the same operations as one would. They begin every
-// phase at the same moment, which each is told on its own clock, and what they measure
-// becomes one run. While a phase is on they are told nothing, but for watchers when the threads
-// of others have written.
+// Package generators distributes one load over several load generators. Each runs a subset
+// of the threads, and together they execute the same operations as a single generator
+// would. They start every phase at the same time, translated to each generator's clock,
+// and their samples are merged into one run. During a phase, the only data that they
+// exchange is the acknowledged writes that watchers need.
 package generators
 
 import (
@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Generator is a load generator, as *client.Client is.
+// Generator is a load generator. *client.Client implements it.
 type Generator interface {
 	Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error
 	Clock(ctx context.Context) (clock.Probe, error)
@@ -29,28 +29,28 @@ type Generator interface {
 
 // Member is one of several load generators.
 type Member struct {
-	Name string // that warnings and errors call it by
+	Name string // used in warnings and errors
 	Generator
 }
 
 // Load is a load that several load generators execute.
 type Load struct {
 	Members []Member
-	Clocks  func(Clock) // hears how far the members' clocks are known; may be nil
+	Clocks  func(Clock) // receives the members' clock offset bounds; may be nil
 }
 
-// Clock is what is known of a member's clock all through a phase.
+// Clock holds the bounds on a member's clock offset throughout a phase.
 type Clock struct {
 	Member    int
-	At        time.Duration  // from the run's zero, when the phase begins or ends
-	Ahead     clock.Interval // of this process's clock
-	Counted   time.Duration  // what it was taken for
-	RoundTrip time.Duration  // of a question to the member, the shortest so far
+	At        time.Duration  // start or end of the phase, relative to run start
+	Ahead     clock.Interval // offset from the local clock
+	Counted   time.Duration  // offset that was applied to the member's timestamps
+	RoundTrip time.Duration  // shortest round-trip time to the member so far
 }
 
-// Run executes one run as a load generator alone does: when ctx ends it returns ctx's error,
-// after what was measured until then. If a member fails the others are stopped, and the sink
-// has what all of them measured.
+// Run executes one run like a single load generator. If ctx is cancelled, it delivers the
+// samples measured so far and returns ctx's error. If a member fails, the others are
+// stopped and the sink keeps the samples of all members.
 func (l *Load) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	if why := r.Load.Undivided(); why != "" {
 		return errors.New(why)
@@ -75,7 +75,7 @@ func (l *Load) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sin
 	}
 	c := &conductor{Load: l, stages: r.Load.Stages(), threads: r.Threads, streams: s, clocks: make([]clock.Comparison, len(l.Members)), news: make([][]protocol.Memory, len(l.Members))}
 	if err := c.conduct(running); err != nil && running.Err() == nil {
-		// A member that has died says so itself, and better.
+		// If a member died, its Run call will return a more useful error.
 		select {
 		case <-running.Done():
 		case <-time.After(deathWithin):
@@ -92,5 +92,5 @@ func (l *Load) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sin
 	return ended
 }
 
-// deathWithin is how long the end of a member's process may take to be known.
+// deathWithin is how long to wait for a member's exit to be detected.
 const deathWithin = 2 * time.Second

@@ -13,41 +13,41 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// streams makes one run of what the members send. The zero and the threads' numbers are the
-// same of all, so samples are passed on as they come.
+// streams merges the members' output into one run. All members share the run start and the
+// thread numbering, so samples are forwarded unchanged.
 type streams struct {
 	members []Member
 	request protocol.RunRequest
-	over    <-chan struct{} // closed when the run is
+	over    <-chan struct{} // closed when the run ends
 	sink    protocol.Sink
 
 	mu       sync.Mutex
-	zero     time.Time // of the run
+	zero     time.Time // run start
 	started  bool
-	offered  int           // the last phase of which it was said what arrives
-	phase    joined        // the last one that has begun
-	ended    chan struct{} // has one when a phase has ended at all members
+	offered  int           // last phase whose offered load was forwarded
+	phase    joined        // most recently started phase
+	ended    chan struct{} // signalled when all members have ended a phase
 	finished []protocol.Finished
-	warnings []record.Warning // of the coordinator and of all members
+	warnings []record.Warning // from the coordinator and all members
 }
 
-// joined is a phase of all members.
+// joined is the state of one phase across all members.
 type joined struct {
 	index              int
-	ended              int // members
+	ended              int // number of members that have ended the phase
 	at                 time.Duration
 	samples, unstarted int64
 	failures           []record.Failure
-	ops, failed        []int64       // by member, as Progress has told
-	delays             *delays       // of watchers; nil: none has been told anything
-	whole              chan struct{} // closed when the store is, after a phase with faults
+	ops, failed        []int64       // latest Progress counts, by member
+	delays             *delays       // watch delays; nil until a watcher receives an event
+	whole              chan struct{} // closed when the cluster is healthy again after a phase with faults
 }
 
 func newStreams(over <-chan struct{}, members []Member, r protocol.RunRequest, sink protocol.Sink) *streams {
 	return &streams{over: over, members: members, request: r, sink: sink, offered: -1, phase: joined{index: -1}, ended: make(chan struct{}, 1)}
 }
 
-// await waits until all samples of the phase have come.
+// await waits until all samples of the phase have arrived.
 func (s *streams) await(ctx context.Context) error {
 	select {
 	case <-s.ended:
@@ -75,8 +75,8 @@ type stream struct {
 	member int
 }
 
-// Started passes on the run's zero, which the conductor has named to all: as this process
-// knows it, since the wall clocks of hosts are not compared.
+// Started forwards the run start chosen by the coordinator. It uses the local wall clock,
+// because the hosts' wall clocks are not compared.
 func (s *stream) Started(_ time.Time, storeVersion string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -87,7 +87,7 @@ func (s *stream) Started(_ time.Time, storeVersion string) error {
 	return s.sink.Started(s.zero, storeVersion)
 }
 
-// Offered passes on what is to arrive at all members together.
+// Offered forwards the total offered load of all members, once per phase.
 func (s *stream) Offered(phase int, o record.Offered) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -98,7 +98,7 @@ func (s *stream) Offered(phase int, o record.Offered) error {
 	return s.sink.Offered(phase, o)
 }
 
-// PhaseStarted passes on that the first member begins.
+// PhaseStarted forwards the start of a phase when the first member reports it.
 func (s *stream) PhaseStarted(phase int, at time.Duration) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -109,11 +109,11 @@ func (s *stream) PhaseStarted(phase int, at time.Duration) error {
 	return s.sink.PhaseStarted(phase, at)
 }
 
-// Chunk passes on samples.
+// Chunk forwards samples.
 func (s *stream) Chunk(header sample.Header, data []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if header.Thread >= s.request.Threads { // it is a watcher
+	if header.Thread >= s.request.Threads { // the chunk is from a watcher
 		if s.phase.delays == nil {
 			s.phase.delays = newDelays()
 		}
@@ -124,7 +124,7 @@ func (s *stream) Chunk(header sample.Header, data []byte) error {
 	return s.sink.Chunk(header, data)
 }
 
-// Progress adds up how far the members are.
+// Progress forwards the sum of the members' progress.
 func (s *stream) Progress(phase int, at time.Duration, ops, failed int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -140,7 +140,7 @@ func (s *stream) Progress(phase int, at time.Duration, ops, failed int64) {
 	s.sink.Progress(phase, at, ops, failed)
 }
 
-// Failure adds up what operations failed of.
+// Failure aggregates failures by operation and status.
 func (s *stream) Failure(_ int, f record.Failure) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -158,8 +158,8 @@ func (s *stream) Failure(_ int, f record.Failure) error {
 	return nil
 }
 
-// PhaseEnded ends the phase when it has ended at all members. After one with faults none of
-// them goes on before the store is whole.
+// PhaseEnded ends the phase once all members have ended it. After a phase with faults, it
+// blocks each member until the cluster is healthy again.
 func (s *stream) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	whole, err := s.endPhase(phase, at, samples, unstarted)
 	if err == nil && s.request.Load.Stages()[phase].Faulty {
@@ -193,21 +193,21 @@ func (s *stream) endPhase(phase int, at time.Duration, samples, unstarted int64)
 	return p.whole, nil
 }
 
-// Incident passes on what befell a session.
+// Incident forwards a session incident.
 func (s *stream) Incident(at time.Duration, i driver.Incident) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.sink.Incident(at, i)
 }
 
-// Verdict passes on what the first member has found for all.
+// Verdict forwards the verification result, which the first member computes for all.
 func (s *stream) Verdict(phase int, v record.Verdict) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.sink.Verdict(phase, v)
 }
 
-// Finished ends the run when all members have finished theirs.
+// Finished ends the run once all members have finished.
 func (s *stream) Finished(f protocol.Finished) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -13,15 +13,16 @@ import (
 )
 
 const (
-	// Watchers hear so often when the threads of other members have written.
+	// relayEvery is the interval at which other members' writes are relayed to watchers.
 	relayEvery = 200 * time.Millisecond
-	// A median delay of watchers is warned of that may be off by more than this share of it.
+	// worthClocks is the fraction of the median watch delay above which clock uncertainty
+	// triggers a warning.
 	worthClocks = 0.1
 )
 
-// relay passes on, in a phase with watchers, which writes were acknowledged at each member
-// since the last time. When the phase is over for all threads it does so twice: all members are
-// asked for the last of it before any can be told.
+// relay exchanges the writes that each member has had acknowledged since the last call, in
+// a phase with watchers. It is called twice at the end of a phase: once to collect the
+// last writes and once to deliver them.
 func (c *conductor) relay(ctx context.Context, phase int, over bool) error {
 	replies := make([][]byte, len(c.Members))
 	err := c.each(func(i int, m Member) (err error) {
@@ -39,8 +40,8 @@ func (c *conductor) relay(ctx context.Context, phase int, over bool) error {
 	return err
 }
 
-// doubtDelays warns of the delays of watchers if they are not much longer than times of two
-// members may be off.
+// doubtDelays warns if the clock uncertainty between two members is significant compared
+// with the watch delays.
 func (c *conductor) doubtDelays(phase int) {
 	median := c.streams.medianDelay()
 	off := slices.Sorted(slices.Values(c.unsure))
@@ -54,7 +55,7 @@ func (c *conductor) doubtDelays(phase int) {
 	}
 }
 
-// delays are those of watchers in a phase.
+// delays collects the watch delays of a phase.
 type delays struct {
 	decoder   *sample.Decoder
 	samples   []sample.Sample
@@ -65,19 +66,19 @@ func newDelays() *delays {
 	return &delays{decoder: sample.NewDecoder(), latencies: hdrhistogram.New(1, int64(time.Hour), 2)}
 }
 
-// add adds a chunk, which was looked at when it came.
+// add records a chunk that was validated on arrival.
 func (d *delays) add(data []byte) (err error) {
 	if d.samples, err = d.decoder.Decode(d.samples[:0], data); err != nil {
 		return err
 	}
 	for i := range d.samples {
-		_ = d.latencies.RecordValue(min(d.samples[i].Latency, int64(time.Hour))) // within its range
+		_ = d.latencies.RecordValue(min(d.samples[i].Latency, int64(time.Hour))) // the value is clamped to the histogram's range
 	}
 	return nil
 }
 
-// medianDelay is that of the watchers in the phase that has ended; below 0: they were told
-// nothing.
+// medianDelay returns the median watch delay of the last phase, or a negative value if the
+// watchers received no events.
 func (s *streams) medianDelay() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
