@@ -90,9 +90,9 @@ const measured = `  - {name: a, mix: {transaction: 5, get: rest}, for: 1m30s, ra
   - {name: c, mix: {lock: 1}, ops: 5, think: 0}
 `
 
-// TestSchemaRefuses spoils that definition in ways that the language refuses
+// TestSchemaRejects spoils that definition in ways that the language refuses
 // as well.
-func TestSchemaRefuses(t *testing.T) {
+func TestSchemaRejects(t *testing.T) {
 	s := compiled(t)
 	if err := validate(t, s, []byte(whole)); err != nil {
 		t.Fatal(err)

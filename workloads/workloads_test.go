@@ -46,9 +46,9 @@ func TestShippedDefinitions(t *testing.T) {
 	}
 }
 
-// TestReleasedDefinitionsStayAsTheyAre holds the hash of every definition that is
+// TestReleasedDefinitionsAreUnchanged holds the hash of every definition that is
 // shipped: archives refuse another content under the same version.
-func TestReleasedDefinitionsStayAsTheyAre(t *testing.T) {
+func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 	released := map[string]string{
 		"barrier@1":            "689c3848395d58f6a9dec0e34d2f8a359981ee85cd0c415199c9b7e07318b992",
 		"barrier@2":            "7ae1edd0f1cc648a86e3b73a37aa3049c38cd19b7f427153b75eea85cdd3d3b8",
@@ -178,9 +178,9 @@ func TestUnits(t *testing.T) {
 	}
 }
 
-// TestFaultsUnderOneLoad: what shipped definitions with faults cost can be held against each
+// TestFaultWorkloadsShareOneLoad: what shipped definitions with faults cost can be held against each
 // other where they execute the same.
-func TestFaultsUnderOneLoad(t *testing.T) {
+func TestFaultWorkloadsShareOneLoad(t *testing.T) {
 	load := func(name string) string {
 		d, err := Find(name)
 		if err != nil {

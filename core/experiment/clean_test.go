@@ -12,7 +12,7 @@ import (
 
 // What a run writes to a cluster that is not ours goes with it, however it ends; what
 // cannot be removed is said.
-func TestARunLeavesNothingInAClusterThatIsNotOurs(t *testing.T) {
+func TestRunRemovesItsKeysFromExternalCluster(t *testing.T) {
 	const (
 		clean   = "clean /benchctl/1"
 		once    = "launch a, load a, " + clean + ", close plugin a"

@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// TestAClockThatIsSetMovesNothing has a plugin whose wall clock was another when
+// TestWallClockStepDoesNotShiftRunTimes has a plugin whose wall clock was another when
 // it read the run's zero than benchctl's is when it hears of it.
-func TestAClockThatIsSetMovesNothing(t *testing.T) {
+func TestWallClockStepDoesNotShiftRunTimes(t *testing.T) {
 	for name, c := range map[string]struct {
 		set, early time.Duration
 	}{
@@ -61,7 +61,7 @@ func TestAClockThatIsSetMovesNothing(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrittenIsSaidOnlyWhereItIsCountedTruly(t *testing.T) {
+func TestWrittenBytesAreReportedOnlyWhenAccurate(t *testing.T) {
 	for _, folds := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
 			w := newWorld(t)

@@ -78,7 +78,7 @@ func (w *world) executed() string {
 	return fmt.Sprintf("a %d, b %d, c %d", counts["a"], counts["b"], counts["c"])
 }
 
-func TestRunsThatNoUndecidedPairNeedsAreSpared(t *testing.T) {
+func TestSkipsRunsOfDecidedPairs(t *testing.T) {
 	cases := map[string]struct {
 		after    map[string]int
 		executed string
@@ -114,7 +114,7 @@ func TestRunsThatNoUndecidedPairNeedsAreSpared(t *testing.T) {
 	}
 }
 
-func TestALookIsAfterTheLastRunOfABlock(t *testing.T) {
+func TestInterimAnalysisFollowsEachBlock(t *testing.T) {
 	w := newWorld(t)
 	plan := decided(t, func(s *Spec) { s.Stores = []string{"a", "b"} })
 	w.Decider = fakeDecider{world: w, plan: plan, after: map[string]int{"a b": 2}}
@@ -126,7 +126,7 @@ func TestALookIsAfterTheLastRunOfABlock(t *testing.T) {
 			"show run 2, archived as 3: complete (<nil>), show run 3, archived as 4: complete (<nil>), look, show 0 runs left")
 }
 
-func TestAPairMissesTheBlockOfAFailedRun(t *testing.T) {
+func TestFailedRunDropsBlockFromPair(t *testing.T) {
 	cases := map[string]struct {
 		after    map[string]int
 		executed string
@@ -162,7 +162,7 @@ func TestAPairMissesTheBlockOfAFailedRun(t *testing.T) {
 	}
 }
 
-func TestResumingCarriesOnDeciding(t *testing.T) {
+func TestResumeContinuesUntilDecided(t *testing.T) {
 	plan := decided(t)
 	// Two blocks are whole, and one of the third is there.
 	var earlier []Completed
@@ -208,7 +208,7 @@ func TestResumingCarriesOnDeciding(t *testing.T) {
 	}
 }
 
-func TestAnInterruptedExperimentKeepsWhatWasDecided(t *testing.T) {
+func TestInterruptKeepsDecisions(t *testing.T) {
 	for name, at := range map[string]string{"in a run": "load b", "in a look": "look"} {
 		t.Run(name, func(t *testing.T) {
 			w, plan := newWorld(t), decided(t)
@@ -230,7 +230,7 @@ func TestAnInterruptedExperimentKeepsWhatWasDecided(t *testing.T) {
 	}
 }
 
-func TestAnArchiveThatCannotBeReadEndsTheExperiment(t *testing.T) {
+func TestUnreadableArchiveEndsExperiment(t *testing.T) {
 	w, plan := newWorld(t), decided(t)
 	w.Decider = fakeDecider{world: w, plan: plan}
 	fault := w.fails("look")
@@ -240,7 +240,7 @@ func TestAnArchiveThatCannotBeReadEndsTheExperiment(t *testing.T) {
 	expect(t, "executed", w.executed(), "a 1, b 1, c 1")
 }
 
-func TestClustersThatNoRunNeedsAreClosed(t *testing.T) {
+func TestClosesUnneededClusters(t *testing.T) {
 	w := newWorld(t)
 	plan := decided(t, func(s *Spec) { s.ReuseClusters = true })
 	w.Decider = fakeDecider{world: w, plan: plan, after: map[string]int{"a b": 1, "a c": 1, "b c": 3}}
@@ -293,7 +293,7 @@ func TestPairsOfAPlan(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeDecidedIsRefused(t *testing.T) {
+func TestRejectsUndecidablePlans(t *testing.T) {
 	testenv.WithoutRace(t)
 	cases := map[string]struct {
 		change func(*Spec)
@@ -335,7 +335,7 @@ func TestMargins(t *testing.T) {
 	}
 }
 
-func TestAFileThatRunsUntilItIsDecided(t *testing.T) {
+func TestParseFileWithUntilDecided(t *testing.T) {
 	const file = "name: x\nstores: [a, b]\nworkloads: [read-write]\nsetups: [{nodes: 1}]\n"
 	for more, want := range map[string]struct {
 		margin float64

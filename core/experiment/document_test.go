@@ -41,7 +41,7 @@ func TestOutside(t *testing.T) {
 	}
 }
 
-func TestAPlanThatIsReadAgainHasItsFaults(t *testing.T) {
+func TestParsePlanRestoresFaults(t *testing.T) {
 	const given, said = "kill:leader@50%+100ms", "create: kill leader at 1s for 100ms"
 	plan := planOf(t, func(s *Spec) {
 		s.Workloads[0].Params = map[string][]string{workload.ParamFaults: {workload.NoFaults, given}}

@@ -41,7 +41,7 @@ func expect(t *testing.T, what, got, want string) {
 	}
 }
 
-func TestARunIsTakenFromItsPluginToTheArchive(t *testing.T) {
+func TestRunFromLaunchToArchive(t *testing.T) {
 	w := newWorld(t)
 	outcome, err := w.Execute(t.Context(), planOf(t, repeated(1)))
 	if err != nil || outcome != (Outcome{Experiment: 5, Complete: 1}) {
@@ -53,7 +53,7 @@ func TestARunIsTakenFromItsPluginToTheArchive(t *testing.T) {
 			"close cluster 1, close plugin a, archive end")
 }
 
-func TestRunsAreExecutedInThePlansOrderEachOnADeploymentOfItsOwn(t *testing.T) {
+func TestRunsExecuteInOrderOnFreshDeployments(t *testing.T) {
 	w := newWorld(t)
 	plan := planOf(t, func(s *Spec) { s.Stores, s.Repeat = []string{"a", "b"}, 3 })
 	outcome, err := w.Execute(t.Context(), plan)
@@ -73,7 +73,7 @@ func TestRunsAreExecutedInThePlansOrderEachOnADeploymentOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestWhatIsKnownOfARunIsArchived(t *testing.T) {
+func TestRunMetadataIsArchived(t *testing.T) {
 	w := newWorld(t)
 	w.description.Version, w.description.StoreVersion = "0.9", "1.1"
 	plan := planOf(t, func(s *Spec) { s.Setups[0].Name, s.Labels = "durable", map[string]string{"purpose": "review"} })
@@ -99,7 +99,7 @@ func TestWhatIsKnownOfARunIsArchived(t *testing.T) {
 		"show warm-up, show create, show set, show delete, show run 0, archived as 1: complete (<nil>)")
 }
 
-func TestAStoreThatRunsAlreadyIsNotDeployed(t *testing.T) {
+func TestExternalClusterIsNotDeployed(t *testing.T) {
 	w := newWorld(t)
 	var request protocol.RunRequest
 	w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
@@ -119,7 +119,7 @@ func TestAStoreThatRunsAlreadyIsNotDeployed(t *testing.T) {
 	}
 }
 
-func TestAFailedRunIsArchivedAndTheNextOneGoesOn(t *testing.T) {
+func TestExperimentContinuesAfterFailedRun(t *testing.T) {
 	w := newWorld(t)
 	broken := errors.New("the store said no")
 	loads := 0
@@ -149,7 +149,7 @@ func TestAFailedRunIsArchivedAndTheNextOneGoesOn(t *testing.T) {
 	expect(t, "shown", w.asked("show run 1,"), "show run 1, archived as 2: failed (load 2: the store said no)")
 }
 
-func TestWhatFailsOneRunOrAll(t *testing.T) {
+func TestErrorsFailRunOrExperiment(t *testing.T) {
 	cases := map[string]struct {
 		call  string
 		ends  bool   // the experiment
@@ -196,7 +196,7 @@ func TestWhatFailsOneRunOrAll(t *testing.T) {
 	}
 }
 
-func TestAPluginThatLacksAnOperationEndsTheExperiment(t *testing.T) {
+func TestUnsupportedOperationEndsExperiment(t *testing.T) {
 	w := newWorld(t)
 	w.description.Ops = nil
 	_, err := w.Execute(t.Context(), planOf(t, repeated(2)))
@@ -207,7 +207,7 @@ func TestAPluginThatLacksAnOperationEndsTheExperiment(t *testing.T) {
 	expect(t, "calls", w.asked("launch", "prepare", "begin run", "close"), "launch a, close plugin a")
 }
 
-func TestAnInterruptKeepsWhatWasMeasured(t *testing.T) {
+func TestInterruptKeepsMeasurements(t *testing.T) {
 	cases := map[string]struct {
 		at    string // the call during which ctx ends
 		ended string
@@ -249,7 +249,7 @@ func TestAnInterruptKeepsWhatWasMeasured(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatIsMissingIsResumed(t *testing.T) {
+func TestResumeExecutesOnlyMissingRuns(t *testing.T) {
 	w := newWorld(t)
 	plan := planOf(t, func(s *Spec) { s.Stores, s.Repeat = []string{"a", "b"}, 3 })
 	earlier := Earlier{Experiment: 9, Complete: []Completed{{Position: 4}, {Position: 0}, {Position: 1}}}

@@ -197,9 +197,9 @@ func (c *fakeCluster) elect(name string, after time.Duration) {
 	})
 }
 
-// TestWhatIsChosenFollowsFromTheSeed has the same for every store, and another choice in
+// TestSeedDeterminesFaultTargets has the same for every store, and another choice in
 // another repeat.
-func TestWhatIsChosenFollowsFromTheSeed(t *testing.T) {
+func TestSeedDeterminesFaultTargets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
@@ -224,8 +224,8 @@ func TestWhatIsChosenFollowsFromTheSeed(t *testing.T) {
 	})
 }
 
-// TestARunGoesOnWhoseNodesAreAllToComeBack kills a majority and then the rest.
-func TestARunGoesOnWhoseNodesAreAllToComeBack(t *testing.T) {
+// TestRunContinuesWhileAllNodesAreTemporarilyDown kills a majority and then the rest.
+func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 	for name, c := range map[string]struct {
 		start error // of the last node
 		want  record.State
@@ -252,8 +252,8 @@ func TestARunGoesOnWhoseNodesAreAllToComeBack(t *testing.T) {
 	}
 }
 
-// TestAnInterruptUndoesNothing leaves a paused node to the end of its cluster.
-func TestAnInterruptUndoesNothing(t *testing.T) {
+// TestInterruptDoesNotUndoFaults leaves a paused node to the end of its cluster.
+func TestInterruptDoesNotUndoFaults(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
@@ -272,7 +272,7 @@ func TestAnInterruptUndoesNothing(t *testing.T) {
 	})
 }
 
-func TestAFaultIsNoLostNode(t *testing.T) {
+func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
@@ -288,8 +288,8 @@ func TestAFaultIsNoLostNode(t *testing.T) {
 	})
 }
 
-// TestDisksSuffer has every fault of disks, and a node that ends of one.
-func TestDisksSuffer(t *testing.T) {
+// TestDiskFaults has every fault of disks, and a node that ends of one.
+func TestDiskFaults(t *testing.T) {
 	d := suffering(t, "{do: power, to: all, at: 1s, for: 1s}, {do: slow-disk, by: 50ms, to: 1, at: 3s, for: 1s}, {do: full-disk, to: 2, at: 3s, for: 1s}")
 	testenv.NeedFUSE(t) // the run would be refused
 	synctest.Test(t, func(t *testing.T) {
@@ -318,7 +318,7 @@ func TestDisksSuffer(t *testing.T) {
 	})
 }
 
-func TestFaultsThatCannotBe(t *testing.T) {
+func TestRejectsImpossibleFaults(t *testing.T) {
 	alone := driver.Node{Command: []string{"x"}, Leads: driver.Probe{Address: "a:1"}}
 	inside, mute, contained := alone, alone, alone
 	inside.Command, mute.Leads, contained.Cgroup = nil, driver.Probe{}, "x"
@@ -424,8 +424,8 @@ func TestFaultsThatCannotBe(t *testing.T) {
 	}
 }
 
-// TestEveryActionHasAWay holds the two tables to each other.
-func TestEveryActionHasAWay(t *testing.T) {
+// TestEveryActionHasAHandler holds the two tables to each other.
+func TestEveryActionHasAHandler(t *testing.T) {
 	for _, name := range load.ActionNames() {
 		if ways[name].do == nil {
 			t.Errorf("nothing executes %s", name)
@@ -436,8 +436,8 @@ func TestEveryActionHasAWay(t *testing.T) {
 	}
 }
 
-// TestTwoFaultsBefallTwoNodes takes each follower once before any suffers again.
-func TestTwoFaultsBefallTwoNodes(t *testing.T) {
+// TestTwoFaultsTargetDifferentNodes takes each follower once before any suffers again.
+func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
@@ -457,8 +457,8 @@ func TestTwoFaultsBefallTwoNodes(t *testing.T) {
 	})
 }
 
-// TestANewMemberIsExpectedBeforeItComes has the others told of it while the node is away.
-func TestANewMemberIsExpectedBeforeItComes(t *testing.T) {
+// TestNewMemberIsAddedBeforeItStarts has the others told of it while the node is away.
+func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load, w.node.Data = timed, "data"
@@ -476,8 +476,8 @@ func TestANewMemberIsExpectedBeforeItComes(t *testing.T) {
 	})
 }
 
-// TestWhatOperatorsDoIsTheDrivers asks the plugin for it, at the endpoint of a node.
-func TestWhatOperatorsDoIsTheDrivers(t *testing.T) {
+// TestDriverPerformsMaintenanceOperations asks the plugin for it, at the endpoint of a node.
+func TestDriverPerformsMaintenanceOperations(t *testing.T) {
 	const upkeep = "{do: compact, at: 1s}, {do: snapshot, to: 1, at: 2s}, {do: defragment, to: each, every: 4s}"
 	for name, c := range map[string]struct {
 		endpoints map[string][]string

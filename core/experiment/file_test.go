@@ -51,7 +51,7 @@ func parse(source string) (Spec, error) {
 	return ParseFile("x.yaml", []byte(source), workloads.Find)
 }
 
-func TestAFileIsReadWhole(t *testing.T) {
+func TestParseFileReadsAllFields(t *testing.T) {
 	got, err := parse(valid)
 	if err != nil {
 		t.Fatal(err)
@@ -96,7 +96,7 @@ func TestAFileIsReadWhole(t *testing.T) {
 	}
 }
 
-func TestWhatAFileLeavesOutHasTheFlagsDefaults(t *testing.T) {
+func TestOmittedFieldsUseFlagDefaults(t *testing.T) {
 	got, err := parse("name: small\nstores: memory\nworkloads: [read-write]\n")
 	if err != nil {
 		t.Fatal(err)
@@ -109,7 +109,7 @@ func TestWhatAFileLeavesOutHasTheFlagsDefaults(t *testing.T) {
 	}
 }
 
-func TestAFileIsKnownByItsWorkloads(t *testing.T) {
+func TestIsFileDetectsWorkloadsField(t *testing.T) {
 	definition, err := workloads.Find("read-write")
 	if err != nil {
 		t.Fatal(err)
@@ -175,7 +175,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"two documents":         {"name: choice", "a: 1\n---\nname: choice", "x.yaml:3:1: a file holds one experiment: move this one to a file of its own"},
 }
 
-func TestMistakes(t *testing.T) {
+func TestParseFileErrors(t *testing.T) {
 	for name, c := range mistakes {
 		t.Run(name, func(t *testing.T) {
 			spoiled := strings.Replace(valid, c.old, c.new, 1)
@@ -197,7 +197,7 @@ func TestMistakes(t *testing.T) {
 	}
 }
 
-func TestAMistakeInAWorkloadsFileIsFoundThere(t *testing.T) {
+func TestWorkloadErrorPointsToWorkloadFile(t *testing.T) {
 	_, err := ParseFile("x.yaml", []byte(valid), func(string) (*workload.Definition, error) {
 		return workload.Parse("mine.yaml", []byte("name: Mine"))
 	})
@@ -206,7 +206,7 @@ func TestAMistakeInAWorkloadsFileIsFoundThere(t *testing.T) {
 	}
 }
 
-func TestTwoWorkloadsOfOneNameAreRefused(t *testing.T) {
+func TestRejectsDifferentWorkloadsWithSameName(t *testing.T) {
 	sizes := map[string]string{"a": "5", "b": "6"}
 	_, err := ParseFile("x.yaml", []byte("name: two\nstores: memory\nworkloads: [a, b]\n"), func(ref string) (*workload.Definition, error) {
 		return workload.Parse(ref, []byte("name: w\nversion: 1\nsummary: s\nsource: this test\nkeys: {space: thread}\nvalues: {size: "+sizes[ref]+

@@ -89,7 +89,7 @@ func TestKeyPrefixSurvivesResume(t *testing.T) {
 	expect(t, "cleanup", w.asked("clean"), "clean /team/bench/1")
 }
 
-func TestOlderPluginsAreRefusedScrambledZipfian(t *testing.T) {
+func TestRejectsScrambledZipfianForOlderPlugins(t *testing.T) {
 	for _, c := range []struct {
 		workload string
 		choices  []load.Choice

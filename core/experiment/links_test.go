@@ -112,8 +112,8 @@ func TestPartitions(t *testing.T) {
 	}
 }
 
-// TestTwoFaultsOfOneLink end one after the other.
-func TestTwoFaultsOfOneLink(t *testing.T) {
+// TestOverlappingFaultsOnOneLink end one after the other.
+func TestOverlappingFaultsOnOneLink(t *testing.T) {
 	l := wire(t, 2)
 	l.distance = 2 * time.Hour
 	all := func(do func(context.Context, *harm) error, h *harm) {

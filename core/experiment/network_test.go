@@ -45,8 +45,8 @@ func (n *fakeNetwork) Shape(ctx context.Context, s network.Shape, ways ...networ
 	return n.call(ctx, "delay by %v %v", s.Delay, ways)
 }
 
-// TestAPartitionHasANetwork gives a run what its faults need, and no other.
-func TestAPartitionHasANetwork(t *testing.T) {
+// TestPartitionImpliesEmulatedNetwork gives a run what its faults need, and no other.
+func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
@@ -89,7 +89,7 @@ func TestDistances(t *testing.T) {
 	}
 }
 
-func TestSetupsThatHaveNoNetwork(t *testing.T) {
+func TestRejectsInvalidNetworkSetups(t *testing.T) {
 	far := []time.Duration{time.Millisecond}
 	for want, setup := range map[string]Setup{
 		"network gives each node a host of its own: name no others beside it":                                                       {NodeHosts: []string{"network", "ssh:n1"}},

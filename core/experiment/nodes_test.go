@@ -31,7 +31,7 @@ func lasting(happens func()) func(context.Context, protocol.RunRequest, protocol
 	}
 }
 
-func TestANodeThatDiesIsAnEventOfTheRun(t *testing.T) {
+func TestNodeExitIsArchivedAsEvent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = lasting(func() { w.clusters[0].lose("node-2") })
@@ -43,7 +43,7 @@ func TestANodeThatDiesIsAnEventOfTheRun(t *testing.T) {
 	})
 }
 
-func TestNodesThatAreLostAreCountedAndWarnedOf(t *testing.T) {
+func TestLostNodesAreCountedAndReported(t *testing.T) {
 	const left = "; later results are from the remaining nodes"
 	cases := map[string]struct {
 		lose     func(w *world)
@@ -79,7 +79,7 @@ func TestNodesThatAreLostAreCountedAndWarnedOf(t *testing.T) {
 	}
 }
 
-func TestARunEndsASecondAfterItsLastNode(t *testing.T) {
+func TestRunEndsAfterLastNodeExits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = lasting(func() { w.clusters[0].lose("node-2", "node-1", "node-3") })
@@ -97,7 +97,7 @@ func TestARunEndsASecondAfterItsLastNode(t *testing.T) {
 	})
 }
 
-func TestTimesCountFromTheRunsZero(t *testing.T) {
+func TestTimesAreRelativeToRunStart(t *testing.T) {
 	failure := errors.New("no session")
 	cases := map[string]struct {
 		load func(context.Context, protocol.RunRequest, protocol.Sink) error
@@ -163,7 +163,7 @@ func TestAClusterIsReusedUntilARunFails(t *testing.T) {
 			"launch a, deploy cluster 2, load a, ask cluster 2, ask cluster 2, load a, ask cluster 2, close cluster 2, close plugin a")
 }
 
-func TestEachWayOfDeployingHasAClusterOfItsOwn(t *testing.T) {
+func TestEachConfigurationGetsItsOwnCluster(t *testing.T) {
 	w := newWorld(t)
 	plan := planOf(t, func(s *Spec) {
 		s.Stores, s.Setups[0].Nodes, s.Threads, s.ReuseClusters = []string{"a", "b"}, []int{1, 3}, []int{1, 2}, true
@@ -179,7 +179,7 @@ func TestEachWayOfDeployingHasAClusterOfItsOwn(t *testing.T) {
 
 const replaced = "the reused cluster had lost node-3, so a new one was deployed"
 
-func TestAKeptClusterThatHasLostANodeIsReplaced(t *testing.T) {
+func TestReusedClusterIsReplacedAfterNodeLoss(t *testing.T) {
 	died := "node-exited node-3 signal: killed"
 	log := "node-log node-3 log of node-3 in cluster 1"
 	cases := map[string]struct {
@@ -223,7 +223,7 @@ func TestAKeptClusterThatHasLostANodeIsReplaced(t *testing.T) {
 	}
 }
 
-func TestAKeptClusterThatCannotBeReplaced(t *testing.T) {
+func TestReusedClusterReplacementFails(t *testing.T) {
 	for _, call := range []string{"close cluster 1", "launch a"} {
 		w := newWorld(t)
 		var fault error

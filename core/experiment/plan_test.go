@@ -26,7 +26,7 @@ func spec(t *testing.T) Spec {
 	return s
 }
 
-func TestEveryRepeatHasEveryCombinationOnceInAnOrderOfItsOwn(t *testing.T) {
+func TestEachRepeatShufflesAllCombinations(t *testing.T) {
 	plan, err := NewPlan(spec(t))
 	if err != nil {
 		t.Fatal(err)
@@ -65,7 +65,7 @@ func TestEveryRepeatHasEveryCombinationOnceInAnOrderOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestSpecsThatAreRefused(t *testing.T) {
+func TestRejectsInvalidSpecs(t *testing.T) {
 	cases := map[string]struct {
 		change func(*Spec)
 		want   string
@@ -129,7 +129,7 @@ func expression(t *testing.T, text string) *selection.Expression {
 	return s
 }
 
-func TestListsMultiplyLessWhatIsExcluded(t *testing.T) {
+func TestPlanIsProductOfListsMinusExclusions(t *testing.T) {
 	s := spec(t)
 	readWrite, err := workloads.Find("read-write")
 	if err != nil {
@@ -187,7 +187,7 @@ func TestACombinationIsPlannedOnceEvenIfListsOverlap(t *testing.T) {
 	}
 }
 
-func TestAPluginThatLacksAnOperationIsRefused(t *testing.T) {
+func TestRejectsOperationUnsupportedByPlugin(t *testing.T) {
 	plan, err := NewPlan(spec(t))
 	if err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-func TestAnArchivedPlanIsThePlan(t *testing.T) {
+func TestArchivedPlanRoundTrip(t *testing.T) {
 	spec, err := parse(valid)
 	if err != nil {
 		t.Fatal(err)
@@ -101,7 +101,7 @@ func TestPlansThatCannotBeResumed(t *testing.T) {
 	}
 }
 
-func TestWhatIsMissingIsInThePlansOrder(t *testing.T) {
+func TestMissingRunsKeepPlanOrder(t *testing.T) {
 	plan, err := NewPlan(spec(t))
 	if err != nil {
 		t.Fatal(err)
@@ -127,7 +127,7 @@ func TestWhatIsMissingIsInThePlansOrder(t *testing.T) {
 	}
 }
 
-func TestAChangedPluginIsRefusedOrWarnedOf(t *testing.T) {
+func TestChangedPluginCausesErrorOrWarning(t *testing.T) {
 	earlier := Earlier{Experiment: 3, Complete: []Completed{
 		{Store: "a", SHA256: "0123456789abcdef"}, {Store: "a", SHA256: "0123456789abcdef"}, {Store: "b", SHA256: "fedcba9876543210"},
 	}}
@@ -148,7 +148,7 @@ func TestAChangedPluginIsRefusedOrWarnedOf(t *testing.T) {
 	}
 }
 
-func TestAnotherMachineIsWarnedOf(t *testing.T) {
+func TestWarnsAboutChangedMachine(t *testing.T) {
 	before := record.Environment{CPU: "Able", Cores: 2, MemoryBytes: 4 << 30, Kernel: "6.1"}
 	cases := map[string]struct {
 		change func(*record.Environment)

@@ -187,7 +187,7 @@ func TestAnInterruptEndsAllSides(t *testing.T) {
 	}
 }
 
-func TestRoundsAreResumedAndSparedWhole(t *testing.T) {
+func TestRoundsAreResumedAndSkippedAsAUnit(t *testing.T) {
 	plan := pairedPlan(t, func(s *Spec) { s.Stores, s.Threads, s.Repeat = []string{"a", "b", "c"}, []int{1, 2}, 2 })
 	rounds := plan.Rounds(plan.Runs)
 	if len(rounds) != 4 || slices.ContainsFunc(rounds, func(runs []Run) bool { return len(runs) != 3 }) {
@@ -234,7 +234,7 @@ func TestPlansThatCannotBePaired(t *testing.T) {
 	}
 }
 
-func TestWarningsOfSlices(t *testing.T) {
+func TestSliceWarnings(t *testing.T) {
 	one := &side{running: &running{run: Run{Threads: 1}}}
 	for name, c := range map[string]struct {
 		tally tally

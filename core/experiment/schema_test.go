@@ -34,7 +34,7 @@ func TestTheSchemaHasTheFields(t *testing.T) {
 	}
 }
 
-func TestTheSchemaTakesWhatTheDocsHave(t *testing.T) {
+func TestSchemaAcceptsDocExamples(t *testing.T) {
 	text, err := jsonschema.UnmarshalJSON(bytes.NewReader(Schema()))
 	if err != nil {
 		t.Fatal(err)

@@ -53,7 +53,7 @@ func TestNodesOnHosts(t *testing.T) {
 
 // A name may stand for several hosts. Those that are made for an experiment are named by
 // what they are, so that another experiment's runs say the same.
-func TestANameOfSeveralHosts(t *testing.T) {
+func TestHostNameExpandsToSeveralHosts(t *testing.T) {
 	w := newWorld(t)
 	plan := planOf(t, func(s *Spec) {
 		s.DataDir = ""
@@ -97,7 +97,7 @@ func (d *disturbed) Activity(context.Context, []string) (machine.Activity, error
 	return machine.Activity{At: time.Duration(n) * time.Second, Processors: 2, All: 2 * n, Unused: 1.2 * n}, nil
 }
 
-func TestWhatOtherHostsDidIsArchivedAndWarnedOf(t *testing.T) {
+func TestRemoteInterferenceIsArchivedAndReported(t *testing.T) {
 	w := newWorld(t)
 	plan := planOf(t, func(s *Spec) {
 		s.Setups = []Setup{{Nodes: []int{2}, Reads: s.Setups[0].Reads, NodeHosts: []string{"n1", "n2"}}}

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-func TestAPhaseThatIsStillGettingFaster(t *testing.T) {
+func TestDetectsRisingThroughput(t *testing.T) {
 	const ms = time.Millisecond
 	cases := map[string]struct {
 		rates  []int64 // operations in each quarter of a second
@@ -36,7 +36,7 @@ func TestAPhaseThatIsStillGettingFaster(t *testing.T) {
 	}
 }
 
-func TestTheMachineIsWarnedOf(t *testing.T) {
+func TestWarnsAboutCPUSaturation(t *testing.T) {
 	cases := map[string]struct {
 		client, nodes float64
 		want          string

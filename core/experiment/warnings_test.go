@@ -31,7 +31,7 @@ func paced(phase int, unstarted int64, rates ...int64) func(context.Context, pro
 	}
 }
 
-func TestWhatWeakensTheFiguresIsWarnedOf(t *testing.T) {
+func TestMeasurementWarnings(t *testing.T) {
 	faster := []int64{5, 6, 7, 8, 9, 10, 11, 12, 12, 12, 12, 12, 12, 12, 12, 12}
 	level := []int64{9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9}
 	const closed, open = "create-set-delete", "latency-at-rate"
@@ -142,7 +142,7 @@ func busy(cores float64) func(context.Context, time.Time, Cluster, host.Host, []
 	}
 }
 
-func TestWhatProcessesUseIsArchivedUntilTheLoadEnds(t *testing.T) {
+func TestResourceUsageIsArchivedUntilLoadEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.Sample, w.load = busy(0.1), lasting(func() {})
@@ -175,7 +175,7 @@ func failing(in string, failed, succeeded int64) func(context.Context, protocol.
 	}
 }
 
-func TestAPhaseWithoutASuccessIsNoResult(t *testing.T) {
+func TestPhaseWithoutSuccessFailsRun(t *testing.T) {
 	const text = "a, 3 nodes, 1 thread, phase %s: of 6 operations not one succeeded; the first said other: mvcc: database space exceeded"
 	cases := map[string]struct {
 		load    func(context.Context, protocol.RunRequest, protocol.Sink) error

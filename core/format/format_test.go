@@ -62,8 +62,8 @@ func TestSizes(t *testing.T) {
 	}
 }
 
-// TestThreeDigitsAndNoMore walks over every threshold in steps of one bit.
-func TestThreeDigitsAndNoMore(t *testing.T) {
+// TestAtMostThreeSignificantDigits walks over every threshold in steps of one bit.
+func TestAtMostThreeSignificantDigits(t *testing.T) {
 	for power := -6; power < 3; power++ {
 		x := math.Pow(10, float64(power))
 		for _, near := range []float64{x * 0.9995, x * 0.99949, x * 0.999499, x, x * 1.0049, x * 1.005} {
@@ -82,7 +82,7 @@ func TestThreeDigitsAndNoMore(t *testing.T) {
 	}
 }
 
-func TestPlacesOfAxes(t *testing.T) {
+func TestAxisLabels(t *testing.T) {
 	for x, want := range map[float64]string{0: "0", math.Copysign(0, -1): "0", 0.1 + 0.2: "0.3", 5: "5", 0.9901: "0.9901", 999: "999", 1000: "1,000", 1234567: "1,234,567", -1500: "-1,500", 1.5: "1.5", 1e-5: "0.00001", 2.0 / 3e7: "0.00000006666666667"} {
 		if got := Exact(x); got != want {
 			t.Errorf("%v: %s, want %s", x, got, want)

@@ -2,7 +2,7 @@ package format
 
 import "testing"
 
-func TestPlainTextOnlyShowsItself(t *testing.T) {
+func TestPlainTextNeutralizesControlCharacters(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                       "",
 		"größe, 界 \u200d\n\tend": "größe, 界 \u200d\n\tend",

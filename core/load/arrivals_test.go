@@ -244,7 +244,7 @@ func TestConstantIsNotPoisson(t *testing.T) {
 	}
 }
 
-func TestTheSeedDecidesArrivals(t *testing.T) {
+func TestSeedDeterminesArrivals(t *testing.T) {
 	p := Phase{For: time.Second, Rate: 100, RateTo: 500, Per: PerTotal, Arrivals: ProcessPoisson, Active: 1, ActiveTo: 3}
 	of := func(seed uint64, index, thread int) []time.Duration {
 		var all []time.Duration

@@ -155,7 +155,7 @@ func TestEveryOperationIsGenerated(t *testing.T) {
 	}
 }
 
-func TestTheSeedDecidesTheSequence(t *testing.T) {
+func TestSeedDeterminesSequence(t *testing.T) {
 	for name, w := range everyChoice() {
 		sequence := func(seed uint64, thread int) []string {
 			g := NewGenerator(w, seed, thread, 4, "/b")
@@ -177,9 +177,9 @@ func TestTheSeedDecidesTheSequence(t *testing.T) {
 	}
 }
 
-// TestAGeneratorFollowsAnother has one that is ahead go back to where another one is, in
+// TestGeneratorContinuesFromPrevious has one that is ahead go back to where another one is, in
 // the midst of one phase and in the next.
-func TestAGeneratorFollowsAnother(t *testing.T) {
+func TestGeneratorContinuesFromPrevious(t *testing.T) {
 	next := func(g *Generator, n int) (all []string) {
 		for range n {
 			op, ok := g.Next()
@@ -209,7 +209,7 @@ func TestAGeneratorFollowsAnother(t *testing.T) {
 	}
 }
 
-func TestSharesAreAsDefined(t *testing.T) {
+func TestOperationMixMatchesWeights(t *testing.T) {
 	const n = 200_000
 	shares := []Share{{sample.OpGet, 0.7}, {sample.OpSet, 0.25}, {sample.OpPut, 0.05}}
 	w := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseUniform, Count: 100}, Phases: []Phase{mix(shares...)}}

@@ -33,7 +33,7 @@ func everything() *Load {
 	}
 }
 
-func TestLoadTravelsAsJSON(t *testing.T) {
+func TestLoadJSONRoundTrip(t *testing.T) {
 	document, err := json.Marshal(everything())
 	if err != nil {
 		t.Fatal(err)

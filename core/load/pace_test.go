@@ -9,7 +9,7 @@ import (
 )
 
 // What is said to arrive is what the threads are given.
-func TestOfferedIsWhatArrives(t *testing.T) {
+func TestOfferedRateMatchesArrivals(t *testing.T) {
 	phase := load.Phase{For: 10 * time.Second, Rate: 1000, Per: load.PerTotal, Arrivals: load.ProcessConstant}
 	cases := map[string]func(*load.Phase){
 		"a rate":                      func(*load.Phase) {},

@@ -60,9 +60,9 @@ func TestTransactionKeysDiffer(t *testing.T) {
 	}
 }
 
-// TestTransactionNeedsItsKeys tries one in a thread's own space before enough
+// TestTransactionRequiresEnoughKeys tries one in a thread's own space before enough
 // keys are there.
-func TestTransactionNeedsItsKeys(t *testing.T) {
+func TestTransactionRequiresEnoughKeys(t *testing.T) {
 	w := transactions(Keys{Space: SpaceThread, Choose: ChooseUniform}, 3)
 	g := NewGenerator(w, 1, 0, 1, "/b")
 	generate(g, 1, 2)

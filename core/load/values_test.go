@@ -80,7 +80,7 @@ func TestCompressible(t *testing.T) {
 	}
 }
 
-func TestValuesCanBeMadeAgain(t *testing.T) {
+func TestValuesAreReproducible(t *testing.T) {
 	w := &Load{
 		Keys:   Keys{Space: SpaceShared, Choose: ChooseUniform, Count: 10},
 		Values: Values{Size: 8, SizeTo: 3000, Compressible: 40},

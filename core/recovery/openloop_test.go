@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-func TestIdleTimeInAnOpenLoopIsNoOutage(t *testing.T) {
+func TestOpenLoopIdleTimeIsNotAnOutage(t *testing.T) {
 	// arrivals is a thread that writes at a fixed interval for 20 s. Each write takes 2 ms.
 	// Between from and to the store blocks writes, or rejects them with a status.
 	arrivals := func(first, every, from, to time.Duration, status sample.Status) (samples []sample.Sample) {

@@ -76,7 +76,7 @@ func costs(t testing.TB, l load, faults []record.Fault, events ...record.Event) 
 	return found
 }
 
-func TestWhatAFaultCost(t *testing.T) {
+func TestFaultImpact(t *testing.T) {
 	failing := func(samples []sample.Sample, from, to time.Duration, status sample.Status) []sample.Sample {
 		for i := range samples {
 			if end := samples[i].End(); end > int64(from) && end <= int64(to) {
@@ -202,8 +202,8 @@ func TestWhatAFaultCost(t *testing.T) {
 	})
 }
 
-// TestTimesThatCannotBe has what a damaged archive may hold.
-func TestTimesThatCannotBe(t *testing.T) {
+// TestImpossibleTimes has what a damaged archive may hold.
+func TestImpossibleTimes(t *testing.T) {
 	far := []sample.Sample{{Start: 1 << 60, Latency: 1, Op: sample.OpSet}}
 	for _, c := range []struct {
 		load   load
@@ -222,9 +222,9 @@ func TestTimesThatCannotBe(t *testing.T) {
 // nearly holds percentiles to what a histogram is sure of.
 var nearly = cmp.Comparer(func(a, b time.Duration) bool { return math.Abs(float64(a-b)) <= float64(max(a, b))/128 })
 
-// TestAPlainVersionSaysTheSame computes every figure from all samples at once, as the
+// TestMatchesNaiveImplementation computes every figure from all samples at once, as the
 // package's comment defines it.
-func TestAPlainVersionSaysTheSame(t *testing.T) {
+func TestMatchesNaiveImplementation(t *testing.T) {
 	back := 0
 	for seed := range uint64(40) {
 		rng := rand.New(rand.NewPCG(seed, 1))

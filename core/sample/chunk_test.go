@@ -67,7 +67,7 @@ func TestRoundTrip(t *testing.T) {
 	}
 }
 
-func TestDecodeRefusesEveryChangedByte(t *testing.T) {
+func TestDecodeRejectsEveryChangedByte(t *testing.T) {
 	chunk := NewEncoder().Append(nil, likely(200, 5e5, 0.3))
 	d := NewDecoder()
 	for i := range chunk {

@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// TestEveryOperationIsWhole walks the table: what its columns say of an
+// TestEveryOperationIsFullyDefined walks the table: what its columns say of an
 // operation has to go together.
-func TestEveryOperationIsWhole(t *testing.T) {
+func TestEveryOperationIsFullyDefined(t *testing.T) {
 	names := map[string]Op{}
 	for i, op := range Ops() {
 		t.Run(op.String(), func(t *testing.T) {
@@ -64,9 +64,9 @@ func TestNamesAndNumbers(t *testing.T) {
 	}
 }
 
-// TestTheFormatNamesEveryNumber compares the table with that of the page that
+// TestFormatDocListsEveryNumber compares the table with that of the page that
 // readers of chunks are written from.
-func TestTheFormatNamesEveryNumber(t *testing.T) {
+func TestFormatDocListsEveryNumber(t *testing.T) {
 	page, err := os.ReadFile("../../docs/format/chunk.md")
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestNamesAreOrderedAsPeopleOrderThem(t *testing.T) {
+func TestNamesSortInNaturalOrder(t *testing.T) {
 	for _, want := range []string{
 		"1 2 10 11",
 		"s-1 s-2 s-10 s-11",

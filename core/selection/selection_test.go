@@ -231,7 +231,7 @@ func TestGroupsAreInANaturalOrder(t *testing.T) {
 	}
 }
 
-func TestValuesOfParametersAreInTheOrderOfTheirSize(t *testing.T) {
+func TestParameterValuesSortByMagnitude(t *testing.T) {
 	for _, want := range [][]string{{"5", "20", "100"}, {"80ms", "1.5s", "10s", "2m0s"}, {"uniform", "zipfian"}} {
 		var rows []row
 		for i := range want {
@@ -245,7 +245,7 @@ func TestValuesOfParametersAreInTheOrderOfTheirSize(t *testing.T) {
 	}
 }
 
-func TestSeriesAreToldApartByWhatDiffers(t *testing.T) {
+func TestSeriesAreNamedByDifferingKeys(t *testing.T) {
 	a, b, c := of("etcd", 1, 1, "set"), of("etcd", 1, 1, "get"), of("raftembed", 1, 1, "set")
 	b.given.Params = map[string]string{"size": "200"}
 	c.given.Options = map[string]string{"sync": "true"}

@@ -17,7 +17,7 @@ var nile = []float64{
 	744, 749, 838, 1050, 918, 986, 797, 923, 975, 815, 1020, 906, 901, 1170, 912, 746, 919, 718, 714, 740,
 }
 
-func TestTheNileFellIn1899(t *testing.T) {
+func TestFindsChangePointInNileData(t *testing.T) {
 	changes := Changes(nile)
 	if len(changes) != 1 || changes[0].At != 1899-1871 {
 		t.Fatalf("%+v", changes)
@@ -29,7 +29,7 @@ func TestTheNileFellIn1899(t *testing.T) {
 }
 
 // By scipy 1.10.1's stats.ttest_ind on logarithms.
-func TestLevelsAreComparedLikeStudent(t *testing.T) {
+func TestSegmentComparisonMatchesTTest(t *testing.T) {
 	logs := scale{logarithmic: true}.each(nile)
 	got := (&levels{values: logs, dependence: 1}).test(0, 28, 100)
 	for what, pair := range map[string][2]float64{
@@ -46,7 +46,7 @@ func TestLevelsAreComparedLikeStudent(t *testing.T) {
 }
 
 // The distance in energy is that of its definition: Matteson and James 2014, (5) and (7).
-func TestPartsAreFarthestApartByDefinition(t *testing.T) {
+func TestBestSplitMatchesDefinition(t *testing.T) {
 	mean := func(a, b []float64, pairs float64) float64 {
 		sum := 0.0
 		for _, v := range a {
@@ -163,7 +163,7 @@ func TestKnownShiftsAreFound(t *testing.T) {
 	}
 }
 
-func TestFlatSeriesSeldomChange(t *testing.T) {
+func TestFlatSeriesRarelyHaveChangePoints(t *testing.T) {
 	trials := trialsOf(1000)
 	for name, change := range map[string]func(*noise){
 		"steady": func(*noise) {}, "outliers": func(n *noise) { n.odd = 0.05 }, "each like the last": func(n *noise) { n.kept = 0.3 },
@@ -226,7 +226,7 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-func TestLevelSeriesSeldomRise(t *testing.T) {
+func TestFlatSeriesAreRarelyReportedAsRising(t *testing.T) {
 	trials := trialsOf(500)
 	for _, kept := range []float64{0, 0.25, 0.5} {
 		for _, length := range []int{8, 20, 120} {
@@ -247,7 +247,7 @@ func TestLevelSeriesSeldomRise(t *testing.T) {
 
 // A phase that starts at 60 % of what it comes to, and is off by a third of that
 // after a quarter of its time.
-func TestWarmUpsAreNoticed(t *testing.T) {
+func TestDetectsWarmUp(t *testing.T) {
 	const trials = 300
 	for _, c := range []struct {
 		values int
@@ -295,7 +295,7 @@ func TestAShiftIsFoundInAShortHistory(t *testing.T) {
 }
 
 // A slower build that was mended some runs later.
-func TestALevelThatComesBackIsFound(t *testing.T) {
+func TestFindsTemporaryShift(t *testing.T) {
 	const trials = 200
 	for _, away := range []int{4, 6, 10} {
 		n, found := newNoise(58), 0

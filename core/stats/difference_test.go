@@ -80,7 +80,7 @@ func TestCompare(t *testing.T) {
 // byBlocks uses the signed-rank test however few blocks there are.
 func byBlocks(a, b []Value) Difference { return compareRanks(a, b, alpha) }
 
-func TestSeveralValuesOfABlockAreTheirMeanLogarithm(t *testing.T) {
+func TestValuesInOneBlockAreAveragedAsLogarithms(t *testing.T) {
 	one, several := inBlocks(0, 10, 20, 30, 40, 50, 60), []Value{}
 	for _, v := range one {
 		several = append(several, Value{v.Block, v.Value / 2}, Value{v.Block, v.Value * 2})
@@ -91,7 +91,7 @@ func TestSeveralValuesOfABlockAreTheirMeanLogarithm(t *testing.T) {
 	}
 }
 
-func TestSidesAreNotChangedAndTurnRound(t *testing.T) {
+func TestCompareIsSymmetricAndKeepsInputs(t *testing.T) {
 	for name, blocks := range map[string]func(int, ...float64) []Value{"in blocks": inBlocks, "apart": func(_ int, v ...float64) []Value { return blockless(v...) }} {
 		a, b := blocks(0, 9, 7, 8, 5, 6, 4, 11), blocks(0, 10, 9, 8.5, 7, 6.5, 7, 10.5)
 		kept := slices.Clone(a)
@@ -177,7 +177,7 @@ func TestAdjust(t *testing.T) {
 }
 
 // A level is the greatest p that Adjust makes at most 0.05 of.
-func TestLevelsAreWhatAdjustAsksFor(t *testing.T) {
+func TestLevelsMatchAdjust(t *testing.T) {
 	noise := newNoise(10)
 	for trial := range 200 {
 		p := make([]float64, 1+trial%12)
@@ -201,7 +201,7 @@ func TestLevelsAreWhatAdjustAsksFor(t *testing.T) {
 }
 
 // One of many takes more repeats, or a greater difference.
-func TestOneOfManyIsJudgedAtALevelOfItsOwn(t *testing.T) {
+func TestMultipleComparisonsUseAdjustedLevels(t *testing.T) {
 	noise := newNoise(11)
 	for name, c := range map[string]struct {
 		n, enough int
@@ -220,7 +220,7 @@ func TestOneOfManyIsJudgedAtALevelOfItsOwn(t *testing.T) {
 
 // Whoever reads an interval beside what would have shown is not told of less than it
 // leaves open.
-func TestWhatWouldShowIsNoLessThanHalfOfTheInterval(t *testing.T) {
+func TestDetectableEffectIsAtLeastHalfTheInterval(t *testing.T) {
 	noise := newNoise(12)
 	noise.odd = 0.3
 	for trial := range 400 {

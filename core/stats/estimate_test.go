@@ -27,7 +27,7 @@ func TestSummarize(t *testing.T) {
 	}
 }
 
-func TestAnIntervalThatIsNotKnownIsNotInTheJSON(t *testing.T) {
+func TestJSONOmitsUnknownInterval(t *testing.T) {
 	for want, values := range map[string][]float64{
 		`{"value":1.5,"n":2}`:                  {1, 2},
 		`{"value":3.5,"low":1,"high":6,"n":6}`: {1, 2, 3, 4, 5, 6},

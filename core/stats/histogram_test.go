@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestHistogramKnowsValuesToAStep(t *testing.T) {
+func TestHistogramIsAccurateToOneBucket(t *testing.T) {
 	for _, v := range []int64{0, 1, 127, 128, 129, 255, 256, 257, 1000, 123_456_789, 1 << 40, math.MaxInt64 / 3, math.MaxInt64} {
 		var h Histogram
 		h.Add(v)
@@ -53,7 +53,7 @@ func TestHistogramHasThePercentilesOfItsValues(t *testing.T) {
 	}
 }
 
-func TestHistogramOfNothing(t *testing.T) {
+func TestEmptyHistogram(t *testing.T) {
 	var h Histogram
 	h.Merge(&Histogram{})
 	if h.Percentile(99) != 0 || h.N() != 0 {

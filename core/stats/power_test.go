@@ -18,7 +18,7 @@ func TestSixBlocksHaveAClosedForm(t *testing.T) {
 
 // What is called detectable is shown in 80 %, tried on fresh noise whose spread is
 // known; and nearly so where it is known from many runs with outliers.
-func TestWhatIsDetectableIsShownIn80Percent(t *testing.T) {
+func TestDetectableEffectHas80PercentPower(t *testing.T) {
 	const trials = 1000
 	for name, odd := range map[string]float64{"normal": 0, "outliers": 0.05} {
 		n := newNoise(21)
@@ -46,7 +46,7 @@ func TestWhatIsDetectableIsShownIn80Percent(t *testing.T) {
 	}
 }
 
-func TestSpreadIsThatOfTheNoise(t *testing.T) {
+func TestSpreadEstimatesNoise(t *testing.T) {
 	const trials = 500
 	for _, repeats := range []int{2, 3, 6, 12, 21} {
 		for name, odd := range map[string]float64{"normal": 0, "outliers": 0.05} {
@@ -81,7 +81,7 @@ func TestSpreadIsThatOfTheNoise(t *testing.T) {
 	}
 }
 
-func TestMoreRepeatsShowLess(t *testing.T) {
+func TestMoreRepeatsDetectSmallerEffects(t *testing.T) {
 	a, b := newNoise(23).sides(6, 1)
 	for name, d := range map[string]Difference{"in blocks": Compare(a, b), "apart": Compare(unblocked(a), unblocked(b))} {
 		if d.DetectableWith(6) != d.Detectable {

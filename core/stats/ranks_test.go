@@ -42,7 +42,7 @@ func TestSignedRank(t *testing.T) {
 }
 
 // With ties and zeros the distribution is that of all signs of the very ranks.
-func TestSignedRankIsThatOfAllSigns(t *testing.T) {
+func TestSignedRankMatchesEnumeration(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for n := 1; n <= 10; n++ {
 		for range 20 {
@@ -137,7 +137,7 @@ func TestRankSum(t *testing.T) {
 }
 
 // With equal values p is counted over all ways to divide them, whatever the sizes.
-func TestRankSumOfTiesIsCounted(t *testing.T) {
+func TestRankSumWithTiesMatchesEnumeration(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 6))
 	for trial := range 200 {
 		a, b := make([]float64, 1+trial%4), make([]float64, 1+trial%7)
@@ -183,7 +183,7 @@ func TestLeastRankSum(t *testing.T) {
 	}
 }
 
-func TestOrderStatisticsAreThoseOfTheList(t *testing.T) {
+func TestOrderStatisticsMatchSortedList(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	draw := func(n int) []float64 {
 		values := make([]float64, n)

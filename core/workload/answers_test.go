@@ -22,7 +22,7 @@ phases:
 `
 
 // A definition that declares nothing is answered by what its phases are.
-func TestAnswersOfALoad(t *testing.T) {
+func TestPrimaryMetricsOfLoad(t *testing.T) {
 	latency := []workload.Figure{"p50", "p99", "p999"}
 	cases := map[string]struct {
 		busy string
@@ -47,7 +47,7 @@ func TestAnswersOfALoad(t *testing.T) {
 }
 
 // What answers the question changes nothing of what is executed.
-func TestAnswersAreNoPartOfTheIdentity(t *testing.T) {
+func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 	bare, err := workload.Parse("w.yaml", []byte(asking))
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +68,7 @@ func TestAnswersAreNoPartOfTheIdentity(t *testing.T) {
 	}
 }
 
-func TestMistakesInAnswers(t *testing.T) {
+func TestInvalidPrimaryMetrics(t *testing.T) {
 	for text, want := range map[string]string{
 		"{}":                               "w.yaml:10:1: answers lacks figures, such as [p50, p99]",
 		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is none of rate, offered, throughput, throughput-per-thread, p50, p90, p95, p99, p999, max, mean, `,

@@ -15,9 +15,9 @@ func parsed(t *testing.T, source string) *Definition {
 	return d
 }
 
-// TestReleasedFormIsKept holds the bytes that the hash of every definition
+// TestReleasedCanonicalFormIsStable holds the bytes that the hash of every definition
 // released so far is made of: a field that is not used leaves no trace.
-func TestReleasedFormIsKept(t *testing.T) {
+func TestReleasedCanonicalFormIsStable(t *testing.T) {
 	const want = `{"name":"mixed","version":2,"seed":1,` +
 		`"params":[{"name":"reads","type":"int","default":"90"},{"name":"time","type":"duration","default":"2s"}],` +
 		`"space":"shared","choose":"uniform","count":"10","size":"100","phases":[` +
@@ -39,7 +39,7 @@ func (c change) of(t *testing.T, source string) string {
 	return strings.ReplaceAll(source, c.old, c.new)
 }
 
-func TestHashIsOfTheMeaning(t *testing.T) {
+func TestHashDependsOnlyOnMeaning(t *testing.T) {
 	const keys, size, end = "choose: uniform, count: 10", "size: 100", "for: $time"
 	same := map[string][2]change{
 		"a comment":             {{}, {"name: mixed", "# hello\nname: mixed"}},

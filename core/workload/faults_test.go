@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// TestFaultsOfEveryWorkload gives them by the parameter that no definition declares.
-func TestFaultsOfEveryWorkload(t *testing.T) {
+// TestFaultsCanBeAddedToAnyWorkload gives them by the parameter that no definition declares.
+func TestFaultsCanBeAddedToAnyWorkload(t *testing.T) {
 	d := parsed(t, valid)
 	kill := load.Fault{Do: load.Kill, To: load.ToLeader, At: 500 * time.Millisecond}
 	pause := load.Fault{Do: load.Pause, To: load.ToEach, Every: time.Second, For: 200 * time.Millisecond}
@@ -51,7 +51,7 @@ func TestFaultsOfEveryWorkload(t *testing.T) {
 	}
 }
 
-func TestFaultsInWordsThatAreNone(t *testing.T) {
+func TestRejectsInvalidFaultStrings(t *testing.T) {
 	d := parsed(t, valid)
 	for text, want := range map[string]string{
 		"":                        `"" names no fault: give one such as kill:leader@5s, or none`,
@@ -82,8 +82,8 @@ func TestFaultsInWordsThatAreNone(t *testing.T) {
 	}
 }
 
-// TestFaultsAreOfTheMeaning has them in the canonical form as they are written.
-func TestFaultsAreOfTheMeaning(t *testing.T) {
+// TestFaultsAffectHash has them in the canonical form as they are written.
+func TestFaultsAffectHash(t *testing.T) {
 	d := parsed(t, withPhase(own, "for: 9s, mix: {get: 1}, faults: [{do: kill, to: 2, at: 1000ms, for: 0s}, {do: pause, to: any, every: 2s, for: 1s}]"))
 	const want = `{"name":"one","version":1,"seed":1,"params":[],"space":"thread","choose":"sequential","count":"","size":"2000000","phases":[` +
 		`{"name":"p","warmup":false,"mix":[{"op":"get","weight":"1"}],"for":"9s","ops":"","fill":false,` +

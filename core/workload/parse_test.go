@@ -178,7 +178,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"two documents":       {"name: mixed", "a: 1\n---\nname: mixed", "w.yaml:3:1: a file holds one definition: move this one to a file of its own"},
 }
 
-func TestMistakes(t *testing.T) {
+func TestParseErrors(t *testing.T) {
 	for name, c := range mistakes {
 		t.Run(name, func(t *testing.T) {
 			spoiled := strings.Replace(valid, c.old, c.new, 1)
@@ -200,7 +200,7 @@ func TestMistakes(t *testing.T) {
 	}
 }
 
-func TestMistakesInParameters(t *testing.T) {
+func TestInvalidParameters(t *testing.T) {
 	d, err := Parse("w.yaml", []byte(valid))
 	if err != nil {
 		t.Fatal(err)

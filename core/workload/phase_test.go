@@ -75,7 +75,7 @@ var phaseMistakes = map[string]struct{ keys, phase, want string }{
 	"too many bytes":        {own, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 9", "8:68: phase p: the values of a transaction of 9 keys may have 18000000 bytes together, which is more than 16777216: make them smaller or fewer"},
 }
 
-func TestMistakesInPhases(t *testing.T) {
+func TestInvalidPhases(t *testing.T) {
 	for name, c := range phaseMistakes {
 		t.Run(name, func(t *testing.T) {
 			if _, err := Parse("w.yaml", []byte(withPhase(c.keys, c.phase))); err == nil || err.Error() != "w.yaml:"+c.want {
@@ -143,7 +143,7 @@ func TestBindPhase(t *testing.T) {
 	}
 }
 
-func TestMistakesInPhaseParameters(t *testing.T) {
+func TestInvalidPhaseParameters(t *testing.T) {
 	source := strings.Replace(withPhase(own, "for: 1s, mix: {get: 1}, rate: $low, rate-to: 50, steps: $steps, until: $bound"), "keys:",
 		"params: {low: {default: 10.0, help: h}, steps: {default: 4, help: h}, bound: {default: p99 < 10ms, help: h}}\nkeys:", 1)
 	d := parsed(t, source)

@@ -34,7 +34,7 @@ func TestStudent(t *testing.T) {
 
 // Where each second keeps some of what the last was off, seconds that were taken for
 // independent give intervals that are far too narrow; batches nearly hold their level.
-func TestBatchMeansHeedWhatSecondsKeep(t *testing.T) {
+func TestBatchMeansAccountForAutocorrelation(t *testing.T) {
 	const trials = 1000
 	for kept, least := range map[float64]int{0: 930, 0.3: 920, 0.5: 900, 0.7: 850} {
 		for _, seconds := range []int{30, 60, 300} {

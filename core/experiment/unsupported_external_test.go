@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-func TestRejectionNamesWhatAnExternalClusterLacks(t *testing.T) {
+func TestRejectionIncludesExternalClusterNotes(t *testing.T) {
 	var run Run
 	run.Endpoints, run.load = []string{"a:1"}, &load.Load{Phases: []load.Phase{{Watchers: 1}}}
 	g := driver.Guarantees{Lacks: []driver.Capability{driver.CapabilityWatch}, Notes: []string{"turn notifications on"}}

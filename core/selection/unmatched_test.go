@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestWordsThatMatchNothing(t *testing.T) {
+func TestUnmatchedTerms(t *testing.T) {
 	runs := []map[string]string{
 		{"store": "etcd", "threads": "10", "workload": "create-set-delete", "workload-version": "1", "state": "complete", "param.size": "100", "label.größe": "klein"},
 		{"store": "raftembed", "threads": "50", "workload": "read-write", "workload-version": "2", "state": "complete", "param.size": "1000"},
@@ -69,7 +69,7 @@ func TestAWorkloadIsSelectedWithItsVersion(t *testing.T) {
 	}
 }
 
-func TestTheKeyThatWasMeant(t *testing.T) {
+func TestSuggestsIntendedKey(t *testing.T) {
 	given := []string{"env.RATE", "label.rack", "option.sync", "param.rate", "param.sync"}
 	for key, want := range map[string]string{
 		"rate":  ` (did you mean param.rate?)`,

@@ -6,7 +6,7 @@ import (
 )
 
 // Newcombe 1998, table I, method 3.
-func TestRatesHaveWilsonsInterval(t *testing.T) {
+func TestRateUsesWilsonInterval(t *testing.T) {
 	for of, want := range map[[2]int][2]float64{{81, 263}: {0.2553, 0.3662}, {15, 148}: {0.0624, 0.1605}, {0, 20}: {0, 0.1611}, {1, 29}: {0.0061, 0.1718}} {
 		r := rate(of[0], of[1], float64(of[1]))
 		if math.Abs(r.Low-want[0]) > 5e-5 || math.Abs(r.High-want[1]) > 5e-5 {
@@ -15,7 +15,7 @@ func TestRatesHaveWilsonsInterval(t *testing.T) {
 	}
 }
 
-func TestFalseAlarms(t *testing.T) {
+func TestFalsePositiveRate(t *testing.T) {
 	cases := map[string]struct {
 		walk        float64
 		least, most float64 // share apart

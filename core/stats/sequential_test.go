@@ -39,7 +39,7 @@ func until(looks Looks, a, b []Value, margin float64) (Decision, int) {
 	return Undecided, looks.At[len(looks.At)-1]
 }
 
-func TestLooksHoldTheErrorOverAllOfThem(t *testing.T) {
+func TestLooksControlOverallErrorRate(t *testing.T) {
 	const most, margin = 40, 0.05
 	trials := trialsOf(1000)
 	looks, err := PlanLooks(most)
@@ -117,7 +117,7 @@ func TestLooksDecide(t *testing.T) {
 // The chance that one of two looks finds a difference where none is, counted over all
 // orders of sizes and all signs of seven shifts, of which the last is above zero: the
 // other half mirrors these.
-func TestSimulatedLooksAreThoseOfAllOrders(t *testing.T) {
+func TestSimulatedLooksMatchExhaustiveEnumeration(t *testing.T) {
 	const at, then, level = 6, 7, 0.05
 	found, all := 0, 0
 	shifts := []float64{1, 2, 3, 4, 5, 6, 7}

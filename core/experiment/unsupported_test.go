@@ -20,7 +20,7 @@ phases:
   - {name: both, mix: {transaction: 1, set: 1}, keys-per-transaction: 50, ops: 1}
 `
 
-func TestWhatASetupLacksIsRefused(t *testing.T) {
+func TestRejectsOperationsUnsupportedBySetup(t *testing.T) {
 	d, err := workload.Parse("many.yaml", []byte(manyAtOnce))
 	if err != nil {
 		t.Fatal(err)

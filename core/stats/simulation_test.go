@@ -90,7 +90,7 @@ func (n *noise) foundApart(trials, repeats int, factor float64) (share float64) 
 	return share
 }
 
-func TestLikeSamplesSeldomDiffer(t *testing.T) {
+func TestSameDistributionIsRarelySignificant(t *testing.T) {
 	const trials = 2000 // of which chance makes 5 % within half a percent
 	for name, change := range map[string]func(*noise){
 		"steady": func(*noise) {}, "outliers": func(n *noise) { n.odd = 0.1 }, "drift": func(n *noise) { n.walk = 0.05 },
@@ -108,7 +108,7 @@ func TestLikeSamplesSeldomDiffer(t *testing.T) {
 }
 
 // The log-ratios within blocks spread by 5 %.
-func TestASlowdownOfATenthIsFoundInTenRepeats(t *testing.T) {
+func TestDetects10PercentSlowdownInTenRepeats(t *testing.T) {
 	cases := map[string]struct {
 		walk, odd float64
 		least     float64
@@ -128,7 +128,7 @@ func TestASlowdownOfATenthIsFoundInTenRepeats(t *testing.T) {
 	}
 }
 
-func TestBlocksTakeFewerRepeatsOnAMachineThatDrifts(t *testing.T) {
+func TestBlockingNeedsFewerRepeatsUnderDrift(t *testing.T) {
 	needed := map[bool]int{} // by whether in blocks
 	for repeats := 6; repeats <= 50 && len(needed) < 2; repeats += 2 {
 		n := newNoise(13)
@@ -147,7 +147,7 @@ func TestBlocksTakeFewerRepeatsOnAMachineThatDrifts(t *testing.T) {
 }
 
 // The interval covers the truth in 95 %, whatever the noise.
-func TestIntervalsCoverTheTruth(t *testing.T) {
+func TestConfidenceIntervalCoverage(t *testing.T) {
 	const trials, truth = 1000, 0.2
 	for _, blocks := range []int{6, 12, 60} {
 		n, covered, coveredApart := newNoise(14), 0, 0
