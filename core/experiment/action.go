@@ -14,12 +14,12 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// victim is the store of a run as far as faults befall it.
+// victim is the store that a run injects faults into.
 type victim struct {
-	cluster Cluster      // nil: its nodes are not ours, and only what operators do can be done
-	setup   driver.Setup // with its endpoints
+	cluster Cluster      // nil for an external cluster, which only supports maintenance operations
+	setup   driver.Setup // includes the endpoints
 	plugin  Loader
-	links   *links // between its nodes, and to the load; nil: they are not ours
+	links   *links // network between the nodes and the load generator; nil unless emulated
 }
 
 // names returns the names of the nodes, in the order of their endpoints.
@@ -34,27 +34,29 @@ func (v victim) names() []string {
 	return names
 }
 
-// runs reports whether a node does, as far as that is known.
+// runs reports whether a node is running. External nodes are assumed to be.
 func (v victim) runs(name string) bool {
 	return v.cluster == nil || slices.Contains(v.cluster.Running(), name)
 }
 
-// way is how an action is executed.
+// way is the handler of a fault action.
 type way struct {
-	// do lets nodes suffer a fault, and returns those that do and what ends it, which
-	// returns when they serve again. end is nil if it is over already.
+	// do injects the fault. It returns the affected nodes and a function that removes the
+	// fault and waits until they are ready again. end is nil if the action has already
+	// finished.
 	do func(ctx context.Context, v victim, f load.Fault, nodes []string) (suffer []string, end func(context.Context) error, err error)
-	// away says that the nodes do not run meanwhile, or may not.
+	// away is set if the nodes are down, or may go down, during the fault.
 	away bool
-	// operator says that the driver does it, if it has the capability of the action's name. It
-	// goes on clusters of others too, unless nodes are away for it.
+	// operator marks a maintenance operation, which the driver performs if it has the
+	// capability of the same name. It also works on external clusters, unless away is set.
 	operator bool
-	// lacks says why a node with processes cannot suffer it, and what to do; empty: it can.
-	// Nodes inside the plugin cannot. nil: every node can.
+	// lacks returns why the fault cannot be injected into a node and how to fix that, or
+	// "" if it can. If lacks is set, nodes inside the plugin are always rejected. If it is
+	// nil, all nodes are accepted.
 	lacks func(n driver.Node) string
 }
 
-// ways has every action of load.Actions.
+// ways has a handler for every action in load.Actions.
 var ways = map[load.Action]way{
 	load.Kill: {do: toEach(Cluster.KillNode, Cluster.StartNode), away: true},
 	load.Stop: {do: toEach(Cluster.StopNode, Cluster.StartNode), away: true},
@@ -79,12 +81,12 @@ var ways = map[load.Action]way{
 	load.ReplaceMember: {do: replace, operator: true, away: true, lacks: lacksData},
 }
 
-// processes is the value that an option of a store has with which nodes are processes of their
-// own, and not inside the plugin.
+// processes is the store option value that runs nodes as separate processes instead of
+// inside the plugin.
 const processes = "processes"
 
-// lacksFor says why a node cannot suffer what a way lacks something for, and what to do; empty:
-// it can.
+// lacksFor applies the lacks check of a handler to a node. It returns why the node is
+// unsuitable and how to fix that, or "".
 func lacksFor(lacks func(driver.Node) string, n driver.Node, plugin protocol.Description) string {
 	switch {
 	case lacks == nil:
@@ -100,7 +102,7 @@ func lacksFor(lacks func(driver.Node) string, n driver.Node, plugin protocol.Des
 	return "it lives inside the plugin: choose a store whose nodes are processes"
 }
 
-// lacksProcess says why the processes of a node cannot be stopped for a while.
+// lacksProcess returns why a node's processes cannot be paused, or "".
 func lacksProcess(n driver.Node) string {
 	if n.Cgroup != "" {
 		return "its processes are another program's: kill or stop it instead"
@@ -108,7 +110,7 @@ func lacksProcess(n driver.Node) string {
 	return ""
 }
 
-// lacksHost says why a node cannot live on a host of its own.
+// lacksHost returns why a node cannot run on its own emulated host, or "".
 func lacksHost(n driver.Node) string {
 	if n.Cgroup != "" {
 		return "its processes are another program's, which has a network of its own"
@@ -116,7 +118,7 @@ func lacksHost(n driver.Node) string {
 	return ""
 }
 
-// onDisks lets the disks of nodes do something wrong.
+// onDisks returns a handler that injects a disk fault into each node.
 func onDisks(wrong func(load.Fault) disk.Fault) func(context.Context, victim, load.Fault, []string) ([]string, func(context.Context) error, error) {
 	return func(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 		harm := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, wrong(f)) }
@@ -124,7 +126,7 @@ func onDisks(wrong func(load.Fault) disk.Fault) func(context.Context, victim, lo
 	}
 }
 
-// lacksDisk says why a node has no disk of its own.
+// lacksDisk returns why a node cannot be given a fault-injecting disk, or "".
 func lacksDisk(n driver.Node) string {
 	if n.Cgroup != "" {
 		return "its processes are another program's, which has their data"
@@ -132,7 +134,7 @@ func lacksDisk(n driver.Node) string {
 	return ""
 }
 
-// toEach does something to each node by itself, all at once.
+// toEach returns a handler that applies do, and later undo, to all nodes concurrently.
 func toEach(do, undo func(Cluster, context.Context, string) error) func(context.Context, victim, load.Fault, []string) ([]string, func(context.Context) error, error) {
 	return func(ctx context.Context, v victim, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 		suffer, err := all(nodes, func(name string) error { return do(v.cluster, ctx, name) })
@@ -143,7 +145,7 @@ func toEach(do, undo func(Cluster, context.Context, string) error) func(context.
 	}
 }
 
-// lacksData says why the data of a node cannot be removed.
+// lacksData returns why a node's data cannot be removed, or "".
 func lacksData(n driver.Node) string {
 	if n.Data == "" {
 		return "the plugin does not say in which folder its data is"
@@ -151,8 +153,8 @@ func lacksData(n driver.Node) string {
 	return ""
 }
 
-// replace lets nodes be lost with their data, and new ones take their places. None of these
-// is started before the others expect all.
+// replace kills nodes, removes their data and replaces them with new members. All new
+// members are added to the cluster before any of them is started.
 func replace(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 	lost, begin, err := toEach(Cluster.LoseNode, Cluster.StartNode)(ctx, v, f, nodes)
 	return lost, func(ctx context.Context) error {
@@ -166,7 +168,8 @@ func replace(ctx context.Context, v victim, f load.Fault, nodes []string) ([]str
 	}, err
 }
 
-// operate has the driver do what operators do, to each node or to the store as a whole.
+// operate asks the driver to run a maintenance operation on each node, or on the whole
+// store if the fault has no target.
 func operate(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 	what, names := driver.Capability(f.Do), v.names()
 	if f.To == "" {
@@ -178,8 +181,7 @@ func operate(ctx context.Context, v victim, f load.Fault, nodes []string) ([]str
 	return done, nil, err
 }
 
-// all does something with each of some nodes at once, and returns those with which it could
-// be done.
+// all calls do for all nodes concurrently and returns the nodes for which it succeeded.
 func all(nodes []string, do func(name string) error) (done []string, err error) {
 	errs := make([]error, len(nodes))
 	var doing sync.WaitGroup

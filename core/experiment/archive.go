@@ -9,18 +9,18 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Archive keeps experiments.
+// Archive stores experiments.
 type Archive interface {
-	// Environment and Workload keep what runs refer to, once.
+	// Environment and Workload store records that runs refer to, without duplicates.
 	Environment(ctx context.Context, e record.Environment) (id int64, err error)
 	Workload(ctx context.Context, w record.Workload) error
 	BeginExperiment(ctx context.Context, e record.Experiment) (id int64, err error)
 	BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (RunWriter, error)
 }
 
-// RunWriter keeps one run. It is used by several goroutines at once. An error of
-// its methods means that the archive takes no more of the run: Finish then
-// returns one too.
+// RunWriter stores one run and must be safe for concurrent use. If a method fails, the
+// archive accepts no more data for the run and Finish also fails, so callers may ignore
+// the earlier error.
 type RunWriter interface {
 	ID() int64
 	LoadWriter
@@ -29,29 +29,29 @@ type RunWriter interface {
 	Finish(ctx context.Context, state record.State, failure string) error
 }
 
-// LoadWriter keeps what a load produces. Times count from the run's zero.
+// LoadWriter stores the output of a load. Times are relative to the run start (zero).
 type LoadWriter interface {
 	Started(zero time.Time, storeVersion string) error
 	PhaseStarted(phase int, at time.Duration) error
 	Offered(phase int, o record.Offered) error
 	Chunk(header sample.Header, data []byte) error
 	PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error
-	Failure(phase int, f record.Failure) error // its phase is not set
+	Failure(phase int, f record.Failure) error // the phase is not set in f
 	Surroundings(phase int, s record.Surroundings) error
-	OtherHosts(phase int, did map[string]record.Surroundings) error // by name
+	OtherHosts(phase int, did map[string]record.Surroundings) error // keyed by host name
 	Verdict(v record.Verdict) error
 }
 
-// NoteWriter keeps what else is known of a run.
+// NoteWriter stores a run's events, faults, resource usage and other metadata.
 type NoteWriter interface {
 	Event(e record.Event) error
-	// Fault keeps a fault, in the place of what was said of the one with its number.
+	// Fault stores a fault, replacing any earlier record with the same number.
 	Fault(f record.Fault) error
 	NodeSecond(s record.NodeSecond) error
 	Client(c record.Client) error
 	Host(h record.Host) error
 	Clock(c record.Clock) error
-	LostNodes(n int) error // that have ended by themselves so far
+	LostNodes(n int) error // number of nodes that have exited unexpectedly so far
 	Warn(texts ...string) error
 }
 

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// CheckFaults refuses a run whose faults the nodes of its setup cannot suffer, which need
-// so many ports each. Nothing is started to find that out.
+// CheckFaults rejects a run whose faults cannot be injected into the nodes of its setup.
+// It starts nothing. Each node needs the given number of ports.
 func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	var described []driver.Node
 	describe := func() (err error) {
@@ -68,11 +68,12 @@ func (r Run) needsDisks() bool {
 	return false
 }
 
-// impossible says why a fault can befall no node of a setup, whatever its nodes are like.
+// impossible returns why a fault cannot be injected into a setup regardless of how its
+// nodes are provisioned, or "".
 func (r Run) impossible(f load.Fault, plugin protocol.Description, setup driver.Setup) string {
 	needs, _ := f.Do.Needs()
 	operator := ways[f.Do].operator
-	ours := !operator || ways[f.Do].away // nodes have to be
+	ours := !operator || ways[f.Do].away // the fault needs nodes that benchctl started
 	switch {
 	case operator && !plugin.Has(driver.Capability(f.Do)):
 		return fmt.Sprintf("the plugin lacks %s: take the fault away, or choose a store that has it", f.Do)
@@ -104,7 +105,8 @@ func (r Run) impossible(f load.Fault, plugin protocol.Description, setup driver.
 	return ""
 }
 
-// lacking says what one of so many nodes lacks to suffer a fault.
+// lacking returns why a fault cannot be injected into n, in a cluster with the given
+// number of nodes, or "".
 func lacking(f load.Fault, n driver.Node, nodes int, plugin protocol.Description) string {
 	if asks := f.To == load.ToLeader || f.To == load.ToFollower; asks && nodes > 1 && n.Leads.Address == "" {
 		return "the plugin does not say how to see who leads: name any, or the number of a node"
@@ -115,8 +117,8 @@ func lacking(f load.Fault, n driver.Node, nodes int, plugin protocol.Description
 	return ""
 }
 
-// LackingFaults returns the actions of a load's faults that a plugin leaves impossible on
-// any setup, each once.
+// LackingFaults returns the distinct fault actions of a load that the plugin does not
+// support on any setup.
 func LackingFaults(l *load.Load, plugin protocol.Description) (lacks []string) {
 	for _, phase := range l.Phases {
 		for _, f := range phase.Faults {

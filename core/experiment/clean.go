@@ -8,11 +8,11 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// cleanWithin bounds the removal of a run's keys.
+// cleanWithin is the timeout for removing a run's keys.
 const cleanWithin = time.Minute
 
-// clean removes what a run has written to a cluster that is not ours, however the
-// run has ended, with what failure. What is left is archived and shown.
+// clean removes a run's keys from an external cluster, whether or not the run failed. Any
+// leftovers are shown and archived as a warning.
 func (r *running) clean(ctx context.Context, p prepared, failure error) {
 	if !p.setup.External || !r.journal.begun() {
 		return
@@ -33,7 +33,7 @@ func (r *running) clean(ctx context.Context, p prepared, failure error) {
 
 func (r *running) removeKeys(ctx context.Context, p prepared, failure error) error {
 	with := r.deployment.plugin
-	if failure != nil { // the plugin may have died, or hang
+	if failure != nil { // the plugin may have crashed or hung
 		another, err := r.execution.executor.Launcher.Launch(ctx, r.run.Store, r.run.Env)
 		if err != nil {
 			return err

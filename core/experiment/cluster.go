@@ -10,51 +10,51 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Cluster is the nodes of a deployed store, as *node.Cluster is.
+// Cluster controls the nodes of a deployed store. *node.Cluster implements it.
 type Cluster interface {
 	Endpoints() []string
 	Secret() string    // see driver.Setup
-	Cgroups() []string // that nodes work in whose processes are not their own
+	Cgroups() []string // cgroups of nodes whose processes another program manages
 	Names() []string
-	Running() []string // the names of the nodes that run
+	Running() []string // names of the running nodes
 	Sufferer
-	// Lost returns the names of the nodes that do not run, or do not answer.
+	// Lost returns the names of the nodes that are down or unresponsive.
 	Lost(ctx context.Context) []string
 	Close(keepData bool) error
-	Logs() map[string]string // the end of every node's log, once it is closed
+	Logs() map[string]string // tail of each node's log, available after Close
 }
 
-// Sufferer is a cluster whose nodes can be made to suffer faults. What brings a node back
-// returns when it serves.
+// Sufferer injects faults into the nodes of a cluster. Methods that restore a node return
+// once it is ready.
 type Sufferer interface {
-	Leader(ctx context.Context) (string, error) // waits until a node leads
+	Leader(ctx context.Context) (string, error) // waits until there is a leader
 	KillNode(ctx context.Context, name string) error
 	StopNode(ctx context.Context, name string) error
 	StartNode(ctx context.Context, name string) error
-	LoseNode(ctx context.Context, name string) error // kills it, and removes its data
+	LoseNode(ctx context.Context, name string) error // kills the node and removes its data
 	PauseNode(name string) error
 	ResumeNode(ctx context.Context, name string) error
 	AwaitNode(ctx context.Context, name string) error
-	// These need disks: see node.Deployment.
+	// The remaining methods need fault-injecting disks: see node.Deployment.
 	SyncDisks() error
 	DiskCost() (disk.Cost, error)
 	LosePower(ctx context.Context, name string) error // kills the node
 	HarmDisk(name string, f disk.Fault) error
 	FillDisk(ctx context.Context, name string) error
-	HealDisk(ctx context.Context, name string) error // starts the node if it has ended
+	HealDisk(ctx context.Context, name string) error // restarts the node if it has exited
 }
 
 // deployHere starts a cluster on this machine.
 func deployHere(ctx context.Context, d node.Deployment) (Cluster, error) {
 	c, err := node.Deploy(ctx, d)
 	if c == nil {
-		return nil, err // and no Cluster that holds a nil
+		return nil, err // avoid a non-nil interface that holds a nil pointer
 	}
 	return c, err
 }
 
-// sampleHere reports what the processes of a cluster that deployHere has started (nil:
-// none) and the client use.
+// sampleHere reports the resource usage of the load generator and of a cluster started by
+// deployHere. c may be nil.
 func sampleHere(ctx context.Context, zero time.Time, c Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	cluster, _ := c.(*node.Cluster)
 	node.Sample(ctx, zero, cluster, on, client, report)

@@ -15,32 +15,31 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// MostBlocks is how many blocks an experiment that runs until it is decided has
-// at most, where nothing else is said.
+// MostBlocks is the default maximum number of blocks for an experiment that runs until
+// decided.
 const MostBlocks = 40
 
-// Decider looks at an experiment that runs until it is decided.
+// Decider performs the interim analyses of an experiment that runs until decided.
 type Decider interface {
-	// Undecided returns the pairs of the plan that are not decided by what is
-	// archived of an experiment.
+	// Undecided returns the plan's pairs that the archived runs do not decide yet.
 	Undecided(ctx context.Context, experiment int64) ([]Pair, error)
 }
 
-// Pair is two combinations of a plan that are compared, B with A.
+// Pair is two combinations of a plan to compare. A is the baseline.
 type Pair struct {
-	A, B             Run    // in the first block
-	NameOfA, NameOfB string // by what tells them apart
-	Both             string // what they have in common
+	A, B             Run    // their runs in the first block
+	NameOfA, NameOfB string // built from the settings that differ
+	Both             string // the settings that they share
 }
 
-// ParseMargin reads the percentage within which two sides count as equal, as a
-// share.
+// ParseMargin parses a percentage within which two results count as equal, and returns it
+// as a fraction.
 func ParseMargin(text string) (float64, error) { return stats.ParseMargin(text) }
 
 func isMargin(share float64) bool { return share > 0 && share < 1 }
 
-// DecideWithin lets the experiment end as soon as each pair is decided, within a
-// margin. What was to be run once may then be run MostBlocks times.
+// DecideWithin makes the experiment stop as soon as every pair is decided within the
+// margin. A repeat count of 1 is raised to MostBlocks.
 func (s *Spec) DecideWithin(margin float64) {
 	s.UntilDecided = margin
 	if s.Repeat == 1 {
@@ -48,7 +47,7 @@ func (s *Spec) DecideWithin(margin float64) {
 	}
 }
 
-// checkDecided refuses what cannot be looked at while it goes on.
+// checkDecided rejects a repeat count for which interim analyses cannot be planned.
 func (s Spec) checkDecided() error {
 	if s.UntilDecided == 0 {
 		return nil
@@ -59,10 +58,10 @@ func (s Spec) checkDecided() error {
 	return nil
 }
 
-// ErrNoPair is the kind of error of a plan that has nothing to decide.
+// ErrNoPair matches the error for a plan that has no pair to decide.
 var ErrNoPair = errors.New("no pair")
 
-// maxPairs are as many as a look at them takes no time of which one would know.
+// maxPairs keeps the time of an interim analysis negligible.
 var maxPairs = limits.Pairs.Int()
 
 func (p *Plan) checkPairs() error {
@@ -83,7 +82,7 @@ func (p *Plan) checkPairs() error {
 	return nil
 }
 
-// Looks returns when the pairs of the plan are looked at.
+// Looks returns the plan's schedule of interim analyses.
 func (p *Plan) Looks() (stats.Looks, error) {
 	most := 0
 	for _, run := range p.Runs {
@@ -92,8 +91,8 @@ func (p *Plan) Looks() (stats.Looks, error) {
 	return stats.PlanLooks(most)
 }
 
-// compared returns the combinations of the plan, together those that have the same
-// workload, parameters, threads and nodes, and the keys that tell all of them apart.
+// compared groups the plan's combinations by workload, parameters, threads and nodes. It
+// also returns the keys that distinguish all combinations.
 func (p *Plan) compared() (groups [][]planned, keys []string) {
 	var first []planned
 	for _, run := range p.Runs {
@@ -119,8 +118,8 @@ func (p *Plan) compared() (groups [][]planned, keys []string) {
 	return groups, keys
 }
 
-// Pairs returns what a plan compares while it is executed: each two combinations
-// that have the same workload, parameters, threads and nodes.
+// Pairs returns the comparisons made while the plan executes: every two combinations with
+// the same workload, parameters, threads and nodes.
 func (p *Plan) Pairs() []Pair {
 	var pairs []Pair
 	groups, keys := p.compared()
@@ -134,7 +133,7 @@ func (p *Plan) Pairs() []Pair {
 	return pairs
 }
 
-// Sides returns for each position in the plan that of the same combination in the
+// Sides maps each position in the plan to the position of the same combination in the
 // first block.
 func (p *Plan) Sides() []int {
 	sides, first := make([]int, len(p.Runs)), map[string]int{}
@@ -148,7 +147,8 @@ func (p *Plan) Sides() []int {
 	return sides
 }
 
-// pairOf names what tells two combinations apart, and what they have in common.
+// pairOf builds a Pair and names the settings that differ and the settings that are
+// shared.
 func pairOf(a, b planned, keys []string) Pair {
 	pair := Pair{A: a.Run, B: b.Run}
 	var apart, alike, valuesOfA, valuesOfB, values []string
@@ -164,7 +164,8 @@ func pairOf(a, b planned, keys []string) Pair {
 	return pair
 }
 
-// nameAmong names a combination by what others have otherwise, or not at all.
+// nameAmong names a combination by its distinguishing keys. If they are all unset, it
+// falls back to the endpoints or "default".
 func (p planned) nameAmong(keys, values []string) string {
 	switch name := selection.Name(keys, values); {
 	case name != "":
@@ -175,8 +176,8 @@ func (p planned) nameAmong(keys, values []string) string {
 	return "default"
 }
 
-// Needed returns those of some runs that a pair needs. A paired round keeps all its
-// sides, so that all rounds of a comparison are measured under the same conditions.
+// Needed filters runs down to those that one of the pairs needs. A paired round keeps all
+// its sides, so that all rounds of a comparison are measured under the same conditions.
 func (p *Plan) Needed(runs []Run, pairs []Pair) []Run {
 	wanted := map[string]bool{}
 	for _, pair := range pairs {
@@ -185,13 +186,13 @@ func (p *Plan) Needed(runs []Run, pairs []Pair) []Run {
 	return p.wholeRounds(runs, func(run Run) bool { return wanted[run.combination()] })
 }
 
-// remaining are the runs of an experiment that are not complete.
+// remaining holds an experiment's incomplete runs.
 type remaining struct {
 	runs   []Run // to be executed, in the plan's order
 	failed []Run
 }
 
-// look asks which pairs are undecided, and spares the runs that none of them needs.
+// look runs an interim analysis and skips the runs that no undecided pair needs.
 func (e *execution) look(ctx context.Context, outcome *Outcome, left *remaining) error {
 	undecided, err := e.executor.Decider.Undecided(ctx, outcome.Experiment)
 	if err != nil {

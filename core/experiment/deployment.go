@@ -14,24 +14,23 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// deployment is a launched plugin and, where it deploys its store, the cluster
-// that it said how to start. It serves one run after the other.
+// deployment is a launched plugin and, if the plugin provisions its store, the cluster. It
+// is used by one run at a time.
 type deployment struct {
 	plugin Plugin
-	// generators are those that execute loads, if that is more than the plugin.
+	// generators lists the load generators, if the plan names hosts for them.
 	generators []loadGenerator
 	cluster    Cluster // nil: nothing is deployed
-	links      *links  // of the network that all of it lives on; nil: there is none
-	// warmed has the workloads whose automatic warm-up the cluster has been through.
+	links      *links  // the emulated network, or nil
+	// warmed holds the workloads whose automatic warm-up has run on this cluster.
 	warmed map[string]bool
 
 	mu      sync.Mutex
-	report  func(node.Event) // of the run that is served; nil: none is
-	unheard []node.Event     // what happened while none was
+	report  func(node.Event) // event handler of the current run; nil between runs
+	unheard []node.Event     // events buffered between runs
 }
 
-// serve makes a run the one that hears of the nodes, first of what happened
-// while nobody did.
+// serve sends node events to report, starting with any buffered events.
 func (d *deployment) serve(report func(node.Event)) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -42,7 +41,7 @@ func (d *deployment) serve(report func(node.Event)) {
 	d.unheard = nil
 }
 
-// rest ends the service of a run: what happens from here on is the next one's.
+// rest detaches the current run. Later events are buffered for the next run.
 func (d *deployment) rest() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -59,7 +58,7 @@ func (d *deployment) event(e node.Event) {
 	d.report(e)
 }
 
-// lost returns the nodes of a deployment that has been kept which serve no more.
+// lost returns the nodes of a reused deployment that are down or unresponsive.
 func (d *deployment) lost(ctx context.Context) []string {
 	if d.cluster == nil {
 		return nil
@@ -67,7 +66,7 @@ func (d *deployment) lost(ctx context.Context) []string {
 	return d.cluster.Lost(ctx)
 }
 
-// close takes the cluster down and ends the plugin.
+// close shuts down the cluster and the plugin.
 func (d *deployment) close(keepData bool) error {
 	var err error
 	if d.cluster != nil {
@@ -80,8 +79,8 @@ func (d *deployment) close(keepData bool) error {
 	return err
 }
 
-// deployments are those of an experiment: a fresh one for each run or, where
-// clusters are reused, one for all runs that it can serve.
+// deployments manages an experiment's deployments. Each run gets a fresh one, unless
+// clusters are reused, in which case compatible runs share one.
 type deployments struct {
 	launcher Launcher
 	hosts    func(ctx context.Context, names []string) ([]host.Host, error)
@@ -91,9 +90,8 @@ type deployments struct {
 	kept     map[string]*deployment // for later runs, by Run.Deployment
 }
 
-// take returns the deployment that a run is to use. Its nodes run or are still
-// to be deployed: a cluster that was kept and has lost a node since is closed,
-// and a fresh one takes its place, which the warning says.
+// take returns the deployment for a run. Its nodes may not have been started yet. A reused
+// cluster that has lost a node is closed and replaced, with a warning.
 func (k *deployments) take(ctx context.Context, r Run) (_ *deployment, _ []record.Warning, err error) {
 	at := r.Deployment()
 	d := k.kept[at]
@@ -140,7 +138,7 @@ func (k *deployments) launch(ctx context.Context, r Run) (*deployment, error) {
 	return d, nil
 }
 
-// start starts the cluster of a deployment unless it runs.
+// start starts a deployment's cluster unless it is already running.
 func (k *deployments) start(ctx context.Context, d *deployment, name string, p prepared) error {
 	if d.cluster != nil {
 		return nil
@@ -154,8 +152,8 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 	return err
 }
 
-// release closes a deployment after a run, or keeps it for the next one. One
-// that a run has failed on is of no more use.
+// release closes a deployment after a run, or keeps it for reuse. It is never reused after
+// a failed run.
 func (k *deployments) release(d *deployment, r Run, failed bool) error {
 	if k.terms.ReuseClusters && !failed {
 		k.kept[r.Deployment()] = d
@@ -165,7 +163,7 @@ func (k *deployments) release(d *deployment, r Run, failed bool) error {
 	return d.close(k.terms.KeepData)
 }
 
-// keepFor closes what is kept and none of the runs to come will use.
+// keepFor closes the kept deployments that none of the given runs will use.
 func (k *deployments) keepFor(runs []Run) error {
 	used := map[string]bool{}
 	for _, run := range runs {
@@ -181,10 +179,10 @@ func (k *deployments) keepFor(runs []Run) error {
 	return errors.Join(errs...)
 }
 
-// close closes what is still kept.
+// close closes all kept deployments.
 func (k *deployments) close() error { return k.keepFor(nil) }
 
-// LogKept is the kind of event whose detail is the end of a node's log.
+// LogKept is the kind of event whose detail is the tail of a node's log.
 const LogKept node.EventKind = "node-log"
 
 func logKept(name, log string) node.Event {

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// planVersion is the version of a plan's document.
+// planVersion is the version of the archived plan format.
 const planVersion = 1
 
 // planDocument is a plan as it is archived; docs/format/archive.md describes it.
@@ -24,17 +24,17 @@ type planDocument struct {
 	Plan
 }
 
-// Document returns the form in which the plan is archived: JSON with all that
-// is needed to execute its runs but the definitions of their workloads.
+// Document returns the plan as JSON for the archive. It contains everything needed to
+// execute the runs except the workload definitions.
 func (p *Plan) Document() ([]byte, error) {
 	return json.Marshal(planDocument{planVersion, *p})
 }
 
-// ErrOldPlan is returned for the plan of a benchctl that did not archive plans
-// whole.
+// ErrOldPlan is returned for a plan from an older benchctl that did not archive complete
+// plans.
 var ErrOldPlan = errors.New("the plan is not archived whole")
 
-// ErrPlan is the kind of error of an archived plan that is none.
+// ErrPlan matches errors for an invalid archived plan.
 var ErrPlan = errors.New("the archived plan cannot be read")
 
 // ParsePlan reads an archived plan. archived returns the definition that was
@@ -82,12 +82,12 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	return plan, nil
 }
 
-// storePattern is what stores are named: the name becomes part of a path.
+// storePattern restricts store names, because they become part of a file path.
 var storePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]*$`)
 
-// Outside returns what the plan itself names of the world around it: files and
-// programs among the options, the environment, endpoints, hosts, the folder of the nodes' data. Who has
-// the plan from somebody else should look at it first.
+// Outside returns the external resources that the plan refers to: file paths in options,
+// environment variables, endpoints, hosts and the data directory. Users should review them
+// before executing someone else's plan.
 func (p *Plan) Outside() []string {
 	seen := map[string]bool{}
 	if p.DataDir != "" {
@@ -117,8 +117,7 @@ func (p *Plan) Outside() []string {
 	return slices.Sorted(maps.Keys(seen))
 }
 
-// restore checks a run that was read from an archived plan, and gives it its
-// workload again.
+// restore validates a run from an archived plan and binds its workload again.
 func (r *Run) restore(position int, find func(ref string) (*workload.Definition, error)) (err error) {
 	switch {
 	case r.Position != position:

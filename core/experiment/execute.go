@@ -17,51 +17,50 @@ type Executor struct {
 	Launcher Launcher
 	Archive  Archive
 	Observer Observer
-	Decider  Decider // of plans that run until they are decided
+	Decider  Decider // needed for plans that run until decided
 	Command  string  // the command line, to be archived
 
-	// Hosts reaches the machines that nodes and load generators are to be on, by their names;
-	// nil: plans have none.
+	// Hosts connects to the named machines for nodes and load generators. It may be nil if
+	// no plan uses remote hosts.
 	Hosts func(ctx context.Context, names []string) ([]host.Host, error)
 
-	// Network makes hosts of this machine with these names; nil: plans need none.
+	// Network creates an emulated network on this machine with the named hosts. It may be
+	// nil if no plan needs one.
 	Network func(ctx context.Context, names []string) (Network, error)
-	// NetworkCost measures what such a network costs by itself.
+	// NetworkCost measures the overhead of an emulated network.
 	NetworkCost func(ctx context.Context) (network.Cost, error)
 
-	// What follows is this machine's if it is nil.
+	// The remaining fields default to implementations for this machine.
 	Machine func(ctx context.Context, dataDir string) (record.Environment, error)
-	Fsync   func(dataDir string) (time.Duration, error)             // as host.Fsync
-	Deploy  func(context.Context, node.Deployment) (Cluster, error) // as node.Deploy
-	Watch   func(groups ...string) func() *record.Surroundings      // as machine.Watch
-	// CountsWrites is as machine.CountsWrites.
+	Fsync   func(dataDir string) (time.Duration, error)             // default: host.Fsync
+	Deploy  func(context.Context, node.Deployment) (Cluster, error) // default: node.Deploy
+	Watch   func(groups ...string) func() *record.Surroundings      // default: machine.Watch
+	// CountsWrites defaults to machine.CountsWrites.
 	CountsWrites func(dataDir string) bool
-	// Sample reports every second what the processes of a cluster (nil: none)
-	// and the client, on its host, use, until ctx ends.
+	// Sample reports the resource usage of a cluster (which may be nil) and of the client
+	// processes on a host, every second until ctx is done.
 	Sample func(ctx context.Context, zero time.Time, c Cluster, on host.Host, client []int, report func(record.NodeSecond))
 }
 
 // Outcome counts how the runs of an experiment ended.
 type Outcome struct {
-	Experiment int64 // 0 if it could not be begun
-	Complete   int   // those that were complete before included
+	Experiment int64 // 0 if the experiment could not be started
+	Complete   int   // includes runs completed before a resume
 	Failed     int
-	Violated   int // of these, with ErrViolated
-	Spared     int // not complete, and not needed: what they are compared with is decided
+	Violated   int // failed runs whose error is ErrViolated
+	Spared     int // skipped because their comparisons were already decided
 	// Failure is the first failed run's error.
 	Failure error
 }
 
-// Execute executes a plan as a new experiment. A run that fails, whatever its plugin
-// or store does, is archived as failed and the next one goes on; only an archive that
-// takes nothing more, a plan that a plugin cannot execute or ctx ends the experiment
-// early.
+// Execute executes a plan as a new experiment. If a plugin or store fails, the run is
+// archived as failed and the next run starts. The experiment stops early only if the
+// archive fails, a plugin cannot execute the plan, or ctx is done.
 func (x *Executor) Execute(ctx context.Context, plan *Plan) (Outcome, error) {
 	return x.execute(ctx, plan, Earlier{})
 }
 
-// Resume executes those runs of an experiment that are not complete, as
-// Execute does.
+// Resume is like Execute, but executes only the incomplete runs of an earlier experiment.
 func (x *Executor) Resume(ctx context.Context, plan *Plan, earlier Earlier) (Outcome, error) {
 	return x.execute(ctx, plan, earlier)
 }
@@ -109,7 +108,7 @@ func (x *Executor) execute(ctx context.Context, plan *Plan, earlier Earlier) (ou
 	return outcome, nil
 }
 
-// executeTogether executes a round of a paired plan, or the one run of any other.
+// executeTogether executes one round of a paired plan, or a single run otherwise.
 func (e *execution) executeTogether(ctx context.Context, experiment int64, runs []Run) ([]ended, error) {
 	if e.plan.Paired {
 		return e.executeRound(ctx, experiment, runs)
@@ -133,17 +132,17 @@ func (o *Outcome) count(end ended) {
 	}
 }
 
-// execution is an experiment on its way.
+// execution is the state of an experiment in progress.
 type execution struct {
 	executor    *Executor
 	plan        *Plan
 	earlier     Earlier
 	dataDir     string
 	environment record.Environment
-	machines    map[string]record.Environment // of other hosts, by name
-	truly       bool                          // what processes write to storage is counted
+	machines    map[string]record.Environment // remote hosts, by name
+	truly       bool                          // the kernel counts bytes written to the data directory accurately
 	deployments *deployments
-	networkCost *network.Cost // nil: it has not been measured
+	networkCost *network.Cost // nil until measured
 }
 
 func (x *Executor) execution(plan *Plan, earlier Earlier) *execution {
@@ -174,7 +173,7 @@ func (x *Executor) execution(plan *Plan, earlier Earlier) *execution {
 	}
 }
 
-// begin archives all that the runs refer to, and returns the experiment's id.
+// begin archives the environment, workloads and plan, and returns the experiment ID.
 func (e *execution) begin(ctx context.Context) (int64, error) {
 	var err error
 	if e.environment, err = e.executor.Machine(ctx, e.dataDir); err != nil {
@@ -185,7 +184,7 @@ func (e *execution) begin(ctx context.Context) (int64, error) {
 	}
 	e.truly = e.executor.CountsWrites(e.dataDir)
 	if e.earlier.Experiment != 0 {
-		return e.earlier.Experiment, nil // the rest is there
+		return e.earlier.Experiment, nil // the workloads and plan are already archived
 	}
 	for _, d := range e.plan.Definitions() {
 		err := e.executor.Archive.Workload(ctx, record.Workload{

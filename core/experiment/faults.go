@@ -15,36 +15,36 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// faults lets the nodes of a run suffer what its phases say, and archives what befell whom
-// and when. What is chosen among nodes follows from the run's seed alone.
+// faults injects the faults of a run's phases and archives their targets and times. Random
+// choices of nodes depend only on the run's seed.
 type faults struct {
 	run     Run
 	store   victim
 	writer  RunWriter
-	back    time.Duration // within which a node has to serve again
+	back    time.Duration // timeout for a node to become ready again
 	running context.Context
-	freed   func() // called when nodes that had been ended are back, or lost
+	freed   func() // called when nodes that a fault took down are back or lost
 
-	zero time.Time // of the run
+	zero time.Time // run start
 
-	// Of the phase that is on.
-	coming context.Context // ends with the phase
+	// State of the current phase.
+	coming context.Context // canceled when the phase ends
 	over   context.CancelFunc
 	each   sync.WaitGroup
 
 	mu        sync.Mutex
-	number    int              // of the next fault
-	suffering map[string]bool  // nodes that suffer one
-	away      int              // faults whose nodes do not run meanwhile
-	warnings  []record.Warning // of the phase
-	skipped   map[skip]int     // in the phase
-	suffered  map[string]int   // faults that have befallen a node in the phase
+	number    int              // number of the next fault
+	suffering map[string]bool  // nodes with an active fault
+	away      int              // number of active faults that take nodes down
+	warnings  []record.Warning // for the current phase
+	skipped   map[skip]int     // for the current phase
+	suffered  map[string]int   // number of faults per node in the current phase
 }
 
 // skip is a fault that was not injected, and the reason.
 type skip struct{ fault, reason string }
 
-// begin lets the faults of a phase come, which began at a moment of the run.
+// begin starts the fault schedule of a phase that began at the given offset into the run.
 func (f *faults) begin(stage load.Stage, at time.Duration) {
 	if len(stage.Faults) == 0 {
 		return
@@ -54,14 +54,15 @@ func (f *faults) begin(stage load.Stage, at time.Duration) {
 	f.each.Go(func() { f.follow(stage, f.zero.Add(at)) })
 }
 
-// end undoes what is on when the phase ends, waits until all nodes serve, and returns what
-// is to be said of the phase's faults. When the run is over nothing is undone: the nodes go.
+// end removes the faults that are still active, waits until all nodes are ready, and
+// returns the phase's fault warnings. If the run is over, faults are not removed, because
+// the nodes are about to be shut down.
 func (f *faults) end() []record.Warning {
 	if f.over == nil {
 		return nil
 	}
 	f.over()
-	f.over = nil // which ends once
+	f.over = nil // make further calls no-ops
 	f.each.Wait()
 	for s, times := range f.skipped {
 		f.warn(warning.FaultSkipped.New(warning.String("fault", s.fault), warning.String("reason", s.reason), warning.Int("times", times).If(times > 1)))
@@ -70,35 +71,35 @@ func (f *faults) end() []record.Warning {
 	return f.warnings
 }
 
-// holds reports whether nodes are away that are to come back.
+// holds reports whether a fault has taken down nodes that it will restart.
 func (f *faults) holds() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.away > 0
 }
 
-// mayEnd reports whether a node suffers a fault that it may end of.
+// mayEnd reports whether a node has an active fault that may make it exit.
 func (f *faults) mayEnd(name string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.away > 0 && f.suffering[name]
 }
 
-// due is a fault of a phase that is still to come, or to come again.
+// due is a fault that is scheduled for its first or next injection.
 type due struct {
 	load.Fault
-	index  int           // in the phase
-	next   time.Duration // from the phase's start
-	turn   int           // which time it will be, from 1
-	before int           // times that it has come
-	on     bool          // it is not over yet; guarded by faults.mu
+	index  int           // index among the phase's faults
+	next   time.Duration // offset from the phase start
+	turn   int           // number of the next occurrence, from 1
+	before int           // number of earlier injections
+	on     bool          // still active; guarded by faults.mu
 }
 
-// follow lets the faults of a phase come, in the order of their moments. Those of the same
-// moment choose in the order in which they are written.
+// follow injects the faults of a phase in time order. Faults scheduled for the same time
+// pick their targets in the order of definition.
 func (f *faults) follow(stage load.Stage, began time.Time) {
 	if slices.ContainsFunc(stage.Faults, load.Fault.NeedsDisk) {
-		// Else a store that has only just been made could lose itself.
+		// Otherwise a newly created store could lose its initial files.
 		if err := f.store.cluster.SyncDisks(); err != nil {
 			f.warn(warning.DiskSyncFailed.New(warning.Detail(err.Error())))
 		}
@@ -125,7 +126,7 @@ func (f *faults) follow(stage load.Stage, began time.Time) {
 	}
 }
 
-// come begins a fault, unless it is on.
+// come starts a fault, unless its previous occurrence is still active.
 func (f *faults) come(stage load.Stage, d *due) {
 	f.mu.Lock()
 	on := d.on
@@ -166,7 +167,7 @@ func (f *faults) come(stage load.Stage, d *due) {
 	})
 }
 
-// leave notes that a fault was left out, unless that is because the run is over.
+// leave records that a fault was skipped, unless the run is over.
 func (f *faults) leave(fault load.Fault, why string) {
 	if f.running.Err() != nil {
 		return
@@ -182,7 +183,7 @@ func (f *faults) warn(w record.Warning) {
 	f.warnings = append(f.warnings, w)
 }
 
-// befall lets nodes suffer a fault from its beginning to its end.
+// befall injects a fault into nodes, waits for its duration and removes it.
 func (f *faults) befall(stage load.Stage, fault load.Fault, nodes []string) {
 	way := ways[fault.Do]
 	defer f.release(nodes, way.away)
@@ -191,7 +192,7 @@ func (f *faults) befall(stage load.Stage, fault load.Fault, nodes []string) {
 	injected := time.Since(f.zero)
 	suffer, end, err := way.do(doing, f.store, fault, nodes)
 	if f.running.Err() != nil {
-		end = nil // the nodes go with the run
+		end = nil // the nodes are about to be shut down anyway
 	}
 	if err != nil && f.running.Err() == nil {
 		f.warn(warning.FaultFailed.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
@@ -232,7 +233,7 @@ func (f *faults) befall(stage load.Stage, fault load.Fault, nodes []string) {
 	_ = f.writer.Fault(r) // see RunWriter
 }
 
-// within is the time that nodes have to suffer a fault, and to serve again.
+// within returns a context with the timeout for injecting a fault or recovering from it.
 func (f *faults) within() (context.Context, context.CancelFunc) {
 	return context.WithTimeoutCause(f.running, f.back, fmt.Errorf("%v have passed", f.back))
 }
@@ -247,15 +248,15 @@ func (f *faults) record(r record.Fault) record.Fault {
 	return r
 }
 
-// choose returns which of the nodes a fault is to befall that has come so often before, and
-// which from now on suffer it, or why there are none.
+// choose picks the target nodes of a fault and marks them as faulty, or returns why there
+// are none. before is the number of earlier injections of this fault.
 func (f *faults) choose(fault load.Fault, names []string, leader string, order []int, before int) (nodes []string, why string) {
 	if fault.To == "" {
 		return nil, ""
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	var from []string // whom it may befall, in the order of preference
+	var from []string // candidates, in order of preference
 	switch n := fault.To.Number(); {
 	case n > 0:
 		from = names[n-1 : n]
@@ -269,7 +270,7 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 				from = append(from, names[i])
 			}
 		}
-		// Who has suffered less comes first, so that two faults befall two nodes.
+		// Prefer nodes with fewer faults so far, so that two faults hit different nodes.
 		slices.SortStableFunc(from, func(a, b string) int { return cmp.Compare(f.suffered[a], f.suffered[b]) })
 	}
 	from = slices.DeleteFunc(slices.Clone(from), func(name string) bool { return f.suffering[name] })
@@ -289,7 +290,7 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 	return nodes, ""
 }
 
-// release notes that nodes suffer no more, unless they have not come back.
+// release marks nodes as free of faults, except those that did not come back.
 func (f *faults) release(nodes []string, away bool) {
 	f.mu.Lock()
 	for _, name := range nodes {
@@ -306,7 +307,7 @@ func (f *faults) release(nodes []string, away bool) {
 	}
 }
 
-// sleepUntil reports whether a moment has come before ctx ended.
+// sleepUntil sleeps until the given time. It returns false if ctx is done first.
 func sleepUntil(ctx context.Context, moment time.Time) bool {
 	timer := time.NewTimer(time.Until(moment))
 	defer timer.Stop()
@@ -318,8 +319,7 @@ func sleepUntil(ctx context.Context, moment time.Time) bool {
 	}
 }
 
-// Faults returns what the phases of the run do to its store, for people: a line for each
-// phase with faults.
+// Faults describes the run's faults for display, one line per phase that has any.
 func (r Run) Faults() []string {
 	var lines []string
 	for _, phase := range r.load.Phases {

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// CheckFeatures refuses a run that needs a part of the protocol that its plugin does
-// not implement. It starts nothing. Each node of the setup needs the given number of ports.
+// CheckFeatures rejects a run that needs a protocol feature that its plugin does not
+// implement. It starts nothing. Each node needs the given number of ports.
 func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	refuse := func(feature string) error {
 		return &Refused{fmt.Sprintf("plugin %s does not support %s: rebuild it with the current SDK", r.Store, feature)}
@@ -39,8 +39,8 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 	return err
 }
 
-// ignoresHosts reports whether a plugin puts its nodes on 127.0.0.1 even when their
-// places have another address.
+// ignoresHosts reports whether a plugin puts its nodes on 127.0.0.1 even when it is given
+// another address.
 func ignoresHosts(ctx context.Context, nodes Provisioner, setup driver.Setup, ports int) (bool, error) {
 	elsewhere := func(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		places = slices.Clone(places)

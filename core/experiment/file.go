@@ -21,7 +21,7 @@ import (
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
-// What the mappings of a file can have.
+// The fields allowed in each YAML mapping.
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude"}
@@ -35,12 +35,12 @@ var schema []byte
 // Schema returns the JSON Schema of experiment files, for editors.
 func Schema() []byte { return schema }
 
-// IsFile reports whether a file is an experiment's and not a workload's: it has
-// the field workloads.
+// IsFile reports whether source is an experiment file rather than a workload file, that
+// is, whether it has a "workloads" field.
 func IsFile(source []byte) bool {
 	found := false
 	f := &yamlfile.File{}
-	_ = f.Read(source, func(root ast.Node) { // whoever reads the file next finds what is wrong with it
+	_ = f.Read(source, func(root ast.Node) { // errors are reported when the file is parsed in full
 		for _, e := range f.Entries(root, "the file") {
 			found = found || e.Name == "workloads"
 		}
@@ -48,9 +48,8 @@ func IsFile(source []byte) bool {
 	return found
 }
 
-// ParseFile reads an experiment file. path is its name in errors, every one of
-// which is a *workload.Error. find returns the definition that is meant by a
-// workload's name or file.
+// ParseFile parses an experiment file. Every error is a *workload.Error that names path.
+// find resolves a workload name or file to its definition.
 func ParseFile(path string, source []byte, find func(ref string) (*workload.Definition, error)) (Spec, error) {
 	p := &reading{
 		File: &yamlfile.File{Path: path, Holds: "an experiment", Begins: "name: and workloads:"},
@@ -62,12 +61,12 @@ func ParseFile(path string, source []byte, find func(ref string) (*workload.Defi
 	return p.Spec, err
 }
 
-// reading is an experiment on its way from its syntax tree.
+// reading is the state of the experiment file parser.
 type reading struct {
 	*yamlfile.File
 	Spec
 	find  func(ref string) (*workload.Definition, error)
-	swept float64 // combinations of parameters so far
+	swept float64 // number of parameter combinations so far
 }
 
 func (p *reading) experiment(root ast.Node) {
@@ -143,7 +142,7 @@ func (p *reading) experiment(root ast.Node) {
 	}
 }
 
-// list reads a list of values, or the one value that stands in its place.
+// list reads a list of values. A single value counts as a list of one.
 func list[T comparable](p *reading, e yamlfile.Entry, read func(yamlfile.Entry) T) []T {
 	items := []yamlfile.Entry{e}
 	if _, several := e.Value.(ast.ArrayNode); several {
@@ -344,7 +343,7 @@ func (p *reading) workload(item yamlfile.Entry) Workload {
 		}
 	}
 	p.swept += choices(w.Params)
-	if err := checkRunCount(p.swept); err != nil { // before binding, which takes memory for each
+	if err := checkRunCount(p.swept); err != nil { // check first: binding allocates for every combination
 		p.Fail(item.At, "%v", err)
 	}
 	if _, err := w.bind(); err != nil {
@@ -359,14 +358,14 @@ func (p *reading) definition(e yamlfile.Entry) *workload.Definition {
 	var mistake *workload.Error
 	switch {
 	case errors.As(err, &mistake):
-		panic(mistake) // its place is in the workload's own file
+		panic(mistake) // keep the position in the workload's own file
 	case err != nil:
 		p.Fail(p.At(e.Value), "%v", err)
 	}
 	return definition
 }
 
-// param reads one value of a parameter, in its one spelling.
+// param reads one value of a parameter and returns it in canonical form.
 func (p *reading) param(definition *workload.Definition, param, value yamlfile.Entry) string {
 	text, at := p.Scalar(value)
 	if !slices.ContainsFunc(definition.Params, func(other workload.Param) bool { return other.Name == param.Name }) {
@@ -379,7 +378,7 @@ func (p *reading) param(definition *workload.Definition, param, value yamlfile.E
 	return canonical
 }
 
-// message is what is wrong, without a place in another file.
+// message returns the text of err without its position in the workload file.
 func message(err error) string {
 	var mistake *workload.Error
 	if errors.As(err, &mistake) {
@@ -388,8 +387,8 @@ func message(err error) string {
 	return err.Error()
 }
 
-// exclusions reads the selections of runs to leave out. One that selects none
-// is a mistake, for it shows that something else was meant.
+// exclusions reads the selections of runs to exclude. A selection that matches nothing is
+// an error, because it is probably a typo.
 func (p *reading) exclusions(exclude yamlfile.Entry) {
 	combinations, err := p.combinations()
 	if err != nil {

@@ -18,10 +18,10 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Local is the name of the machine that benchctl is on.
+// Local is the host name for the machine that runs benchctl.
 const Local = "local"
 
-// distant returns the first host of load generators that is not this machine, or nothing.
+// distant returns the first remote load generator host, or "".
 func (t Terms) distant() string {
 	if i := slices.IndexFunc(t.Hosts, func(host string) bool { return host != Local }); i >= 0 {
 		return t.Hosts[i]
@@ -29,10 +29,11 @@ func (t Terms) distant() string {
 	return ""
 }
 
-// led reports whether the load comes from more than the plugin's own process.
+// led reports whether the load needs a coordinator, because there are several load
+// generators or a remote one.
 func (t Terms) led() bool { return len(t.Hosts) > 1 || t.distant() != "" }
 
-// checkDivided refuses a run whose threads cannot be divided among the load generators.
+// checkDivided rejects a run whose threads cannot be divided among the load generators.
 func (t Terms) checkDivided(r Run) error {
 	if !t.led() {
 		return nil
@@ -43,8 +44,8 @@ func (t Terms) checkDivided(r Run) error {
 	return r.CheckGenerators(len(t.Hosts))
 }
 
-// CheckGenerators refuses a run that has no thread for some of so many load generators. They
-// may be more than the plan has names of hosts: pods have one together.
+// CheckGenerators rejects a run with fewer threads than its n load generators. n can
+// exceed the number of host names in the plan, because several pods share one name.
 func (r Run) CheckGenerators(n int) error {
 	if r.Threads < n {
 		return hint.With(hint.FewerHosts, errkind.Errorf(ErrHosts, "%s cannot be divided among %d load generators", count(r.Threads, "thread"), n))
@@ -52,8 +53,8 @@ func (r Run) CheckGenerators(n int) error {
 	return nil
 }
 
-// CheckReach refuses a run whose store some load generator could not reach: one that lives
-// inside of another, or on the loopback interface of another machine.
+// CheckReach rejects a run whose store some load generator cannot reach, because it runs
+// inside another load generator or listens on another machine's loopback interface.
 func (p *Plan) CheckReach(r Run, g driver.Guarantees) error {
 	refuse := func(format string, args ...any) error {
 		return errkind.Errorf(ErrHosts, "%w", &Refused{fmt.Sprintf(format, args...)})
@@ -72,9 +73,9 @@ func (p *Plan) CheckReach(r Run, g driver.Guarantees) error {
 // loadGenerator is a plugin that executes loads.
 type loadGenerator struct {
 	Plugin
-	host string // its name
+	host string // host name
 	on   host.Host
-	own  bool // it is the deployment's plugin, which does more
+	own  bool // this is the deployment's main plugin, which also provisions the store
 }
 
 // spread launches the load generators of a deployment, one on each host.
@@ -102,7 +103,7 @@ func (k *deployments) spread(ctx context.Context, d *deployment, r Run) error {
 	return nil
 }
 
-// eachOf names each of the hosts that a name stands for, as pods have one together.
+// eachOf gives each host a unique name when one name expands to several, as with pods.
 func eachOf(name string, hosts []host.Host) []string {
 	if len(hosts) == 1 {
 		return []string{name}
@@ -127,7 +128,7 @@ func (k *deployments) addHere(ctx context.Context, d *deployment, r Run) (err er
 	return nil
 }
 
-// closeGenerators ends those that are not the deployment's plugin.
+// closeGenerators stops all load generators except the deployment's main plugin.
 func (d *deployment) closeGenerators() error {
 	var errs []error
 	for _, g := range d.generators {
@@ -138,7 +139,7 @@ func (d *deployment) closeGenerators() error {
 	return errors.Join(errs...)
 }
 
-// execute executes the load of a run on its load generator, or on all of them as on one.
+// execute runs the load on one load generator, or on several and merges their output.
 func (r *running) execute(ctx context.Context, request protocol.RunRequest, into protocol.Sink) error {
 	d := r.deployment
 	if r.side != nil {
@@ -163,7 +164,7 @@ func (r *running) execute(ctx context.Context, request protocol.RunRequest, into
 	return l.Run(ctx, request, into)
 }
 
-// loadNotes says which machines the load comes from, unless it is this one alone.
+// loadNotes describes the load generators' machines, unless they are all local.
 func (e *execution) loadNotes(ctx context.Context, d *deployment) ([]string, error) {
 	if e.plan.distant() == "" {
 		return nil, nil
@@ -179,7 +180,7 @@ func (e *execution) loadNotes(ctx context.Context, d *deployment) ([]string, err
 	return machines.of("load from"), nil
 }
 
-// away returns how many processors the load generators that are on other hosts may use.
+// away returns the number of CPUs available to each remote load generator.
 func (r *running) away() map[string]float64 {
 	cores := map[string]float64{}
 	for i, g := range r.deployment.generators {
@@ -190,7 +191,7 @@ func (r *running) away() map[string]float64 {
 	return cores
 }
 
-// sample reports every second what the nodes and the load generators use.
+// sample reports the resource usage of the nodes and load generators every second.
 func (r *running) sample(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
 	x, d := r.execution.executor, r.deployment
 	if r.side != nil {

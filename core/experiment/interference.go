@@ -8,27 +8,27 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// What is worth a warning of what a measured phase had to share. Phases shorter
-// than disturbedLeast are too short for the kernel's ticks.
+// Thresholds for warnings about interference during a measured phase. Phases shorter than
+// disturbedLeast are not checked, because the kernel's CPU accounting is too coarse.
 const (
 	disturbedLeast = time.Second
-	foreignBusy    = 0.05 // of the machine's cores, used by other processes
-	stolenBusy     = 0.05 // of them, taken by the host of a virtual machine
-	throttledMost  = 0.01 // of the time, in which the limit of processor time held the run up
+	foreignBusy    = 0.05 // fraction of cores used by other processes
+	stolenBusy     = 0.05 // fraction of cores lost to CPU steal
+	throttledMost  = 0.01 // fraction of time throttled by the cgroup CPU quota
 )
 
-// A phase lasts longer than planned if it took this much more, as a share of what
-// was planned and in any case.
+// A phase has overrun if it exceeds its planned duration by both this fraction and this
+// absolute time.
 const (
 	longerShare = 0.25
 	longerLeast = time.Second
 )
 
-// around looks at the machine while a phase is on.
+// around measures interference on this machine during a phase.
 type around struct {
 	environment record.Environment
 	watch       func() func() *record.Surroundings
-	external    bool // the store's nodes are not ours, and may run here
+	external    bool // the cluster is external, and may run on this machine
 	paired      bool
 
 	began time.Duration
@@ -38,8 +38,8 @@ type around struct {
 
 func (a *around) start(at time.Duration) { a.began, a.wall, a.since = at, time.Now(), a.watch() }
 
-// end returns what the machine did in the phase, nil where that is not known,
-// and what of it weakens the figures.
+// end returns the interference during the phase (nil if unknown) and any warnings about
+// it.
 func (a *around) end(p load.Phase, at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
 	if a.since == nil {
 		return nil, nil
@@ -57,14 +57,14 @@ func (a *around) end(p load.Phase, at time.Duration) (s *record.Surroundings, wa
 	return s, warnings
 }
 
-// place is a machine that has a part in a run.
+// place is a machine that takes part in a run.
 type place struct {
-	name        string // empty: this one
+	name        string // empty for this machine
 	environment record.Environment
 }
 
-// disturbed says what else the machine did while a phase was measured, as far as it weakens
-// the figures. external is whether the store's nodes are not ours, and may run there.
+// disturbed returns warnings about background load, CPU steal and throttling during a
+// phase. If the cluster is external, the background load may be the store itself.
 func (p place) disturbed(s record.Surroundings, took time.Duration, external bool) (warnings []record.Warning) {
 	if took < disturbedLeast {
 		return nil
@@ -87,7 +87,7 @@ func (p place) disturbed(s record.Surroundings, took time.Duration, external boo
 	return warnings
 }
 
-// usable is how many processors a run may use at a time.
+// usable returns the number of CPUs available to a run, given the cgroup quota.
 func usable(e record.Environment) float64 {
 	if e.CPULimit > 0 {
 		return min(float64(e.Cores), e.CPULimit)

@@ -8,13 +8,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// journal archives what happens to the nodes of a run. Times count from the
-// run's zero. What happens before the zero is known waits until it is, and has a
-// negative time.
+// journal archives the node events of a run, with times relative to the run start. Earlier
+// events are buffered until the start is known, and get negative times.
 type journal struct {
 	mu    sync.Mutex
 	into  NoteWriter
-	zero  time.Time // set once events are archived as they come
+	zero  time.Time // run start; set by begin
 	early []node.Event
 }
 
@@ -28,8 +27,7 @@ func (j *journal) add(e node.Event) {
 	j.archive(e)
 }
 
-// begin archives what has waited, and from here on what comes. More calls do
-// nothing.
+// begin archives the buffered events and stops buffering. Further calls do nothing.
 func (j *journal) begin(zero time.Time, into NoteWriter) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -51,6 +49,6 @@ func (j *journal) begun() bool {
 }
 
 func (j *journal) archive(e node.Event) {
-	// An archive that takes no event says so when the run is finished.
+	// Finish reports any error: see RunWriter.
 	_ = j.into.Event(record.Event{At: e.At.Sub(j.zero), Kind: string(e.Kind), Node: e.Node, Detail: e.Detail})
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// Drivers are promised keys of at most 250 bytes and 20 parts. The limits of a prefix
-// leave room for the longest key that a workload can name.
+// Drivers can rely on keys having at most 250 bytes and 20 parts. The prefix limits leave
+// enough space for the longest key that a workload can generate.
 var (
 	maxKeyParts    = limits.KeyParts.Int()
 	maxPrefixBytes = limits.KeyPrefixLength.Int()
@@ -20,8 +20,8 @@ var (
 
 var keyPart = regexp.MustCompile(`^[A-Za-z0-9_.-]+$`)
 
-// ParseKeyPrefix validates the directory for the keys of all runs, and returns it
-// without a trailing slash.
+// ParseKeyPrefix validates the prefix for the keys of all runs, and returns it without a
+// trailing slash.
 func ParseKeyPrefix(text string) (string, error) {
 	prefix := strings.TrimSuffix(text, "/")
 	path, absolute := strings.CutPrefix(prefix, "/")
@@ -62,7 +62,7 @@ func (t Terms) checkKeyPrefix(runs []Run) error {
 	return nil
 }
 
-// keyPrefix returns the directory of a run's keys. On an external cluster it includes the
+// keyPrefix returns the prefix of a run's keys. On an external cluster it includes the
 // time, because a run with the same number in another archive may have left keys there.
 func keyPrefix(setup driver.Setup, run int64) string {
 	if setup.External {

@@ -26,8 +26,8 @@ func checkRunCount(n float64) error {
 	return nil
 }
 
-// checkTotalDuration rejects an experiment whose timed phases last too long together.
-// Below the limit, no sum of a plan's durations overflows.
+// checkTotalDuration rejects an experiment whose timed phases add up to more than the
+// limit. Below the limit, no sum of a plan's durations overflows.
 func checkTotalDuration(combinations []Run, repeat int) error {
 	total := 0.0
 	for _, run := range combinations {

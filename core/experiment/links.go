@@ -13,28 +13,28 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// links is the network of a deployment: the hosts of the nodes, in their order, and then that
-// of the load generator. What faults do to a way at the same time adds up.
+// links is a deployment's emulated network. Its hosts are the nodes, in order, followed by
+// the load generator. Overlapping faults on the same link direction are combined.
 type links struct {
 	Network
-	distance time.Duration // from node to node, there and back
+	distance time.Duration // round-trip time between nodes
 
-	mu    sync.Mutex // held while ways are changed
+	mu    sync.Mutex // held while links are reconfigured
 	harms []*harm
 }
 
-// harm is what befalls some ways for a while.
+// harm is an active network fault on a set of link directions.
 type harm struct {
 	ways  []network.Way
-	shape network.Shape // nothing: they are cut
+	shape network.Shape // the zero value cuts the links
 }
 
 func (h *harm) cuts() bool { return h.shape == network.Shape{} }
 
-// load is the place of the load generator's host.
+// load returns the index of the load generator's host.
 func (l *links) load() int { return len(l.Hosts()) - 1 }
 
-// separate puts the nodes at their distance from each other.
+// separate applies the configured round-trip time between the nodes.
 func (l *links) separate(ctx context.Context) error {
 	if l.distance == 0 {
 		return nil
@@ -43,7 +43,7 @@ func (l *links) separate(ctx context.Context) error {
 	return l.Shape(ctx, network.Shape{Delay: l.distance / 2}, network.Ways(nodes, nodes)...)
 }
 
-// begin lets a harm befall its ways.
+// begin activates a network fault.
 func (l *links) begin(ctx context.Context, h *harm) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -51,7 +51,7 @@ func (l *links) begin(ctx context.Context, h *harm) error {
 	return l.apply(ctx, h)
 }
 
-// end leaves its ways what others do to them.
+// end removes a network fault. Other faults on the same links stay in effect.
 func (l *links) end(ctx context.Context, h *harm) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -59,7 +59,7 @@ func (l *links) end(ctx context.Context, h *harm) error {
 	return l.apply(ctx, h)
 }
 
-// apply makes the ways of a harm, which has begun or ended, what they are to be.
+// apply reconfigures the links of a fault that has just begun or ended.
 func (l *links) apply(ctx context.Context, h *harm) error {
 	cut := map[bool][]network.Way{}
 	shaped := map[network.Shape][]network.Way{}
@@ -84,7 +84,7 @@ func (l *links) apply(ctx context.Context, h *harm) error {
 	return errors.Join(errs...)
 }
 
-// state is what a way is to be.
+// state combines the base delay and all active faults for one link direction.
 func (l *links) state(way network.Way) (s network.Shape, cut bool) {
 	if l.load() != way.From && l.load() != way.To {
 		s.Delay = l.distance / 2
@@ -103,15 +103,15 @@ func (l *links) state(way network.Way) (s network.Shape, cut bool) {
 	return s, cut
 }
 
-// severed is what a fault of the network comes between.
+// severed is the two groups of hosts that a network fault separates.
 type severed struct {
-	nodes  []int // that it befalls
-	others []int // nodes and load generator
+	nodes  []int // the target nodes
+	others []int // the hosts on the other side: nodes, the load generator or both
 	way    load.Way
 }
 
-// sever finds what a fault comes between that befalls some nodes of so many. They go on to
-// reach each other, unless it befalls all: then each is by itself.
+// sever returns the groups that a fault on the befallen nodes separates. The targets can
+// still reach each other, unless the fault targets all nodes, which isolates each one.
 func sever(f load.Fault, befallen []int, nodes int) severed {
 	s := severed{nodes: befallen, way: f.Way}
 	for i := range nodes {
@@ -125,7 +125,7 @@ func sever(f load.Fault, befallen []int, nodes int) severed {
 	return s
 }
 
-// ways returns each way once.
+// ways returns the affected link directions, without duplicates.
 func (s severed) ways() []network.Way {
 	var ways []network.Way
 	if s.way != load.In {
@@ -141,7 +141,7 @@ func (s severed) ways() []network.Way {
 	return ways
 }
 
-// describe says what was between whom, by the names of the nodes.
+// describe names the hosts on each side of the fault, and its direction.
 func (s severed) describe(names []string) string {
 	list := func(places []int) string {
 		var words []string
@@ -159,7 +159,7 @@ func (s severed) describe(names []string) string {
 	return "between " + list(s.nodes) + " and " + list(s.others)
 }
 
-// upTo returns the numbers below n.
+// upTo returns the integers from 0 to n-1.
 func upTo(n int) []int {
 	numbers := make([]int, n)
 	for i := range numbers {
@@ -168,7 +168,7 @@ func upTo(n int) []int {
 	return numbers
 }
 
-// severed finds what a fault comes between that befalls nodes with these names.
+// severed returns the groups that a fault on the named nodes separates.
 func (v victim) severed(f load.Fault, nodes []string) severed {
 	names := v.names()
 	places := make([]int, len(nodes))
@@ -178,7 +178,7 @@ func (v victim) severed(f load.Fault, nodes []string) severed {
 	return sever(f, places, len(names))
 }
 
-// detail says by how much a fault befalls nodes, and what it comes between.
+// detail describes the magnitude of a fault and, for a network fault, the affected links.
 func (v victim) detail(f load.Fault, nodes []string) string {
 	text := f.By.String()
 	if f.NeedsNetwork() {
@@ -187,7 +187,8 @@ func (v victim) detail(f load.Fault, nodes []string) string {
 	return text
 }
 
-// harmLinks lets a fault befall the links of nodes. It is over when they serve again.
+// harmLinks injects a network fault. The returned function removes it and waits until the
+// nodes are ready.
 func harmLinks(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 	h := &harm{ways: v.severed(f, nodes).ways(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
 	if err := v.links.begin(ctx, h); err != nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// lockNotes says whether the locks and elections of a load use the store's own primitive
-// or the generic recipe, which can cost a store twice as many writes.
+// lockNotes describes whether a load's locks and elections use the store's native
+// primitive or the generic recipe, which can need twice as many writes.
 func lockNotes(l *load.Load, plugin protocol.Description) []string {
 	primitives := map[sample.Op]driver.Capability{
 		sample.OpLock:     driver.CapabilityNativeLock,

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Network is hosts of this machine with the links between them, as *virtual.Network is.
+// Network is an emulated network of hosts on this machine. *virtual.Network implements it.
 type Network interface {
 	Hosts() []host.Host
 	Cut(ctx context.Context, ways ...network.Way) error
@@ -24,15 +24,15 @@ type Network interface {
 	Close() error
 }
 
-// Networked reports whether the run's nodes, and its load generator, live on hosts of a
-// network on this machine, each on one of its own.
+// Networked reports whether the run's nodes and load generator each get their own host on
+// an emulated network.
 func (r Run) Networked() bool { return slices.Contains(r.NodeHosts, selection.OnNetwork) }
 
-// Here reports whether the run's nodes live on this machine, if they are ours to start.
+// Here reports whether the nodes that benchctl starts for the run are on this machine.
 func (r Run) Here() bool { return len(r.NodeHosts) == 0 || r.Networked() }
 
-// onNetwork returns the run with its nodes on a network, if something asks for one and nothing
-// else is said of where they live.
+// onNetwork puts the run on an emulated network if its distance or faults need one and it
+// specifies neither node hosts nor endpoints.
 func (r Run) onNetwork() Run {
 	if asks := r.Distance != "" || r.load.NeedsNetwork(); asks && len(r.NodeHosts)+len(r.Endpoints) == 0 {
 		r.NodeHosts = []string{selection.OnNetwork}
@@ -40,11 +40,11 @@ func (r Run) onNetwork() Run {
 	return r
 }
 
-// ErrNetwork is the kind of error of a setup that can have no network on this machine.
+// ErrNetwork matches errors for a setup that cannot use an emulated network.
 var ErrNetwork = errors.New("no network for the nodes")
 
-// checkNetwork refuses a setup whose nodes are to be partly on a network, or at a distance
-// elsewhere.
+// checkNetwork rejects a setup that mixes the emulated network with other hosts, or sets a
+// distance for nodes that are not on it.
 func (s Setup) checkNetwork() error {
 	networked := slices.Contains(s.NodeHosts, selection.OnNetwork)
 	switch {
@@ -65,8 +65,8 @@ func (s Setup) checkNetwork() error {
 	return nil
 }
 
-// launchOnNetwork makes a network with a host for each node, in their order, and one for the
-// plugin, which reaches the nodes from there.
+// launchOnNetwork creates an emulated network with one host per node and a last one for
+// the plugin, and launches the plugin there.
 func (k *deployments) launchOnNetwork(ctx context.Context, r Run) (*deployment, error) {
 	names := make([]string, r.Nodes+1)
 	for i := range names {
@@ -91,7 +91,8 @@ func (k *deployments) launchOnNetwork(ctx context.Context, r Run) (*deployment, 
 	return d, nil
 }
 
-// costOfDistance says what the network adds to a distance by itself. It is measured once.
+// costOfDistance returns a warning with the latency overhead of the emulated network. The
+// overhead is measured once per experiment.
 func (e *execution) costOfDistance(ctx context.Context) (record.Warning, error) {
 	if e.networkCost == nil {
 		e.executor.Observer.Doing("measuring what a network costs")
@@ -106,8 +107,8 @@ func (e *execution) costOfDistance(ctx context.Context) (record.Warning, error) 
 	return warning.EmulatedNetwork.New(warning.Duration("base_ns", c.Link.RoundTrip), warning.Duration("overhead_ns", added)), nil
 }
 
-// hosts returns what the nodes are to live on: those of a site, or of the deployment's own
-// network.
+// hosts returns the hosts for the nodes: those of the emulated network if there is one,
+// otherwise those of the site.
 func (d *deployment) hosts(at site) []host.Host {
 	if d.links == nil {
 		return at.hosts
@@ -115,7 +116,7 @@ func (d *deployment) hosts(at site) []host.Host {
 	return d.links.Hosts()[:d.links.load()]
 }
 
-// pluginHost is where the plugin runs.
+// pluginHost returns the host that the plugin runs on.
 func (d *deployment) pluginHost() host.Host {
 	if d.links == nil {
 		return host.This

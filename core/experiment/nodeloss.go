@@ -10,24 +10,24 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// losses are the nodes that end by themselves while the load of a run is on, or do
-// not answer when it has ended: hung ones, and those inside the plugin, whose end
-// nobody reports. The figures are then of another cluster than was asked for.
+// losses tracks nodes that exit unexpectedly during the load or are unresponsive after it.
+// The latter covers hung nodes and nodes inside the plugin, whose exit is not reported.
+// After a loss, the results describe a smaller cluster than was requested.
 type losses struct {
 	mu     sync.Mutex
-	on     bool // the load is on
+	on     bool // the load is running
 	zero   time.Time
 	phases []begun
-	nodes  []node.Event // the first of each node
+	nodes  []node.Event // first loss event of each node
 }
 
-// begun is a phase and when it began, from the run's zero.
+// begun is a phase and its offset from the run start.
 type begun struct {
 	name string
 	at   time.Duration
 }
 
-// load notes that the load is on, or that it has ended.
+// load records whether the load is running.
 func (l *losses) load(on bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -46,8 +46,8 @@ func (l *losses) phase(name string, at time.Duration) {
 	l.phases = append(l.phases, begun{name, at})
 }
 
-// add takes the end of a node, and returns how many have been lost. counts is
-// false if that is no loss of the run, or one that is known.
+// add records a node's exit and returns the number of lost nodes. counts is false if the
+// load is not running or the node was already lost.
 func (l *losses) add(e node.Event) (n int, counts bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -62,8 +62,8 @@ func (l *losses) known(name string) bool {
 	return slices.ContainsFunc(l.nodes, func(e node.Event) bool { return e.Node == name })
 }
 
-// silent takes the names of nodes that did not answer when the load had ended,
-// and returns how many have been lost. counts is false if all are known.
+// silent records nodes that were unresponsive after the load, and returns the number of
+// lost nodes. counts is false if all of them were already lost.
 func (l *losses) silent(names []string) (n int, counts bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

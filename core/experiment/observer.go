@@ -7,12 +7,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Observer is told how an experiment goes, to show it.
+// Observer receives the progress of an experiment for display.
 type Observer interface {
-	ExperimentStarted(experiment int64, runs []Run) // those that are to be executed
+	ExperimentStarted(experiment int64, runs []Run) // runs are those to be executed
 	RunStarted(run Run)
 	RunEnded(run Run, id int64, state record.State, took time.Duration, failure error)
-	Looked(runs []Run) // after a block, of an experiment that runs until it is decided: those that are still to be executed
+	Looked(runs []Run) // called after each interim analysis with the runs that remain
 	RunObserver
 }
 
@@ -22,10 +22,10 @@ type RoundObserver interface {
 	RoundStarted(runs []Run)
 }
 
-// RunObserver is told how the run that is under way goes.
+// RunObserver receives the progress of the current run.
 type RunObserver interface {
 	Doing(what string)
-	Left(what string) // a line that stays: data left in an external cluster, or the outcome of a warm-up
+	Left(what string) // prints a permanent line, such as leftover data or the outcome of a warm-up
 	PhaseStarted(phase load.Phase)
 	Progress(phase load.Phase, at time.Duration, ops, failures int64)
 }

@@ -13,7 +13,7 @@ import (
 // further side moves the slices of two sides further apart.
 var maxSides = limits.PairedSides.Int()
 
-// comparison is the same for runs that are compared with each other.
+// comparison returns a key that is equal for runs that are compared with each other.
 func (r Run) comparison() string {
 	return fmt.Sprintf("%q %q %d %d", r.Workload, r.Params, r.Threads, r.Nodes)
 }
@@ -61,7 +61,7 @@ func (p *Plan) wholeRounds(runs []Run, wanted func(Run) bool) (kept []Run) {
 	return kept
 }
 
-// checkPaired refuses a paired plan whose results slicing would distort.
+// checkPaired rejects a paired plan whose results would be distorted by time slicing.
 func (p *Plan) checkPaired() error {
 	if !p.Paired {
 		return nil

@@ -13,14 +13,14 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// placed is a load generator or a node, on its host.
+// placed is a load generator or node together with its host.
 type placed struct {
 	record.Host
 	on host.Host
 }
 
-// archiveHosts archives where the load generators and the nodes of a run are and how far apart,
-// unless the plugin and its nodes are alone on this machine.
+// archiveHosts archives the hosts of a run's load generators and nodes, and the round-trip
+// times between them. It does nothing for a plain local run.
 func (r *running) archiveHosts(ctx context.Context, p prepared) (err error) {
 	if !r.execution.plan.led() && len(r.run.NodeHosts) == 0 {
 		return nil
@@ -59,7 +59,7 @@ func (r *running) placedNodes(at site) (all []*placed) {
 	}
 	for i, node := range d.cluster.Running() {
 		name, on := Local, host.This
-		if n := len(at.hosts); n > 0 { // which nodes are dealt to in turn
+		if n := len(at.hosts); n > 0 { // nodes are assigned round-robin
 			name, on = at.names[i%n], at.hosts[i%n]
 		} else if d.links != nil {
 			on = d.links.Hosts()[i]
@@ -70,11 +70,13 @@ func (r *running) placedNodes(at site) (all []*placed) {
 	return all
 }
 
-// roundTripsWithin bounds how long a run waits for its round trips: a firewall may be silent.
+// roundTripsWithin is the timeout for measuring round-trip times, in case a firewall drops
+// packets.
 const roundTripsWithin = 10 * time.Second
 
-// measureRoundTrips measures those from some processes to the nodes on other hosts. It asks at a
-// port such as nodes have, which is open to the others, and at which it disturbs nobody.
+// measureRoundTrips measures the round-trip time from each process to the nodes on other
+// hosts. It probes an unused port from the nodes' port range, which other hosts can reach
+// and where the probe disturbs no node.
 func measureRoundTrips(ctx context.Context, from, nodes []*placed) {
 	ctx, cancel := context.WithTimeout(ctx, roundTripsWithin)
 	defer cancel()
@@ -83,7 +85,7 @@ func measureRoundTrips(ctx context.Context, from, nodes []*placed) {
 	for _, node := range nodes {
 		ports, err := node.on.TakePorts(ctx, 1)
 		if err != nil {
-			continue // of a host that is lost its nodes tell
+			continue // a lost host shows up as lost nodes
 		}
 		defer node.on.ReleasePorts(ports...)
 		address := net.JoinHostPort(node.on.About().Address, strconv.Itoa(ports[0]))
@@ -108,7 +110,7 @@ func measureRoundTrips(ctx context.Context, from, nodes []*placed) {
 	asking.Wait()
 }
 
-// environmentOf returns the machine that a host is. It is looked at once.
+// environmentOf returns the description of a host's machine. The result is cached.
 func (e *execution) environmentOf(ctx context.Context, name string, on host.Host) (record.Environment, error) {
 	if on.About().Here {
 		return e.environment, nil

@@ -1,8 +1,8 @@
-// Package experiment plans runs and executes them: it reads experiment files,
-// multiplies out what was asked for, orders the runs so that drift favours no
-// store, takes each through deployment, load and archive, and carries on what
-// was interrupted. It knows plugins and the archive only as the interfaces in
-// plugin.go and archive.go.
+// Package experiment plans and executes runs. It parses experiment files, expands their
+// lists into combinations, and orders the runs so that performance drift favours no store.
+// For each run it deploys the store, executes the load and archives the results. It also
+// resumes interrupted experiments. It uses plugins and the archive only through the
+// interfaces in plugin.go and archive.go.
 package experiment
 
 import (
@@ -24,43 +24,43 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// Terms are what holds for all runs of an experiment.
+// Terms are the settings shared by all runs of an experiment.
 type Terms struct {
-	Name    string            `json:"name,omitempty"`    // of the experiment, if it has one
+	Name    string            `json:"name,omitempty"`    // optional
 	Summary string            `json:"summary,omitempty"` // one line
-	Source  string            `json:"source,omitempty"`  // the experiment file, as it was written
-	Seed    uint64            `json:"seed"`              // of the order of runs; with the repeat, of each run
+	Source  string            `json:"source,omitempty"`  // original text of the experiment file
+	Seed    uint64            `json:"seed"`              // seeds the run order; each run's seed is Seed plus its repeat
 	Labels  map[string]string `json:"labels,omitempty"`
-	Timeout time.Duration     `json:"timeout_ns"` // of one operation
-	// ReadyTimeout is how long a node may take until it serves; 0: a minute.
+	Timeout time.Duration     `json:"timeout_ns"` // per operation
+	// ReadyTimeout is how long a node may take to become ready. 0 means one minute.
 	ReadyTimeout time.Duration `json:"ready_timeout_ns,omitempty"`
-	// Verify is how much of what stores acknowledge is checked.
+	// Verify selects how thoroughly acknowledged operations are verified.
 	Verify load.Verify `json:"verify,omitempty"`
-	// KeyPrefix is the directory of the keys of all runs, as ParseKeyPrefix returns it.
-	// If it is empty, driver.DefaultKeyPrefix applies.
+	// KeyPrefix is the prefix of the keys of all runs, as returned by ParseKeyPrefix. If
+	// it is empty, driver.DefaultKeyPrefix applies.
 	KeyPrefix string `json:"key_prefix,omitempty"`
-	// DataDir is the folder in which nodes keep their data while a run lasts;
-	// empty: the system's temporary folder.
+	// DataDir is the directory for the nodes' data during a run. If it is empty, the
+	// system's temporary directory is used.
 	DataDir string `json:"data_dir,omitempty"`
-	// Hosts are those that the load comes from: on each is a load generator with some of the
-	// threads. None: one load generator on this machine.
+	// Hosts lists the load generator hosts, which divide the threads among them. If it is
+	// empty, there is one local load generator.
 	Hosts []string `json:"hosts,omitempty"`
-	// KeepData leaves the nodes' data and logs where they are.
+	// KeepData keeps the nodes' data and logs after a run.
 	KeepData bool `json:"keep_data,omitempty"`
 	// ReuseClusters deploys each store once for all runs with the same setup,
 	// instead of afresh for each run.
 	ReuseClusters bool `json:"reuse_clusters,omitempty"`
-	// UntilDecided is the margin, as a share, within which two sides count as
-	// equal: combinations are run until each pair of them is decided. 0: all runs
-	// are executed.
+	// UntilDecided is the margin, as a fraction, within which two results count as equal.
+	// Combinations are repeated until every pair is decided. If it is 0, all runs are
+	// executed.
 	UntilDecided float64 `json:"until_decided,omitempty"`
 	// Paired deploys the sides of each comparison together, and alternates their measured
 	// phases in short slices.
 	Paired bool `json:"paired,omitempty"`
 }
 
-// Spec is what was asked for. Every list is swept; the runs are its product,
-// less what is excluded.
+// Spec describes a requested experiment. Its runs are the Cartesian product of its lists,
+// minus the exclusions.
 type Spec struct {
 	Terms
 	Stores    []string
@@ -71,17 +71,17 @@ type Spec struct {
 	Exclude   []*selection.Expression
 }
 
-// Setup is how stores are deployed. Its lists are swept too.
+// Setup describes how stores are deployed. Its lists are part of the product too.
 type Setup struct {
-	Name      string // kept with its runs as the label setup; may be empty
+	Name      string // optional; archived as the label "setup"
 	Nodes     []int
 	Reads     []driver.Consistency
-	Options   map[string]map[string][]string // by store and option, as they were given
+	Options   map[string]map[string][]string // values by store and option, as the user gave them
 	Env       map[string]string              // variables added to the environment of plugins and nodes
-	Endpoints map[string][]string            // of stores that run already; others are deployed
-	NodeHosts []string                       // names of the machines that nodes live on, in turn; none: this one
-	// Distance is how long it takes from node to node and back, beside what the network takes
-	// by itself. None: nothing is said of it.
+	Endpoints map[string][]string            // external clusters, by store; other stores are deployed
+	NodeHosts []string                       // hosts for the nodes, assigned round-robin; empty means this machine
+	// Distance lists emulated round-trip times between nodes, in addition to the network's
+	// own latency. It may be empty.
 	Distance []time.Duration
 }
 
@@ -91,8 +91,7 @@ type Workload struct {
 	Params     map[string][]string
 }
 
-// Defaults is what holds of an experiment where nothing else is said. It has
-// no stores and no workloads.
+// Defaults returns a Spec with the default settings and no stores or workloads.
 func Defaults() Spec {
 	return Spec{
 		Terms:   Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
@@ -102,16 +101,16 @@ func Defaults() Spec {
 	}
 }
 
-// Plan is an experiment before it is executed: its runs in their order.
+// Plan is the ordered list of an experiment's runs.
 type Plan struct {
 	Terms
 	Runs []Run `json:"runs"`
 }
 
-// NewPlan multiplies a spec out. Each repeat executes every combination once,
-// in an order that is shuffled anew from the seed, so that what changes on the
-// machine over time falls on all of them alike. A run's own seed depends on
-// its repeat only: in one repeat every store is given the same operations.
+// NewPlan expands a spec into runs. Each repeat executes every combination once, in an
+// order reshuffled from the seed, so that performance drift affects all combinations
+// equally. A run's seed depends only on its repeat, so within a repeat every store gets
+// the same operations.
 func NewPlan(spec Spec) (*Plan, error) {
 	if err := spec.check(); err != nil {
 		return nil, err
@@ -160,7 +159,7 @@ func NewPlan(spec Spec) (*Plan, error) {
 	return plan, nil
 }
 
-// The kinds of what can be wrong with a spec.
+// Sentinel errors for an invalid spec, for use with errors.Is.
 var (
 	ErrNoStore   = errors.New("no store")
 	ErrNumber    = errors.New("too few or too many") // repeats, threads or nodes
@@ -233,8 +232,8 @@ func (s Spec) checkSetup(setup Setup) error {
 	return nil
 }
 
-// size is how many runs the lists come to before anything is excluded. It is
-// no integer because it may be a very great number.
+// size returns the number of runs before exclusions. It is a float because the product
+// could overflow an integer.
 func (s Spec) size() float64 {
 	deployed, workloads := 0.0, 0.0
 	for _, setup := range s.Setups {
@@ -248,10 +247,9 @@ func (s Spec) size() float64 {
 	return deployed * float64(len(s.Threads)) * workloads * float64(s.Repeat)
 }
 
-// combinations returns one run for each combination of the lists. None is
-// there twice, even if lists overlap.
+// combinations returns one run for each distinct combination, even if lists overlap.
 func (s Spec) combinations() ([]Run, error) {
-	var loads []Run // with what a workload decides
+	var loads []Run // only the workload fields are set
 	for _, w := range s.Workloads {
 		bound, err := w.bind()
 		if err != nil {
@@ -281,7 +279,7 @@ func (s Spec) combinations() ([]Run, error) {
 	return runs, nil
 }
 
-// deployed returns one run for each way in which a store is deployed.
+// deployed returns one run for each deployment configuration of a store.
 func (s Spec) deployed(store string) []Run {
 	var runs []Run
 	for _, setup := range s.Setups {

@@ -14,40 +14,40 @@ import (
 type Launcher interface {
 	// Launch launches the plugin of a store, with variables added to its environment.
 	Launch(ctx context.Context, store string, env map[string]string) (Plugin, error)
-	// LaunchOn launches it on another host.
+	// LaunchOn is like Launch, but on another host.
 	LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (Plugin, error)
 }
 
-// Plugin is a launched plugin: what an experiment asks of it, by duty.
+// Plugin is a launched plugin, split into the interfaces that an experiment uses.
 type Plugin struct {
 	Identity Identity
 	Setups   Preparer
 	Nodes    Provisioner
 	Loads    Loader
-	Own      *host.Program // its binary, for nodes that are processes of it; nil: it lies where they say
-	Close    func() error  // ends its process
+	Own      *host.Program // the plugin binary, for nodes that run it; if nil, their command's path is used
+	Close    func() error  // stops the plugin process
 }
 
-// Identity tells which binary a plugin is.
+// Identity identifies a plugin's binary and processes.
 type Identity struct {
 	Path   string
 	SHA256 string
-	PIDs   []int // of its processes: one executes the load, and the driver may be in another
+	PIDs   []int // one process generates the load; the driver may run in another
 }
 
-// Preparer says what a plugin can do, and of a setup whether it is possible,
-// what it guarantees and how many TCP ports each of its nodes needs.
+// Preparer describes a plugin's capabilities. It also validates a setup and returns its
+// guarantees and the number of TCP ports that each node needs.
 type Preparer interface {
 	Describe(ctx context.Context) (protocol.Description, error)
 	Prepare(ctx context.Context, setup driver.Setup) (guarantees driver.Guarantees, portsPerNode int, err error)
 }
 
-// Provisioner says how to start each node of a setup, and controls those that
-// live inside the plugin.
+// Provisioner describes how to start each node of a setup, and controls nodes that run
+// inside the plugin.
 type Provisioner interface {
 	node.Controller
 	Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error)
-	// Initiate makes a store of the nodes, once all of them serve.
+	// Initiate forms a cluster from the nodes once all of them are ready.
 	Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error
 }
 
@@ -57,14 +57,14 @@ type TurnTaker interface {
 	Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error)
 }
 
-// Loader executes the load of a run, alone or as one of several load generators, and
-// hands what happens to the sink. When ctx ends it returns ctx's error, after what was
-// measured until then.
+// Loader executes a run's load, alone or as one of several load generators, and sends the
+// output to the sink. If ctx is done, it delivers the measurements so far and returns
+// ctx's error.
 type Loader interface {
 	generators.Generator
 	// Clean removes every key that begins with a prefix.
 	Clean(ctx context.Context, setup driver.Setup, prefix string) error
-	// Operate does to a store what its operators do, at the node of an endpoint, or without
-	// one to the store as a whole.
+	// Operate runs a maintenance operation on the node at endpoint, or on the whole store
+	// if endpoint is empty.
 	Operate(ctx context.Context, setup driver.Setup, what driver.Capability, endpoint string) error
 }

@@ -11,31 +11,31 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// prepared is what is known of a run before its load starts.
+// prepared holds the information about a run that is gathered before its load starts.
 type prepared struct {
 	run         Run
 	setup       driver.Setup
 	guarantees  driver.Guarantees
 	description protocol.Description
-	ports       int  // that each node needs
-	site        site // of the nodes, if they are deployed
-	generators  int  // load generators, if there are several
+	ports       int  // ports per node
+	site        site // where the nodes run, if benchctl deploys them
+	generators  int  // number of load generators, if more than one
 	warnings    []record.Warning
 }
 
-// deployed reports whether the run's nodes are ours to start.
+// deployed reports whether benchctl starts the run's nodes.
 func (p prepared) deployed() bool {
 	return !p.setup.External && p.description.Has(driver.CapabilityProvision)
 }
 
-// runFault is the failure of a plugin, or of a host, before the load of its run begins. It
-// is that run's alone, as what comes later is: the next one may go well.
+// runFault is a plugin or host failure before the load begins. Like a failure during the
+// load, it fails only that run, and the experiment continues.
 type runFault struct{ error }
 
 func (f *runFault) Unwrap() error { return f.error }
 
-// plainSetup is the setup of a run whose plugin has said nothing of itself: with the
-// options as they were given.
+// plainSetup returns the setup of a run whose plugin failed to describe itself. It uses
+// the options as given, without defaults.
 func (p *Plan) plainSetup(run Run) (driver.Setup, error) {
 	unknown := protocol.Description{Name: run.Store, Ops: run.load.Ops()}
 	for name := range run.Options {
@@ -44,7 +44,7 @@ func (p *Plan) plainSetup(run Run) (driver.Setup, error) {
 	return p.DriverSetup(unknown, run)
 }
 
-// prepare asks the plugin for all that is archived before the load starts.
+// prepare queries the plugin for everything that is archived before the load starts.
 func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepared, error) {
 	p, plugin := prepared{run: run, site: site{environment: e.environment}}, d.plugin
 	if n := len(d.generators); n > 1 {
@@ -71,7 +71,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if err := e.plan.CheckReach(run, p.guarantees); err != nil {
 		return p, err
 	}
-	if d.cluster == nil { // else the plugin has its nodes, and must not be asked for others
+	if d.cluster == nil { // a plugin with running nodes must not be asked to provision more
 		if err := e.plan.CheckFeatures(ctx, run, p.description, plugin.Nodes, p.setup, p.ports); err != nil {
 			return p, err
 		}
@@ -109,7 +109,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 
 func (p *prepared) warn(warnings ...record.Warning) { p.warnings = append(p.warnings, warnings...) }
 
-// beginRun archives that a prepared run starts.
+// beginRun archives the start of a prepared run.
 func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, plugin Identity) (RunWriter, error) {
 	setup, err := json.Marshal(p.setup)
 	if err != nil {

@@ -11,29 +11,29 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// lookWithin bounds how long another machine may take to say what it has done.
+// lookWithin is the timeout for reading a remote machine's activity counters.
 const lookWithin = 2 * time.Second
 
-// elsewhere looks at the other machines of a run while a phase is on: those that load
-// generators and nodes are on.
+// elsewhere measures interference during a phase on the remote machines that run load
+// generators or nodes.
 type elsewhere struct {
 	machines []*otherMachine
-	cgroups  func() []string // that nodes work in
-	groups   []string        // the same, when the phase began
+	cgroups  func() []string // returns the nodes' cgroups
+	groups   []string        // the nodes' cgroups at the start of the phase
 	paired   bool
 	wall     time.Time // when the phase began
-	external bool      // as in around
+	external bool      // see around.external
 	began    time.Duration
 }
 
 type otherMachine struct {
 	place
 	on     host.Host
-	before chan machine.Activity // has what it had done when the phase began, if it has said so
+	before chan machine.Activity // counters at the start of the phase; closed empty on failure
 }
 
-// elsewhere returns the other machines of the run, each once. A host that has this machine's
-// processors is none.
+// elsewhere returns a monitor for the run's distinct remote machines. Hosts that share
+// this machine's CPUs are not remote.
 func (r *running) elsewhere(ctx context.Context, p prepared) (*elsewhere, error) {
 	e := &elsewhere{external: p.setup.External, cgroups: r.cgroups, paired: r.side != nil}
 	known := map[host.Host]bool{}
@@ -59,7 +59,7 @@ func (r *running) elsewhere(ctx context.Context, p prepared) (*elsewhere, error)
 	return e, nil
 }
 
-// start looks at the machines when a phase begins, which does not wait for them.
+// start reads the machines' counters in the background, so as not to delay the phase.
 func (e *elsewhere) start(at time.Duration) {
 	groups := e.cgroups()
 	e.began, e.wall, e.groups = at, time.Now(), groups
@@ -81,8 +81,8 @@ func (m *otherMachine) look(groups []string) (machine.Activity, error) {
 	return m.on.Activity(ctx, groups)
 }
 
-// end returns what each machine did in the phase, by its name, and what of it weakens the
-// figures. Of one that does not answer nothing is known.
+// end returns the interference on each machine during the phase, by name, and any warnings
+// about it. Machines that do not respond are omitted.
 func (e *elsewhere) end(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
 	found := make([]*record.Surroundings, len(e.machines))
 	var asking errgroup.Group
@@ -98,7 +98,7 @@ func (e *elsewhere) end(at time.Duration) (did map[string]record.Surroundings, w
 			return nil
 		})
 	}
-	_ = asking.Wait() // none fails
+	_ = asking.Wait() // the goroutines never return an error
 	for i, m := range e.machines {
 		if found[i] == nil {
 			continue

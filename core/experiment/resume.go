@@ -13,13 +13,13 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Earlier is what there is already of an experiment that is resumed. The zero
-// value is that of a new one: nothing.
+// Earlier is the archived state of an experiment being resumed. The zero value means a new
+// experiment.
 type Earlier struct {
 	Experiment int64
 	Complete   []Completed
-	// AllowChangedPlugin lets a plugin's binary be another than the complete
-	// runs of its store used: each run has a warning then.
+	// AllowChangedPlugin accepts a plugin binary that differs from the one that the
+	// store's completed runs used. Each affected run gets a warning.
 	AllowChangedPlugin bool
 }
 
@@ -31,8 +31,8 @@ type Completed struct {
 	Environment record.Environment
 }
 
-// Missing returns the runs of a plan that are not complete, in their order. Of a paired
-// plan it returns every round with such a run in full.
+// Missing returns a plan's incomplete runs, in order. For a paired plan it returns all
+// runs of each round that has an incomplete run.
 func (e Earlier) Missing(plan *Plan) []Run {
 	complete := map[int]bool{}
 	for _, c := range e.Complete {
@@ -41,13 +41,12 @@ func (e Earlier) Missing(plan *Plan) []Run {
 	return plan.wholeRounds(plan.Runs, func(run Run) bool { return !complete[run.Position] })
 }
 
-// ErrChangedPlugin is the kind of error of a plugin that is not the binary that
-// complete runs used.
+// ErrChangedPlugin matches the error for a plugin binary that differs from the one that
+// completed runs used.
 var ErrChangedPlugin = errors.New("changed plugin")
 
-// CheckPlugin compares a plugin's binary with those that the complete runs of
-// its store used. If it is another one it is refused, or warned of where that
-// is allowed.
+// CheckPlugin compares a plugin's binary with those that the store's completed runs used.
+// A mismatch is an error, or a warning line if AllowChangedPlugin is set.
 func (e Earlier) CheckPlugin(store string, identity Identity) (line string, err error) {
 	warnings, err := e.checkPlugin(store, identity)
 	return strings.Join(warning.Lines(warnings), "\n"), err
@@ -85,8 +84,8 @@ func (e Earlier) machineWarnings(now record.Environment) []record.Warning {
 	return nil
 }
 
-// describe says what of a machine must not change within an experiment. Memory
-// is given in GiB because a new kernel may keep some of it for itself.
+// describe returns the machine properties that must not change within an experiment.
+// Memory is rounded to GiB because a new kernel may reserve a different amount.
 func describe(e record.Environment) string {
 	machine := fmt.Sprintf("%s, %s, %d GiB of memory", e.CPU, count(e.Cores, "core"), (e.MemoryBytes+1<<29)>>30)
 	if limits := format.Limits(e.CPULimit, e.MemoryLimitBytes); limits != "" {

@@ -31,20 +31,20 @@ type round struct {
 type side struct {
 	*running
 	round    *round
-	name     string // by what differs from the other sides
+	name     string // built from the settings that differ from the other sides
 	prepared prepared
 
 	clock   protocol.Stopwatch        // follows the clock of the load generator
 	zero    atomic.Pointer[time.Time] // nil until the run has started
-	closing atomic.Bool               // it has been given its last turn
+	closing atomic.Bool               // set once the side is given its last turn
 
 	waiting chan struct{}   // closed when the load is about to wait for its first turn
-	alive   context.Context // ends when the load has returned; nil: it was not started
-	failure error           // its own; set before alive ends
+	alive   context.Context // canceled when the load returns; nil if it was not started
+	failure error           // this side's own error; set before alive is canceled
 }
 
-// executeRound takes the runs of a round from launch to archive, and returns how they ended.
-// Its error is one after which no other run can succeed.
+// executeRound launches, executes and archives the runs of a round, and returns their
+// outcomes. An error is fatal to the whole experiment.
 func (e *execution) executeRound(ctx context.Context, experiment int64, runs []Run) ([]ended, error) {
 	observer := e.executor.Observer
 	if o, ok := observer.(RoundObserver); ok {
@@ -80,7 +80,7 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []R
 	return ends, err
 }
 
-// begin launches the plugins and archives that the runs start.
+// begin launches the plugins and archives the start of each run.
 func (r *round) begin(ctx context.Context, experiment int64, runs []Run) (err error) {
 	for i, name := range r.execution.plan.sideNames(runs) {
 		s := &side{running: &running{execution: r.execution, run: runs[i]}, round: r, name: name, waiting: make(chan struct{})}
@@ -104,8 +104,8 @@ func (r *round) failed() *side {
 	return nil
 }
 
-// load deploys the sides one after the other and lets them take turns. It returns when all
-// loads have, and reports whether all sides took all their turns.
+// load deploys the sides one after the other and lets them take turns. It waits for all
+// loads to return, and reports whether all sides took all their turns.
 func (r *round) load(ctx context.Context) bool {
 	for _, s := range r.sides {
 		if ctx.Err() == nil {
@@ -139,7 +139,7 @@ func (s *side) start(ctx context.Context) {
 			return
 		}
 		s.failure = err
-		if !s.closing.Load() { // else the others only have to close, and may have violations to report
+		if !s.closing.Load() { // once closing, let the others finish: they may have violations to report
 			s.round.abort()
 		}
 	}()
@@ -149,7 +149,7 @@ func (s *side) start(ctx context.Context) {
 	}
 }
 
-// turnError is a failure of a side that its turn has revealed.
+// turnError is an error from one side's turn.
 type turnError struct {
 	error
 	side *side
@@ -158,7 +158,7 @@ type turnError struct {
 // failureGrace is how long a load may take to report why a turn has failed.
 const failureGrace = 5 * time.Second
 
-// take gives the side a turn. ctx is that of the round.
+// take gives the side a turn. ctx is the round's context.
 func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	if err := ctx.Err(); err != nil {
 		return protocol.TurnResult{}, err
@@ -181,14 +181,14 @@ func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResul
 	}
 	switch {
 	case s.closing.Load() && s.alive.Err() != nil:
-		return result, ctx.Err() // the end of the load may overtake the reply
+		return result, ctx.Err() // the load may return before the reply arrives
 	case ctx.Err() != nil:
 		return result, ctx.Err()
 	}
 	return result, &turnError{cmp.Or(err, fmt.Errorf("plugin %s ended the run before its last turn", s.run.Store)), s}
 }
 
-// onClock moves an event that happens now to the run's clock. s may be nil.
+// onClock sets the time of a new event from the side's clock. s may be nil.
 func (s *side) onClock(e node.Event) node.Event {
 	if s == nil {
 		return e
@@ -199,8 +199,8 @@ func (s *side) onClock(e node.Event) node.Event {
 	return e
 }
 
-// cgroups returns the control groups of the run's nodes, and in a round those of all sides:
-// none of them is background load.
+// cgroups returns the cgroups of the run's nodes, or in a paired round those of all sides.
+// Their CPU time does not count as background load.
 func (r *running) cgroups() (groups []string) {
 	runs := []*running{r}
 	if r.side != nil {
@@ -217,8 +217,8 @@ func (r *running) cgroups() (groups []string) {
 	return groups
 }
 
-// prorate scales what a machine did during a whole phase of a paired run, which began at
-// a wall time, to the run's own slices.
+// prorate scales the interference over a whole paired phase, which started at the wall
+// time began, down to the duration of the run's own slices.
 func prorate(s *record.Surroundings, own time.Duration, began time.Time) {
 	if s == nil {
 		return

@@ -21,14 +21,14 @@ type Run struct {
 	Position  int                `json:"position"` // in the plan, from 0
 	Repeat    int                `json:"repeat"`   // from 0
 	Store     string             `json:"store"`
-	Setup     string             `json:"setup,omitempty"` // its name, if it has one
+	Setup     string             `json:"setup,omitempty"` // setup name, if any
 	Nodes     int                `json:"nodes"`
 	Reads     driver.Consistency `json:"reads"`
-	Options   map[string]string  `json:"options,omitempty"`    // of the store's driver, as they were given
+	Options   map[string]string  `json:"options,omitempty"`    // driver options, as the user gave them
 	Env       map[string]string  `json:"env,omitempty"`        // variables added to the environment of plugin and nodes
-	Endpoints []string           `json:"endpoints,omitempty"`  // of a store that runs already; none: deploy one
-	NodeHosts []string           `json:"node_hosts,omitempty"` // names of the machines that nodes live on, in turn; none: this one
-	Distance  string             `json:"distance,omitempty"`   // from node to node and back, such as 2ms; empty: nothing is said of it
+	Endpoints []string           `json:"endpoints,omitempty"`  // external cluster; if empty, one is deployed
+	NodeHosts []string           `json:"node_hosts,omitempty"` // hosts for the nodes, assigned round-robin; empty means this machine
+	Distance  string             `json:"distance,omitempty"`   // emulated round-trip time between nodes, such as 2ms; optional
 	Threads   int                `json:"threads"`
 	Workload  string             `json:"workload"` // name@version
 	Params    map[string]string  `json:"params"`   // every parameter, defaults included
@@ -39,7 +39,8 @@ type Run struct {
 	load       *load.Load
 }
 
-// String names the run by what tells it apart in its plan, repeats aside.
+// String names the run by the settings that distinguish it in its plan, ignoring the
+// repeat.
 func (r Run) String() string { return r.name }
 
 func count(n int, noun string) string { return format.Count(n, noun) }
@@ -50,19 +51,17 @@ func (r Run) Definition() *workload.Definition { return r.definition }
 // Load returns the workload that the run executes.
 func (r Run) Load() *load.Load { return r.load }
 
-// Deployment tells apart in what ways stores are deployed: it is the same for
-// two runs that one cluster can serve.
+// Deployment returns a key that is equal for runs that can share a cluster.
 func (r Run) Deployment() string {
 	return fmt.Sprintf("%q %d %q %q %q %q %q %q %t", r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.needsDisks())
 }
 
-// combination tells the runs of one repeat apart.
+// combination returns a key that is unique among the runs of one repeat.
 func (r Run) combination() string {
 	return fmt.Sprintf("%s %q %d %q %q", r.Deployment(), r.Setup, r.Threads, r.Workload, r.Params)
 }
 
-// labels returns the labels of the run: those of its experiment and the name
-// of its setup.
+// labels returns the experiment's labels plus the name of the run's setup.
 func (r Run) labels(common map[string]string) map[string]string {
 	if r.Setup == "" {
 		return common
@@ -75,10 +74,10 @@ func (r Run) labels(common map[string]string) map[string]string {
 	return labels
 }
 
-// planned is a run as selections see it before it is executed.
+// planned adapts a run that has not been executed yet to package selection.
 type planned struct {
 	Run
-	all map[string]string // its labels
+	all map[string]string // all labels of the run
 }
 
 func (r Run) planned(labels map[string]string) planned { return planned{r, r.labels(labels)} }
@@ -106,7 +105,7 @@ func (p planned) Value(key string) string {
 	return p.Given().Value(key)
 }
 
-// Given returns what the run was given by name.
+// Given returns the run's parameters, options, environment and labels.
 func (p planned) Given() selection.Given {
 	return selection.Given{Params: p.Params, Options: p.Options, Env: p.Env, Labels: p.all}
 }
@@ -136,7 +135,7 @@ func (p *Plan) name() {
 	}
 }
 
-// choices is how many products there are.
+// choices returns the size of the Cartesian product of the lists.
 func choices(lists map[string][]string) float64 {
 	n := 1.0
 	for _, values := range lists {
@@ -145,7 +144,7 @@ func choices(lists map[string][]string) float64 {
 	return n
 }
 
-// products returns every choice of one value from each of some lists.
+// products returns the Cartesian product of the lists.
 func products(lists map[string][]string) []map[string]string {
 	all := []map[string]string{{}}
 	for _, name := range slices.Sorted(maps.Keys(lists)) {
@@ -162,8 +161,8 @@ func products(lists map[string][]string) []map[string]string {
 	return all
 }
 
-// bind returns one run for each choice of the parameters, with what the
-// workload decides of it.
+// bind returns one run for each combination of parameter values, with only the workload
+// fields set.
 func (w Workload) bind() ([]Run, error) {
 	choices := products(w.Params)
 	runs := make([]Run, len(choices))
@@ -199,8 +198,7 @@ func (p *Plan) Workloads() []string {
 	return refs
 }
 
-// Title names what is executed: the experiment, or its workloads if it has no
-// name.
+// Title returns the experiment's name or, if it has none, the names of its workloads.
 func (p *Plan) Title() string {
 	if p.Name != "" {
 		return p.Name
@@ -208,8 +206,8 @@ func (p *Plan) Title() string {
 	return strings.Join(p.Workloads(), ", ")
 }
 
-// DriverSetup returns the setup that a run asks of its plugin, every option
-// filled in, or why the plugin cannot execute the run.
+// DriverSetup returns the setup to send to a run's plugin, with option defaults filled in.
+// It fails if the plugin cannot execute the run.
 func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Setup, error) {
 	for _, op := range run.load.Ops() {
 		if !description.Can(op) {
@@ -241,8 +239,8 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 	}, nil
 }
 
-// CheckGuarantees refuses a run whose load its setup cannot execute: the plugin has
-// said what it guarantees, and what it lacks.
+// CheckGuarantees rejects a run whose load needs an operation or size that the setup does
+// not support.
 func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarantees) error {
 	lacks := Lacking(r.load, description, g)
 	if len(lacks) == 0 {
@@ -255,7 +253,7 @@ func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarante
 	return &Refused{reason}
 }
 
-// where names a run's store as it is deployed.
+// where describes a run's store and deployment for messages.
 func (r Run) where() string {
 	if len(r.Endpoints) > 0 {
 		return r.Store + " at " + strings.Join(r.Endpoints, ", ")
@@ -267,7 +265,7 @@ func (r Run) where() string {
 	return where
 }
 
-// Refused is a plan that cannot be executed as it was asked for.
+// Refused is the error for a plan that cannot be executed as requested.
 type Refused struct{ Reason string }
 
 func (r *Refused) Error() string { return r.Reason }

@@ -21,30 +21,30 @@ const (
 	endTimeout   = 30 * time.Second // to archive a run's end after an interrupt
 )
 
-// ended is how a run came to its end.
+// ended is the outcome of a run.
 type ended struct {
 	state   record.State
 	failure error // why it failed, or nil
 }
 
-// running is one run on its way.
+// running is the state of a run in progress.
 type running struct {
 	execution  *execution
 	run        Run
 	deployment *deployment
 	writer     RunWriter
-	keys       string // that the run's keys begin with
+	keys       string // prefix of the run's keys
 	journal    journal
 	losses     losses
 	side       *side // nil: the run is not paired
 
 	mu     sync.Mutex
-	stop   context.CancelFunc // ends the load; nil: it has not begun
-	faults *faults            // likewise
+	stop   context.CancelFunc // stops the load; nil before the load begins
+	faults *faults            // nil before the load begins
 }
 
-// executeRun takes a run from launch to archive. Its error is one after which no
-// other run can succeed; the run's own failure is part of how it ended.
+// executeRun launches, executes and archives a run. An error is fatal to the whole
+// experiment. A failure of just this run is reported in the outcome.
 func (e *execution) executeRun(ctx context.Context, experiment int64, run Run) (ended, error) {
 	observer := e.executor.Observer
 	observer.RunStarted(run)
@@ -63,8 +63,8 @@ func (e *execution) executeRun(ctx context.Context, experiment int64, run Run) (
 	return end, err
 }
 
-// begin gives the run its plugin, and archives that it starts. A plugin that
-// fails meanwhile fails its run, which is archived with what is known of it.
+// begin launches the run's plugin and archives the start of the run. If the plugin fails,
+// the run is still archived with the information available, and failure is set.
 func (r *running) begin(ctx context.Context, experiment int64) (p prepared, failure, err error) {
 	r.execution.executor.Observer.Doing("launching the plugin")
 	d, replaced, err := r.execution.deployments.take(ctx, r.run)
@@ -73,18 +73,18 @@ func (r *running) begin(ctx context.Context, experiment int64) (p prepared, fail
 		d.serve(r.nodeEvent)
 		p, err = r.execution.prepare(ctx, r.run, d)
 		p.warn(replaced...)
-		r.run = p.run // with its warm-up fitted
+		r.run = p.run // prepare may have adjusted the warm-up
 	}
 	var fault *runFault
 	if errors.As(err, &fault) && ctx.Err() == nil {
 		failure = fault.error
 		p.run = r.run
-		if p.site.environment.ID == 0 { // there was no plugin to prepare the run with
+		if p.site.environment.ID == 0 { // the plugin failed to launch, so prepare did not run
 			p.site.environment = r.execution.environment
 		}
 		p.setup, err = r.execution.plan.plainSetup(r.run)
 	}
-	if r.deployment == nil { // there is no plugin
+	if r.deployment == nil { // the plugin failed to launch
 		r.deployment = &deployment{plugin: Plugin{Close: func() error { return nil }}}
 	}
 	if err == nil {
@@ -142,14 +142,14 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	r.losses.load(true)
 	err = r.execute(loading, r.request(p), s)
 	r.losses.load(false)
-	if err != nil { // it may have ended within a phase
+	if err != nil { // the load may have stopped in the middle of a phase
 		stop()
 		suffers.end()
 	}
 	r.nodesLost(ctx, err)
 	warn(r.writer, r.run, s.sampling.end(r.execution.environment)...)
 	if errors.Is(err, context.Canceled) && loading.Err() != nil && ctx.Err() == nil {
-		err = nil // the load ended because it was told to
+		err = nil // the load was stopped deliberately
 	}
 	if err == nil && len(s.violations) == 0 && r.noneRuns() {
 		return fmt.Errorf("all nodes have ended during the run: what they said last is in their logs, which `benchctl show %d` prints", r.writer.ID())
@@ -160,7 +160,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	return err
 }
 
-// compareDisks warns of what the disks cost that the nodes have for the sake of faults.
+// compareDisks warns about the fsync overhead of the fault-injecting disks.
 func (r *running) compareDisks() error {
 	if !r.run.needsDisks() {
 		return nil
@@ -173,12 +173,12 @@ func (r *running) compareDisks() error {
 	return nil
 }
 
-// watch looks at what the machine does beside the run.
+// watch starts measuring interference from outside the run.
 func (r *running) watch() func() *record.Surroundings {
 	return r.execution.executor.Watch(r.cgroups()...)
 }
 
-// nodesLost archives, and warns of, nodes that were lost while the load was on.
+// nodesLost archives the nodes that were lost during the load and warns about them.
 func (r *running) nodesLost(ctx context.Context, failure error) {
 	if failure == nil && r.deployment.cluster != nil {
 		if silent := r.deployment.cluster.Lost(ctx); ctx.Err() == nil {
@@ -190,7 +190,7 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 	warn(r.writer, r.run, r.losses.warnings()...)
 }
 
-// request is what the plugin is to execute.
+// request builds the run request for the plugin.
 func (r *running) request(p prepared) protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup:        p.setup,
@@ -203,16 +203,15 @@ func (r *running) request(p prepared) protocol.RunRequest {
 	}
 }
 
-// end releases the deployment and archives how the run has ended, which began
-// at a moment.
+// end releases the deployment and archives the outcome of the run.
 func (r *running) end(ctx context.Context, began time.Time, failure error) (ended, error) {
 	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || ctx.Err() != nil)
 	return r.finish(ctx, began, cmp.Or(failure, released), ctx.Err() != nil)
 }
 
-// finish archives how a run has ended whose deployment has been released.
+// finish archives the outcome of a run whose deployment has been released.
 func (r *running) finish(ctx context.Context, began time.Time, failure error, interrupted bool) (ended, error) {
-	r.journal.begin(began, r.writer) // unless the load has begun
+	r.journal.begin(began, r.writer) // no-op if the load has begun
 	end := ended{state: record.Complete}
 	text := ""
 	switch {
@@ -224,7 +223,7 @@ func (r *running) finish(ctx context.Context, began time.Time, failure error, in
 		r.keepLogs()
 	}
 	r.deployment.rest()
-	// What was measured is archived even though ctx may have ended.
+	// Archive the measurements even if ctx has been canceled.
 	ending, cancel := lingering(ctx, endTimeout)
 	defer cancel()
 	if err := r.writer.Finish(ending, end.state, text); err != nil {
@@ -234,7 +233,7 @@ func (r *running) finish(ctx context.Context, began time.Time, failure error, in
 	return end, nil
 }
 
-// hide takes the cluster's secret out of what is archived of an error.
+// hide redacts the cluster's secret from an error text before it is archived.
 func (r *running) hide(text string) string {
 	if r.deployment.cluster == nil || r.deployment.cluster.Secret() == "" {
 		return text
@@ -242,7 +241,7 @@ func (r *running) hide(text string) string {
 	return strings.ReplaceAll(text, r.deployment.cluster.Secret(), "(secret)")
 }
 
-// lingering returns a context that ends a while after another.
+// lingering returns a context that is canceled a given time after ctx is.
 func lingering(ctx context.Context, while time.Duration) (context.Context, context.CancelFunc) {
 	longer, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
@@ -255,7 +254,7 @@ func lingering(ctx context.Context, while time.Duration) (context.Context, conte
 	return longer, func() { stop(); cancel() }
 }
 
-// keepLogs archives what the nodes of a failed run have said last.
+// keepLogs archives the tail of each node's log for a failed run.
 func (r *running) keepLogs() {
 	if r.deployment.cluster == nil {
 		return
@@ -265,11 +264,11 @@ func (r *running) keepLogs() {
 	}
 }
 
-// lastFailures is how long a run goes on when its last node has ended by itself:
-// the operations on their way fail, and are counted, but nothing more is learnt.
+// lastFailures is how long a run continues after its last node exits unexpectedly. That is
+// enough for in-flight operations to fail and be counted.
 const lastFailures = time.Second
 
-// nodeEvent hears of the nodes.
+// nodeEvent handles an event from one of the run's nodes.
 func (r *running) nodeEvent(e node.Event) {
 	e = r.side.onClock(e)
 	r.journal.add(e)
@@ -289,7 +288,8 @@ func (r *running) nodeEvent(e node.Event) {
 	}
 }
 
-// suffers reports whether a node may end because of a fault, which then brings it back.
+// suffers reports whether a node's exit is expected because of an active fault, which will
+// restart the node.
 func (r *running) suffers(name string) bool {
 	r.mu.Lock()
 	faults := r.faults
@@ -297,7 +297,7 @@ func (r *running) suffers(name string) bool {
 	return faults != nil && faults.mayEnd(name)
 }
 
-// endWithoutNodes ends the load in a while if no node is left for it.
+// endWithoutNodes stops the load after lastFailures if no node is left.
 func (r *running) endWithoutNodes() {
 	r.mu.Lock()
 	stop := r.stop
@@ -311,8 +311,7 @@ func (r *running) endWithoutNodes() {
 	}
 }
 
-// noneRuns reports whether all nodes that were started have ended, and none of them is to
-// come back.
+// noneRuns reports whether all deployed nodes have exited and no fault will restart one.
 func (r *running) noneRuns() bool {
 	r.mu.Lock()
 	faults := r.faults

@@ -90,10 +90,10 @@ type tally struct {
 	ops    int64
 	took   time.Duration
 
-	// Between two of its slices, while other sides had theirs:
+	// Totals between this side's slices, while other sides were running:
 	idle     time.Duration
 	deferred float64 // CPU seconds
-	// At the end of its last slice:
+	// State at the end of this side's latest slice:
 	paused   time.Time // zero: the CPU time is not known
 	cpuSoFar float64
 }
@@ -137,12 +137,13 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	return nil
 }
 
-// nextSlice chooses a slice for the slowest side's mean latency, in a phase of a length
-// (0: no time ends it) of which some has been granted. Slices at most double, so that one
-// stall early in a phase does not turn the rest of it into a few long slices.
+// nextSlice chooses the next slice from the slowest side's mean latency. length is the
+// phase's duration (0 if it is not timed) and granted is the time used so far. Slices at
+// most double, so that one early stall does not turn the rest of the phase into a few long
+// slices.
 func nextSlice(latency, previous, length, granted time.Duration) protocol.Turn {
 	slice := max(min(latenciesInSlice*latency, 2*previous, longestSlice), shortestSlice)
-	if left := length - granted; length > 0 && left < slice*3/2 { // which avoids a very short last slice
+	if left := length - granted; length > 0 && left < slice*3/2 { // avoid a very short last slice
 		return protocol.Turn{Slice: left, Last: true}
 	}
 	return protocol.Turn{Slice: slice}
@@ -155,7 +156,7 @@ func slowest(tallies []*tally) (latency time.Duration) {
 	return latency
 }
 
-// latency is the mean so far, by Little's law.
+// latency returns the mean latency so far, by Little's law.
 func (t *tally) latency() time.Duration {
 	return time.Duration(float64(t.took) * float64(t.run.Threads) / float64(max(t.ops, 1)))
 }

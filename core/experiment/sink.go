@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// sink takes what the load of a run produces, archives it and looks at it for
-// what weakens the figures.
+// sink receives the output of a run's load, archives it and checks it for measurement
+// problems.
 type sink struct {
 	run      Run
 	stages   []load.Stage
@@ -28,17 +28,17 @@ type sink struct {
 	faults   *faults
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
-	asked      time.Time // for the run
+	asked      time.Time // when the run was requested from the plugin
 	around     around
 	elsewhere  *elsewhere
 	sampling   sampling
-	trend      trend            // of the phase under way
-	violations []error          // of what the store promises
-	failed     []record.Failure // in the phase under way
-	empty      []error          // measured phases without one success
+	trend      trend            // throughput of the current phase
+	violations []error          // violated guarantees
+	failed     []record.Failure // failures in the current phase
+	empty      []error          // measured phases in which no operation succeeded
 }
 
-// Started archives the run's zero, and lets begin what counts from it.
+// Started archives the run start and starts the recorders whose times are relative to it.
 func (s *sink) Started(zero time.Time, storeVersion string) error {
 	zero = anchored(zero, s.asked, time.Now())
 	if err := s.writer.Started(zero, storeVersion); err != nil {
@@ -67,13 +67,14 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	return nil
 }
 
-// Offered archives what is to arrive in a phase.
+// Offered archives the offered load of a phase.
 func (s *sink) Offered(phase int, o record.Offered) error { return s.writer.Offered(phase, o) }
 
 // Chunk archives samples.
 func (s *sink) Chunk(header sample.Header, data []byte) error { return s.writer.Chunk(header, data) }
 
-// PhaseEnded archives the end of a phase. It returns when the store is whole again.
+// PhaseEnded archives the end of a phase. It returns once the cluster has recovered from
+// the phase's faults.
 func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	p := s.stages[phase]
 	surroundings, warnings := s.around.end(p.Phase, at)
@@ -97,7 +98,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	}
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
-	closed := p.Rate == 0 && p.Active == 0 && !p.Faulty // else something other than time has decided how fast it is
+	closed := p.Rate == 0 && p.Active == 0 && !p.Faulty // otherwise a rate, ramp or fault explains throughput changes
 	if !p.Warmup && closed && s.trend.rising(at, samples) {
 		s.warn(warning.ThroughputRising.New(warning.Phase(p.Name)))
 		if err := s.writer.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + p.Name}); err != nil {
@@ -107,15 +108,15 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	return s.writer.PhaseEnded(phase, at, samples, unstarted)
 }
 
-// Failure archives what operations of one kind failed of.
+// Failure archives a group of failed operations.
 func (s *sink) Failure(phase int, f record.Failure) error {
 	s.failed = append(s.failed, f)
 	return s.writer.Failure(phase, f)
 }
 
-// succeeded looks whether any operation of a phase has. A measured phase without
-// one is no result, so the run fails; of a rate that a search tries the search
-// says it.
+// succeeded checks that at least one operation of a phase succeeded. If none did in a
+// measured phase, there is no result and the run fails. Steps of a rate search are exempt,
+// because the search reports them itself.
 func (s *sink) succeeded(p load.Stage, samples int64) {
 	failed := int64(0)
 	for _, f := range s.failed {
@@ -135,7 +136,7 @@ func (s *sink) succeeded(p load.Stage, samples int64) {
 	s.empty = append(s.empty, errors.New(text))
 }
 
-// firstOf says how the first of failures was.
+// firstOf returns the message of the earliest failure.
 func firstOf(failures []record.Failure) string {
 	if len(failures) == 0 {
 		return ""
@@ -149,7 +150,7 @@ func firstOf(failures []record.Failure) string {
 	return first.Said()
 }
 
-// Progress shows how far the run is.
+// Progress shows the run's progress.
 func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
 	s.trend.add(at, ops)
 	s.observer.Progress(s.stages[phase].Phase, at, ops, failures)
@@ -164,8 +165,8 @@ func (s *sink) Incident(at time.Duration, i driver.Incident) error {
 	return s.writer.Event(record.Event{At: at, Kind: string(i.Kind), Node: i.Node, Detail: i.Detail})
 }
 
-// Verdict archives what came of checking the store. A violation fails the run:
-// what does not do what it says is not worth comparing.
+// Verdict archives a verification result. A violation fails the run, because a store that
+// violates its guarantees cannot be compared fairly.
 func (s *sink) Verdict(phase int, v record.Verdict) error {
 	v.Phase = s.stages[phase].Name
 	switch v.Result {
@@ -177,17 +178,17 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 	return s.writer.Verdict(v)
 }
 
-// Finished archives what the plugin says at the end.
+// Finished archives the plugin's final report.
 func (s *sink) Finished(f protocol.Finished) error {
 	s.warn(warning.Join(f.Warnings, f.WarningDetails)...)
 	return s.writer.Client(f.Client)
 }
 
-// ErrViolated is the kind of failure of a run that has shown that the store does not keep what it
-// has acknowledged. What shows it stays so, whatever another run comes to.
+// ErrViolated matches the failure of a run in which the store lost or contradicted an
+// acknowledged operation. The finding stands even if other runs pass.
 var ErrViolated = errors.New("the store has not kept what it acknowledged")
 
-// failure is why a run fails whose load has come to its end.
+// failure returns the error, if any, that fails a run whose load ran to completion.
 func (s *sink) failure() error {
 	if len(s.violations) > 0 {
 		return s.several(s.violations, "other violation")
@@ -195,7 +196,7 @@ func (s *sink) failure() error {
 	return s.several(s.empty, "other phase")
 }
 
-// several sums up errors of one kind in the first of them.
+// several returns the first error with a count of the others.
 func (s *sink) several(errs []error, other string) error {
 	if len(errs) < 2 {
 		return errors.Join(errs...)

@@ -17,19 +17,19 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// site is where the nodes of a run live.
+// site describes the machines that a run's nodes are deployed on.
 type site struct {
-	hosts       []host.Host        // none: this machine
-	names       []string           // of these
-	dir         string             // in which they keep their data
-	environment record.Environment // of the load, with the filesystem of that folder
-	fsync       time.Duration      // takes that long there; of several hosts the longest
-	truly       bool               // what they write to storage is counted
+	hosts       []host.Host        // empty means this machine
+	names       []string           // names of the hosts
+	dir         string             // data directory
+	environment record.Environment // the local machine, but with the data directory's filesystem
+	fsync       time.Duration      // fsync latency in dir, on the slowest host
+	truly       bool               // bytes written to dir are counted accurately
 	notes       []string
 	warnings    []record.Warning
 }
 
-// site looks at the machines that the nodes of a run are to live on.
+// site inspects the machines that a run's nodes will be deployed on.
 func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 	s = site{dir: e.dataDir, environment: e.environment, truly: e.truly}
 	if run.Here() {
@@ -44,9 +44,9 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 		}
 		s.hosts, s.names = append(s.hosts, hosts...), append(s.names, eachOf(name, hosts)...)
 	}
-	s.hosts = s.hosts[:min(len(s.hosts), run.Nodes)] // a name may stand for several
+	s.hosts = s.hosts[:min(len(s.hosts), run.Nodes)] // one name may expand to several hosts
 	s.truly = true
-	s.dir = e.plan.DataDir // if it is not said, each host knows its own
+	s.dir = e.plan.DataDir // if empty, each host uses its own default
 	var filesystems []string
 	machines := machineNotes{}
 	for i, on := range s.hosts {
@@ -69,7 +69,7 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 	return s, err
 }
 
-// machineNotes has where hosts are, by what they are.
+// machineNotes groups host locations by hardware description.
 type machineNotes map[string][]string
 
 func (m machineNotes) add(about host.About, e record.Environment) {
@@ -82,7 +82,7 @@ func (m machineNotes) add(about host.About, e record.Environment) {
 	}
 }
 
-// of returns a note for each kind of machine, which begins with what is there.
+// of returns one note for each kind of machine, each starting with the given prefix.
 func (m machineNotes) of(there string) (notes []string) {
 	for _, what := range slices.Sorted(maps.Keys(m)) {
 		notes = append(notes, fmt.Sprintf("%s %s: %s", there, strings.Join(m[what], ", "), what))
@@ -90,8 +90,8 @@ func (m machineNotes) of(there string) (notes []string) {
 	return notes
 }
 
-// DataHere is the folder of this machine in which nodes keep their data; where all have
-// others, that of temporary files.
+// DataHere returns the local data directory for nodes. It is the temporary directory if
+// none is configured or all nodes are remote.
 func (p *Plan) DataHere() string {
 	here := slices.ContainsFunc(p.Runs, Run.Here)
 	if !here || p.DataDir == "" {
@@ -100,7 +100,7 @@ func (p *Plan) DataHere() string {
 	return p.DataDir
 }
 
-// warnOfMemory warns of a folder whose files are in memory.
+// warnOfMemory warns if the data directory is on an in-memory filesystem.
 func (s *site) warnOfMemory(on, filesystem string) {
 	if !machine.KeptInMemory(filesystem) {
 		return
@@ -111,8 +111,8 @@ func (s *site) warnOfMemory(on, filesystem string) {
 	}
 }
 
-// known lets pass of what was sampled what is known: written bytes only where the
-// system counts them truly.
+// known wraps report so that written bytes are omitted unless the system counts them
+// accurately.
 func (s *site) known(report func(record.NodeSecond)) func(record.NodeSecond) {
 	return func(second record.NodeSecond) {
 		if !s.truly {

@@ -7,12 +7,12 @@ import (
 )
 
 const (
-	trendLeast = 2 * time.Second        // phases shorter than this show no trend
-	trendStep  = 200 * time.Millisecond // progress comes every quarter of a second
-	trendSteps = 120                    // of a long phase
+	trendLeast = 2 * time.Second        // shorter phases are not checked for a trend
+	trendStep  = 200 * time.Millisecond // minimum step; progress arrives every 250 ms
+	trendSteps = 120                    // maximum number of steps in a phase
 )
 
-// trend is how the operations of a phase came in over time.
+// trend tracks the throughput of a phase over time.
 type trend struct {
 	began  time.Duration
 	points []point
@@ -20,15 +20,15 @@ type trend struct {
 
 type point struct {
 	at  time.Duration
-	ops int64 // until then
+	ops int64 // cumulative
 }
 
 func (t *trend) start(at time.Duration) { t.began, t.points = at, t.points[:0] }
 
 func (t *trend) add(at time.Duration, ops int64) { t.points = append(t.points, point{at, ops}) }
 
-// rising reports whether the phase began clearly below the rate at which it settled:
-// what was measured had not warmed up yet.
+// rising reports whether the phase began clearly below its final throughput, which means
+// that the store had not warmed up.
 func (t *trend) rising(ended time.Duration, ops int64) bool {
 	if ended-t.began < trendLeast {
 		return false
@@ -36,9 +36,8 @@ func (t *trend) rising(ended time.Duration, ops int64) bool {
 	return stats.Settle(t.rates(ended, ops)).Rising()
 }
 
-// rates returns the operations a second of one stretch after the other. What is left
-// of a step in the end is not one: a few operations more would make it a rate of
-// its own.
+// rates returns the operations per second in consecutive steps. A partial last step is
+// dropped, because its rate would be too noisy.
 func (t *trend) rates(ended time.Duration, ops int64) []float64 {
 	step := max(trendStep, (ended-t.began)/trendSteps)
 	var rates []float64

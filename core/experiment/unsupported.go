@@ -12,15 +12,16 @@ import (
 
 // Lack is an operation that a load needs and a setup cannot execute.
 type Lack struct {
-	What string // transaction, set with values of 2 MiB
-	But  string // lacks it, takes 1 MiB at most
+	What string // such as "transaction" or "set with values of 2 MiB"
+	But  string // such as "lacks it" or "takes 1 MiB at most"
 }
 
-// roomForKey is what LargestValue leaves for each key of a transaction.
+// roomForKey is the number of bytes that each key of a transaction counts towards
+// LargestValue.
 const roomForKey = 250
 
-// Lacking returns what a load needs and a setup has not, each operation once. The
-// plugin is as it describes itself, and the guarantees are those of the setup.
+// Lacking returns the operations that a load needs and a setup does not support, each at
+// most once. g holds the guarantees of the setup.
 func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []Lack {
 	var lacks []Lack
 	seen := map[sample.Op]bool{}

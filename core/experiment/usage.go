@@ -11,19 +11,19 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Shares of the cores that the run may use above which they, and not the store, may be
-// what limits the throughput.
+// Fractions of the available cores above which CPU, rather than the store, may be limiting
+// throughput.
 const (
-	clientBusy  = 0.9  // by the load generator alone
-	machineBusy = 0.95 // by everything that belongs to the run
+	clientBusy  = 0.9  // used by the load generator alone
+	machineBusy = 0.95 // used by all processes of the run
 )
 
-// usage adds up the processor time of the seconds that lie in measured phases.
+// usage sums the CPU time used during measured phases.
 type usage struct {
-	apart     bool               // nodes have machines of their own
-	away      map[string]float64 // processors of load generators that have, by name
-	most      map[string]float64 // which these used in a second, at most
-	measuring time.Time          // since when; zero: a warm-up or nothing is on
+	apart     bool               // the nodes run on other machines
+	away      map[string]float64 // CPUs available to each remote load generator
+	most      map[string]float64 // peak CPU usage of each remote load generator
+	measuring time.Time          // when measuring began; zero during a warm-up and before the first phase
 	seconds   float64
 	client    float64
 	nodes     float64
@@ -55,7 +55,7 @@ func (u *usage) add(s record.NodeSecond) {
 			u.nodes += s.CPUSeconds
 		}
 		return
-	case s.Node == record.ClientNode: // the others are sampled at the same time
+	case s.Node == record.ClientNode: // count time once: other load generators cover the same seconds
 		u.seconds += s.Seconds
 	}
 	u.client += s.CPUSeconds
@@ -85,17 +85,17 @@ func (u *usage) warnings(e record.Environment) []record.Warning {
 	return nil
 }
 
-// sampling archives every second what the processes of a run use, from its zero
-// to its load's end.
+// sampling archives the resource usage of a run's processes every second, from the run
+// start until the load ends.
 type sampling struct {
 	mu   sync.Mutex
 	used usage
 
-	stop context.CancelFunc // nil: it has not begun
+	stop context.CancelFunc // nil before begin
 	done sync.WaitGroup
 }
 
-// begin lets sample report until end is called.
+// begin runs sample in the background until end is called.
 func (s *sampling) begin(into NoteWriter, sample func(context.Context, func(record.NodeSecond))) {
 	ctx, cancel := context.WithCancel(context.Background())
 	s.stop = cancel
@@ -104,7 +104,7 @@ func (s *sampling) begin(into NoteWriter, sample func(context.Context, func(reco
 			s.mu.Lock()
 			s.used.add(second)
 			s.mu.Unlock()
-			_ = into.NodeSecond(second) // an archive that takes none says so when the run is finished
+			_ = into.NodeSecond(second) // Finish reports any error: see RunWriter
 		})
 	})
 }
@@ -115,7 +115,7 @@ func (s *sampling) phase(warmup bool) {
 	s.used.phase(warmup)
 }
 
-// end ends the sampling, and says what the machine may have limited.
+// end stops sampling and returns any CPU saturation warnings.
 func (s *sampling) end(e record.Environment) []record.Warning {
 	if s.stop == nil {
 		return nil

@@ -14,12 +14,12 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// CheckEnv refuses a variable that cannot be added to the environment of plugins
-// and nodes.
+// CheckEnv rejects a variable that cannot be added to the environment of plugins and
+// nodes.
 func CheckEnv(name, value string) error { return variables.Check(name, value) }
 
-// CheckEndpoints refuses the endpoints of a store of which one cannot be used, or
-// two are the same: each is to be a node of its own.
+// CheckEndpoints rejects unusable and duplicate endpoints. Each endpoint must be a
+// different node.
 func CheckEndpoints(store string, endpoints []string) error {
 	first := map[string]string{}
 	for _, endpoint := range endpoints {
@@ -42,10 +42,10 @@ func CheckEndpoints(store string, endpoints []string) error {
 	return nil
 }
 
-// defaultPorts are those of schemes that name no port.
+// defaultPorts gives the port, by scheme, for URLs that omit it.
 var defaultPorts = map[string]string{"http": "80", "https": "443"}
 
-// address is where an endpoint is, in one spelling; empty: nowhere.
+// address returns an endpoint's normalized host:port, or "" if the endpoint is empty.
 func address(endpoint string) string {
 	endpoint = strings.ToLower(strings.TrimSpace(endpoint))
 	scheme, rest, ok := strings.Cut(endpoint, "://")
@@ -71,8 +71,8 @@ func address(endpoint string) string {
 	return net.JoinHostPort(host, port)
 }
 
-// ResolveOptions makes the options absolute that name files of the store that a
-// plugin is for, so that they mean the same wherever the plan is carried on.
+// ResolveOptions makes the file paths in a plugin's options absolute, so that the plan can
+// be resumed from any working directory.
 func (p *Plan) ResolveOptions(description protocol.Description) error {
 	for i := range p.Runs {
 		run := &p.Runs[i]
@@ -83,7 +83,7 @@ func (p *Plan) ResolveOptions(description protocol.Description) error {
 		if err != nil {
 			return &Refused{err.Error()}
 		}
-		run.Options = maps.Clone(run.Options) // which other runs share
+		run.Options = maps.Clone(run.Options) // other runs share the map
 		for name := range run.Options {
 			run.Options[name] = filled[name]
 		}

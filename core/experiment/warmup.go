@@ -16,8 +16,8 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	if !l.WarmsUpUntilSteady() {
 		return
 	}
-	// An external cluster is taken to be warm, and so is a reused one for a workload that
-	// it has warmed up with.
+	// An external cluster is assumed to be warm. So is a reused cluster that has already
+	// warmed up with this workload.
 	if least := p.description.MinWarmUp; p.deployed() && !d.warmed[p.run.Workload] {
 		l = l.WithMinimumWarmUp(least.Time, least.Ops)
 	}
@@ -32,7 +32,7 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	p.run.load = l
 }
 
-// fixedFor returns how long the phases last that are automatic in one load and fixed in the other.
+// fixedFor returns the total duration, in fixed, of the phases that are automatic in auto.
 func fixedFor(auto, fixed *load.Load) (total time.Duration) {
 	for i, phase := range auto.Phases {
 		if phase.Auto != nil {
@@ -42,7 +42,8 @@ func fixedFor(auto, fixed *load.Load) (total time.Duration) {
 	return total
 }
 
-// warmedUp shows the outcome of an automatic warm-up, and warns of one that had not settled.
+// warmedUp shows the outcome of an automatic warm-up, and warns if it did not reach steady
+// state.
 func (s *sink) warmedUp(i driver.Incident) {
 	switch i.Kind {
 	case record.WarmUpSteady:
