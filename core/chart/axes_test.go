@@ -10,7 +10,7 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-func TestAxesCanBeChosen(t *testing.T) {
+func TestSetAxes(t *testing.T) {
 	yes, no := true, false
 	cases := map[string]struct {
 		figure    string
@@ -67,7 +67,7 @@ func TestAxesCanBeChosen(t *testing.T) {
 	}
 }
 
-func TestAnIntervalDoesNotSetAnAxis(t *testing.T) {
+func TestWideIntervalDoesNotStretchAxis(t *testing.T) {
 	for name, want := range map[string]struct {
 		high float64
 		cut  bool
@@ -79,7 +79,7 @@ func TestAnIntervalDoesNotSetAnAxis(t *testing.T) {
 	}
 }
 
-func TestEveryBarHasItsValueOrNone(t *testing.T) {
+func TestLabelsAllBarsOrNone(t *testing.T) {
 	for name, want := range map[string]int{"six-bars": 18, "eighteen-bars": 0, "one-series-bars": 3} {
 		f := hardCases()[name]
 		canvas := &boxes{}
@@ -101,14 +101,14 @@ func TestEveryBarHasItsValueOrNone(t *testing.T) {
 	}
 }
 
-func TestAPictureWithoutRoomIsRefused(t *testing.T) {
+func TestRejectsTooSmallChart(t *testing.T) {
 	err := hardCases()["eighteen-threads"].Render(nil, PNG, Page.Sized(240, 240))
 	if !errors.Is(err, ErrSmall) || !strings.Contains(err.Error(), "240 by 240 points is too small for 6 panels and 18 legend labels") {
 		t.Error(err)
 	}
 }
 
-func TestWhatAllNamesHaveInCommonIsSaidOnce(t *testing.T) {
+func TestLegendShowsCommonWordsOnce(t *testing.T) {
 	words := func(all ...string) (series []Series) {
 		for _, one := range all {
 			series = append(series, Series{Words: strings.Split(one, "|")})

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-func TestAFigureWithoutAValueIsNotDrawn(t *testing.T) {
+func TestRejectsEmptyFigure(t *testing.T) {
 	for _, f := range []Figure{{}, {Panels: []Panel{{Groups: []string{"a"}, Marks: []Mark{Bars{Estimates: Estimates{{stats.Estimate{}}}}, Lines{}}}}}} {
 		for _, format := range []Format{SVG, PNG, PDF} {
 			var b bytes.Buffer
@@ -61,7 +61,7 @@ func pointsOf(c *recorder.Canvas) []int {
 	return points
 }
 
-func TestALineHasAGapWhereThereIsNothing(t *testing.T) {
+func TestMissingValueBreaksLine(t *testing.T) {
 	cases := map[string]struct {
 		known string // of the places, x is one with a value
 		want  []int
@@ -93,7 +93,7 @@ func TestALineHasAGapWhereThereIsNothing(t *testing.T) {
 	}
 }
 
-func TestEveryLogarithmicAxisSaysSo(t *testing.T) {
+func TestLogarithmicAxesAreLabelled(t *testing.T) {
 	for _, kind := range []string{"", "y", "x", "both"} {
 		for _, label := range []string{"", "named"} {
 			axis := Axis{Places: []float64{1, 1000}, Log: kind == "x" || kind == "both"}
@@ -122,7 +122,7 @@ func TestEveryLogarithmicAxisSaysSo(t *testing.T) {
 	}
 }
 
-func TestFormatsFollowFromNames(t *testing.T) {
+func TestParseFormat(t *testing.T) {
 	for name, want := range map[string]Format{"a.svg": SVG, "b.PNG": PNG, "c/d.pdf": PDF} {
 		if got, err := ParseFormat(name); got != want || err != nil {
 			t.Errorf("%s: %v, %v", name, got, err)
@@ -130,7 +130,7 @@ func TestFormatsFollowFromNames(t *testing.T) {
 	}
 }
 
-func TestTicksAreRoundAndHoldEveryValue(t *testing.T) {
+func TestTicksAreRoundAndCoverAllValues(t *testing.T) {
 	for _, log := range []bool{false, true} {
 		for high := 0.003; high < 1e8; high *= 1.7 {
 			for _, ratio := range []float64{0.9, 0.3, 0.01, 0.0001} {
@@ -158,7 +158,7 @@ func TestTicksAreRoundAndHoldEveryValue(t *testing.T) {
 	}
 }
 
-func TestPlacesStandAtTheirTrueDistances(t *testing.T) {
+func TestNumericAxisIsToScale(t *testing.T) {
 	cases := []struct {
 		axis  Axis
 		names string
@@ -182,7 +182,7 @@ func TestPlacesStandAtTheirTrueDistances(t *testing.T) {
 	}
 }
 
-func TestNamesOfTicksHaveRoom(t *testing.T) {
+func TestTickLabelsDoNotOverlap(t *testing.T) {
 	cases := []struct {
 		values string
 		width  vg.Length

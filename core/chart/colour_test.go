@@ -100,8 +100,8 @@ func difference(p, q lab) float64 {
 	return math.Sqrt(dl*dl + dc*dc + dH*dH - math.Sin(turn)*2*seventh(c)*dc*dH)
 }
 
-// TestDifference compares with values that Sharma, Wu and Dalal publish in table 1.
-func TestDifference(t *testing.T) {
+// TestColourDifference compares with values that Sharma, Wu and Dalal publish in table 1.
+func TestColourDifference(t *testing.T) {
 	for _, c := range []struct {
 		p, q lab
 		want float64
@@ -149,7 +149,7 @@ const (
 	leastAny        = 4  // between any two, which have other markers or patterns than each other besides
 )
 
-func TestEveryColourStandsClearOfItsGround(t *testing.T) {
+func TestColoursContrastWithBackground(t *testing.T) {
 	for name, g := range grounds {
 		for _, text := range []color.Color{g.Title.Color, g.Subtitle.Color, g.Label.Color, g.Value.Color, g.Caption.Color, g.Warning.Color} {
 			if got := contrast(text, g.Background); got < leastOfText {
@@ -180,7 +180,7 @@ func (p palette) all() map[string]shades {
 	return all
 }
 
-func TestColoursAreToldApartByEveryVision(t *testing.T) {
+func TestColoursAreColourBlindSafe(t *testing.T) {
 	for name, g := range grounds {
 		all := g.palette.all()
 		closest := math.Inf(1)
@@ -228,7 +228,7 @@ func TestAStoreHasOneHueInEveryChart(t *testing.T) {
 	}
 }
 
-func TestStoresThatNobodyKnowsHaveHuesThatAreFree(t *testing.T) {
+func TestUnknownStoresGetUnusedHues(t *testing.T) {
 	hues := onLight.hues([]Series{{Store: "a"}, {Store: "redis"}, {Store: "b"}, {Store: "a"}})
 	if hues[0] != hues[3] || hues[0] == hues[1] || hues[0] == hues[2] || hues[1] == hues[2] {
 		t.Error("three stores have not three hues")
@@ -238,10 +238,10 @@ func TestStoresThatNobodyKnowsHaveHuesThatAreFree(t *testing.T) {
 	}
 }
 
-// TestSeriesAreToldApart holds, for the series of charts as they occur, that those
+// TestSeriesAreDistinguishable holds, for the series of charts as they occur, that those
 // that stand beside each other differ in colour or pattern, and that any two differ
 // in something else than colour as well.
-func TestSeriesAreToldApart(t *testing.T) {
+func TestSeriesAreDistinguishable(t *testing.T) {
 	stores := []string{"etcd", "memory", "raftembed", "zookeeper"}
 	for name, g := range grounds {
 		words := []string{"a", "b", "c"}

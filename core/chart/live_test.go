@@ -27,7 +27,7 @@ func drawnLive(t *testing.T, f Figure, theme Theme) string {
 	}
 }
 
-func TestALivePictureSaysWhatItsPartsAre(t *testing.T) {
+func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
 	series := []Series{{Words: []string{"etcd", "1 node"}, Store: "etcd"}, {Words: []string{"zookeeper <b>", "3 nodes"}, Store: "zookeeper"}}
 	values := Estimates{{estimate(10, 0.1), {}}, {estimate(20, 0.1), estimate(30, 0.1)}}
 	points := [][]Point{{{X: 10, Y: 20, Label: "1 thread"}}, {{X: 40, Y: 50}}}
@@ -65,7 +65,7 @@ func TestALivePictureSaysWhatItsPartsAre(t *testing.T) {
 	}
 }
 
-func TestPicturesOfAPageShareTheirGlyphs(t *testing.T) {
+func TestChartsOnOnePageShareGlyphs(t *testing.T) {
 	f := Figure{Title: "Title", Series: []Series{{Words: []string{"etcd"}, Store: "etcd"}}, Panels: []Panel{{Groups: []string{"set"}, Marks: []Mark{Bars{Estimates: Estimates{{estimate(10, 0.1)}}}}}}}
 	theme := Page
 	theme.Glyphs = map[string]bool{}
@@ -81,7 +81,7 @@ func TestPicturesOfAPageShareTheirGlyphs(t *testing.T) {
 	}
 }
 
-func TestValuesStandInATable(t *testing.T) {
+func TestValuesTable(t *testing.T) {
 	f := Figure{
 		XLabel: "threads",
 		Tables: []Values{{Title: "own", Columns: []string{"from"}, Rows: [][]string{{"1 s"}}}},

@@ -98,9 +98,9 @@ func markCases() map[string]Figure {
 	}
 }
 
-// TestEveryMarkKeepsItsTextsApart draws what is said of marks where nothing else
+// TestMarkLabelsDoNotOverlap draws what is said of marks where nothing else
 // stands.
-func TestEveryMarkKeepsItsTextsApart(t *testing.T) {
+func TestMarkLabelsDoNotOverlap(t *testing.T) {
 	for name, f := range markCases() {
 		for size, theme := range themesOfTests {
 			theme = f.grown(theme)
@@ -115,7 +115,7 @@ func TestEveryMarkKeepsItsTextsApart(t *testing.T) {
 	}
 }
 
-func TestAValueBelowZeroHasItsPlace(t *testing.T) {
+func TestNegativeValuesArePlotted(t *testing.T) {
 	p := markCases()["negative"].Panels[0]
 	s := p.scale(5)
 	if s.low > -20 || s.high < 30 || s.low < -60 {
@@ -136,7 +136,7 @@ func TestAValueBelowZeroHasItsPlace(t *testing.T) {
 	}
 }
 
-func TestARuleDoesNotSetAnAxis(t *testing.T) {
+func TestDistantRuleDoesNotStretchAxis(t *testing.T) {
 	f := markCases()["curves"]
 	if s := f.Panels[0].scale(5); s.high != 10000 || !f.Panels[0].beyond(s) {
 		t.Errorf("up to %v", s.high)
@@ -147,7 +147,7 @@ func TestARuleDoesNotSetAnAxis(t *testing.T) {
 	}
 }
 
-func TestHeatGrows(t *testing.T) {
+func TestHeatColoursAreMonotonic(t *testing.T) {
 	for name, theme := range map[string]Theme{"light": Slide, "dark": Slide.Dark()} {
 		before := 1.0
 		for share := 0.0; share <= 1; share += 0.05 {
@@ -163,9 +163,9 @@ func TestHeatGrows(t *testing.T) {
 	}
 }
 
-// TestANameStandsByWhatItIsOf is about a difference whose interval reaches down to the
+// TestDifferenceLabelStaysNearMarker is about a difference whose interval reaches down to the
 // axis and up far from it, and a line with a marker at its left end.
-func TestANameStandsByWhatItIsOf(t *testing.T) {
+func TestDifferenceLabelStaysNearMarker(t *testing.T) {
 	canvas := &boxes{}
 	a := area{Canvas: draw.NewCanvas(canvas, 200, 200), y: scale{low: -0.8, high: 0}, unit: Percent, theme: Slide}
 	a.said(Slide.Value, stats.Estimate{Value: -0.72, Low: -0.78, High: -0.05, N: 6}, 50, 4, true)

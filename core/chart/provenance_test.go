@@ -33,7 +33,7 @@ func pictures(t testing.TB, p Provenance) map[Format][]byte {
 	return files
 }
 
-func TestAChartSaysWhatItWasMadeOf(t *testing.T) {
+func TestProvenanceRoundTrips(t *testing.T) {
 	for format, file := range pictures(t, made) {
 		got, err := ReadProvenance(bytes.NewReader(file))
 		if diff := cmp.Diff(made, got); err != nil || diff != "" {
@@ -42,7 +42,7 @@ func TestAChartSaysWhatItWasMadeOf(t *testing.T) {
 	}
 }
 
-func TestAFileWithoutProvenanceIsRefused(t *testing.T) {
+func TestRejectsFileWithoutProvenance(t *testing.T) {
 	svg := func(provenance string) string {
 		return `<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"><metadata><provenance xmlns="` + namespace + `">` + provenance + `</provenance></metadata></svg>`
 	}
@@ -104,9 +104,9 @@ func FuzzReadProvenance(f *testing.F) {
 	})
 }
 
-// TestAnSVGIsReadInOtherWaysThanBySeeing checks its title, its description and that
+// TestSVGIsAccessible checks its title, its description and that
 // every text on it is there as text.
-func TestAnSVGIsReadInOtherWaysThanBySeeing(t *testing.T) {
+func TestSVGIsAccessible(t *testing.T) {
 	f := hardCases()["six-bars"]
 	for _, asText := range []bool{false, true} {
 		theme := Slide

@@ -15,9 +15,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// TestUnpairedNumbersAreBenchstats gives the same runs to benchstat, of the version
+// TestUnpairedResultsMatchBenchstat gives the same runs to benchstat, of the version
 // of golang.org/x/perf that is used here.
-func TestUnpairedNumbersAreBenchstats(t *testing.T) {
+func TestUnpairedResultsMatchBenchstat(t *testing.T) {
 	benchstat := filepath.Join(t.TempDir(), "benchstat")
 	if out, err := exec.Command("go", "build", "-o", benchstat, "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

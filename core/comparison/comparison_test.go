@@ -107,7 +107,7 @@ func TestTheWorstFailureHasItsMostFrequentReason(t *testing.T) {
 	}
 }
 
-func TestRunsThatLostANodeAreLeftOut(t *testing.T) {
+func TestExcludesRunsThatLostANode(t *testing.T) {
 	whole, lost, more, failed := of("a", 3, 1, "set", 7), of("a", 3, 1, "set", 1), of("a", 3, 1, "set", 2), of("a", 3, 1, "set", 3)
 	lost.LostNodes, lost.Warnings, more.LostNodes = 1, []string{"node-2 ended by itself"}, 2
 	failed.State, failed.LostNodes = record.Failed, 1
@@ -146,7 +146,7 @@ func TestRunsThatLostANodeAreLeftOut(t *testing.T) {
 	}
 }
 
-func TestAWorkloadOfWhichNothingIsComparedIsNamed(t *testing.T) {
+func TestReportsWorkloadWithoutComparedRuns(t *testing.T) {
 	whole, other, lost, failed := of("a", 3, 1, "set", 7), of("b", 3, 1, "set", 7), of("a", 3, 1, "set", 1), of("b", 3, 1, "set", 1)
 	lost.Workload, lost.LostNodes, failed.Workload, failed.State = "x", 1, "x", record.Failed
 	c := comparisontest.Compare(t, []made{whole, other, lost})
@@ -206,7 +206,7 @@ func TestOnlyCompleteRunsAndMeasuredPhasesAreCompared(t *testing.T) {
 	}
 }
 
-func TestAMachineIsNamedWithWhatMayBeUsedOfIt(t *testing.T) {
+func TestMachineNoteIncludesResourceLimits(t *testing.T) {
 	const start, end = "Able, 2 cores, 4 GiB of memory", ", kernel 6.1"
 	for want, e := range map[string]record.Environment{
 		"":                                  {},
@@ -241,7 +241,7 @@ func TestWorkloadsAreKeptApart(t *testing.T) {
 	}
 }
 
-func TestAPromiseThatWasBrokenIsSaidOfRunsThatAreLeftOut(t *testing.T) {
+func TestReportsViolationsInExcludedRuns(t *testing.T) {
 	failed, kept := of("a", 1, 1, "set", 1), of("a", 1, 1, "set", 7)
 	failed.State = record.Failed
 	m := comparisontest.Measured(t, []made{failed, kept})
@@ -268,7 +268,7 @@ func TestVerifiedCountsRuns(t *testing.T) {
 	}
 }
 
-func TestAComparisonIsADocument(t *testing.T) {
+func TestComparisonAsJSON(t *testing.T) {
 	text, err := json.Marshal(comparisontest.Compare(t, []made{of("a", 1, 1, "set", 1)}))
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 )
 
-func TestWhatAReaderComparesFirst(t *testing.T) {
+func TestDefaultComparisonKey(t *testing.T) {
 	type record = comparisontest.Record
 	for name, c := range map[string]struct {
 		a, b record
@@ -36,7 +36,7 @@ func TestWhatAReaderComparesFirst(t *testing.T) {
 }
 
 // Differences of too few repeats are not among those that are corrected for.
-func TestWhatCannotBeJudgedHidesNothing(t *testing.T) {
+func TestUnjudgedCellsDoNotHideDifferences(t *testing.T) {
 	var records []comparisontest.Record
 	for repeat := range 8 {
 		for s, store := range []string{"a", "b"} {

@@ -85,7 +85,7 @@ func TestPairsAreDecided(t *testing.T) {
 }
 
 // A run that is executed again later does not change what was decided without it.
-func TestBlocksCountInTheOrderInWhichTheyCameToBeWhole(t *testing.T) {
+func TestBlocksCountInCompletionOrder(t *testing.T) {
 	all := blocks(9, 2)
 	lacking := without(slices.Clone(all), "etcd", 3)
 	before := looked(t, lacking, 0.05)
@@ -105,7 +105,7 @@ func TestBlocksCountInTheOrderInWhichTheyCameToBeWhole(t *testing.T) {
 	}
 }
 
-func TestTheErrorIsHeldWhereBlocksAreMissing(t *testing.T) {
+func TestErrorRateHoldsWithMissingBlocks(t *testing.T) {
 	const trials, margin = 400, 0.05
 	cases := map[string]struct {
 		factor float64
@@ -155,7 +155,7 @@ func TestEachOperationIsDecided(t *testing.T) {
 	}
 }
 
-func TestWhatPairsAreDecidedBy(t *testing.T) {
+func TestPairsAreDecidedByPrimaryMetric(t *testing.T) {
 	const head = "name: w\nversion: 1\nsummary: x\nsource: here\nkeys: {space: shared, count: 10, choose: uniform}\nvalues: {size: 10}\nphases:\n  - name: set\n    mix: {set: 1}\n"
 	cases := map[string]struct{ definition, metric string }{
 		"a closed loop":     {head + "    for: 1s\n", "throughput"},
@@ -189,7 +189,7 @@ func TestAPairIsNotDecidedWithoutData(t *testing.T) {
 	}
 }
 
-func TestAPairSaysWhyItIsIncomparable(t *testing.T) {
+func TestIncomparablePairReportsReason(t *testing.T) {
 	for want, change := range map[string]func(*made){
 		"":                             func(r *made) { r.Promised = "sequential" },
 		comparison.UnequalGuarantees:   func(r *made) { r.Durability = "memory" },

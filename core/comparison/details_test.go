@@ -76,7 +76,7 @@ func shape(c *comparison.Course) map[string]int64 {
 	return counts
 }
 
-func TestSecondsAreThoseOfOneRun(t *testing.T) {
+func TestTimelineCoversOneRun(t *testing.T) {
 	d, records := detailed()
 	l := comparisontest.Workload(t, slices.DeleteFunc(records, func(r comparisontest.Record) bool { return r.Run != 2 || r.Op != "set" }))
 	c := detail(t, d, l, comparison.Wanted{Seconds: true}).Courses[l.Series[0]]
@@ -92,9 +92,9 @@ func TestSecondsAreThoseOfOneRun(t *testing.T) {
 	}
 }
 
-// TestColumnsFitTheRun holds how wide the columns of a timeline are for runs of several
+// TestTimelineColumnWidth holds how wide the columns of a timeline are for runs of several
 // lengths and rates.
-func TestColumnsFitTheRun(t *testing.T) {
+func TestTimelineColumnWidth(t *testing.T) {
 	for name, c := range map[string]struct {
 		length     time.Duration
 		throughput float64
@@ -115,7 +115,7 @@ func TestColumnsFitTheRun(t *testing.T) {
 	}
 }
 
-func TestMomentsAreOfAllRunsAndMeasuredPhases(t *testing.T) {
+func TestHeatmapCoversMeasuredPhasesOfAllRuns(t *testing.T) {
 	d, records := detailed()
 	l := comparisontest.Workload(t, records)
 	c := detail(t, d, l, comparison.Wanted{Moments: true}).Courses[l.Series[0]]
@@ -143,7 +143,7 @@ func TestThreadsAreCounted(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatIsWantedIsRead(t *testing.T) {
+func TestReadsOnlyRequestedDetails(t *testing.T) {
 	d, records := detailed()
 	l := comparisontest.Workload(t, records)
 	details := detail(t, d, l, comparison.Wanted{Quantiles: true})

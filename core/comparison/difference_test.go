@@ -122,7 +122,7 @@ func TestDifferences(t *testing.T) {
 	}
 }
 
-func TestADifferenceIsWithinBlocks(t *testing.T) {
+func TestDifferenceIsPairedByBlock(t *testing.T) {
 	all := by(t, blocks(8, 0.9), "store")
 	difference := all[0].Tables[0].Rows[0].Cells[1].Difference
 	if !difference.Paired || difference.A != 8 || math.Abs(difference.Effect+0.1) > 0.01 || difference.High >= 0 {
@@ -143,7 +143,7 @@ func TestADifferenceIsWithinBlocks(t *testing.T) {
 	}
 }
 
-func TestWhatDiffersBesides(t *testing.T) {
+func TestWarnsOfConfounders(t *testing.T) {
 	records := blocks(6, 1, func(r *made) {
 		r.Labels = map[string]string{"build": r.Store}
 		r.Store = "etcd"
@@ -160,7 +160,7 @@ func TestWhatDiffersBesides(t *testing.T) {
 	}
 }
 
-func TestRowsAreWhatVariesWithinASide(t *testing.T) {
+func TestKeysThatVaryWithinASideBecomeRows(t *testing.T) {
 	records := slices.Concat(blocks(6, 1), blocks(6, 0.8, func(r *made) { r.Threads = 50 }))
 	all := by(t, records, "store")
 	if diff := cmp.Diff([]string{"threads"}, all[0].Keys); diff != "" {
@@ -175,7 +175,7 @@ func TestRowsAreWhatVariesWithinASide(t *testing.T) {
 	}
 }
 
-func TestCostsThatAreNotKnownAreSaid(t *testing.T) {
+func TestWarnsOfUnknownResourceUsage(t *testing.T) {
 	embedded := by(t, blocks(6, 1, func(r *made) {
 		if r.Store == "zookeeper" {
 			r.Cost = record.Cost{}
@@ -271,7 +271,7 @@ func TestDifferencesAsJSON(t *testing.T) {
 
 // Slow runs have too few operations for a percentile: those that have it are not what a
 // side did.
-func TestAFigureThatOnlySomeRunsHaveIsNone(t *testing.T) {
+func TestOmitsMetricMissingFromSomeRuns(t *testing.T) {
 	records := blocks(8, 0.5, func(r *made) {
 		if r.Store == "zookeeper" && r.Repeat == 3 {
 			r.Ops = 99
@@ -292,7 +292,7 @@ func TestAFigureThatOnlySomeRunsHaveIsNone(t *testing.T) {
 	}
 }
 
-func TestWhatOnlyOneSideHasIsLeftOut(t *testing.T) {
+func TestOmitsSeriesThatOnlyOneSideHas(t *testing.T) {
 	more := blocks(8, 1, func(r *made) { r.Threads = 50 })
 	more = slices.DeleteFunc(more, func(r made) bool { return r.Store == "zookeeper" })
 	all := by(t, slices.Concat(blocks(8, 0.9), more), "store")
@@ -302,7 +302,7 @@ func TestWhatOnlyOneSideHasIsLeftOut(t *testing.T) {
 }
 
 // What else stands in the tables makes a threshold no harder to miss.
-func TestThresholdsAreCorrectedForWhatTheyName(t *testing.T) {
+func TestThresholdCorrectionCountsOnlyMatchingResults(t *testing.T) {
 	var records []made
 	for threads := range 20 {
 		factor := 1.0
@@ -332,7 +332,7 @@ func TestThresholdsAreCorrectedForWhatTheyName(t *testing.T) {
 	}
 }
 
-func TestAThresholdThatHardlyAnythingMissesIsBlind(t *testing.T) {
+func TestReportsUnderpoweredThreshold(t *testing.T) {
 	all := by(t, blocks(8, 1, func(r *made) { r.Throughput *= 1 + 0.2*float64(r.Run%3) }), "store")
 	for text, blind := range map[string]bool{"throughput<-1%": true, "throughput<-99%": false} {
 		threshold, err := comparison.ParseThreshold(text)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestAMachineThatWasNotTheSameIsSaid(t *testing.T) {
+func TestWarnsOfPerformanceDrift(t *testing.T) {
 	const said = "performance drifted: all series were 50 % faster in one repeat than in another"
 	all := func(int, int) bool { return true }
 	cases := map[string]struct {

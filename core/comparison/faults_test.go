@@ -115,8 +115,8 @@ func suffered(t *testing.T) comparison.Measured {
 	return comparisontest.Measured(t, records)
 }
 
-// TestKindsOfFaultsAreHeldAgainstEachOther: under one load, whatever its definitions are called.
-func TestKindsOfFaultsAreHeldAgainstEachOther(t *testing.T) {
+// TestComparesFaultKinds: under one load, whatever its definitions are called.
+func TestComparesFaultKinds(t *testing.T) {
 	m := suffered(t)
 	apart, err := comparison.Of(m)
 	if err != nil || len(apart.Workloads) != 2 {
@@ -152,8 +152,8 @@ func TestKindsOfFaultsAreHeldAgainstEachOther(t *testing.T) {
 	}
 }
 
-// TestOnlyWhatWasCheckedToItsEndHasHeld: an interrupted run has verdicts of its first phases.
-func TestOnlyWhatWasCheckedToItsEndHasHeld(t *testing.T) {
+// TestInterruptedVerificationDoesNotPass: an interrupted run has verdicts of its first phases.
+func TestInterruptedVerificationDoesNotPass(t *testing.T) {
 	for state, want := range map[record.State]record.Result{record.Complete: record.Held, record.Interrupted: "", record.Failed: "", record.Running: ""} {
 		if got := record.Held.InAll(state); got != want {
 			t.Errorf("%s: %q, want %q", state, got, want)

@@ -72,7 +72,7 @@ func unjudged(t *testing.T, all []*comparison.Differences, text string) string {
 	return checked[0].Unjudged
 }
 
-func TestAThresholdPassesOnlyWhatItJudged(t *testing.T) {
+func TestThresholdFailsOnUnjudgedResults(t *testing.T) {
 	gone := func(*made) bool { return false }
 	crawling := func(r *made) bool { r.Ops, r.Throughput, r.P99 = 50, 5, 100*r.P99; return true }
 	otherWorkload := func(r *made) bool { r.Workload = "x"; return true }
@@ -121,7 +121,7 @@ func TestAThresholdByKeyNoticesASideWhoseRunsAllFailed(t *testing.T) {
 	}
 }
 
-func TestCorruptRunsOfABaselineAreLeftOut(t *testing.T) {
+func TestSkipsCorruptBaselineRuns(t *testing.T) {
 	baseline := release(unchanged)
 	all, c := against(t, baseline, release(unchanged), baseline[0].Run)
 	named := func(w string) bool { return strings.HasPrefix(w, "old.db: run ") }

@@ -16,7 +16,7 @@ func promising(store string, nodes int, durability driver.Durability, reads driv
 	return r
 }
 
-func TestGuaranteesAreToldApartByWhatDecidesThem(t *testing.T) {
+func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 	synced, loose := map[string]string{"sync": "true", "heap": "1g"}, map[string]string{"sync": "false", "heap": "2g"}
 	records := []made{
 		promising("etcd", 1, "fsync", "linearizable", nil, "a note"),

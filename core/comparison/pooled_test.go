@@ -14,7 +14,7 @@ import (
 
 // What decides a figure tells series apart: no median is of runs that differ in
 // it.
-func TestUnlikeRunsAreRowsOfTheirOwn(t *testing.T) {
+func TestDifferentSetupsGetSeparateRows(t *testing.T) {
 	cases := map[string]struct {
 		change func(*made)
 		names  []string
@@ -55,7 +55,7 @@ func TestUnlikeRunsAreRowsOfTheirOwn(t *testing.T) {
 	}
 }
 
-func TestRunsOfSeveralExperimentsAreWarnedOf(t *testing.T) {
+func TestWarnsOfMixedExperiments(t *testing.T) {
 	var records []made
 	for i := range 6 {
 		r := of("etcd", 1, 10, "set", 100)
@@ -93,7 +93,7 @@ func TestPhasesAreNotPooled(t *testing.T) {
 	}
 }
 
-func TestPercentilesThatFewOperationsDoNotCarryAreLeftOut(t *testing.T) {
+func TestOmitsPercentilesWithTooFewSamples(t *testing.T) {
 	for ops, want := range map[int64][]bool{1: {}, 3: {true}, 10: {true, true}, 99: {true, true}, 100: {true, true, true}, 999: {true, true, true}, 1000: {true, true, true, true}} {
 		r := of("etcd", 1, 1, "set", 1)
 		r.Ops, r.P50, r.P90, r.P99, r.P999, r.Max = ops, 1, 2, 3, 4, 5
@@ -110,7 +110,7 @@ func TestPercentilesThatFewOperationsDoNotCarryAreLeftOut(t *testing.T) {
 	}
 }
 
-func TestARateIsTheMedianOfWhatSearchesFound(t *testing.T) {
+func TestRateIsMedianOfSearchResults(t *testing.T) {
 	definition := `{name: w, version: 1, summary: s, source: t, keys: {space: shared, count: 10, choose: uniform}, values: {size: 10},
 		phases: [{name: search, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}`
 	search := func(rates ...float64) []made {

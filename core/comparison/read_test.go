@@ -92,7 +92,7 @@ func selectFrom(t *testing.T, s *source, text string, needs comparison.Needs) (*
 	return comparison.Select(t.Context(), s, e, needs)
 }
 
-func TestASelectionTakesRunsAndOperations(t *testing.T) {
+func TestSelectionFiltersRunsAndOperations(t *testing.T) {
 	set, get, other := of("a", 1, 1, "set", 1), of("a", 1, 1, "get", 2), of("b", 3, 1, "set", 3)
 	get.Run = set.Run
 	s := &source{measured: comparisontest.Measured(t, []made{set, get, other})}
@@ -139,7 +139,7 @@ func TestASelectionTakesRunsAndOperations(t *testing.T) {
 
 // Where latency is asked for, so is whether it counts from an intended start,
 // whatever the workload's answers are.
-func TestLatencyComesWithWhatWasOffered(t *testing.T) {
+func TestReadsOfferedRateWithLatency(t *testing.T) {
 	r := of("a", 1, 1, "set", 1)
 	r.Phase, r.Offered = "load", record.Offered{Rate: 50}
 	s := &source{measured: comparisontest.Measured(t, []made{r})}
@@ -154,7 +154,7 @@ func TestLatencyComesWithWhatWasOffered(t *testing.T) {
 	}
 }
 
-func TestOfRunsThatWereExecutedAgainTheLastCounts(t *testing.T) {
+func TestUsesLastAttemptOfResumedRuns(t *testing.T) {
 	failed, again, complete, redone := of("a", 1, 1, "set", 1), of("a", 1, 1, "set", 2), of("a", 1, 1, "set", 3), of("a", 1, 1, "set", 4)
 	failed.State, redone.State = record.Failed, record.Interrupted
 	s := &source{measured: comparisontest.Measured(t, []made{failed, again, complete, redone})}

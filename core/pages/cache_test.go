@@ -11,7 +11,7 @@ import (
 )
 
 // Pictures of a run with many samples are drawn once; those of others are not kept.
-func TestWhatTookLongIsKept(t *testing.T) {
+func TestCachesExpensiveCharts(t *testing.T) {
 	dir := t.TempDir()
 	of, err := archive.Open(t.Context(), filepath.Join(dir, "a.db"))
 	if err != nil {

@@ -37,7 +37,7 @@ func TestColumnsOfALongRun(t *testing.T) {
 }
 
 // Only a phase that ends by time says how long it still takes.
-func TestHowLongAPhaseStillTakes(t *testing.T) {
+func TestRemainingPhaseTime(t *testing.T) {
 	zero := time.Unix(1000, 0)
 	shipped, err := workloads.Find("leader-kill")
 	if err != nil {

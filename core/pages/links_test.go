@@ -114,7 +114,7 @@ func TestEveryLink(t *testing.T) {
 	}
 }
 
-func TestEverySQLExampleAnswers(t *testing.T) {
+func TestSQLExamplesRun(t *testing.T) {
 	h := served(t, "")
 	page := &url.URL{Scheme: "http", Host: "localhost", Path: "/sql"}
 	examples := slices.DeleteFunc(linksOf(t, page, get(h, page.String()).Body.String()), func(to *url.URL) bool { return !to.Query().Has("query") })

@@ -81,7 +81,7 @@ func get(h http.Handler, address string, headers ...string) *httptest.ResponseRe
 	return w
 }
 
-func TestWhoMayAsk(t *testing.T) {
+func TestRequestGuard(t *testing.T) {
 	h := served(t, "")
 	for _, c := range []struct {
 		name, address string
@@ -127,7 +127,7 @@ func TestWhoMayAsk(t *testing.T) {
 	}
 }
 
-func TestTheToken(t *testing.T) {
+func TestTokenAuthentication(t *testing.T) {
 	h := served(t, "secret")
 	for _, address := range []string{"http://10.0.0.1/", "http://10.0.0.1/?token=wrong", "http://10.0.0.1/static/pages.js", "http://10.0.0.1/live/events"} {
 		if w := get(h, address); w.Code != http.StatusUnauthorized || strings.Contains(w.Body.String(), "secret") {
@@ -179,7 +179,7 @@ func text(page io.Reader) string {
 	return fmt.Sprintf("%.300s", content)
 }
 
-func TestWhatIsWrongIsSaid(t *testing.T) {
+func TestErrorPages(t *testing.T) {
 	h := served(t, "")
 	for at, want := range map[string]string{
 		"/nothing":                              "404 There is no such page.",
@@ -230,8 +230,8 @@ func FuzzQuery(f *testing.F) {
 	})
 }
 
-// TestUPlotIsWhatItSaysItIs compares the files with their hashes.
-func TestUPlotIsWhatItSaysItIs(t *testing.T) {
+// TestUPlotChecksums compares the files with their hashes.
+func TestUPlotChecksums(t *testing.T) {
 	readme, err := os.ReadFile("static/uplot/README.md")
 	if err != nil {
 		t.Fatal(err)
@@ -247,7 +247,7 @@ func TestUPlotIsWhatItSaysItIs(t *testing.T) {
 	}
 }
 
-func TestMetricsArePartOfAnAddress(t *testing.T) {
+func TestURLsKeepMetrics(t *testing.T) {
 	h := served(t, "")
 	if w := get(h, "http://127.0.0.1:7070/charts/answers?metric=p95"); w.Code != 200 || !strings.Contains(w.Body.String(), "p95 latency") {
 		t.Errorf("%d: %.300s", w.Code, w.Body)
@@ -259,7 +259,7 @@ func TestMetricsArePartOfAnAddress(t *testing.T) {
 	}
 }
 
-func TestTheMarginIsPartOfAComparisonsAddress(t *testing.T) {
+func TestComparisonURLsKeepMargin(t *testing.T) {
 	h := served(t, "")
 	if w := get(h, "http://127.0.0.1:7070/compare?margin=2%25"); w.Code != 200 || !strings.Contains(w.Body.String(), "--margin 2%") || !strings.Contains(w.Body.String(), "margin=2%25") {
 		t.Errorf("%d: %.300s", w.Code, w.Body)

@@ -55,7 +55,7 @@ zookeeper against raftembed                               –                   
 	}
 }
 
-func TestWhereNothingIsDecidedNoErrorIsNamed(t *testing.T) {
+func TestOmitsErrorRateIfNothingIsDecided(t *testing.T) {
 	d := decisions()
 	d.Pairs, d.Looks = d.Pairs[2:], []int{6}
 	var b strings.Builder
@@ -64,7 +64,7 @@ func TestWhereNothingIsDecidedNoErrorIsNamed(t *testing.T) {
 	}
 }
 
-func TestWhatALookSays(t *testing.T) {
+func TestInterimAnalysisSummary(t *testing.T) {
 	d := decisions(func(pairs []comparison.Decided) { pairs[2].Both = "1 node, 1 thread" })
 	names, both := NamesOf(d.Pairs)
 	if both != "" {
@@ -85,7 +85,7 @@ func TestWhatALookSays(t *testing.T) {
 	}
 }
 
-func TestWhatADecisionWillTakeIsForetold(t *testing.T) {
+func TestEstimatesRepeatsToDecide(t *testing.T) {
 	cases := map[string]struct {
 		change func([]comparison.Decided)
 		want   string

@@ -58,7 +58,7 @@ kill:leader  zookeeper      3       10  1.00 s  Â± ?     20.0 ms       1.00 s  Â
 	}
 }
 
-func TestWhatOperatorsDoIsDoneAfterATime(t *testing.T) {
+func TestMaintenanceOperationsShowDuration(t *testing.T) {
 	records := killed()[:6]
 	for i := range records {
 		for n := range records[i].Faults {

@@ -79,7 +79,7 @@ etcd       3       10  zipfian     20    200  ± 0 %    100  ± 0 %    300  ± 0
 	}
 }
 
-func TestARunShowsWhatItsOperationsFailedOf(t *testing.T) {
+func TestShowListsOperationErrors(t *testing.T) {
 	var b bytes.Buffer
 	err := Show(&b, record.Account{
 		Run: record.Run{ID: 3, State: record.Failed},
@@ -104,7 +104,7 @@ set                set  other      1,234   2.000 s  größer als erlaubt
 	}
 }
 
-func TestWhatIsLeftOutIsPrintedWhereNothingElseIs(t *testing.T) {
+func TestPrintsExclusionsIfNothingIsCompared(t *testing.T) {
 	var b bytes.Buffer
 	err := Print(&b, comparisontest.Compare(t, []comparisontest.Record{{Run: 1, Store: "a", LostNodes: 1, Warnings: []string{"node-2 ended by itself"}, Op: "set", Ops: 1}}))
 	want := "! skipped 1 run that lost a node: see `benchctl report lost:1..` [caution: runs-lost-nodes]\n! node-2 ended by itself [caution: unclassified]\n"
@@ -113,7 +113,7 @@ func TestWhatIsLeftOutIsPrintedWhereNothingElseIs(t *testing.T) {
 	}
 }
 
-func TestAWorkloadOfWhichNothingIsComparedIsSaidWithTables(t *testing.T) {
+func TestPrintsSkippedWorkloadWithOtherTables(t *testing.T) {
 	made := comparisontest.Record{Run: 1, Store: "a", Op: "set", Ops: 1, Throughput: 1}
 	other, lost := made, made
 	other.Run, other.Store, lost.Run, lost.Workload, lost.LostNodes = 2, "b", 3, "x", 1
@@ -134,7 +134,7 @@ func TestAWorkloadOfWhichNothingIsComparedIsSaidWithTables(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotSampledUsesNoCores(t *testing.T) {
+func TestUnsampledProcessShowsNoCores(t *testing.T) {
 	for want, p := range map[string]record.Process{"0.500": {CPUSeconds: 2, Seconds: 4}, "1.60": {CPUSeconds: 0.4, Seconds: 0.25}, "–": {CPUSeconds: 1}} {
 		if got := cores(p); got != want {
 			t.Errorf("%+v: %s, want %s", p, got, want)
@@ -142,7 +142,7 @@ func TestWhatIsNotSampledUsesNoCores(t *testing.T) {
 	}
 }
 
-func TestAnIntervalThatIsWideIsGivenByItsEnds(t *testing.T) {
+func TestWideIntervalIsPrintedAsBounds(t *testing.T) {
 	for want, e := range map[string]stats.Estimate{
 		"± 2 %":         {Value: 100, Low: 98, High: 101, N: 6},
 		"± 50 %":        {Value: 100, Low: 50, High: 101, N: 6},
@@ -162,7 +162,7 @@ func TestAnIntervalThatIsWideIsGivenByItsEnds(t *testing.T) {
 	}
 }
 
-func TestShowSaysWhatTheMachineDid(t *testing.T) {
+func TestShowPrintsHostInterference(t *testing.T) {
 	var b bytes.Buffer
 	err := Show(&b, record.Account{
 		Environment: &record.Environment{CPU: "Able", Cores: 2, MemoryBytes: 4 << 30, CPULimit: 0.5, MemoryLimitBytes: 1 << 30},
@@ -200,7 +200,7 @@ client   2.00 s       0.200             0 B   0 B  4.00 KiB              1.00 Ki
 	}
 }
 
-func TestShowSaysWhatOtherHostsDid(t *testing.T) {
+func TestShowPrintsRemoteHostInterference(t *testing.T) {
 	var b bytes.Buffer
 	err := Show(&b, record.Account{
 		Run: record.Run{Generators: 2},
@@ -231,8 +231,8 @@ set    ssh:n2  10.0 s             0       2.00 s                  0             
 	}
 }
 
-// TestTablesAreLaidOutAsByGoPretty compares Write with the library's layout.
-func TestTablesAreLaidOutAsByGoPretty(t *testing.T) {
+// TestTableLayoutMatchesGoPretty compares Write with the library's layout.
+func TestTableLayoutMatchesGoPretty(t *testing.T) {
 	cells := []string{"", "a", "1,234", "± 2 %", "two\nlines of text", "a\ttab", "wide 世界", "back\r\nto\r\nback", "end  ", "\nsecond", "–"}
 	rng := rand.New(rand.NewPCG(1, 2))
 	for range 300 {
@@ -268,7 +268,7 @@ func TestTablesAreLaidOutAsByGoPretty(t *testing.T) {
 	}
 }
 
-func TestTheListOfRunsShowsWhatVaries(t *testing.T) {
+func TestRunListShowsVaryingKeys(t *testing.T) {
 	line := func(workload, store, size, sync, host string) record.Line {
 		l := record.Line{Workload: workload, Store: store, Params: map[string]string{"size": size, "duration": "1s"}, Options: map[string]string{"sync": sync}}
 		if host != "" {

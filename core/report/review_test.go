@@ -80,7 +80,7 @@ func changed(records []comparisontest.Record, change func(*comparisontest.Record
 	return records
 }
 
-func TestThePageAnswersFirst(t *testing.T) {
+func TestReportStartsWithConclusion(t *testing.T) {
 	one, both := []int{1}, []int{1, 3}
 	for name, c := range map[string]struct {
 		records []comparisontest.Record
@@ -118,7 +118,7 @@ func TestThePageAnswersFirst(t *testing.T) {
 	}
 }
 
-func TestThePageSaysEachThingOnce(t *testing.T) {
+func TestReportDoesNotRepeatItself(t *testing.T) {
 	records := measured(8, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableMemory, []int{1}})
 	for i := range records {
 		w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", float64(i)/50), warning.Cores(2), warning.Fraction(float64(i)/100))
@@ -154,7 +154,7 @@ func TestThePageSaysEachThingOnce(t *testing.T) {
 }
 
 // What commands name stands beside them, in fences that it cannot end.
-func TestFilesOfCommandsStandOnThePage(t *testing.T) {
+func TestReportIncludesInputFiles(t *testing.T) {
 	page := Page{}
 	page.add(Section{Title: "Make it again", Code: []string{"benchctl run a.yaml"}, Files: []File{{"The experiment file a", "name: a\n# ```\nstores: <b>\n"}}})
 	var md, html bytes.Buffer
@@ -170,7 +170,7 @@ func TestFilesOfCommandsStandOnThePage(t *testing.T) {
 }
 
 // The page may run its own script and show its own style, and nothing else.
-func TestNothingOnAPageComesFromElsewhere(t *testing.T) {
+func TestReportIsSelfContained(t *testing.T) {
 	const hostile = "<script>alert(1)</script>`<img src=x onerror=alert(2)>`"
 	page := Page{Title: hostile, Lead: hostile}
 	page.add(Section{Title: hostile, Text: []string{hostile}, Groups: []Group{{hostile, []string{hostile}}}, Code: []string{hostile},

@@ -108,7 +108,7 @@ func TestRows(t *testing.T) {
 	}
 }
 
-func TestRowsThatBreakOff(t *testing.T) {
+func TestRowsWithQueryError(t *testing.T) {
 	broken := errors.New("broken")
 	for _, format := range Formats {
 		var b bytes.Buffer

@@ -80,7 +80,7 @@ func sweepOfRates(t *testing.T) chart.Figure {
 	return f
 }
 
-func TestASweepShowsWhatAnswersTheQuestion(t *testing.T) {
+func TestSweepShowsPrimaryMetrics(t *testing.T) {
 	cases := map[string]struct {
 		ops    []string
 		title  string
@@ -114,7 +114,7 @@ func TestASweepShowsWhatAnswersTheQuestion(t *testing.T) {
 	}
 }
 
-func TestARateThatWasNotFoundIsNoPoint(t *testing.T) {
+func TestFailedRateSearchIsNotPlotted(t *testing.T) {
 	f, err := sweepOf(t, recordsOf("search", 500, 2000, "set"), "")
 	if err != nil {
 		t.Fatal(err)
@@ -127,7 +127,7 @@ func TestARateThatWasNotFoundIsNoPoint(t *testing.T) {
 }
 
 // Whatever a chart cannot show for want of operations, it says.
-func TestWhatNoRunCarriesIsSaidAndNotDrawn(t *testing.T) {
+func TestMissingMetricsAreListedInCaption(t *testing.T) {
 	rare := func(load string, ops int64, of ...string) []record {
 		records := recordsOf(load, 500, 2000, of...)
 		for i, r := range records {
@@ -182,7 +182,7 @@ func empty(p chart.Panel) bool {
 	return true
 }
 
-func TestLatencySaysFromWhenItCounts(t *testing.T) {
+func TestSubtitleStatesHowLatencyIsMeasured(t *testing.T) {
 	const request, due = "from request to answer", "from when each should have started to its answer"
 	const told, gone = "from the acknowledgement of the write until the watcher is told", "from the death of a session until its key is gone"
 	cases := map[string]struct {

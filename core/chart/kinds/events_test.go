@@ -9,9 +9,9 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// TestEventsOfAMomentAreJoined has the leader of a cluster die: what sessions met came
+// TestSimultaneousEventsAreMerged has the leader of a cluster die: what sessions met came
 // of it, though they saw it first.
-func TestEventsOfAMomentAreJoined(t *testing.T) {
+func TestSimultaneousEventsAreMerged(t *testing.T) {
 	event := func(ms int, kind, node string) measured.Event {
 		return measured.Event{At: time.Duration(ms) * time.Millisecond, Kind: kind, Node: node}
 	}

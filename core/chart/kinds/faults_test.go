@@ -57,7 +57,7 @@ func heldApart() []record {
 	return records
 }
 
-func TestChartsOfFaultsNeedSome(t *testing.T) {
+func TestFaultChartsRequireFaults(t *testing.T) {
 	for _, name := range []string{"outage", "recovery"} {
 		k, _ := Find(name)
 		if err := k.Fits(comparisontest.Workload(t, records())); !errors.Is(err, ErrNoFaults) {
@@ -74,8 +74,8 @@ func TestChartsOfFaultsNeedSome(t *testing.T) {
 	}
 }
 
-// TestWhatNeverEndsIsSaid draws no panel without a line, and says why there is none.
-func TestWhatNeverEndsIsSaid(t *testing.T) {
+// TestUnendedOutagesAreReported draws no panel without a line, and says why there is none.
+func TestUnendedOutagesAreReported(t *testing.T) {
 	for _, c := range []struct {
 		acknowledged bool
 		panels       int

@@ -249,7 +249,7 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-func TestFittingIsWhatVaries(t *testing.T) {
+func TestDefaultKindDependsOnVaryingKeys(t *testing.T) {
 	one := slices.DeleteFunc(records(), func(r record) bool { return r.Threads != 10 })
 	two := sweptRecords(10)
 	for i := range two {

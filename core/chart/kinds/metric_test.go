@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 )
 
-func TestMetricsReplaceTheAnswers(t *testing.T) {
+func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 	for kind, records := range map[string][]comparisontest.Record{"answers": costed(), "boxplot": costed(), "history": nightly(30, 20, 12)} {
 		f := mustMake(t, kind, records, Options{Metric: "error-rate,p99.9"})
 		labelled := func(label string, unit chart.Unit) func(chart.Panel) bool {

@@ -198,9 +198,9 @@ func hardRecords() map[string][]record {
 	}
 }
 
-// TestHardRunsAreDrawnOrRefused holds that each kind draws, or says why not, of runs
+// TestEdgeCaseRunsAreDrawnOrRejected holds that each kind draws, or says why not, of runs
 // that are hard to draw.
-func TestHardRunsAreDrawnOrRefused(t *testing.T) {
+func TestEdgeCaseRunsAreDrawnOrRejected(t *testing.T) {
 	for name, records := range hardRecords() {
 		for _, kind := range []string{"replication", "tradeoff", "boxplot", "cost", "history", "verdict"} {
 			f, err := made(t, kind, records, Options{})
@@ -222,7 +222,7 @@ type discard struct{}
 
 func (discard) Write(b []byte) (int, error) { return len(b), nil }
 
-func TestWhatMakesNoChartIsRefused(t *testing.T) {
+func TestRejectsUnplottableSelections(t *testing.T) {
 	ten := only(records(), func(r record) bool { return r.Threads == 10 })
 	etcd := only(ten, func(r record) bool { return r.Store == "etcd" && r.Nodes == 3 })
 	two := only(records(), func(r record) bool { return r.Threads != 10 })
@@ -248,7 +248,7 @@ func TestWhatMakesNoChartIsRefused(t *testing.T) {
 	}
 }
 
-func TestHistoryFindsTheDay(t *testing.T) {
+func TestHistoryFindsChangePoint(t *testing.T) {
 	f := mustMake(t, "history", nightly(30, 20, 12), Options{})
 	text := strings.Join(slices.Concat(f.Notes, f.Caption), "\n")
 	for _, want := range []string{"etcd, 3 nodes, 10 threads: p99 of set +25.1 % [+24.3 %, +25.9 %] from 21 Mar on", "zookeeper, 3 nodes, 10 threads: p99 of get -20.0 % [-20.8 %, -19.2 %] from 13 Mar on"} {
@@ -292,15 +292,15 @@ func TestHistoryDoesNotCallMissingValuesUnchanged(t *testing.T) {
 	}
 }
 
-func TestHistoryOverALabelIsInTheOrderOfTime(t *testing.T) {
+func TestHistoryOverLabelIsChronological(t *testing.T) {
 	f := mustMake(t, "history", nightly(7, 99, 99), Options{Over: "build"})
 	if want := []string{"b0", "b6", "b5", "b4", "b3", "b2", "b1"}; !slices.Equal(f.Panels[0].X.Names, want) || f.Provenance.Options["over"] != "build" {
 		t.Errorf("%q, %v", f.Panels[0].X.Names, f.Provenance.Options)
 	}
 }
 
-// TestVerdictIsTheComparisons holds a few differences against what their medians say.
-func TestVerdictIsTheComparisons(t *testing.T) {
+// TestVerdictChartMatchesComparison holds a few differences against what their medians say.
+func TestVerdictChartMatchesComparison(t *testing.T) {
 	f := mustMake(t, "verdict", costed(), Options{By: "nodes", Versus: "1"})
 	if f.Title != "Differences from 1 node" || len(f.Series) != 2 || f.Series[0].Name() != "3 nodes, etcd" || f.Series[0].Store != "etcd" {
 		t.Fatalf("%q: %v", f.Title, f.Series)
@@ -318,7 +318,7 @@ func TestVerdictIsTheComparisons(t *testing.T) {
 	}
 }
 
-func TestOptionsAreReadFromWhatTheyWereWrittenTo(t *testing.T) {
+func TestOptionsRoundTripThroughProvenance(t *testing.T) {
 	for _, o := range []Options{{}, {Over: "reads"}, {By: "store,nodes", Versus: "etcd,1", Margin: "2%"}, {Published: true}, {Floor: true}} {
 		if got := OptionsOf(chart.Provenance{Options: o.given()}); got != o {
 			t.Errorf("%+v became %+v", o, got)
@@ -326,7 +326,7 @@ func TestOptionsAreReadFromWhatTheyWereWrittenTo(t *testing.T) {
 	}
 }
 
-func TestBoxesAreOfSingleRuns(t *testing.T) {
+func TestBoxplotShowsIndividualRuns(t *testing.T) {
 	f := mustMake(t, "boxplot", costed(), Options{})
 	box := f.Panels[0].Marks[0].(chart.Boxes).Boxes[0][0]
 	var want []float64

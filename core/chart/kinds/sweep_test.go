@@ -76,7 +76,7 @@ func sweepOfReads(t *testing.T) chart.Figure {
 // estimatesOf returns what a panel shows.
 func estimatesOf(p chart.Panel) chart.Estimates { return p.Marks[0].(chart.Lines).Estimates }
 
-func TestSweepAddsThroughputUpAndKeepsPercentilesApart(t *testing.T) {
+func TestSweepSumsThroughputButNotPercentiles(t *testing.T) {
 	records := sweptRecords(10)
 	f := sweepOfReads(t)
 	if len(f.Series) != 6 || f.Series[1].Name() != "etcd, 3 nodes, 10 threads" || f.XLabel != params["reads"].Help {
@@ -135,7 +135,7 @@ func TestSweepHasAPanelForEachPhase(t *testing.T) {
 	}
 }
 
-func TestSweepIsOverWhatVaries(t *testing.T) {
+func TestSweepChoosesVaryingKey(t *testing.T) {
 	small := func(r record) bool { return r.Nodes == 1 && r.Params["reads"] == "20" }
 	only := func(records []record, keep func(record) bool) []record {
 		return slices.DeleteFunc(records, func(r record) bool { return !keep(r) })
@@ -172,7 +172,7 @@ func TestSweepIsOverWhatVaries(t *testing.T) {
 	}
 }
 
-func TestValuesArePlacedAsWhatTheyAre(t *testing.T) {
+func TestSweepAxisMatchesValueType(t *testing.T) {
 	cases := []struct {
 		values []string
 		unit   workload.Unit
@@ -201,7 +201,7 @@ func TestValuesArePlacedAsWhatTheyAre(t *testing.T) {
 	}
 }
 
-func TestFarApartThroughputsStandOnALogarithmicScale(t *testing.T) {
+func TestWideThroughputRangeUsesLogScale(t *testing.T) {
 	records := sweptRecords(10)
 	for i := range records {
 		if records[i].Store == "etcd" {

@@ -11,7 +11,7 @@ import (
 
 // What a picture shows in hundreds of columns stands in a table that can be read, and
 // nothing is left out there.
-func TestCoursesHaveTablesToRead(t *testing.T) {
+func TestTimeChartsHaveDataTables(t *testing.T) {
 	for _, c := range []struct {
 		kind string
 		of   load

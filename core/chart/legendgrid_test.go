@@ -8,7 +8,7 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-func TestManySeriesHaveATableAsTheirLegend(t *testing.T) {
+func TestManySeriesGetGridLegend(t *testing.T) {
 	nodes, threads := []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads"}
 	for name, c := range map[string]struct {
 		series      []Series
@@ -35,9 +35,9 @@ func TestManySeriesHaveATableAsTheirLegend(t *testing.T) {
 	}
 }
 
-// TestAWordLooksAlikeInAllStores holds that what one word says is one shade in all
+// TestSameSettingHasSameStyleInAllStores holds that what one word says is one shade in all
 // stores, and what the other says one pattern.
-func TestAWordLooksAlikeInAllStores(t *testing.T) {
+func TestSameSettingHasSameStyleInAllStores(t *testing.T) {
 	series := seriesOf(three, []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads", "50 threads"})
 	for i, l := range onLight.looks(series) {
 		hue, _ := onLight.of(series[i].Store)
@@ -47,7 +47,7 @@ func TestAWordLooksAlikeInAllStores(t *testing.T) {
 	}
 }
 
-func TestADocumentIsAsHighAsItsPanelsNeed(t *testing.T) {
+func TestPageThemeGrowsToFitPanels(t *testing.T) {
 	f := hardCases()["eighteen-threads"]
 	if got := f.grown(Slide).Height; got != Slide.Height {
 		t.Errorf("a slide is %v high", got)
@@ -66,9 +66,9 @@ func TestADocumentIsAsHighAsItsPanelsNeed(t *testing.T) {
 	}
 }
 
-// TestASlideIsHigherWherePanelsWouldBeTooLow also holds that a size that somebody chose
+// TestSlideGrowsIfPanelsAreTooShort also holds that a size that somebody chose
 // is kept.
-func TestASlideIsHigherWherePanelsWouldBeTooLow(t *testing.T) {
+func TestSlideGrowsIfPanelsAreTooShort(t *testing.T) {
 	f := hardCases()["six-bars"]
 	f.Panels, f.Columns = slices.Repeat(f.Panels[:1], 6), 1
 	theme := f.grown(Slide)
@@ -82,9 +82,9 @@ func TestASlideIsHigherWherePanelsWouldBeTooLow(t *testing.T) {
 	}
 }
 
-// TestAMultipleHasAName holds it of series that have no word where others have one, and
+// TestSmallMultiplesAreLabelled holds it of series that have no word where others have one, and
 // that no name of a group is broken beneath it.
-func TestAMultipleHasAName(t *testing.T) {
+func TestSmallMultiplesAreLabelled(t *testing.T) {
 	f := Figure{Series: seriesOf(three, []string{"", "nightly", "weekly", "yearly"})}
 	f.Panels = []Panel{{YLabel: "ops/s", Groups: []string{"create", "set", "delete", "list-directory"}, Marks: []Mark{Bars{Estimates: make(Estimates, len(f.Series))}}}}
 	f = f.multiplied(Slide, 900)

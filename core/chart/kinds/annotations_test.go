@@ -47,7 +47,7 @@ func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 	}
 }
 
-func TestWhiskersAreSaidOnlyWhereTheyAreDrawn(t *testing.T) {
+func TestSubtitleMentionsWhiskersOnlyIfDrawn(t *testing.T) {
 	few := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() > 4 })
 	for _, kind := range []string{"throughput", "threads", "latency"} {
 		if got := figureOf(t, kind, records()).Subtitle; !strings.HasSuffix(got, "; median of the runs, whiskers show the 95 % interval") {

@@ -11,7 +11,7 @@ import (
 )
 
 // The page of a run has what the terminal has, section by section.
-func TestThePageOfARun(t *testing.T) {
+func TestRunDetailsPage(t *testing.T) {
 	a := record.Account{
 		Run: record.Run{
 			ID: 7, Experiment: 2, State: record.Failed, Error: "read-back violated", Store: "lossy", Nodes: 1, Threads: 4, Workload: "w", WorkloadVersion: 1,

@@ -186,7 +186,7 @@ var (
 // many panels, each with names and labels, or where 70 lines are to be said.
 const leastData = 0.25
 
-func TestHardCases(t *testing.T) {
+func TestLayoutEdgeCases(t *testing.T) {
 	for name, f := range hardCases() {
 		for size, theme := range themesOfTests {
 			theme = f.grown(theme)
@@ -219,9 +219,9 @@ func TestHardCases(t *testing.T) {
 	}
 }
 
-// TestPictures renders hard cases in each format. With CHART_PICTURES=DIR the pictures of
+// TestRendersEdgeCasesInAllFormats renders hard cases in each format. With CHART_PICTURES=DIR the pictures of
 // all of them are kept, in more themes, to be looked at.
-func TestPictures(t *testing.T) {
+func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 	all := hardCases()
 	maps.Copy(all, markCases())
 	dir := os.Getenv("CHART_PICTURES")

@@ -180,7 +180,7 @@ func markedWith(m chart.Mark) string {
 	return b.String()
 }
 
-func TestATimelineIsOfOneRun(t *testing.T) {
+func TestTimelineRequiresOneRun(t *testing.T) {
 	_, err := ofTwo.figure(t, "timeline")
 	if want := "a timeline is of one run, and 6 are selected: select one, such as run:6, or last:1 for the newest"; !errors.Is(err, ErrSeveralRuns) || err.Error() != want {
 		t.Errorf("%v", err)
@@ -253,8 +253,8 @@ func TestJainsIndex(t *testing.T) {
 	}
 }
 
-// TestHardCasesOfSingleRuns draws what is hard to draw.
-func TestHardCasesOfSingleRuns(t *testing.T) {
+// TestSingleRunEdgeCases draws what is hard to draw.
+func TestSingleRunEdgeCases(t *testing.T) {
 	of := func(change func(*load)) load {
 		d := ofTwo
 		change(&d)

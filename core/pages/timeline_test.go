@@ -12,7 +12,7 @@ import (
 
 // The course of a run that has ended has a rate over the time that phases covered, the
 // seconds of processes in each column of theirs, and null where nothing is known.
-func TestTheCourseOfARun(t *testing.T) {
+func TestRunTimeline(t *testing.T) {
 	columns := func(ops ...int) []comparison.Tally {
 		tallies := make([]comparison.Tally, len(ops))
 		for i, n := range ops {

@@ -36,9 +36,9 @@ func reach(c *recorder.Canvas) (low, high vg.Length, triangles int) {
 	return low, high, triangles
 }
 
-// TestWhatGoesOnBeyondAnAxisEndsInAnArrow draws each mark with one value above a frame and
+// TestClippedMarksEndInArrows draws each mark with one value above a frame and
 // one below it.
-func TestWhatGoesOnBeyondAnAxisEndsInAnArrow(t *testing.T) {
+func TestClippedMarksEndInArrows(t *testing.T) {
 	values := []float64{30, 200, 50, -100, 60}
 	var estimates []stats.Estimate
 	var points []Point
@@ -78,7 +78,7 @@ func TestWhatGoesOnBeyondAnAxisEndsInAnArrow(t *testing.T) {
 	}
 }
 
-func TestALineKeepsItsShape(t *testing.T) {
+func TestSimplifiedLineKeepsItsShape(t *testing.T) {
 	var line []vg.Point
 	for i := range 300 {
 		line = append(line, vg.Point{X: vg.Length(i), Y: vg.Length(50 * math.Sin(float64(i)/30))})
@@ -102,9 +102,9 @@ func TestALineKeepsItsShape(t *testing.T) {
 	}
 }
 
-// TestNamesAboveAFrameAreNotStruckThrough places moments that lie closer together than
+// TestTopLabelsDoNotCrossLines places moments that lie closer together than
 // their names are long.
-func TestNamesAboveAFrameAreNotStruckThrough(t *testing.T) {
+func TestTopLabelsDoNotCrossLines(t *testing.T) {
 	for name, moments := range map[string][]float64{"apart": {10, 50, 90}, "near": {10, 12, 14}, "at the end": {20, 95, 99}, "many": {1, 2, 3, 4, 5, 6, 7, 8}} {
 		var rules Rules
 		for _, at := range moments {
