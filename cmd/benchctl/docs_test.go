@@ -75,7 +75,7 @@ func TestDocsListEveryConformanceCase(t *testing.T) {
 // TestDocsMentionEveryFlag compares what --help lists with what the pages for
 // users say.
 func TestDocsMentionEveryFlag(t *testing.T) {
-	text := page(t, "reference/commands.md")
+	text := page(t, "reference/commands.md") + page(t, "command.md")
 	usage := regexp.MustCompile(`(?m)^ +(?:-(\w), )?--([a-z-]+)`)
 	flags := 0
 	var look func(cmd *cobra.Command)
