@@ -53,13 +53,14 @@ func Find(ref string) (*workload.Definition, error) {
 	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
 }
 
-// withFixedWarmUp turns the text of a version 2 into that of its version 1. A test holds the hash of
-// every version, so a change to version 2 that would alter version 1 does not go unnoticed.
+// withFixedWarmUp converts the text of a workload's version 2 into its version 1. A test
+// pins the hash of every version, so it catches a change to version 2 that would alter
+// version 1.
 var withFixedWarmUp = strings.NewReplacer("\nversion: 2\n", "\nversion: 1\n", "warmup:\n    default: auto\n", "warmup:\n    default: 1s\n")
 
 // names returns the names of the shipped workloads.
 func names() []string {
-	all, _ := fs.Glob(files, "*.yaml") // fails by its pattern only
+	all, _ := fs.Glob(files, "*.yaml") // fails only for a malformed pattern
 	all = slices.DeleteFunc(all, func(file string) bool { return strings.Contains(file, "@") })
 	for i, file := range all {
 		all[i] = strings.TrimSuffix(file, ".yaml")

@@ -8,15 +8,15 @@ import (
 	"time"
 )
 
-// staircase goes from one number to another in equal steps over a time, both
-// numbers included.
+// staircase is a ramp from one value to another, inclusive, in equal steps over a
+// duration.
 type staircase struct {
 	from, to float64
-	steps    int // 1: it stays at from
+	steps    int // 1 means constant at from
 	over     time.Duration
 }
 
-// at returns the step, from 0, that is on at a time.
+// at returns the index of the step in effect at the given time.
 func (s staircase) at(at time.Duration) int {
 	if s.steps == 1 || at <= 0 {
 		return 0
@@ -29,8 +29,8 @@ func (s staircase) at(at time.Duration) int {
 	return int(step)
 }
 
-// begins returns when a step begins, and for the one after the last when the
-// last one ends.
+// begins returns the start time of a step. For step == s.steps it returns the end of the
+// ramp.
 func (s staircase) begins(step int) time.Duration {
 	hi, lo := bits.Mul64(uint64(step), uint64(s.over))
 	at, more := bits.Div64(hi, lo, uint64(s.steps))
@@ -47,7 +47,7 @@ func (s staircase) level(step int) float64 {
 	return s.from + (s.to-s.from)*float64(step)/float64(s.steps-1)
 }
 
-// active returns how many threads of a run are active over the phase.
+// active returns the ramp of active threads over the phase.
 func (p Phase) active(threads int) staircase {
 	from := threads
 	if p.Active > 0 {
@@ -66,16 +66,16 @@ func (p Phase) active(threads int) staircase {
 
 func (s staircase) threads(step int) int { return int(math.Round(s.level(step))) }
 
-// ActiveAt returns how many of a run's threads are active at a time since the
-// phase began: those with the lowest numbers.
+// ActiveAt returns how many of a run's threads are active at an offset into the phase. The
+// active threads are those with the lowest numbers.
 func (p Phase) ActiveAt(at time.Duration, threads int) int {
 	s := p.active(threads)
 	return s.threads(s.at(at))
 }
 
-// Activity returns when one of a run's threads is active, from its beginning
-// until just before its end, since the phase began. ok is false for one that
-// never is. A phase that no time ends has the largest duration as its end.
+// Activity returns the interval [from, to) in which a thread is active, relative to the
+// phase start. ok is false if it is never active. If the phase is not timed, to is the
+// maximum duration.
 func (p Phase) Activity(thread, threads int) (from, to time.Duration, ok bool) {
 	s := p.active(threads)
 	end := cmp.Or(p.For, math.MaxInt64)

@@ -7,15 +7,14 @@ import (
 	"time"
 )
 
-// Amount is by how much a fault slows, loses or narrows something. One of its fields is set,
-// or none.
+// Amount is the magnitude of a fault. At most one field is set.
 type Amount struct {
-	Time  time.Duration // that it takes longer
-	Share float64       // of what is sent, that is lost; up to 1
-	Rate  float64       // in bits a second, that nothing exceeds
+	Time  time.Duration // added delay
+	Share float64       // fraction of packets lost, up to 1
+	Rate  float64       // bandwidth limit in bits per second
 }
 
-// Measure is what amounts are of, as they are asked for.
+// Measure is a kind of Amount. Its value describes the kind for error messages.
 type Measure string
 
 // The measures.
@@ -25,7 +24,7 @@ const (
 	ByRate  Measure = "what passes in a second at most, such as 10Mbit"
 )
 
-// measure is what the amount is of; empty: there is none.
+// measure returns the kind of the amount, or "" for the zero value.
 func (a Amount) measure() Measure {
 	switch {
 	case a.Time > 0:
@@ -38,13 +37,13 @@ func (a Amount) measure() Measure {
 	return ""
 }
 
-// rates are the units of bits a second, the greatest first.
+// rates lists the bandwidth units, largest first.
 var rates = []struct {
 	name string
 	bits float64
 }{{"Gbit", 1e9}, {"Mbit", 1e6}, {"kbit", 1e3}, {"bit", 1}}
 
-// ParseAmount reads 50ms, 5% or 10Mbit.
+// ParseAmount parses an amount such as 50ms, 5% or 10Mbit.
 func ParseAmount(text string) (Amount, error) {
 	if n, ok := counted(text, "%"); ok && n <= 100 {
 		return Amount{Share: n / 100}, nil
@@ -60,24 +59,24 @@ func ParseAmount(text string) (Amount, error) {
 	return Amount{}, fmt.Errorf("%q is no amount above 0 such as 50ms, 5%% or 10Mbit", text)
 }
 
-// counted reads a number above 0 of some unit.
+// counted parses a positive number followed by the given unit.
 func counted(text, unit string) (n float64, ok bool) {
 	number, ok := strings.CutSuffix(text, unit)
 	if !ok {
 		return 0, false
 	}
 	n, err := strconv.ParseFloat(number, 64)
-	return n, err == nil && n > 0 && n < 1e9 // of whatever unit
+	return n, err == nil && n > 0 && n < 1e9 // the limit is the same for every unit
 }
 
-// String writes the amount as ParseAmount reads it; empty: there is none.
+// String formats the amount as ParseAmount accepts it. The zero value gives "".
 func (a Amount) String() string {
 	number := func(n float64) string { return strconv.FormatFloat(n, 'f', -1, 64) }
 	switch a.measure() {
 	case ByTime:
 		return a.Time.String()
 	case ByShare:
-		return strconv.FormatFloat(100*a.Share, 'g', 12, 64) + "%" // 0.07 is 7.000000000000001 %
+		return strconv.FormatFloat(100*a.Share, 'g', 12, 64) + "%" // round, or 0.07 would print as 7.000000000000001%
 	case ByRate:
 		for _, unit := range rates {
 			if a.Rate >= unit.bits {

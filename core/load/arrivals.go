@@ -6,16 +6,16 @@ import (
 	"time"
 )
 
-// Arrivals are the times at which a thread of an open loop should start its
-// operations. The same seed gives the same times. Between two of them it
-// allocates nothing. It is not safe for concurrent use.
+// Arrivals generates the intended start times of one thread's operations in an open loop.
+// The same seed gives the same times. Next does not allocate. Arrivals is not safe for
+// concurrent use.
 //
-// Constant arrivals are those of all threads together: the k-th comes when the
-// integral of the rate reaches k, and they go to the active threads in turn.
-// Poisson arrivals are each thread's own, with an equal part of the rate;
-// together they are again a Poisson process, of the whole rate. They come when
-// the integral reaches the next arrival of a Poisson process of rate 1: E.
-// Çinlar, "Introduction to Stochastic Processes" (1975), chapter 4.
+// Constant arrivals form one sequence for all threads: the k-th occurs when the integral
+// of the rate reaches k, and the active threads take them round-robin. Poisson arrivals
+// are generated per thread, each with an equal part of the rate, so their union is a
+// Poisson process with the full rate. They occur when the integral reaches the next
+// arrival of a Poisson process of rate 1: E. Çinlar, "Introduction to Stochastic
+// Processes" (1975), chapter 4.
 type Arrivals struct {
 	thread    int
 	perThread bool
@@ -23,28 +23,27 @@ type Arrivals struct {
 	random    *rand.Rand
 
 	rates  staircase
-	smooth bool // the rate is a straight line
+	smooth bool // the rate changes linearly, not in steps
 	active staircase
 	over   time.Duration // when the phase ends
 
 	stretch
-	number int64   // constant: of the next arrival, among those of all threads
-	due    float64 // Poisson: what the integral of the thread's rate reaches then
+	number int64   // constant: index of this thread's next arrival in the common sequence
+	due    float64 // Poisson: integral of the thread's rate at its next arrival
 }
 
-// stretch is a part of a phase in which no step begins. What it counts are the
-// arrivals of all threads if they are constant, and the thread's own if not.
+// stretch is a part of a phase in which neither the rate nor the thread count steps. Its
+// rate covers all threads for constant arrivals, and one thread for Poisson arrivals.
 type stretch struct {
 	begin, end  time.Duration
 	threads     int
-	rate, slope float64 // a second, and its change in a second
-	before      float64 // the integral of the rate when it begins
-	after       float64 // and when it ends
+	rate, slope float64 // arrivals per second, and the change in that per second
+	before      float64 // integral of the rate at begin
+	after       float64 // integral of the rate at end
 }
 
-// NewArrivals returns the arrivals of one of several threads in a phase that
-// has a rate; index is the phase's position in the load. A phase that
-// searches is asked for one rate at a time: see Phase.At.
+// NewArrivals returns the arrivals of one thread in an open-loop phase. index is the
+// phase's position in the load. For a rate search, pass one rate at a time: see Phase.At.
 func NewArrivals(p Phase, seed uint64, index, thread, threads int) *Arrivals {
 	a := &Arrivals{
 		thread:    thread,
@@ -67,8 +66,8 @@ func NewArrivals(p Phase, seed uint64, index, thread, threads int) *Arrivals {
 	return a
 }
 
-// Next returns the next intended start since the phase began, and false when
-// there is none before its end.
+// Next returns the next intended start, relative to the phase start. It returns false if
+// the phase ends first.
 func (a *Arrivals) Next() (time.Duration, bool) {
 	for {
 		if at, ok := a.inStretch(); ok {
@@ -81,7 +80,7 @@ func (a *Arrivals) Next() (time.Duration, bool) {
 	}
 }
 
-// inStretch returns the thread's next arrival if it comes in the stretch.
+// inStretch returns the thread's next arrival if it falls in the current stretch.
 func (a *Arrivals) inStretch() (time.Duration, bool) {
 	due := float64(a.number)
 	if a.poisson {
@@ -98,7 +97,7 @@ func (a *Arrivals) inStretch() (time.Duration, bool) {
 	return a.reach(due), true
 }
 
-// enter begins the stretch that begins at a time.
+// enter moves to the stretch that starts at begin.
 func (a *Arrivals) enter(begin time.Duration) {
 	rateStep, activeStep := a.rates.at(begin), a.active.at(begin)
 	s := stretch{begin: begin, end: a.over, threads: a.active.threads(activeStep), before: a.after}
@@ -124,7 +123,7 @@ func (a *Arrivals) enter(begin time.Duration) {
 	a.number = first + int64(mod(a.thread-int(first%int64(s.threads)), s.threads))
 }
 
-// part is how much of the given rate the stretch counts.
+// part returns the factor that converts the configured rate to the stretch's rate.
 func (a *Arrivals) part(threads int) float64 {
 	switch {
 	case a.poisson && a.thread >= threads:
@@ -137,7 +136,7 @@ func (a *Arrivals) part(threads int) float64 {
 	return 1
 }
 
-// reach returns when the integral of the rate reaches a number.
+// reach returns the time at which the integral of the rate reaches number.
 func (s *stretch) reach(number float64) time.Duration {
 	more := number - s.before
 	seconds := more / s.rate

@@ -8,19 +8,18 @@ import (
 
 const (
 	stampBytes = 8
-	writeBits  = 40 // of a stamp; the others number the thread
-	// piece is how many bytes of a value have their part of what a compressor
-	// can take away, so that a store which compresses pages finds it in each.
+	writeBits  = 40 // stamp bits for the write number; the rest hold the thread number
+	// piece is the block size in bytes within which a value has the configured
+	// compressibility, so that it also holds for stores that compress page by page.
 	piece = 1024
 )
 
-// contents makes values. A value follows from the seed, the thread and the
-// number of the write alone, so that it can be made again to verify what was
-// read.
+// contents generates values. A value depends only on the seed, the thread and the write
+// number, so it can be regenerated to verify a read.
 type contents struct {
 	seed       uint64
 	values     Values
-	thresholds []uint64 // of the sizes of a histogram
+	thresholds []uint64 // cumulative weights of the size histogram
 }
 
 func newContents(v Values, seed uint64) contents {
@@ -33,10 +32,10 @@ func newContents(v Values, seed uint64) contents {
 	return c
 }
 
-// buffer has room for any value.
+// buffer returns a buffer large enough for any value.
 func (c *contents) buffer() []byte { return make([]byte, (c.values.Largest()+7)/8*8) }
 
-// fill makes a value in a buffer and returns it.
+// fill generates a value in buffer and returns it.
 func (c *contents) fill(buffer []byte, thread int, write int64) []byte {
 	stamp := uint64(thread)<<writeBits | uint64(write)&(1<<writeBits-1)
 	r := stream(scramble(c.seed + scramble(stamp+golden)))
@@ -74,10 +73,9 @@ func (c *contents) size(random uint64) int {
 	return c.values.Sizes[lot(c.thresholds, random)].Size
 }
 
-// ReadStamp returns which write made a value: the thread's number (24 bits,
-// the first three bytes) and that of the write among all values which the
-// thread made in the run, from 0 (40 bits, the next five; big-endian). A value
-// of less than 8 bytes has no stamp.
+// ReadStamp identifies the write that produced a value. The first 8 bytes hold, in
+// big-endian order, the thread number (24 bits) and the thread's write number in the run
+// (40 bits, from 0). Shorter values have no stamp.
 func ReadStamp(value []byte) (thread int, write int64, ok bool) {
 	if len(value) < stampBytes {
 		return 0, 0, false
@@ -86,20 +84,20 @@ func ReadStamp(value []byte) (thread int, write int64, ok bool) {
 	return int(stamp >> writeBits), int64(stamp & (1<<writeBits - 1)), true
 }
 
-// stream is a sequence of random numbers that can begin anywhere at once:
-// SplitMix64 of G. L. Steele, D. Lea and C. H. Flood, "Fast splittable
-// pseudorandom number generators", OOPSLA 2014.
+// stream is a random number generator that is cheap to seed: SplitMix64, from G. L.
+// Steele, D. Lea and C. H. Flood, "Fast splittable pseudorandom number generators", OOPSLA
+// 2014.
 type stream uint64
 
-const golden = 0x9e3779b97f4a7c15 // the golden ratio's fraction, odd
+const golden = 0x9e3779b97f4a7c15 // 2^64 divided by the golden ratio, which is odd
 
 func (r *stream) next() uint64 {
 	*r += golden
 	return scramble(uint64(*r))
 }
 
-// fill writes n random bytes, and up to seven more where there is room for
-// whole words.
+// fill writes n random bytes. It may write up to seven more to complete a word, if the
+// buffer is long enough.
 func (r *stream) fill(buffer []byte, n int) {
 	i := 0
 	for ; i < n && i+8 <= len(buffer); i += 8 {

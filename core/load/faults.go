@@ -7,74 +7,73 @@ import (
 	"time"
 )
 
-// Fault is something that is done to the store on purpose while a phase is measured.
-// Its moments count from the phase's start. Either At or Every says when it comes.
+// Fault is a fault to inject during a measured phase. Its times are relative to the phase
+// start. It is scheduled by either At or Every.
 type Fault struct {
 	Do    Action
-	By    Amount        // of what is done, where that can be more or less
-	To    Target        // whom it befalls; empty for what is done to the store as a whole
-	From  Peers         // whose links with them it befalls; empty: those of all
-	Way   Way           // of the links; empty: both
-	At    time.Duration // once, at this moment
-	Every time.Duration // again and again; 0: At counts
-	For   time.Duration // how long it lasts; 0: it is undone at once
+	By    Amount        // magnitude, for actions that have one
+	To    Target        // target nodes; empty if the action applies to the whole store
+	From  Peers         // the other end of the affected links; empty means all
+	Way   Way           // direction of the affected links; empty means both
+	At    time.Duration // time of a single injection
+	Every time.Duration // interval of repeated injections; if 0, At applies
+	For   time.Duration // duration; if 0, the fault is undone immediately
 }
 
-// Action is what a fault does.
+// Action is a kind of fault.
 type Action string
 
 // The actions.
 const (
-	Kill  Action = "kill"  // ends nodes as SIGKILL does, and starts them again
-	Stop  Action = "stop"  // ends them in order, and starts them again
-	Pause Action = "pause" // stops their processes by SIGSTOP, and lets them go on
+	Kill  Action = "kill"  // kills nodes with SIGKILL and restarts them
+	Stop  Action = "stop"  // shuts nodes down gracefully and restarts them
+	Pause Action = "pause" // suspends nodes with SIGSTOP and resumes them
 
-	// What befalls disks.
+	// Disk faults.
 	Power    Action = "power"
 	SlowDisk Action = "slow-disk"
 	HangDisk Action = "hang-disk"
 	FailDisk Action = "fail-disk"
 	FullDisk Action = "full-disk"
 
-	// What befalls the links of nodes.
+	// Network faults.
 	Partition Action = "partition"
 	Delay     Action = "delay"
 	Loss      Action = "loss"
 	Bandwidth Action = "bandwidth"
 
-	// What operators do, by the capabilities of the drivers that can.
+	// Maintenance operations. Each is named after the driver capability that it needs.
 	MoveLeader Action = "move-leader"
 	Compact    Action = "compact"
 	Defragment Action = "defragment"
 	Snapshot   Action = "snapshot"
-	// A node is lost with its data, and a new one takes its place.
+	// ReplaceMember destroys a node and its data, and adds a new member instead.
 	ReplaceMember Action = "replace-member"
 )
 
-// Needs is what has to be said of an action beside its moment.
+// Needs describes the fields that an action requires and what it needs from the cluster.
 type Needs struct {
 	Action Action
-	Target Need    // whom it befalls
-	Time   Need    // how long it lasts
-	By     Measure // of the amount that it has to be given; empty: there is none
-	Nodes  int     // of the store, at least; 0: one will do
-	Rest   bool    // the nodes that it does not befall have to be a majority
-	Disk   bool    // nodes need disks that can lose power and fail
-	Links  bool    // it befalls the links of nodes, which need a network that is benchctl's
+	Target Need    // whether Fault.To is required
+	Time   Need    // whether Fault.For is required
+	By     Measure // the kind of Fault.By that is required; empty if none is allowed
+	Nodes  int     // minimum cluster size; 0 means any
+	Rest   bool    // the unaffected nodes must form a majority
+	Disk   bool    // needs fault-injecting disks
+	Links  bool    // needs an emulated network
 }
 
-// Need says whether something has to be said.
+// Need specifies whether a field is forbidden, optional or required.
 type Need int
 
-// Whether it has.
+// The values of Need.
 const (
-	No   Need = iota // it must not
-	May              // it need not
-	Must             // it has to
+	No   Need = iota // forbidden
+	May              // optional
+	Must             // required
 )
 
-// Actions are all that there is to do. How each is executed stands in a table of
-// core/experiment, which has the same.
+// Actions lists every action. Package experiment has a handler for each.
 var Actions = []Needs{
 	{Action: Kill, Target: Must, Time: May},
 	{Action: Stop, Target: Must, Time: May},
@@ -95,7 +94,7 @@ var Actions = []Needs{
 	{Action: ReplaceMember, Target: Must, Time: May, Rest: true},
 }
 
-// Needs returns what is to be said of an action, if there is one of that name.
+// Needs returns the requirements of an action, and false if the action is unknown.
 func (a Action) Needs() (Needs, bool) {
 	i := slices.IndexFunc(Actions, func(n Needs) bool { return n.Action == a })
 	if i < 0 {
@@ -104,19 +103,19 @@ func (a Action) Needs() (Needs, bool) {
 	return Actions[i], true
 }
 
-// NeedsDisk reports whether the fault needs nodes whose disks can lose power and fail.
+// NeedsDisk reports whether the fault needs fault-injecting disks.
 func (f Fault) NeedsDisk() bool {
 	needs, _ := f.Do.Needs()
 	return needs.Disk
 }
 
-// NeedsNetwork reports whether the fault needs nodes whose network is benchctl's.
+// NeedsNetwork reports whether the fault needs an emulated network.
 func (f Fault) NeedsNetwork() bool {
 	needs, _ := f.Do.Needs()
 	return needs.Links
 }
 
-// NeedsNetwork reports whether any fault of the load does.
+// NeedsNetwork reports whether any fault of the load needs an emulated network.
 func (l *Load) NeedsNetwork() bool {
 	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return slices.ContainsFunc(p.Faults, Fault.NeedsNetwork) })
 }
@@ -130,25 +129,25 @@ func ActionNames() Words[Action] {
 	return names
 }
 
-// Target says whom a fault befalls: a role that is asked for when it comes, a choice of
-// the nodes, or the number of one.
+// Target selects the nodes of a fault: by a role that is looked up at injection time, by a
+// rule such as "majority", or by node number.
 type Target string
 
-// The targets that are no numbers. What is chosen follows from the seed of the run.
+// The named targets. Random choices depend only on the run's seed.
 const (
 	ToLeader   Target = "leader"
-	ToFollower Target = "follower" // a node that does not lead
+	ToFollower Target = "follower" // any node but the leader
 	ToAny      Target = "any"
 	ToAll      Target = "all"
-	ToMajority Target = "majority" // as few nodes as make one
-	ToMinority Target = "minority" // as many nodes as leave a majority
-	ToEach     Target = "each"     // the nodes in their order, the next one each time
+	ToMajority Target = "majority" // the smallest majority
+	ToMinority Target = "minority" // the largest minority
+	ToEach     Target = "each"     // the next node in order at each injection
 )
 
-// Targets lists them.
+// Targets lists the named targets.
 var Targets = Words[Target]{ToLeader, ToFollower, ToAny, ToAll, ToMajority, ToMinority, ToEach}
 
-// Number returns the number of the node that a target names, from 1; 0: it names none.
+// Number returns the node number in the target, starting at 1, or 0 if it is not a number.
 func (t Target) Number() int {
 	n, err := strconv.Atoi(string(t))
 	if err != nil || n < 1 || strconv.Itoa(n) != string(t) {
@@ -157,7 +156,7 @@ func (t Target) Number() int {
 	return n
 }
 
-// Count is how many of some nodes a fault with the target befalls at a time.
+// Count returns how many nodes one injection affects in a cluster of the given size.
 func (t Target) Count(nodes int) int {
 	switch {
 	case t == ToAll:
@@ -172,33 +171,34 @@ func (t Target) Count(nodes int) int {
 	return 1
 }
 
-// Peers says with whom those links are that a fault of the network befalls.
+// Peers selects the other end of the links that a network fault affects.
 type Peers string
 
-// The peers of nodes.
+// The values of Peers.
 const (
 	FromAll     Peers = "all"
 	FromNodes   Peers = "nodes"
 	FromClients Peers = "clients"
 )
 
-// AllPeers lists them.
+// AllPeers lists the values of Peers.
 var AllPeers = Words[Peers]{FromAll, FromNodes, FromClients}
 
-// Way is a direction of the links of nodes.
+// Way is the direction of traffic that a network fault affects.
 type Way string
 
-// The ways.
+// The directions.
 const (
 	Both Way = "both"
-	In   Way = "in"  // what is sent to the nodes
-	Out  Way = "out" // what they send
+	In   Way = "in"  // traffic to the target nodes
+	Out  Way = "out" // traffic from the target nodes
 )
 
-// Ways lists them.
+// Ways lists the directions.
 var Ways = Words[Way]{Both, In, Out}
 
-// Whom says whom the fault befalls, as at the command line: leader, or leader:clients:in.
+// Whom returns the fault's target in command-line syntax, such as "leader" or
+// "leader:clients:in".
 func (f Fault) Whom() string {
 	whom := string(f.To)
 	if f.From != "" && f.From != FromAll {
@@ -210,7 +210,7 @@ func (f Fault) Whom() string {
 	return whom
 }
 
-// String says the fault in words: kill leader at 5s for 3s.
+// String describes the fault, such as "kill leader at 5s for 3s".
 func (f Fault) String() string {
 	text := string(f.Do)
 	if f.By != (Amount{}) {
@@ -239,7 +239,7 @@ func (f Fault) String() string {
 	return text
 }
 
-// Breach returns the first rule that a fault in a phase does not keep, if there is one.
+// Breach validates the fault for a phase and returns the first error, or nil.
 func (f Fault) Breach(p Phase) *Breach {
 	needs, known := f.Do.Needs()
 	if !known {
@@ -270,8 +270,7 @@ func (f Fault) Breach(p Phase) *Breach {
 	)
 }
 
-// breachOfFaults says what of a phase does not go with its faults, and which of them
-// keeps a rule not.
+// breachOfFaults checks that the phase may have faults, and validates each fault.
 func (p Phase) breachOfFaults() *Breach {
 	if len(p.Faults) == 0 {
 		return nil

@@ -8,10 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Generator chooses the operations of one thread, with their keys and values.
-// The same seed gives the same sequence whatever the store answers and however
-// fast it is. Between two operations it allocates nothing. It is not safe for
-// concurrent use.
+// Generator generates the operations of one thread, with their keys and values. The same
+// seed gives the same sequence regardless of the store's responses and speed. Next does
+// not allocate. A Generator is not safe for concurrent use.
 type Generator struct {
 	load    *Load
 	seed    uint64
@@ -20,13 +19,13 @@ type Generator struct {
 
 	source *rand.PCG
 
-	// The phase: ops[i] is drawn for lots below thresholds[i].
+	// State of the current phase. ops[i] is chosen for random draws below thresholds[i].
 	ops        []sample.Op
 	thresholds []uint64
 	creates    bool
 	fill       bool
 	filled     int64
-	mostKeys   int64 // of its own that the thread may have
+	mostKeys   int64 // limit on the keys that the thread owns
 
 	keys           *keySpace
 	warmup, steady keySpace
@@ -35,14 +34,14 @@ type Generator struct {
 
 	prefix  string
 	phase   int
-	expires int64 // keys that clients die with
-	rounds  int64 // of the phase's barrier
+	expires int64 // number of ephemeral keys generated for session expiry
+	rounds  int64 // barrier rounds in this phase
 
 	contents contents
 	buffer   []byte
 	value    []byte
 	writes   int64
-	again    []byte // the buffer of ValueOf
+	again    []byte // buffer for ValueOf
 
 	transaction transaction
 }
@@ -69,7 +68,7 @@ func NewGenerator(l *Load, seed uint64, thread, threads int, prefix string) *Gen
 	return g
 }
 
-// StartPhase turns to a phase of the load.
+// StartPhase switches to the phase with the given index.
 func (g *Generator) StartPhase(index int) {
 	phase := g.load.Phases[index]
 	g.source.Seed(g.seed, uint64(g.thread)<<16|uint64(index+1))
@@ -95,7 +94,7 @@ func (g *Generator) StartPhase(index int) {
 	g.transaction.keys = g.transaction.keys[:phase.KeysPerTransaction]
 }
 
-// Follow takes the generator to where another one of the same load and thread is.
+// Follow copies the position of another generator for the same load and thread.
 func (g *Generator) Follow(other *Generator) {
 	g.StartPhase(other.phase)
 	*g.source = *other.source
@@ -122,7 +121,7 @@ func (g *Generator) Next() (sample.Op, bool) {
 	return op, ok
 }
 
-// write makes the thread's next value.
+// write generates the thread's next value.
 func (g *Generator) write(buffer []byte) []byte {
 	value := g.contents.fill(buffer, int(g.thread), g.writes)
 	g.writes++
@@ -189,7 +188,8 @@ func (g *Generator) add() {
 	g.name(g.keys.add())
 }
 
-// addOrDelete chooses a new key for op, or a delete if the thread may have no more keys.
+// addOrDelete chooses a new key for op, or a delete if the thread has reached its key
+// limit.
 func (g *Generator) addOrDelete(op sample.Op) sample.Op {
 	if g.keys.next-g.keys.head >= g.mostKeys {
 		g.remove()
@@ -215,8 +215,8 @@ func (g *Generator) remove() bool {
 	return ok
 }
 
-// folder takes the folder of a key that is chosen like any other; without a
-// tree there is only one.
+// folder picks a key as usual and selects its parent prefix. Without a key tree there is
+// only one prefix.
 func (g *Generator) folder() bool {
 	if g.keys.depth == 0 {
 		g.key = append(g.key[:0], g.keys.folder...)
@@ -229,31 +229,31 @@ func (g *Generator) folder() bool {
 	return ok
 }
 
-// Key returns the key of the operation that Next chose: for a list the folder
-// with its slash, for create-sequential the prefix, for an election and a
-// barrier the folder that the threads meet in. It is empty for a transaction
-// and for open-session, and valid until the next call of Next.
+// Key returns the key of the operation that Next chose. For list it is the prefix to list,
+// with a trailing slash. For create-sequential it is the name prefix, and for election and
+// barrier the prefix that the threads share. It is empty for transaction and open-session.
+// It is valid until the next call of Next.
 func (g *Generator) Key() []byte { return g.key }
 
 // Value returns the value that the operation writes, empty if it writes none
 // or several. It is valid until the next call of Next.
 func (g *Generator) Value() []byte { return g.value }
 
-// Adds reports whether the operation's key is a new one that only this thread
-// touches; those that all threads share are not.
+// Adds reports whether the operation's key is new and private to this thread. It is false
+// for shared keys.
 func (g *Generator) Adds() bool { return g.adds }
 
-// Folder returns the folder of all keys that the thread works on outside of
-// warm-up, with its slash.
+// Folder returns the prefix, with a trailing slash, of all keys that the thread uses
+// outside of warm-up.
 func (g *Generator) Folder() []byte { return g.steady.folder }
 
-// LastWrite returns the number of the newest value among all that the thread
-// made in the run, from 0; -1 before the first.
+// LastWrite returns the number of the thread's latest value in the run, starting at 0. It
+// returns -1 before the first write.
 func (g *Generator) LastWrite() int64 { return g.writes - 1 }
 
-// ValueOf makes the value of any thread's write again, to compare it with what
-// was read: ReadStamp tells thread and write. It is valid until the next call
-// of ValueOf.
+// ValueOf regenerates the value of any thread's write, for comparison with a value that
+// was read. ReadStamp provides the arguments. The result is valid until the next call of
+// ValueOf.
 func (g *Generator) ValueOf(thread int, write int64) []byte {
 	if g.again == nil {
 		g.again = g.contents.buffer()

@@ -1,7 +1,7 @@
 package load
 
-// AppendKey appends the name of the key with a number, among the keys that the thread works
-// on outside of warm-up.
+// AppendKey appends the name of the key with the given number in the key space that the
+// thread uses outside of warm-up.
 func (g *Generator) AppendKey(to []byte, number int64) []byte {
 	return g.steady.appendName(to, number)
 }

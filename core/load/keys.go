@@ -2,7 +2,7 @@ package load
 
 import "cmp"
 
-// Space says who owns the keys.
+// Space specifies whether keys are per thread or shared.
 type Space string
 
 // The key spaces.
@@ -11,37 +11,37 @@ const (
 	SpaceShared Space = "shared" // all threads work on the same Count keys
 )
 
-// Choice says how an operation picks among the keys that exist.
+// Choice is the distribution with which operations pick existing keys.
 type Choice string
 
-// The choices.
+// The key distributions.
 const (
 	ChooseSequential Choice = "sequential"
 	ChooseUniform    Choice = "uniform"
-	ChooseZipfian    Choice = "zipfian" // the earlier created, the more often
-	ChooseLatest     Choice = "latest"  // the later created, the more often
+	ChooseZipfian    Choice = "zipfian" // older keys are more popular
+	ChooseLatest     Choice = "latest"  // newer keys are more popular
 	ChooseHotspot    Choice = "hotspot" // some keys get most operations
 	// ChooseScrambledZipfian is the distribution that YCSB calls zipfian.
 	ChooseScrambledZipfian Choice = "scrambled-zipfian"
 )
 
-// The words of the fields of keys.
+// The allowed values of Keys.Space and Keys.Choose.
 var (
 	Spaces  = Words[Space]{SpaceThread, SpaceShared}
 	Choices = Words[Choice]{ChooseSequential, ChooseUniform, ChooseZipfian, ChooseLatest, ChooseHotspot, ChooseScrambledZipfian}
 )
 
-// Keys describes the keys of a load. In one that was bound from a definition
-// the defaults of what the choice and the tree need are filled in.
+// Keys describes the keys of a load. Binding a definition fills in the defaults for the
+// distribution and the key tree.
 type Keys struct {
 	Space   Space   `json:"space"`
 	Choose  Choice  `json:"choose"`
-	Count   int     `json:"count,omitempty"`    // keys of a shared space
-	Skew    float64 `json:"skew,omitempty"`     // exponent of the ranked choices
+	Count   int     `json:"count,omitempty"`    // number of keys in a shared space
+	Skew    float64 `json:"skew,omitempty"`     // exponent of the Zipfian distributions
 	HotKeys float64 `json:"hot_keys,omitempty"` // hotspot: percent of the keys that are hot
-	HotOps  float64 `json:"hot_ops,omitempty"`  // hotspot: percent of the operations that go to them
-	Depth   int     `json:"depth,omitempty"`    // folders between the space's folder and a key
-	FanOut  int     `json:"fan_out,omitempty"`  // folders in each folder of the tree
+	HotOps  float64 `json:"hot_ops,omitempty"`  // hotspot: percent of the operations that use hot keys
+	Depth   int     `json:"depth,omitempty"`    // levels of the key tree between the space's prefix and a key
+	FanOut  int     `json:"fan_out,omitempty"`  // children of each inner node of the tree
 }
 
 // Ranked reports whether keys are chosen by their rank, with a skew.
@@ -49,7 +49,7 @@ func (c Choice) Ranked() bool {
 	return c == ChooseZipfian || c == ChooseScrambledZipfian || c == ChooseLatest
 }
 
-// Breach returns the first rule that the keys do not keep, if there is one.
+// Breach validates the key settings and returns the first error, or nil.
 func (k Keys) Breach() *Breach {
 	shared, ranked, hotspot := k.Space == SpaceShared, k.Choose.Ranked(), k.Choose == ChooseHotspot
 	return cmp.Or(

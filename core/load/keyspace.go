@@ -5,31 +5,30 @@ import (
 	"strconv"
 )
 
-// keyDigits is the least number of digits in the name of a key.
+// keyDigits is the minimum number of digits in a key name.
 const keyDigits = 8
 
-// keySpace is the keys that a thread may touch: those of its own, whose order
-// of creation is [head, next), and with shared > 0 those that all threads
-// share. A key is named by its number, in a tree by folders that follow from
-// it.
+// keySpace is the set of keys that a thread may use: its own keys, with creation indexes
+// [head, next), plus the shared keys if shared > 0. A key's number determines its name and
+// its path in the key tree.
 type keySpace struct {
-	folder          []byte // of the space, with its slash
+	folder          []byte // prefix of the space, with a trailing slash
 	shared          int64
 	thread, threads int64
 	head, next      int64
 
 	depth  int
 	fanOut int64
-	digits int // of a folder's name
+	digits int // width of each path element in the tree
 
 	choice   Choice
-	uniform  bool // the choice; a word takes longer to compare
+	uniform  bool // cached, because comparing strings is slower
 	latest   bool
-	cursor   int64 // the next number that sequential chooses
+	cursor   int64 // next key number for sequential choice
 	random   *rand.Rand
 	zipf     zipf
 	hotKeys  float64 // percent
-	hotShare float64 // of the operations, from 0 to 1
+	hotShare float64 // fraction of operations that use hot keys
 }
 
 func newKeySpace(folder string, keys Keys, thread, threads int64, random *rand.Rand) keySpace {
@@ -44,10 +43,11 @@ func newKeySpace(folder string, keys Keys, thread, threads int64, random *rand.R
 	return k
 }
 
-// room is the most bytes that a key's name has.
+// room returns the maximum length of a key name in bytes.
 func (k *keySpace) room() int { return len(k.folder) + k.depth*(k.digits+1) + 20 }
 
-// rewind begins a phase: threads that go round do not go in step.
+// rewind resets the sequential cursor for a new phase. In a shared space each thread
+// starts at a different key, so that threads do not move in lockstep.
 func (k *keySpace) rewind() {
 	k.cursor = k.head
 	if k.shared > 0 {
@@ -78,9 +78,9 @@ func (k *keySpace) own(i int64) int64 {
 	return k.shared + k.thread + i*k.threads
 }
 
-// population is how many keys there are to choose from: in a shared space
-// those that all share, and for latest also the thread's own, which are the
-// newest; else the thread's own.
+// population returns the number of keys to choose from. In a per-thread space these are
+// the thread's own keys. In a shared space they are the shared keys, and for ChooseLatest
+// also the thread's own, which are the newest.
 func (k *keySpace) population() int64 {
 	switch {
 	case k.shared == 0 || k.latest:
@@ -90,8 +90,8 @@ func (k *keySpace) population() int64 {
 	}
 }
 
-// number returns that of the i-th key of the population: in the order of
-// creation, for latest against it.
+// number returns the key number at position i of the population, which is ordered oldest
+// first, or newest first for ChooseLatest.
 func (k *keySpace) number(i int64) int64 {
 	if k.latest {
 		if own := k.next - k.head; i >= own {
@@ -129,8 +129,8 @@ func (k *keySpace) choose(n int64) int64 {
 	return k.cursor - 1 - first
 }
 
-// hotspot chooses as YCSB's generator of that name does: the first keys are
-// hot, and among the hot and among the others all are alike.
+// hotspot follows YCSB's hotspot generator: the first keys are hot, and the choice is
+// uniform within the hot and the cold set.
 func (k *keySpace) hotspot(n int64) int64 {
 	hot := max(1, int64(k.hotKeys*float64(n)/100))
 	if hot >= n || k.random.Float64() < k.hotShare {
@@ -139,7 +139,7 @@ func (k *keySpace) hotspot(n int64) int64 {
 	return hot + k.random.Int64N(n-hot)
 }
 
-// pick chooses the number of a key that exists.
+// pick chooses the number of an existing key.
 func (k *keySpace) pick() (int64, bool) {
 	n := k.population()
 	if n == 0 {
@@ -148,15 +148,14 @@ func (k *keySpace) pick() (int64, bool) {
 	return k.number(k.choose(n)), true
 }
 
-// appendName appends the name of the key with a number.
+// appendName appends the full name of the key with the given number.
 func (k *keySpace) appendName(to []byte, number int64) []byte {
 	return appendDecimal(k.appendFolder(to, number), number, keyDigits)
 }
 
-// appendFolder appends the folder of the key with a number. In a tree its parts
-// are the number's digits to the base of the fan-out, the lowest first: so keys
-// in a row lie in different folders, and every folder of a level has as many
-// keys as the others.
+// appendFolder appends the parent prefix of the key with the given number. In a tree, the
+// path elements are the number's digits in base fanOut, least significant first.
+// Consecutive keys thus have different parents, and keys are spread evenly at every level.
 func (k *keySpace) appendFolder(to []byte, number int64) []byte {
 	to = append(to, k.folder...)
 	for range k.depth {
@@ -167,8 +166,7 @@ func (k *keySpace) appendFolder(to []byte, number int64) []byte {
 	return to
 }
 
-// appendDecimal appends a number with at least so many digits, of which there
-// are at most keyDigits.
+// appendDecimal appends a number, zero-padded to digits, which must not exceed keyDigits.
 func appendDecimal(to []byte, number int64, digits int) []byte {
 	begin := len(to)
 	to = append(to, "00000000"[:digits]...)

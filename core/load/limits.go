@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Limits are what the numbers of a load must lie within.
+// Limits holds the allowed range of each numeric field of a load.
 var Limits = struct {
 	Count, Depth, FanOut Span[int64]
 	Skew, HotShare       Span[float64] // hot shares are in percent
@@ -15,12 +15,12 @@ var Limits = struct {
 	Size         Span[int64]   // bytes of a value
 	Compressible Span[float64] // in percent
 
-	Ops                          Span[int64] // of each thread
+	Ops                          Span[int64] // per thread
 	KeysPerTransaction, Watchers Span[int64]
-	Rate                         Span[float64] // arrivals a second
+	Rate                         Span[float64] // arrivals per second
 	Steps, Active                Span[int64]
 }{
-	Count:    Span[int64]{1, 100_000_000}, // keeps a slip of the finger from filling memory
+	Count:    Span[int64]{1, 100_000_000}, // keeps a typo from exhausting memory
 	Depth:    Span[int64]{0, 16},
 	FanOut:   Span[int64]{1, 10_000},
 	Skew:     Span[float64]{0.001, 100},
@@ -37,17 +37,17 @@ var Limits = struct {
 	Active:             Span[int64]{1, 1_000_000},
 }
 
-// The most that a load may list.
+// Maximum lengths of the lists in a load.
 const (
 	MaxPhases = 100
 	MaxSizes  = 100
-	MaxFaults = 100 // of a phase
+	MaxFaults = 100 // per phase
 )
 
-// Words are what a field may be that is one of a few words.
+// Words lists the allowed values of an enumerated field.
 type Words[T ~string] []T
 
-// String lists the words, for people.
+// String returns the values separated by commas.
 func (w Words[T]) String() string {
 	texts := make([]string, len(w))
 	for i, word := range w {
@@ -56,10 +56,10 @@ func (w Words[T]) String() string {
 	return strings.Join(texts, ", ")
 }
 
-// Span is what a number must lie within, both ends included.
+// Span is an inclusive range of numbers.
 type Span[T int64 | float64] struct{ Least, Most T }
 
-// Refuse says why a number is not within the span, if it is not.
+// Refuse returns an error text if value is out of range, and "" otherwise.
 func (s Span[T]) Refuse(value T) string {
 	if value >= s.Least && value <= s.Most {
 		return ""
@@ -67,7 +67,7 @@ func (s Span[T]) Refuse(value T) string {
 	return fmt.Sprintf("%s is not within %s to %s", plain(value), plain(s.Least), plain(s.Most))
 }
 
-// plain spells a number without an exponent.
+// plain formats a number without an exponent.
 func plain[T int64 | float64](value T) string {
 	if x, ok := any(value).(float64); ok {
 		return strconv.FormatFloat(x, 'f', -1, 64)

@@ -1,7 +1,6 @@
-// Package load is what the threads of a run execute: a workload whose parameters
-// are bound, its rules, and the operations, keys, values and arrivals that
-// follow from it and a seed. It does not run anything, and knows nothing of the
-// language that a workload is written in.
+// Package load defines a Load, which is a workload with its parameters bound. It validates
+// loads and generates their operations, keys, values and arrival times from a seed. It
+// executes nothing and does not depend on the workload file format.
 package load
 
 import (
@@ -22,8 +21,8 @@ type Load struct {
 	Phases  []Phase `json:"phases"`
 }
 
-// Ops returns the operations that the load asks for, in the order of their
-// numbers: those of the mixes, and watch where there are watchers.
+// Ops returns the operations that the load needs, in numeric order: those in its mixes,
+// plus watch if it has watchers.
 func (l *Load) Ops() []sample.Op {
 	var ops []sample.Op
 	for _, phase := range l.Phases {
@@ -40,7 +39,7 @@ func (l *Load) Ops() []sample.Op {
 	return ops
 }
 
-// Watchers returns how many watchers the load needs beside its threads.
+// Watchers returns how many watchers the load needs in addition to its threads.
 func (l *Load) Watchers() int {
 	most := 0
 	for _, phase := range l.Phases {
@@ -49,9 +48,9 @@ func (l *Load) Watchers() int {
 	return most
 }
 
-// Duration returns how long the phases that are bounded by time last together,
-// and whether there are others. A search lasts as long as all the rates that
-// it tries, and an automatic warm-up as its maximum.
+// Duration returns the total duration of the timed phases, and whether there are untimed
+// phases too. A rate search counts once per step, and an automatic warm-up counts with its
+// maximum.
 func (l *Load) Duration() (total time.Duration, others bool) {
 	for _, phase := range l.Phases {
 		total += phase.Duration()
@@ -60,7 +59,7 @@ func (l *Load) Duration() (total time.Duration, others bool) {
 	return total, others
 }
 
-// Duration returns how long the phase lasts, or 0 where no time ends it.
+// Duration returns how long the phase lasts, or 0 if it is not timed.
 func (p Phase) Duration() time.Duration {
 	if p.Searches() {
 		return p.For * time.Duration(p.Steps)
@@ -68,8 +67,8 @@ func (p Phase) Duration() time.Duration {
 	return p.For
 }
 
-// Validate checks a load that came from elsewhere, by the rules of the
-// language.
+// Validate checks a load from an outside source, such as JSON, by the same rules as a
+// workload file.
 func (l *Load) Validate() error {
 	if broken := l.Keys.Breach(); broken != nil {
 		return fmt.Errorf("keys: %w", broken)
@@ -88,8 +87,8 @@ func (l *Load) Validate() error {
 	return nil
 }
 
-// Undivided says why the threads of a load cannot be divided among several load
-// generators, which know nothing of each other while a phase is on; empty: they can.
+// Undivided returns why the load's threads cannot be divided among several load
+// generators, or "" if they can. Load generators do not communicate during a phase.
 func (l *Load) Undivided() string {
 	for _, phase := range l.Phases {
 		why := ""

@@ -8,13 +8,13 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Share is an operation's part in a phase's mix.
+// Share is an operation and its weight in a phase's mix.
 type Share struct {
 	Op     sample.Op `json:"op"`
-	Weight float64   `json:"weight"` // share of the phase's operations, all shares sum to 1
+	Weight float64   `json:"weight"` // fraction of the phase's operations; the weights sum to 1
 }
 
-// BreachOfOp demands that an operation may stand in a mix.
+// BreachOfOp returns an error if the operation is not allowed in a mix.
 func BreachOfOp(op sample.Op) *Breach {
 	instead := op.Instead()
 	return rule(instead == "", "mix", "%s is not chosen from a mix: %s", op, instead)
@@ -37,7 +37,7 @@ func breachOfMix(mix []Share) *Breach {
 	return rule(math.Abs(sum-1) <= 1e-6, "mix", "the shares of its mix sum to %v, not 1", sum)
 }
 
-// breachOfOps demands what the operations of a mix need of their phase.
+// breachOfOps checks that the phase meets the requirements of each operation in its mix.
 func (p Phase) breachOfOps(space Space) *Breach {
 	for _, share := range p.Mix {
 		alone, shares := share.Op.Alone(), share.Op.Shares()
@@ -52,8 +52,7 @@ func (p Phase) breachOfOps(space Space) *Breach {
 	return nil
 }
 
-// Transacts reports whether an operation of the phase works on several keys at
-// once.
+// Transacts reports whether the phase has a multi-key operation.
 func (p Phase) Transacts() bool {
 	return slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Several() })
 }

@@ -7,35 +7,35 @@ import (
 	"time"
 )
 
-// Per says whose rate it is.
+// Per specifies whether a rate is the total or per thread.
 type Per string
 
-// Whose a rate may be.
+// The values of Per.
 const (
-	PerTotal  Per = "total"  // of all threads together
-	PerThread Per = "thread" // of each active thread
+	PerTotal  Per = "total"  // for all threads together
+	PerThread Per = "thread" // for each active thread
 )
 
-// Process is how arrivals lie in time.
+// Process is the arrival process of an open loop.
 type Process string
 
 // The arrival processes.
 const (
-	ProcessConstant Process = "constant" // at equal distances
-	ProcessPoisson  Process = "poisson"  // independently of each other
+	ProcessConstant Process = "constant" // evenly spaced
+	ProcessPoisson  Process = "poisson"  // exponentially distributed gaps
 )
 
-// Bound is what a search keeps a phase within: a statistic of the latencies of
-// its successful operations that stays below a time.
+// Bound is the latency target (SLO) of a rate search: a statistic of the latency of
+// successful operations must stay below a limit.
 type Bound struct {
 	Of    Statistic     `json:"of"`
 	Below time.Duration `json:"below_ns"`
 }
 
-// Statistic sums up latencies.
+// Statistic names a latency statistic, such as p99.
 type Statistic string
 
-// The words of the fields of a pace.
+// The allowed values of Per, Process and Statistic.
 var (
 	Pers       = Words[Per]{PerTotal, PerThread}
 	Processes  = Words[Process]{ProcessConstant, ProcessPoisson}
@@ -72,20 +72,21 @@ func (p Phase) breachOfPace() *Breach {
 	)
 }
 
-// Searches reports whether the phase tries several rates, each for its time.
+// Searches reports whether the phase is a rate search, which tries each rate for the
+// phase's duration.
 func (p Phase) Searches() bool { return p.Until != nil }
 
-// At returns the phase in which a search tries a rate.
+// At returns the constant-rate phase with which a search tries the given rate.
 func (p Phase) At(rate float64) Phase {
 	p.Rate, p.RateTo, p.Steps, p.Until = rate, 0, 0, nil
 	return p
 }
 
-// Offered returns how many operations arrive in a second, of all threads
-// together and on average over the phase. It is 0 in a closed loop.
+// Offered returns the mean total arrival rate of the phase, in operations per second. It
+// is 0 for a closed loop.
 func (p Phase) Offered(threads int) float64 {
 	rates := staircase{p.Rate, cmp.Or(p.RateTo, p.Rate), cmp.Or(p.Steps, 1), p.For}
-	middle := (rates.from + rates.to) / 2 // of a straight line, and of steps of equal length
+	middle := (rates.from + rates.to) / 2 // the mean of both a linear and a stepped ramp
 	if p.Per != PerThread {
 		return middle
 	}
@@ -93,7 +94,7 @@ func (p Phase) Offered(threads int) float64 {
 	if active.steps == 1 {
 		return middle * active.from
 	}
-	const pieces = 10_000 // both may change
+	const pieces = 10_000 // integrate numerically, since rate and threads may both change
 	sum := 0.0
 	for i := range pieces {
 		at := time.Duration((float64(i) + 0.5) / pieces * float64(p.For))

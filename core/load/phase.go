@@ -13,39 +13,38 @@ type Phase struct {
 	Warmup bool          `json:"warmup,omitempty"`
 	Mix    []Share       `json:"mix"`
 	For    time.Duration `json:"for_ns,omitempty"` // ends after this time
-	Ops    int64         `json:"ops,omitempty"`    // ends after so many operations of each thread
-	Fill   bool          `json:"fill,omitempty"`   // ends when every key of the shared space was created
+	Ops    int64         `json:"ops,omitempty"`    // ends after this many operations per thread
+	Fill   bool          `json:"fill,omitempty"`   // ends when every key of the shared space has been created
 
-	// Auto ends a warm-up before For once performance is steady; nil: it does not.
+	// Auto, if set, ends a warm-up before For once performance is steady.
 	Auto *Auto `json:"auto,omitempty"`
 
-	// A closed loop pauses for Think between two operations of a thread. With a
-	// Rate the loop is open: operations start when they arrive.
+	// Think is the pause between a thread's operations in a closed loop. Setting Rate
+	// makes the loop open: operations start on a schedule instead.
 	Think    time.Duration `json:"think_ns,omitempty"`
-	Rate     float64       `json:"rate,omitempty"`    // arrivals a second
-	RateTo   float64       `json:"rate_to,omitempty"` // at the phase's end
+	Rate     float64       `json:"rate,omitempty"`    // arrivals per second
+	RateTo   float64       `json:"rate_to,omitempty"` // rate at the end of a ramp
 	Per      Per           `json:"per,omitempty"`
 	Arrivals Process       `json:"arrivals,omitempty"`
-	Steps    int           `json:"steps,omitempty"`     // of ramps, or rates that a search tries
-	Active   int           `json:"active,omitempty"`    // threads; 0: all
-	ActiveTo int           `json:"active_to,omitempty"` // at the phase's end
-	Until    *Bound        `json:"until,omitempty"`     // search for the highest rate that keeps it
+	Steps    int           `json:"steps,omitempty"`     // number of ramp steps, or of rates that a search tries
+	Active   int           `json:"active,omitempty"`    // number of active threads; 0 means all
+	ActiveTo int           `json:"active_to,omitempty"` // active threads at the end of a ramp
+	Until    *Bound        `json:"until,omitempty"`     // search for the highest rate that meets this target
 
-	KeysPerTransaction int `json:"keys_per_transaction,omitempty"` // of its transactions, if it has any
-	Watchers           int `json:"watchers,omitempty"`             // sessions that watch the shared keys meanwhile
+	KeysPerTransaction int `json:"keys_per_transaction,omitempty"` // set only if the mix has transactions
+	Watchers           int `json:"watchers,omitempty"`             // sessions that watch the shared keys during the phase
 
 	// Native makes locks and elections use the store's own primitive if the driver has one.
 	// Plugins that predate the field ignore it, and use the generic recipe.
 	Native bool `json:"native,omitempty"`
 
-	// Faults are benchctl's to execute. A plugin is told only that there are some: when
-	// the phase has ended it waits until the store is whole again.
+	// Faults are injected by benchctl, not by the plugin. The plugin only sees Faulty,
+	// which makes it wait after the phase until the cluster is healthy again.
 	Faults []Fault `json:"-"`
 	Faulty bool    `json:"faulty,omitempty"`
 }
 
-// Breach returns the first rule that the phase of a load does not keep, if there
-// is one.
+// Breach validates the phase as part of l and returns the first error, or nil.
 func (p Phase) Breach(l *Load) *Breach {
 	ends := 0
 	for _, is := range []bool{p.For != 0, p.Ops != 0, p.Fill} {

@@ -2,16 +2,16 @@ package load
 
 import "github.com/benchctl/benchctl/core/sample"
 
-// outsideRoom is the most bytes that nameOutside appends to the prefix.
+// outsideRoom is the maximum number of bytes that nameOutside appends to the prefix.
 const outsideRoom = len("/b/") + 3 + 2*20
 
-// nameOutside names the keys of recipes, which lie outside of the key space, each
-// kind in a folder of its own:
+// nameOutside generates the key for a recipe operation. These keys are outside the key
+// space, with a separate prefix for each kind:
 //
-//	PREFIX/l/NUMBER        a lock: those that threads share, chosen like keys
-//	PREFIX/x/NUMBER        the ephemeral key of a client that dies, never the same twice
-//	PREFIX/e/              the election, one for all threads
-//	PREFIX/b/PHASE/ROUND/  the barrier: each thread's first of a phase is one, each second, …
+//	PREFIX/l/NUMBER        a shared lock, chosen with the key distribution
+//	PREFIX/x/NUMBER        the ephemeral key of an expiring session, never reused
+//	PREFIX/e/              the election, shared by all threads
+//	PREFIX/b/PHASE/ROUND/  a barrier, shared by every thread's ROUND-th barrier operation
 //
 // An operation that has no target has no key.
 func (g *Generator) nameOutside(target sample.Target) {
@@ -31,7 +31,7 @@ func (g *Generator) nameOutside(target sample.Target) {
 		g.key = appendDecimal(append(g.key, '/'), g.rounds, keyDigits)
 		g.key = append(g.key, '/')
 		g.rounds++
-	default: // of no target
+	default: // no target
 		g.key = g.key[:0]
 	}
 }

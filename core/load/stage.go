@@ -2,17 +2,16 @@ package load
 
 import "fmt"
 
-// Stage is what is executed, and archived, as one: a phase, or a rate that a
-// phase tries which searches.
+// Stage is the unit of execution and archiving: a phase, or one step of a rate search.
 type Stage struct {
 	Phase
 	Of  int // the phase's position in the load
-	Try int // of a search, from 1; 0: the phase itself
+	Try int // step of a rate search, from 1; 0 for the phase itself
 }
 
-// Stages returns the stages of a run in their order. A phase that searches has
-// its tries first, which are warm-up; then it is itself executed at the highest
-// rate that kept its bound. Their rates are not known before.
+// Stages returns the stages of a run in order. A rate search has one warm-up stage per
+// step, followed by the measured phase at the highest rate that met the latency target.
+// These rates are only known at run time.
 func (l *Load) Stages() []Stage {
 	var stages []Stage
 	for i, phase := range l.Phases {

@@ -2,19 +2,19 @@ package load
 
 import "slices"
 
-// redraws is how often a transaction draws again for a key that it does not
-// have yet, before it takes the next that is free.
+// redraws is how many times a transaction redraws a duplicate key before it takes the next
+// unused one.
 const redraws = 16
 
-// transaction is the keys of one, all different, and what it writes to them.
+// transaction holds the distinct keys of a transaction and the values to write.
 type transaction struct {
 	chosen  []int64  // positions in the population
-	keys    [][]byte // as many as the phase's transactions have
+	keys    [][]byte // length is the phase's KeysPerTransaction
 	values  [][]byte
-	buffers [][]byte // of the values
+	buffers [][]byte // backing storage for values
 }
 
-// newTransaction has room for the largest of a load.
+// newTransaction allocates buffers for the load's largest transaction.
 func newTransaction(l *Load, keys *keySpace, contents *contents) transaction {
 	var t transaction
 	most := 0
@@ -31,7 +31,7 @@ func newTransaction(l *Load, keys *keySpace, contents *contents) transaction {
 	return t
 }
 
-// pick chooses the keys. It returns false if there are not so many.
+// pick chooses the keys. It returns false if there are too few keys.
 func (t *transaction) pick(keys *keySpace) bool {
 	n := keys.population()
 	if n < int64(len(t.keys)) {
@@ -53,10 +53,10 @@ func (t *transaction) pick(keys *keySpace) bool {
 	return true
 }
 
-// Keys returns the keys of the transaction that Next chose, all different.
-// They are valid until the next call of Next.
+// Keys returns the distinct keys of the transaction that Next chose. They are valid until
+// the next call of Next.
 func (g *Generator) Keys() [][]byte { return g.transaction.keys }
 
-// Values returns what the transaction writes to each of its keys. They are
-// valid until the next call of Next; the last one's number is LastWrite.
+// Values returns the value that the transaction writes to each key. They are valid until
+// the next call of Next. LastWrite returns the number of the last value.
 func (g *Generator) Values() [][]byte { return g.transaction.values[:len(g.transaction.keys)] }

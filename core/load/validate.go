@@ -5,17 +5,17 @@ import (
 	"slices"
 )
 
-// Breach is a rule that a load does not keep. The rules are the same for one
-// that is bound from a definition, where the field says which place the person
-// is shown, and for one that came as JSON.
+// Breach is a validation error in a load. The same rules apply to loads bound from a
+// definition and to loads decoded from JSON. For a definition, Field is used to locate the
+// error in the file.
 type Breach struct {
-	Field   string // of keys, of values or of the phase; empty: the whole of it
-	Problem string // one sentence, with what to do
+	Field   string // a field of the keys, values or phase; empty for the section as a whole
+	Problem string // one sentence that includes the remedy
 }
 
 func (b *Breach) Error() string { return b.Problem }
 
-// rule returns a breach unless what it demands is the case.
+// rule returns a validation error unless kept is true.
 func rule(kept bool, field, format string, args ...any) *Breach {
 	if kept {
 		return nil
@@ -23,12 +23,12 @@ func rule(kept bool, field, format string, args ...any) *Breach {
 	return &Breach{field, fmt.Sprintf(format, args...)}
 }
 
-// oneOf demands one of a few words.
+// oneOf checks that value is one of the allowed values.
 func oneOf[T ~string](field string, value T, allowed Words[T]) *Breach {
 	return rule(slices.Contains(allowed, value), field, "%s: %q is none of %s", field, value, allowed)
 }
 
-// within demands that a number lies within a span, or is 0 and so not given.
+// within checks that a number is in range. Zero means unset and is always accepted.
 func within[N int | int64 | float64, T int64 | float64](field string, value N, s Span[T]) *Breach {
 	if value == 0 {
 		return nil

@@ -5,24 +5,24 @@ import (
 	"math"
 )
 
-// Values describes the values that are written: all of one size, of sizes
-// between two bounds, or of sizes that are drawn by their weights.
+// Values describes the values to write. Their size is fixed, uniform in a range, or drawn
+// from a weighted histogram.
 type Values struct {
 	Size   int         `json:"size"`              // bytes
-	SizeTo int         `json:"size_to,omitempty"` // with it sizes are uniform from Size to SizeTo, both included
+	SizeTo int         `json:"size_to,omitempty"` // if set, sizes are uniform from Size to SizeTo inclusive
 	Sizes  []SizeShare `json:"sizes,omitempty"`   // instead of Size, in ascending order
-	// Compressible is the percent of a value's bytes that a compressor can
-	// take away; the others are random.
+	// Compressible is the percentage of a value's bytes that are zeros. The rest are
+	// random.
 	Compressible float64 `json:"compressible,omitempty"`
 }
 
-// SizeShare is a size's part in a histogram of sizes.
+// SizeShare is one bucket of a size histogram.
 type SizeShare struct {
 	Size   int     `json:"size"`   // bytes
-	Weight float64 `json:"weight"` // share of the values, all shares sum to 1
+	Weight float64 `json:"weight"` // fraction of the values; the weights sum to 1
 }
 
-// Largest returns the bytes of the largest value that may be written.
+// Largest returns the maximum value size in bytes.
 func (v Values) Largest() int {
 	if n := len(v.Sizes); n > 0 {
 		return v.Sizes[n-1].Size
@@ -30,7 +30,7 @@ func (v Values) Largest() int {
 	return max(v.Size, v.SizeTo)
 }
 
-// Stamped reports whether every value tells which write made it: see ReadStamp.
+// Stamped reports whether every value is long enough to identify its write: see ReadStamp.
 func (v Values) Stamped() bool {
 	if len(v.Sizes) > 0 {
 		return v.Sizes[0].Size >= stampBytes
@@ -38,7 +38,7 @@ func (v Values) Stamped() bool {
 	return v.Size >= stampBytes
 }
 
-// Breach returns the first rule that the values do not keep, if there is one.
+// Breach validates the value settings and returns the first error, or nil.
 func (v Values) Breach() *Breach {
 	broken := cmp.Or(
 		within("size", v.Size, Limits.Size),

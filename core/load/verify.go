@@ -1,14 +1,14 @@
 package load
 
-// Verify says how much of what a store acknowledges is checked in a run.
+// Verify selects how thoroughly a run verifies the operations that a store acknowledges.
 type Verify string
 
-// How much may be checked. Each has all that the one before it has.
+// The verification levels. Each includes the one before it.
 const (
 	VerifyNone         Verify = "none"
-	VerifyReadBack     Verify = "read-back"    // after each phase, what was written is counted and a choice of it read
-	VerifyLinearizable Verify = "linearizable" // the operations on a choice of keys are checked as a history
+	VerifyReadBack     Verify = "read-back"    // after each phase, count the keys and read back a sample
+	VerifyLinearizable Verify = "linearizable" // check the history of a sample of keys for linearizability
 )
 
-// Verifications lists them.
+// Verifications lists the verification levels.
 var Verifications = []Verify{VerifyNone, VerifyReadBack, VerifyLinearizable}

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// The bounds of an automatic warm-up that names none.
+// Default minimum and maximum duration of an automatic warm-up.
 const (
 	WarmUpLeast = 4 * time.Second
 	WarmUpMost  = 90 * time.Second

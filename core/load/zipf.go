@@ -5,17 +5,16 @@ import (
 	"math/rand/v2"
 )
 
-// zipf draws ranks from 1 to n, rank k with a probability in proportion to
-// k^-s, for any s above 0 and an n that may change from draw to draw. The
-// method is rejection-inversion: W. Hörmann and G. Derflinger,
-// "Rejection-inversion to generate variates from monotone discrete
-// distributions", ACM Transactions on Modeling and Computer Simulation 6
-// (1996), 169–184. It inverts the integral of the density x^-s instead of the
-// sum of the probabilities, and rejects what lies beyond them.
+// zipf draws ranks from 1 to n, where rank k has a probability proportional to k^-s. s may
+// be any positive number, and n may change between draws. It uses rejection-inversion,
+// which inverts the integral of the density x^-s instead of the sum of the probabilities
+// and rejects the excess: W. Hörmann and G. Derflinger, "Rejection-inversion to generate
+// variates from monotone discrete distributions", ACM Transactions on Modeling and
+// Computer Simulation 6 (1996), 169–184.
 type zipf struct {
 	s       float64
 	top     float64 // the integral where rank 1 begins
-	accepts float64 // a rank no further than this above its x needs no test
+	accepts float64 // rank k is accepted without the full test if k-x is at most this
 	n       int64
 	bottom  float64 // the integral where rank n ends
 }
@@ -43,8 +42,8 @@ func (z *zipf) draw(random *rand.Rand, n int64) int64 {
 
 func (z *zipf) density(x float64) float64 { return math.Exp(-z.s * math.Log(x)) }
 
-// integral is that of the density from 1 to x: (x^(1-s) - 1) / (1-s), and
-// log x where s is 1. Near there the quotient is computed without cancellation.
+// integral returns the integral of the density from 1 to x: (x^(1-s) - 1) / (1-s), or log
+// x if s is 1. The formula used avoids cancellation when s is near 1.
 func (z *zipf) integral(x float64) float64 {
 	l := math.Log(x)
 	t := (1 - z.s) * l
@@ -55,7 +54,7 @@ func (z *zipf) integral(x float64) float64 {
 }
 
 func (z *zipf) inverse(u float64) float64 {
-	t := max((1-z.s)*u, -1) // beyond -1 is only rounding
+	t := max((1-z.s)*u, -1) // t is below -1 only through rounding
 	if math.Abs(t) < 1e-8 {
 		return math.Exp(u * (1 - t/2))
 	}

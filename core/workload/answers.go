@@ -9,21 +9,21 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Answers are the figures that answer the question which a workload asks. They
-// change nothing of what is executed, so they are no part of its identity.
+// Answers lists a workload's primary metrics. They do not affect execution, so they are
+// not part of the workload's hash.
 type Answers struct {
-	Figures []Figure    `json:"figures"`          // in the order in which they are shown
-	Phases  []string    `json:"phases,omitempty"` // whose; none: all that are measured
-	Ops     []sample.Op `json:"ops,omitempty"`    // whose; none: all of these phases
+	Figures []Figure    `json:"figures"`          // metrics, in display order
+	Phases  []string    `json:"phases,omitempty"` // phases that they apply to; empty means all measured phases
+	Ops     []sample.Op `json:"ops,omitempty"`    // operations that they apply to; empty means all
 }
 
-// Figure is a figure that may be an answer.
+// Figure is the name of a metric.
 type Figure string
 
-// The most common figures. Any name in Figures is valid; docs/metrics.md describes them.
+// The most common metrics. Any name in Figures is valid; docs/metrics.md describes them.
 const (
-	FigureRate       Figure = "rate"    // arrivals a second that a search has found
-	FigureOffered    Figure = "offered" // arrivals a second
+	FigureRate       Figure = "rate"    // arrivals per second found by a rate search
+	FigureOffered    Figure = "offered" // arrivals per second
 	FigureThroughput Figure = "throughput"
 	FigurePerThread  Figure = "throughput-per-thread"
 	FigureP50        Figure = "p50"
@@ -32,7 +32,7 @@ const (
 	FigureP999       Figure = "p999"
 	FigureMax        Figure = "max"
 
-	// What faults cost. core/recovery has the exact definitions.
+	// Fault impact. core/recovery has the exact definitions.
 	FigureOutage   Figure = "outage"
 	FigureRecovery Figure = "recovery"
 )
@@ -45,16 +45,17 @@ var Figures = func() (names load.Words[Figure]) {
 	return names
 }()
 
-// OfLatency reports whether the figure is a statistic of the latency of successful operations.
+// OfLatency reports whether the metric is a statistic of the latency of successful
+// operations.
 func (f Figure) OfLatency() bool { return metric.Of(f).Group == metric.Latency }
 
-// OfFaults reports whether the figure measures the impact of faults.
+// OfFaults reports whether the metric measures the impact of faults.
 func (f Figure) OfFaults() bool { return metric.Of(f).Scope == metric.Fault }
 
-// OfTime reports whether the figure is a duration.
+// OfTime reports whether the metric is a duration.
 func (f Figure) OfTime() bool { return metric.Of(f).Unit == metric.Nanoseconds }
 
-// OfPhase reports whether the figure covers all operations of a phase together.
+// OfPhase reports whether the metric covers all operations of a phase together.
 func (f Figure) OfPhase() bool {
 	m := metric.Of(f)
 	return m.Scope == metric.Phase || m.Additive
@@ -63,21 +64,19 @@ func (f Figure) OfPhase() bool {
 // Better returns "higher" or "lower", or "" if neither direction is better.
 func (f Figure) Better() string { return metric.Of(f).Better }
 
-// Has reports whether a figure is among the answers.
+// Has reports whether f is one of the primary metrics.
 func (a Answers) Has(f Figure) bool { return slices.Contains(a.Figures, f) }
 
-// Of reports whether an operation of a phase is among those that the answers are
-// of.
+// Of reports whether the primary metrics apply to an operation in a phase.
 func (a Answers) Of(phase, op string) bool {
 	return (len(a.Phases) == 0 || slices.Contains(a.Phases, phase)) &&
 		(len(a.Ops) == 0 || slices.ContainsFunc(a.Ops, func(o sample.Op) bool { return o.String() == op }))
 }
 
-// Answers returns what the definition declares to answer its question, or what
-// does for a load like its own if it declares nothing: how long watchers wait,
-// the rate that a search has found, what faults cost, what became of the rate of an
-// open loop, how long a dead client is not noticed, and else what one thread does in a
-// second.
+// Answers returns the primary metrics that the definition declares. If it declares none,
+// they are the first of these that applies: the rate found by a search, watch latency,
+// fault impact, offered and achieved rate of an open loop, session expiry time, and
+// throughput per thread.
 func (d *Definition) Answers() Answers {
 	if len(d.answers.Figures) > 0 {
 		return d.answers
@@ -117,7 +116,7 @@ func (d *Definition) Answers() Answers {
 	return Answers{Figures: []Figure{FigurePerThread}}
 }
 
-// readAnswers reads a mapping of lists of words.
+// readAnswers reads the "answers" mapping.
 func (p *reading) readAnswers(e yamlfile.Entry) {
 	entries := p.Fields(e.Value, "answers", "figures", "phases", "ops")
 	if _, ok := entries["figures"]; !ok {
@@ -128,7 +127,7 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 		if !known {
 			p.Fail(at, "answers: %q is none of %s", word, Figures)
 		}
-		if p.answers.Has(Figure(m.Name)) { // under an alias
+		if p.answers.Has(Figure(m.Name)) { // already listed under an alias
 			p.Fail(at, "answers: figures has %q twice", m.Name)
 		}
 		p.answers.Figures = append(p.answers.Figures, Figure(m.Name))
@@ -156,7 +155,7 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 	}
 }
 
-// eachWord hands the words of a list, each once.
+// eachWord calls take for each item of a list, and fails on duplicates.
 func (p *reading) eachWord(entries map[string]yamlfile.Entry, name string, take func(at place, word string)) {
 	e, ok := entries[name]
 	if !ok {

@@ -12,10 +12,10 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// binder makes the load of a definition and keeps the first error.
+// binder builds a load from a definition and remembers the first error.
 type binder struct {
 	definition *Definition
-	values     map[string]string // of the parameters
+	values     map[string]string // parameter values, by name
 	err        error
 }
 
@@ -32,8 +32,8 @@ func (b *binder) load() *load.Load {
 	return l
 }
 
-// keep turns a breach of the rules into an error at its field, or at the whole
-// that it belongs to.
+// keep records a validation error at the position of its field, or of the enclosing
+// section if the field is absent.
 func (b *binder) keep(whole place, fs fields, broken *load.Breach) {
 	if broken == nil {
 		return
@@ -50,7 +50,7 @@ func (b *binder) fail(at place, format string, args ...any) {
 	}
 }
 
-// value returns a field's value, its parameter's where it names one.
+// value returns a field's value, resolving a parameter reference.
 func (b *binder) value(f field) string {
 	if name, ok := f.param(); ok {
 		return b.values[name]
@@ -67,7 +67,7 @@ func (b *binder) what(name string, f field) string {
 	return fmt.Sprintf("%s (parameter %s)", name, param)
 }
 
-// The methods below return a field's value, or zero where it was not given.
+// The methods below return a field's value, or zero if it is absent.
 
 func (b *binder) integer(fs fields, name string, s load.Span[int64]) int64 {
 	f := fs[name]
@@ -129,7 +129,7 @@ func bindWord[T ~string](b *binder, fs fields, name string, allowed load.Words[T
 	return word
 }
 
-// weight returns the weight of something that is drawn by lot.
+// weight parses a non-negative weight for a random choice.
 func (b *binder) weight(of string, f field) float64 {
 	name := "the weight of " + of
 	x, err := strconv.ParseFloat(b.value(f), 64)

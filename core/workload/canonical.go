@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// canonicalForm is what is hashed. A released definition's form never changes:
-// fields that were added later are left out where they are not used.
+// canonicalForm is the hashed form of a definition. It must never change for a released
+// definition, so fields added later are omitted when unused.
 type canonicalForm struct {
 	Name    string           `json:"name"`
 	Version int              `json:"version"`
@@ -54,13 +54,13 @@ type canonicalShare struct {
 	Weight string    `json:"weight"`
 }
 
-// Canonical returns the definition's canonical form: JSON with a fixed order
-// of fields, defaults filled in and values in one spelling, so that it is the
-// same for definitions that only look different.
+// Canonical returns the definition's canonical form: JSON with a fixed field order,
+// defaults filled in and values normalized. Definitions that differ only in notation have
+// the same canonical form.
 func (d *Definition) Canonical() []byte { return d.form().document() }
 
-// WithoutFaults returns the canonical form of what the definition executes but for its
-// faults. Its name and its parameters' defaults are no part of that.
+// WithoutFaults returns the canonical form without the definition's faults, name, version
+// and parameter defaults.
 func (d *Definition) WithoutFaults() string {
 	form := d.form()
 	form.Name, form.Version, form.Params = "", 0, nil
@@ -94,7 +94,7 @@ func (d *Definition) form() canonicalForm {
 func (form canonicalForm) document() []byte {
 	document, err := json.Marshal(form)
 	if err != nil {
-		panic(err) // strings and numbers always have a JSON form
+		panic(err) // marshaling strings and numbers cannot fail
 	}
 	return document
 }

@@ -1,6 +1,6 @@
-// Package workload is the language in which a load is written: it parses
-// definitions, gives each a canonical form and hash, and binds their parameters,
-// of which comes a load.Load. It does not run anything.
+// Package workload implements the workload file format. It parses definitions, computes
+// their canonical form and hash, and binds their parameters to produce a load.Load. It
+// executes nothing.
 package workload
 
 import (
@@ -16,15 +16,14 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// Definition is a workload as its author wrote it: its parameters have
-// defaults, but no values.
+// Definition is a parsed workload whose parameters are not bound yet.
 type Definition struct {
 	Name        string
 	Version     int
 	Summary     string
 	Source      string // where the workload comes from
-	Description string // what it answers
-	Seed        uint64 // unless the person gives one
+	Description string // the question that the workload answers
+	Seed        uint64 // default seed
 	Params      []Param
 
 	file       string
@@ -34,19 +33,19 @@ type Definition struct {
 	sizes      []sizeDefinition
 	sizesPlace place
 	phases     []phaseDefinition
-	answers    Answers // as they are declared; without figures if they are not
+	answers    Answers // as declared; Figures is empty if there is no declaration
 }
 
 // Param is a parameter of a definition.
 type Param struct {
 	Name    string
 	Type    ParamType
-	Default string // in the type's canonical spelling
+	Default string // in canonical form
 	Help    string
-	Unit    Unit // of its values: that of the fields which name it
+	Unit    Unit // taken from the fields that use the parameter
 }
 
-// ParamType is the type of a parameter's values; its default decides it.
+// ParamType is the type of a parameter, inferred from its default.
 type ParamType string
 
 // The types of parameters.
@@ -57,20 +56,20 @@ const (
 	ParamString   ParamType = "string"
 )
 
-// Unit is what the numbers of a field count.
+// Unit is the unit of a field's value.
 type Unit string
 
 // The units.
 const (
-	UnitNone     Unit = "" // counts and words, and what several fields use in different units
+	UnitNone     Unit = "" // counts, strings, and parameters used with conflicting units
 	UnitBytes    Unit = "bytes"
-	UnitDuration Unit = "duration" // in Go's spelling, such as 1.5s
+	UnitDuration Unit = "duration" // in Go syntax, such as 1.5s
 	UnitRate     Unit = "1/s"
 	UnitPercent  Unit = "percent"
-	UnitWeight   Unit = "weight" // in proportion to the others
+	UnitWeight   Unit = "weight" // relative to the other weights
 )
 
-// place is where something stands in a file, counted from 1.
+// place is a 1-based position in a file.
 type place = yamlfile.Place
 
 // field is a scalar of a definition: a literal, or the name of a parameter.
@@ -82,12 +81,10 @@ type field struct {
 
 func (f field) param() (string, bool) { return strings.CutPrefix(f.text, "$") }
 
-// fields are the scalars of a mapping, by name. One that is not there was not
-// given.
+// fields holds the scalars of a mapping by name. Absent fields have no entry.
 type fields map[string]field
 
-// text returns a field as it was written, or what stands for it where it was
-// not given.
+// text returns a field's text, or otherwise if the field is absent.
 func (fs fields) text(name, otherwise string) string {
 	if f := fs[name]; f.given {
 		return f.text
@@ -95,8 +92,7 @@ func (fs fields) text(name, otherwise string) string {
 	return otherwise
 }
 
-// used returns a field as it was written, and nothing where that is the same as
-// if it had not been given.
+// used returns a field's text, or "" if it equals idle, the value that has no effect.
 func (fs fields) used(name, idle string) string {
 	if text := fs[name].text; text != idle {
 		return text
@@ -110,8 +106,8 @@ func (d *Definition) Ref() string { return fmt.Sprintf("%s@%d", d.Name, d.Versio
 // Text returns the definition's source as it was parsed.
 func (d *Definition) Text() []byte { return d.text }
 
-// Bind gives the parameters values, the default to each that params does not
-// name, and returns the load and the value of every parameter.
+// Bind applies params, using defaults for the rest, and returns the load and the value of
+// every parameter.
 func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]string, error) {
 	b := binder{definition: d, values: map[string]string{}}
 	for _, p := range d.Params {
@@ -134,12 +130,12 @@ func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]stri
 	return l, b.values, nil
 }
 
-// Takes reports whether the definition has a parameter.
+// Takes reports whether the definition has the named parameter.
 func (d *Definition) Takes(name string) bool {
 	return name == ParamFaults || slices.Contains(d.params(), name)
 }
 
-// ParamValue returns the one spelling of a parameter's value.
+// ParamValue validates a parameter's value and returns it in canonical form.
 func (d *Definition) ParamValue(name, value string) (string, error) {
 	if name == ParamFaults {
 		faults, err := parseFaults(value)
@@ -180,7 +176,7 @@ func (d *Definition) params() []string {
 	return names
 }
 
-// canonical returns the one spelling of a value of the type.
+// canonical validates a value of the type and returns it in canonical form.
 func (t ParamType) canonical(text string) (string, error) {
 	switch t {
 	case ParamInt:
@@ -196,7 +192,7 @@ func (t ParamType) canonical(text string) (string, error) {
 		}
 		return strconv.FormatFloat(x, 'g', -1, 64), nil
 	case ParamDuration:
-		if isAuto(text) { // binding rejects it anywhere but in the for of a warm-up
+		if isAuto(text) { // binding accepts it only in the "for" field of a warm-up
 			bounds, err := parseAuto(text)
 			return bounds.String(), err
 		}
@@ -209,7 +205,7 @@ func (t ParamType) canonical(text string) (string, error) {
 	return text, nil
 }
 
-// typeOf finds the type of a parameter from its default.
+// typeOf infers the type of a parameter from its default.
 func typeOf(text string) ParamType {
 	for _, t := range []ParamType{ParamInt, ParamFloat, ParamDuration} {
 		if t == ParamInt && strings.Contains(text, ".") {
@@ -222,7 +218,7 @@ func typeOf(text string) ParamType {
 	return ParamString
 }
 
-// Error is a mistake in a definition, or in the parameters given for it.
+// Error is an error in a definition or in its parameter values.
 type Error = yamlfile.Error
 
 func (d *Definition) errorf(at place, format string, args ...any) error {

@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// ParamFaults is a parameter that every definition has: faults that come in each
-// measured phase beside its own, in one word each with spaces between, or NoFaults. A run
-// without has no such parameter.
+// ParamFaults is a parameter that every definition accepts. It adds faults to each
+// measured phase. Its value is a space-separated list such as "kill:leader@5s", or
+// NoFaults, in which case the run does not record the parameter.
 const (
 	ParamFaults = "faults"
 	NoFaults    = "none"
@@ -32,7 +32,7 @@ var faultFields = []fieldType{
 	{"at", ParamString, UnitNone}, {"every", ParamString, UnitNone}, {"for", ParamString, UnitNone},
 }
 
-// faultTimes are the fields that are durations, or shares of what the phase lasts.
+// faultTimes are the fields that take a duration or a percentage of the phase.
 var faultTimes = []string{"at", "every", "for"}
 
 func (p *reading) readFaults(e yamlfile.Entry) (faults []faultDefinition) {
@@ -73,7 +73,7 @@ func (p *reading) readFaults(e yamlfile.Entry) (faults []faultDefinition) {
 	return faults
 }
 
-// share reads a share of what a phase lasts, such as 25%.
+// share parses a percentage of the phase's duration, such as 25%.
 func share(text string) (percent float64, ok bool) {
 	number, ok := strings.CutSuffix(text, "%")
 	if !ok {
@@ -83,7 +83,7 @@ func share(text string) (percent float64, ok bool) {
 	return percent, err == nil && percent >= 0 && percent <= 100
 }
 
-// spelledTime spells a time of a fault in its one way.
+// spelledTime returns a fault's time or duration in canonical form.
 func spelledTime(text string) (string, error) {
 	if percent, ok := share(text); ok {
 		return strconv.FormatFloat(percent, 'f', -1, 64) + "%", nil
@@ -95,7 +95,7 @@ func spelledTime(text string) (string, error) {
 	return d.String(), nil
 }
 
-// faults binds those of a phase, and those that all measured phases are given.
+// faults binds a phase's own faults and, for a measured phase, those in ParamFaults.
 func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 	definitions := p.faults
 	if text := b.values[ParamFaults]; text != "" && !phase.Warmup {
@@ -111,7 +111,7 @@ func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 			From: load.Peers(b.value(f.fields["from"])), Way: load.Way(b.value(f.fields["way"])),
 			At: b.timeOf(f, "at", phase), Every: b.timeOf(f, "every", phase), For: b.timeOf(f, "for", phase),
 		}
-		if f.place != (place{}) { // those of the parameter are looked at with the phase
+		if f.place != (place{}) { // faults from ParamFaults have no position and are validated with the phase
 			b.keep(f.place, f.fields, fault.Breach(*phase))
 		}
 		phase.Faults = append(phase.Faults, fault)
@@ -119,7 +119,7 @@ func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 	phase.Faulty = len(phase.Faults) > 0
 }
 
-// amount returns by how much a fault is done.
+// amount returns the magnitude of a fault.
 func (b *binder) amount(fs fields) load.Amount {
 	f := fs["by"]
 	if !f.given {
@@ -132,7 +132,7 @@ func (b *binder) amount(fs fields) load.Amount {
 	return amount
 }
 
-// timeOf returns a time of a fault; 0: it was not given.
+// timeOf returns one of a fault's time fields, or 0 if it is absent.
 func (b *binder) timeOf(of faultDefinition, name string, phase *load.Phase) time.Duration {
 	f := of.fields[name]
 	if !f.given {
@@ -153,10 +153,11 @@ func (b *binder) timeOf(of faultDefinition, name string, phase *load.Phase) time
 	return b.limited(name, f, d)
 }
 
-// faultPattern has what is done, by how much, to whom, of which links, at or every, and for.
+// faultPattern captures the action, amount, target, link qualifiers, "@" or "/", time and
+// duration.
 var faultPattern = regexp.MustCompile(`^([a-z-]+)(?:=([^:@/]+))?(?::([a-z0-9-]+))?((?::[a-z]+)*)([@/])([^+]+)(?:\+(.+))?$`)
 
-// parseFaults reads faults in one word each: kill:leader@5s+3s, stop:each/25%.
+// parseFaults parses space-separated faults such as "kill:leader@5s+3s stop:each/25%".
 func parseFaults(text string) (faults []faultDefinition, err error) {
 	if text == NoFaults {
 		return nil, nil
@@ -187,7 +188,7 @@ func parseFault(word string) (faultDefinition, error) {
 		return faultDefinition{}, errors.New("a fault is written as kill:leader@5s, as pause:any@5s+2s if it lasts, and as delay=50ms:any@5s+2s with an amount")
 	}
 	fault := faultDefinition{fields: fields{"do": {text: parts[1], given: true}}}
-	// Until a phase says how long it lasts, its times are only known to be there.
+	// Times can depend on the phase's duration, so validate with placeholders for them.
 	known := load.Fault{Do: load.Action(parts[1]), To: load.Target(parts[3])}
 	if parts[3] != "" {
 		fault.fields["to"] = field{text: parts[3], given: true}
@@ -234,7 +235,7 @@ func parseFault(word string) (faultDefinition, error) {
 	return fault, nil
 }
 
-// word writes the fault as parseFault reads it.
+// word formats the fault as parseFault accepts it.
 func (f faultDefinition) word() string {
 	word := f.fields.text("do", "")
 	if by := f.fields.text("by", ""); by != "" {
@@ -257,7 +258,7 @@ func (f faultDefinition) word() string {
 	return word
 }
 
-// spell writes faults as parseFaults reads them.
+// spell formats faults as parseFaults accepts them.
 func spell(faults []faultDefinition) string {
 	if len(faults) == 0 {
 		return NoFaults
@@ -269,7 +270,7 @@ func spell(faults []faultDefinition) string {
 	return strings.Join(words, " ")
 }
 
-// canonicalFault was added to the canonical form.
+// canonicalFault is the canonical form of a fault.
 type canonicalFault struct {
 	Do    string `json:"do"`
 	By    string `json:"by,omitempty"`

@@ -9,9 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// What stands for fields that are not given. Skew is YCSB's (Cooper et al.,
-// "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010); four in five
-// operations to one in five keys is the usual rule of thumb.
+// Defaults for absent fields. The skew is YCSB's (Cooper et al., "Benchmarking Cloud
+// Serving Systems with YCSB", SoCC 2010), and the hotspot follows the 80/20 rule.
 const (
 	defaultSkew    = 0.99
 	defaultHotKeys = 20.0
@@ -59,7 +58,8 @@ func (b *binder) bindKeys(fs fields) load.Keys {
 	return k
 }
 
-// canonicalKeys are the fields that were added to the canonical form.
+// canonicalKeys holds later additions to the canonical form, which are omitted when
+// unused.
 type canonicalKeys struct {
 	Skew    string `json:"skew,omitempty"`
 	HotKeys string `json:"hot_keys,omitempty"`

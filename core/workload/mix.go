@@ -12,10 +12,10 @@ import (
 
 type shareDefinition struct {
 	op     sample.Op
-	weight field // its text is "rest" for what the others leave
+	weight field // may be "rest"
 }
 
-// rest is the weight that stands for what the others leave to 100.
+// rest is the weight that means 100 minus the other weights.
 const rest = "rest"
 
 func (p *reading) readMix(mix yamlfile.Entry) (place, []shareDefinition) {
@@ -63,7 +63,7 @@ func opNames() string {
 	return strings.Join(names, ", ")
 }
 
-// mix turns weights into shares that sum to 1.
+// mix normalizes weights so that they sum to 1.
 func (b *binder) mix(p phaseDefinition) []load.Share {
 	var shares []load.Share
 	remainder, sum := -1, 0.0

@@ -11,11 +11,11 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-const defaultTries = 10 // rates that a search tries
+const defaultTries = 10 // default number of steps in a rate search
 
 var boundPattern = regexp.MustCompile(`^([a-z0-9]+)\s*<\s*(\S+)$`)
 
-// parseBound reads a bound such as p99 < 10ms.
+// parseBound parses a latency target such as "p99 < 10ms".
 func parseBound(text string) (*load.Bound, error) {
 	parts := boundPattern.FindStringSubmatch(text)
 	if parts == nil {
@@ -38,7 +38,7 @@ var paceFields = []fieldType{
 	{"steps", ParamInt, UnitNone}, {"active", ParamInt, UnitNone}, {"active-to", ParamInt, UnitNone}, {"until", ParamString, UnitNone},
 }
 
-// readPace spells a bound in its one way.
+// readPace puts the latency target in "until" into canonical form.
 func (p *reading) readPace(fs fields) {
 	f := fs["until"]
 	if _, ok := f.param(); ok || !f.given {
@@ -76,7 +76,8 @@ func (b *binder) pace(fs fields, p *load.Phase) {
 	}
 }
 
-// canonicalPace are the fields that were added to the canonical form.
+// canonicalPace holds later additions to the canonical form, which are omitted when
+// unused.
 type canonicalPace struct {
 	Think    string `json:"think,omitempty"`
 	Rate     string `json:"rate,omitempty"`

@@ -9,13 +9,12 @@ import (
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 )
 
-// MaxSource bounds the files that definitions and experiments stand in, in bytes.
+// MaxSource is the maximum size of a workload or experiment file, in bytes.
 const MaxSource = 1 << 20
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
-// Parse reads a definition. file is its name in errors, every one of which is
-// an *Error.
+// Parse parses a definition. Every error is an *Error that names file.
 func Parse(file string, source []byte) (*Definition, error) {
 	p := &reading{
 		Definition: &Definition{file: file},
@@ -32,11 +31,11 @@ func Parse(file string, source []byte) (*Definition, error) {
 	return p.Definition, nil
 }
 
-// reading is a definition on its way from its syntax tree.
+// reading is the state of the workload file parser.
 type reading struct {
 	*Definition
 	*yamlfile.File
-	units map[string]Unit // of the parameters that some field names
+	units map[string]Unit // units of the parameters that fields refer to
 }
 
 // scalar reads a single value as it was written.
@@ -45,8 +44,8 @@ func (p *reading) scalar(e yamlfile.Entry) field {
 	return field{place: at, given: true, text: text}
 }
 
-// typed reads a value that a parameter may stand for, and spells a literal in
-// the type's one way.
+// typed reads a parameter reference or a literal of type t, and puts a literal into
+// canonical form.
 func (p *reading) typed(e yamlfile.Entry, t ParamType) field {
 	f := p.scalar(e)
 	if name, ok := f.param(); ok {
@@ -63,8 +62,7 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType) field {
 	return f
 }
 
-// measures notes in which unit a field's value is given, for its parameter if it
-// names one.
+// measures records the unit of the parameter that a field refers to, if any.
 func (p *reading) measures(f field, unit Unit) {
 	name, ok := f.param()
 	if !ok {
@@ -76,7 +74,7 @@ func (p *reading) measures(f field, unit Unit) {
 	p.units[name] = unit
 }
 
-// fieldType says which type a scalar field has, and the unit of its values.
+// fieldType gives the type and unit of a scalar field.
 type fieldType struct {
 	name string
 	kind ParamType

@@ -92,7 +92,7 @@ func (p *reading) readPhase(node ast.Node) phaseDefinition {
 // contends reports whether an operation has a native form.
 func contends(op sample.Op) bool { return op == sample.OpLock || op == sample.OpElection }
 
-// oneEnd demands that exactly one thing ends a phase.
+// oneEnd checks that a phase has exactly one of "for", "ops" and "fill".
 func (p *reading) oneEnd(phase phaseDefinition) {
 	var ends []string
 	for _, name := range []string{"for", "ops"} {

@@ -98,7 +98,8 @@ func (b *binder) bindValues(d *Definition) load.Values {
 	return v
 }
 
-// canonicalValues are the fields that were added to the canonical form.
+// canonicalValues holds later additions to the canonical form, which are omitted when
+// unused.
 type canonicalValues struct {
 	SizeTo       string          `json:"size_to,omitempty"`
 	Sizes        []canonicalSize `json:"sizes,omitempty"`

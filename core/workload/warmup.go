@@ -39,7 +39,7 @@ func (a autoBounds) String() string {
 	return fmt.Sprintf("%s:%v-%v", Auto, a.least, a.most)
 }
 
-// length binds the field for of a phase.
+// length binds the "for" field of a phase.
 func (b *binder) length(fs fields, phase *load.Phase) {
 	f := fs["for"]
 	if !isAuto(b.value(f)) {
