@@ -12,12 +12,11 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// perThread is what answers where nothing else does.
+// perThread is the default primary metric.
 var perThread = workload.Answers{Figures: []workload.Figure{workload.FigurePerThread}}
 
-// answers returns what answers the question of a workload. Where nothing of it
-// was measured, or is selected, it is what one thread does in a second. What faults
-// cost is no answer where none came.
+// answers returns a workload's primary metrics. It falls back to throughput per thread if none
+// of them was measured or selected. Fault metrics are dropped if no fault was injected.
 func (m Measured) answers(l *Workload) workload.Answers {
 	d := m.Definitions[l.SHA256]
 	if d == nil {
@@ -33,14 +32,14 @@ func (m Measured) answers(l *Workload) workload.Answers {
 	return answers
 }
 
-// bound returns the bound that the workload's search keeps, if all runs have the same.
+// bound returns the latency target of the workload's rate search, if it is the same in all runs.
 func (m Measured) bound(l *Workload) string {
 	d := m.Definitions[l.SHA256]
 	if d == nil || !l.Answers.Has(workload.FigureRate) {
 		return ""
 	}
 	bounds := map[string]bool{}
-	known := map[string]bool{} // few sets of parameters, and many runs have the same
+	known := map[string]bool{} // many runs share the same parameters
 	for _, run := range l.Runs {
 		set := fmt.Sprint(run.Params)
 		if known[set] {
@@ -49,7 +48,7 @@ func (m Measured) bound(l *Workload) string {
 		known[set] = true
 		load, _, err := d.Bind(run.Params)
 		if err != nil {
-			return "" // of another version of the language
+			return "" // written for another version of the workload language
 		}
 		for _, phase := range load.Phases {
 			if phase.Until != nil {
@@ -75,9 +74,9 @@ func partsOf(rows []*Row, phases []string) []Part {
 	return withPhases(parts)
 }
 
-// withPhases names parts, with the phase of those that several phases have.
+// withPhases adds the phase to the name of each operation that occurs in several phases.
 func withPhases(parts []Part) []Part {
-	in := map[string]int{} // how many phases, by operation
+	in := map[string]int{} // number of phases, by operation
 	for _, p := range parts {
 		in[p.Op]++
 	}
@@ -89,7 +88,7 @@ func withPhases(parts []Part) []Part {
 	return parts
 }
 
-// phaseOf computes what a phase came to in the rows of a series.
+// phaseOf aggregates the rows of one phase of a series.
 func phaseOf(name string, of []*Row) Phase {
 	p := Phase{Name: name, Throughput: Estimate(Totals(of), Throughput)}
 	var offered, rates []float64
@@ -109,13 +108,14 @@ func phaseOf(name string, of []*Row) Phase {
 		}
 	}
 	p.Offered, p.Rate = stats.Summarize(offered), stats.Summarize(rates)
-	if 2*p.Found <= p.Searches { // half of none is no rate
+	if 2*p.Found <= p.Searches { // report no rate unless most searches found one
 		p.Rate.Value = 0
 	}
 	return p
 }
 
-// Phase finds a phase of the series.
+// Phase returns the named phase of the series. Its estimates are empty if there is no such
+// phase.
 func (s *Series) Phase(name string) Phase {
 	if i, known := s.index.phases[name]; known && i < len(s.Phases) && s.Phases[i].Name == name {
 		return s.Phases[i]
@@ -126,7 +126,8 @@ func (s *Series) Phase(name string) Phase {
 	return Phase{Name: name}
 }
 
-// Answer returns a figure of a part of the series, or an estimate of no runs.
+// Answer returns a metric for one part of the series. The estimate has N = 0 if there is no
+// value.
 func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 	phase := s.Phase(of.Phase)
 	switch f {
@@ -166,7 +167,7 @@ func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 	return stats.Summarize(m.Values(o.Rows))
 }
 
-// notFound warns of searches that found no rate: they count as none in the median.
+// notFound warns of searches that found no rate. They count as 0 in the median.
 func notFound(l *Workload) (caveats []Caveat) {
 	for _, s := range l.Series {
 		for _, p := range s.Phases {
@@ -179,8 +180,8 @@ func notFound(l *Workload) (caveats []Caveat) {
 	return caveats
 }
 
-// apartInTime warns of series that put runs of several experiments together:
-// what has changed on a machine in between is in their spread.
+// apartInTime warns of series that pool runs from several experiments, because their spread
+// includes any change to the machine between the experiments.
 func apartInTime(l *Workload) []Caveat {
 	var mixed []Affected
 	experiments := 0

@@ -11,13 +11,13 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// Archived is an archive with the name that stands for its runs.
+// Archived is an archive and the name under which its runs appear in a comparison.
 type Archived struct {
 	Source
 	Name string
 }
 
-// apartBy keeps the numbers of two archives apart.
+// apartBy is added to the baseline archive's IDs so that they cannot collide with the other's.
 const apartBy = int64(1) << 40
 
 // Against compares the runs that an expression selects in one archive with those
@@ -65,8 +65,8 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 	return all, c, err
 }
 
-// builds are the labels that say of all runs of an archive what they are, such as a
-// build: that they differ is meant.
+// builds returns the labels that are constant within each archive, such as a build ID. These are
+// expected to differ between the archives.
 func builds(c *Comparison) []string {
 	var both [2][]*Run
 	for _, l := range c.Workloads {
@@ -79,7 +79,7 @@ func builds(c *Comparison) []string {
 	})
 }
 
-// sideOf is 0 for runs of the baseline, else 1.
+// sideOf returns 0 for runs of the baseline, and otherwise 1.
 func sideOf(run int64) int {
 	if run >= apartBy {
 		return 0
@@ -87,7 +87,7 @@ func sideOf(run int64) int {
 	return 1
 }
 
-// moved adds a number to those of all runs, experiments and environments.
+// moved adds an offset to all run, experiment and environment IDs.
 func (m Measured) moved(by int64) Measured {
 	for i := range m.Runs {
 		r := &m.Runs[i]
@@ -120,7 +120,7 @@ func renumbered[T any](of map[int64]T, by int64) map[int64]T {
 	return moved
 }
 
-// with adds what was measured elsewhere, under other numbers.
+// with merges the data of another archive, whose IDs must not collide with those of m.
 func (m Measured) with(more Measured) Measured {
 	m.Runs, m.Summaries, m.Failures = append(m.Runs, more.Runs...), append(m.Summaries, more.Summaries...), append(m.Failures, more.Failures...)
 	m.Faults, m.corrupt = append(m.Faults, more.Faults...), append(m.corrupt, more.corrupt...)

@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Caveat is a warning about a comparison: one that was computed from its runs, or a group of
-// similar warnings that the runs have. A group has the severity and the values of its worst member.
+// Caveat is a warning about a comparison. It is either computed from the results or groups
+// similar warnings of individual runs. A group has the severity and values of its worst member.
 type Caveat struct {
 	record.Warning
 	Workload string     `json:"workload,omitempty"` // name@version; empty if it is not about one workload
@@ -42,7 +42,7 @@ func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity 
 	return worst
 }
 
-// caveat wraps a computed warning. Places without a severity get the warning's.
+// caveat wraps a computed warning. Affected results without a severity inherit the warning's.
 func caveat(w record.Warning, affects ...Affected) []Caveat {
 	for i := range affects {
 		if affects[i].Severity == "" {
@@ -55,7 +55,7 @@ func caveat(w record.Warning, affects ...Affected) []Caveat {
 // everything matches all results of a workload.
 var everything = Affected{}
 
-// own marks computed caveats as those of the workload.
+// own attributes computed caveats to the workload.
 func (l *Workload) own(caveats []Caveat) []Caveat {
 	for i := range caveats {
 		caveats[i].Workload = l.Ref()
@@ -115,7 +115,7 @@ func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
 // corruptRun is a selected run that could not be read.
 type corruptRun struct {
 	id      int64
-	archive string // empty unless there are two
+	archive string // empty unless two archives are compared
 }
 
 func (m Measured) corruptCaveats() (caveats []Caveat) {

@@ -97,13 +97,13 @@ func (c *conditions) add(r *Run) {
 	c.inProcess, c.sockets = c.inProcess || r.inProcess(), c.sockets || !r.inProcess()
 }
 
-// differ reports in which ways two sides are not comparable.
+// differ reports whether two sides differ in their guarantees and in their transports.
 func (c conditions) differ(other conditions) (guarantees, transports bool) {
 	return c.unknown || other.unknown || !slices.Equal(c.promises, other.promises),
 		c.inProcess != other.inProcess || c.sockets != other.sockets
 }
 
-// incomparable names the reason why neither of two sides is called better, or is empty.
+// incomparable returns the reason why neither side can be called better, or "".
 func incomparable(guarantees, transports bool) string {
 	switch {
 	case guarantees:

@@ -1,10 +1,12 @@
-// Package comparison is what the runs of a selection come to: one value, read
-// from an archive and computed once, that every table, chart, page and document
-// shows. It has the series with their estimates, what the stores promise, what
-// was verified, the machines, and all that weakens the figures.
+// Package comparison aggregates selected runs into a Comparison, which is computed once and
+// shared by all tables, charts, pages and JSON documents. It holds the series with their
+// estimates, the stores' guarantees, verification results, machines and caveats.
 //
-// It compares only complete runs and their measured phases, and keeps what
-// different workloads came to apart.
+// A side is a group of runs that is compared with other groups. The first side is the baseline.
+// A part is one operation in one measured phase.
+//
+// Only complete runs and their measured phases are compared, and results of different workloads
+// are never pooled.
 package comparison
 
 import (
@@ -25,80 +27,79 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Comparison is what selected runs come to.
+// Comparison holds the aggregated results of the selected runs.
 type Comparison struct {
 	Selection   string              `json:"selection,omitempty"`
-	Missing     []selection.Missing `json:"-"`                  // what the selection names and no run has
-	Selected    int                 `json:"selected"`           // runs, complete or not
-	Compared    int                 `json:"compared"`           // runs
-	LeftOut     string              `json:"left_out,omitempty"` // which complete runs are not compared, and how they are
-	Absent      []string            `json:"absent,omitempty"`   // workloads of which nothing is compared though runs were selected, and why
-	From        time.Time           `json:"from"`               // when the first and the last of the selected runs began
+	Missing     []selection.Missing `json:"-"`                  // selection terms that no run matches
+	Selected    int                 `json:"selected"`           // number of runs, complete or not
+	Compared    int                 `json:"compared"`           // number of runs
+	LeftOut     string              `json:"left_out,omitempty"` // which complete runs are excluded, and how to include them
+	Absent      []string            `json:"absent,omitempty"`   // workloads whose selected runs were all excluded, and why
+	From        time.Time           `json:"from"`               // From and Until are the start times of the first and last selected runs
 	Until       time.Time           `json:"until"`
-	Interval    string              `json:"interval"` // what is given with the medians
+	Interval    string              `json:"interval"` // names the interval that is shown with the medians
 	Workloads   []*Workload         `json:"workloads"`
 	Setups      []Setup             `json:"setups"`
 	Guarantees  []string            `json:"guarantees"`
 	Verified    []string            `json:"verified,omitempty"`
 	Machines    []string            `json:"machines"`
-	RunWarnings []string            `json:"run_warnings,omitempty"` // of the runs that are compared, each once; of all if none is
-	// Caveats has all warnings in structured form, the most severe first: Absent, the Warnings of
-	// each workload, and RunWarnings without its limit. Differences have more of their own.
+	RunWarnings []string            `json:"run_warnings,omitempty"` // deduplicated; from the compared runs, or all if none is compared
+	// Caveats holds all warnings in structured form, the most severe first: Absent, each workload's
+	// Warnings, and the untruncated RunWarnings. Differences have additional caveats.
 	Caveats []Caveat `json:"caveats,omitempty"`
 }
 
-// Workload is what the runs of one version of a workload come to: figures of
-// different ones do not compare.
+// Workload holds the results of one workload version. Results of different versions are not
+// comparable.
 type Workload struct {
 	Name        string           `json:"workload"`
 	Version     int              `json:"version"`
 	SHA256      string           `json:"sha256"`
-	Compared    int              `json:"compared"` // runs
-	From        time.Time        `json:"from"`     // when the first and the last of them began
+	Compared    int              `json:"compared"` // number of runs
+	From        time.Time        `json:"from"`     // From and Until are the start times of the first and last runs
 	Until       time.Time        `json:"until"`
 	Interval    string           `json:"interval"`
-	Keys        []string         `json:"keys"`            // that tell the series apart
-	Question    string           `json:"-"`               // what it answers, if its definition can be read
-	Answers     workload.Answers `json:"answers"`         // what answers its question
-	Bound       string           `json:"bound,omitempty"` // that its search keeps, if all runs have the same
+	Keys        []string         `json:"keys"`            // the keys that distinguish the series
+	Question    string           `json:"-"`               // the workload's summary, if its definition can be parsed
+	Answers     workload.Answers `json:"answers"`         // the primary metrics
+	Bound       string           `json:"bound,omitempty"` // the rate search's latency target, if equal in all runs
 	Parts       []Part           `json:"parts"`
 	Phases      []string         `json:"phases"`
-	Faults      []Part           `json:"faults,omitempty"` // that were injected; the operation is what was done, and to whom
+	Faults      []Part           `json:"faults,omitempty"` // injected faults; Op is ACTION:TARGET
 	Series      []*Series        `json:"series"`
 	Guarantees  []string         `json:"guarantees"`
 	Verified    []string         `json:"verified,omitempty"`
-	Warnings    []string         `json:"warnings,omitempty"`     // of the comparison
-	RunWarnings []string         `json:"run_warnings,omitempty"` // of these runs
-	Caveats     []Caveat         `json:"caveats,omitempty"`      // both in structured form, the most severe first
-	FewRepeats  []string         `json:"-"`                      // those warnings that are of intervals alone
-	Mixture     []string         `json:"-"`                      // those that are of experiments put together
-	LeftOut     []string         `json:"-"`                      // those that are of runs which are not compared
-	Runs        []*Run           `json:"-"`                      // that are compared
+	Warnings    []string         `json:"warnings,omitempty"`     // computed from the results
+	RunWarnings []string         `json:"run_warnings,omitempty"` // recorded with the runs
+	Caveats     []Caveat         `json:"caveats,omitempty"`      // both lists in structured form, the most severe first
+	FewRepeats  []string         `json:"-"`                      // the Warnings about too few repeats
+	Mixture     []string         `json:"-"`                      // the Warnings about pooled experiments
+	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
+	Runs        []*Run           `json:"-"`                      // the compared runs
 	Rows        []*Row           `json:"-"`
-	Params      map[string]Param `json:"params,omitempty"` // of the workload, if they were asked for
-	Details     Details          `json:"-"`                // of single runs, as far as they were asked for
+	Params      map[string]Param `json:"params,omitempty"` // set only if Needs.Params is
+	Details     Details          `json:"-"`                // filled in by Detail
 
-	computed  []Caveat // the Warnings
-	selected  []*Run   // complete or not
+	computed  []Caveat // Warnings in structured form
+	selected  []*Run   // all selected runs, complete or not
 	requested []string // metrics; see Needs.Metrics
 	namesake  bool     // another workload has the same name and version
-	united    string   // names all that it is made of, where they are several
+	united    string   // the joined references of merged workloads; see unite
 }
 
-// Part is a part of a workload that has figures: an operation in a measured phase.
+// Part identifies one operation in one measured phase.
 type Part struct {
 	Phase string `json:"phase"`
 	Op    string `json:"op"`
-	Name  string `json:"name"` // the operation, with its phase if it is in several
+	Name  string `json:"name"` // the operation, prefixed with its phase if it occurs in several
 }
 
-// Answering returns the parts that the workload's question is about.
+// Answering returns the parts that the workload's primary metrics cover.
 func (l *Workload) Answering() []Part {
 	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.Answers.Of(p.Phase, p.Op) })
 }
 
-// AnsweringOf returns the parts that a figure of the answers is of: kinds of faults, or
-// operations.
+// AnsweringOf returns the parts that a primary metric applies to: fault kinds or operations.
 func (l *Workload) AnsweringOf(f workload.Figure) []Part {
 	if !f.OfFaults() {
 		return l.Answering()
@@ -107,14 +108,14 @@ func (l *Workload) AnsweringOf(f workload.Figure) []Part {
 	return slices.DeleteFunc(l.Suffered(), func(p Part) bool { return !of(p) })
 }
 
-// Executed returns the parts that threads have executed: what watchers were told
-// has no throughput of a thread.
+// Executed returns the parts that threads executed. It excludes watch deliveries, which have no
+// per-thread throughput.
 func (l *Workload) Executed() []Part {
 	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return watched(p.Op) })
 }
 
-// Ref names the workload: name@version, with its hash if another one in the
-// comparison has the same.
+// Ref returns name@version, plus the hash if another workload in the comparison has the same
+// name and version.
 func (l *Workload) Ref() string {
 	if l.united != "" {
 		return l.united
@@ -125,8 +126,8 @@ func (l *Workload) Ref() string {
 	return fmt.Sprintf("%s@%d", l.Name, l.Version)
 }
 
-// FileName tells the workload's files from those of others in the comparison. It
-// is part of a file's name wherever the workload comes from.
+// FileName returns a name for the workload that is unique in the comparison and safe to use in a
+// file name, even if the workload was imported.
 func (l *Workload) FileName() string {
 	name := format.FileName(l.Name)
 	if l.namesake || name != l.Name {
@@ -135,12 +136,11 @@ func (l *Workload) FileName() string {
 	return fmt.Sprintf("%s-%d", name, l.Version)
 }
 
-// Mixed reports whether one phase mixes several operations, which can then be
-// added up.
+// Mixed reports whether the workload is a single phase with several operations, whose
+// throughputs can be summed.
 func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) == 1 }
 
-// watched reports whether samples are of what watchers were told, which no thread
-// has done.
+// watched reports whether op is a watch delivery, which no thread executes.
 func watched(op string) bool { return op == sample.OpWatch.String() }
 
 // Setup is a store as it was deployed for some runs.
@@ -149,28 +149,28 @@ type Setup struct {
 	Version string            `json:"version,omitempty"`
 	Nodes   int               `json:"nodes"`
 	Runs    int               `json:"runs"`
-	Options map[string]string `json:"options,omitempty"` // that have a value, and variables that were added, as env.NAME
+	Options map[string]string `json:"options,omitempty"` // non-empty options, and added environment variables as env.NAME
 }
 
-// Measured is what a comparison is made of.
+// Measured is the input of a comparison.
 type Measured struct {
-	Runs         []record.Run // the selected ones
+	Runs         []record.Run // the selected runs
 	Verified     map[int64]record.Result
-	Sampled      map[int64]record.Coverage       // runs in which read-back checked only a sample
-	Unsettled    map[int64]bool                  // runs that were not measured at steady state
-	Summaries    []record.Summary                // those of one run need not stand together
-	Failures     []record.Failure                // of these runs
-	Environments map[int64]record.Environment    // all that there are
-	Definitions  map[string]*workload.Definition // by SHA-256, as far as they can be read
+	Sampled      map[int64]record.Coverage // runs in which read-back checked only a sample
+	Unsettled    map[int64]bool            // runs that were not measured at steady state
+	Summaries    []record.Summary          // not necessarily grouped by run
+	Failures     []record.Failure
+	Environments map[int64]record.Environment    // all environments in the archive
+	Definitions  map[string]*workload.Definition // by SHA-256; omits those that cannot be parsed
 	Offered      map[int64]map[string]record.Offered
-	Faults       []record.Fault                   // of these runs, in their order
-	Costs        map[int64]map[string]record.Cost // by run and phase, if they were asked for
+	Faults       []record.Fault                   // in order of injection
+	Costs        map[int64]map[string]record.Cost // by run and phase, if requested
 	Latency      bool                             // the summaries have percentiles
 	Metrics      []string                         // compared in addition to the default ones
-	Keep         func(*Row) bool                  // chooses among operations; nil: all
-	Lost         bool                             // runs that have lost nodes are compared too
-	Whatever     bool                             // runs are compared that have ended in whatever way
-	Alike        bool                             // workloads that differ in their faults alone are one
+	Keep         func(*Row) bool                  // filters operations; nil keeps all
+	Lost         bool                             // also compare runs that lost nodes
+	Whatever     bool                             // compare runs in any state
+	Alike        bool                             // merge workloads that differ only in their faults
 	Damaged      []string                         // further warnings about selected runs that are not among Runs
 
 	corrupt []corruptRun
@@ -208,7 +208,7 @@ func Of(m Measured) (*Comparison, error) {
 			run.noteTimeout(f)
 		}
 	}
-	// Runs are grouped, and rows follow them: there are far fewer runs.
+	// Group the runs rather than the rows, because there are far fewer runs.
 	workloads := m.workloads(runs)
 	for i, g := range workloads {
 		for _, run := range g.Rows {
@@ -216,14 +216,14 @@ func Of(m Measured) (*Comparison, error) {
 		}
 	}
 	rows, used, ops := make([][]*Row, len(workloads)), make([]usage, len(workloads)), usages{}
-	all := make([]Row, 0, len(m.Summaries)) // one piece of memory for all
+	all := make([]Row, 0, len(m.Summaries)) // one allocation for all rows
 	for i := range m.Summaries {
 		s := &m.Summaries[i]
 		run, selected := at[s.RunID]
 		if !selected || s.Warmup || !m.compares(run) {
 			continue
 		}
-		used[run.group] |= ops.of(s.Op) // selected or not: operations affect each other
+		used[run.group] |= ops.of(s.Op) // includes unselected operations, because operations affect each other
 		run.noteThroughput(s)
 		run.notePhase(s.Phase)
 		all = append(all, Row{run, s})
@@ -261,8 +261,8 @@ func Of(m Measured) (*Comparison, error) {
 	c.Compared, c.Interval = len(compared), intervals.name()
 	shown := compared
 	if len(compared) == 0 {
-		c.Absent, c.Caveats = nil, lost // Nothing covers all workloads
-		shown = runs                    // why there is nothing to compare
+		c.Absent, c.Caveats = nil, lost // the Nothing method explains this for all workloads
+		shown = runs                    // their warnings explain why there is nothing to compare
 	}
 	c.Setups, c.Machines = setups(shown), machineNotes(shown, m.Environments)
 	c.addCaveats(shown, m.corruptCaveats())
@@ -274,7 +274,7 @@ func Of(m Measured) (*Comparison, error) {
 	return c, nil
 }
 
-// workloads groups runs by what they executed.
+// workloads groups runs by workload.
 func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
 	if !m.Alike {
 		return selection.GroupBy(runs, "workload", "workload-version", workloadHash)
@@ -294,21 +294,22 @@ func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
 	return selection.GroupBy(runs, loadKey)
 }
 
-// unite makes one workload of several that differ in their faults alone.
+// unite merges workloads that differ only in their faults.
 func (l *Workload) unite(several []selection.Group[*Run]) {
 	var names, refs []string
 	for _, g := range several {
 		names, refs = append(names, g.Values[0]), append(refs, g.Values[0]+"@"+g.Values[1])
 	}
 	l.Name, l.SHA256, l.Question, l.united = strings.Join(names, ", "), "", "", strings.Join(refs, ", ")
-	// How long its own fault lasts tells the runs of one of them apart, and not one from another.
+	// A parameter that only some of the workloads have, such as a fault's duration, splits series
+	// only if it varies within one workload.
 	l.Keys = slices.DeleteFunc(l.Keys, func(key string) bool {
 		varies := func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }
 		return strings.HasPrefix(key, selection.ParamPrefix) && slices.Contains(selection.ValuesOf(l.Runs, key), "") && !slices.ContainsFunc(several, varies)
 	})
 }
 
-// lacks says why nothing of a workload is compared, if runs of it were left out.
+// lacks records why a workload is not compared, if any of its runs were excluded.
 func (c *Comparison) lacks(workload string, left []string) {
 	if len(left) > 0 {
 		c.noteSkipped(warning.WorkloadNotCompared.New(
@@ -316,7 +317,7 @@ func (c *Comparison) lacks(workload string, left []string) {
 	}
 }
 
-// loadsOf computes the workloads that have rows, all at once: they share no run.
+// loadsOf computes the workloads that have rows. They share no runs, so it does so concurrently.
 func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
 	loads, counted, failures := make([]*Workload, len(rows)), make([]repeats, len(rows)), reasonsOf(m.Failures)
 	var computing sync.WaitGroup
@@ -329,7 +330,7 @@ func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
 	return loads, counted
 }
 
-// loadOf computes what the rows of one workload come to.
+// loadOf aggregates the rows of one workload.
 func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	runs := runsOf(rows)
 	l := &Workload{
@@ -373,7 +374,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	return l, counted
 }
 
-// runsOf returns the runs of rows, each once.
+// runsOf returns the distinct runs of the rows.
 func runsOf(rows []*Row) []*Run {
 	var runs []*Run
 	seen := map[*Run]bool{}
@@ -387,7 +388,7 @@ func runsOf(rows []*Row) []*Run {
 	return runs
 }
 
-// phases returns the names of phases, in the order in which they come.
+// phases returns the phase names in order of first appearance.
 func phases(rows []*Row) []string {
 	var names []string
 	seen := map[string]bool{}
@@ -400,7 +401,7 @@ func phases(rows []*Row) []string {
 	return names
 }
 
-// span is from the first start of runs to the last.
+// span returns the earliest and latest start times of the runs.
 func span(runs []*Run) (first, last time.Time) {
 	for i, r := range runs {
 		if i == 0 || r.StartedAt.Before(first) {
@@ -461,7 +462,7 @@ func (c *Comparison) Stores() []string {
 	return slices.Sorted(maps.Keys(names))
 }
 
-// Refs returns name@version of the workloads, each once.
+// Refs returns the comma-separated name@version of all workloads.
 func (c *Comparison) Refs() string {
 	var refs []string
 	for _, l := range c.Workloads {

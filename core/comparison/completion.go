@@ -6,14 +6,14 @@ import (
 	"slices"
 )
 
-// Keyed is an archive that says what its runs have.
+// Keyed is an archive that can list the keys and values of its runs.
 type Keyed interface {
 	GivenKeys(ctx context.Context) ([]string, error)
 	Values(ctx context.Context, keys []string, take func(run int64, values []string)) error
 }
 
-// Known is what the runs of an archive have, for completion: what cannot be read is
-// left out. One without an archive knows nothing.
+// Known supplies an archive's keys and values for completion. It ignores read errors, and
+// returns nothing if From is nil.
 type Known struct {
 	Context context.Context
 	From    Keyed
@@ -28,7 +28,7 @@ func (k Known) Given() []string {
 	return keys
 }
 
-// Values returns the values that runs have of a key, in their order.
+// Values returns the distinct values of a key, sorted.
 func (k Known) Values(key string) []string {
 	if k.From == nil {
 		return nil

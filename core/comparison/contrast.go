@@ -8,9 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// Contrast is the key by which a reader compares first what varies between the runs
-// of the workload: the store, else the nodes, else what else of a setup, else a
-// parameter, else the threads. It is empty if nothing varies.
+// Contrast returns the default key to compare by. It is the first key that varies, in the order
+// store, nodes, other setup keys, parameters, threads. It is empty if nothing varies.
 func (l *Workload) Contrast() string {
 	of := l.varying()
 	if all := slices.Concat(of[:]...); len(all) > 0 {
@@ -19,7 +18,7 @@ func (l *Workload) Contrast() string {
 	return ""
 }
 
-// The kinds of keys, in the order in which a reader compares by them.
+// The kinds of keys, in Contrast's order of preference.
 const (
 	byStore = iota
 	byNodes
@@ -71,9 +70,9 @@ func (c *Comparison) BetweenSetups() []*Differences {
 	return all
 }
 
-// Contrasts compares the sides of each workload by its contrast, and judges the
-// differences: those of the others from base or, if it is empty, from the first in order.
-// A workload in which nothing varies has none.
+// Contrasts splits each workload into sides by its Contrast key and judges their differences
+// from the side named base, or from the first side if base is empty. It skips workloads in which
+// nothing varies.
 func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 	var all []*Differences
 	var names []string

@@ -7,27 +7,27 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Deciding is what an experiment that runs until it is decided compares.
+// Deciding configures the sequential test of an experiment that runs until it is decided.
 type Deciding struct {
 	Pairs  []Pair
-	Sides  []int // of each run of the plan, by its position
+	Sides  []int // the side of each planned run, by position
 	Looks  stats.Looks
-	Margin float64 // within which two sides count as equal, as a share
+	Margin float64 // the equivalence margin, as a fraction
 }
 
-// Pair is two sides of such an experiment. B is compared with A.
+// Pair is two sides of a sequential experiment. B is compared with A.
 type Pair struct {
-	A, B             int // of Deciding.Sides
+	A, B             int // values of Deciding.Sides
 	NameOfA, NameOfB string
-	Both             string // what they have in common
+	Both             string // describes the settings that both sides share
 }
 
-// Decided is what the looks at a pair have come to.
+// Decided is the result of the interim analyses of a pair.
 type Decided struct {
 	A       string `json:"a"`
-	B       string `json:"b"` // what is compared with a
+	B       string `json:"b"` // compared with the baseline A
 	Both    string `json:"both,omitempty"`
-	Decided bool   `json:"decided"` // all of the parts are
+	Decided bool   `json:"decided"` // all parts are decided
 	Parts   []Look `json:"parts,omitempty"`
 	// Incomparable is UnequalGuarantees or DifferentTransports if a decision does not make
 	// either side the better one.
@@ -35,19 +35,19 @@ type Decided struct {
 	Unsettled    bool   `json:"unsettled,omitempty"` // a run of either side was not at steady state
 }
 
-// Look is what the looks at one operation or phase of a pair have come to.
+// Look is the result of the interim analyses of one operation or phase of a pair.
 type Look struct {
 	Metric     string            `json:"metric"`
 	Phase      string            `json:"phase"`
 	Op         string            `json:"op,omitempty"`
-	Name       string            `json:"-"`      // of the operation or the phase
-	Blocks     int               `json:"blocks"` // that both sides have
+	Name       string            `json:"-"`      // the name of the operation or phase
+	Blocks     int               `json:"blocks"` // number of blocks that both sides completed
 	Decision   Decision          `json:"decision"`
-	Difference *stats.Difference `json:"difference,omitempty"` // at the look that has decided, else at the last one; nil: there was none
+	Difference *stats.Difference `json:"difference,omitempty"` // from the deciding analysis, or else the latest; nil before the first
 	NoData     string            `json:"no_data,omitempty"`    // why a side that has runs has no value
 }
 
-// Decision is what a look has come to.
+// Decision is the outcome of an interim analysis.
 type Decision string
 
 // The decisions.
@@ -57,17 +57,16 @@ const (
 	Undecided        Decision = "undecided"
 )
 
-// inBlock is one value of a side.
+// inBlock is a side's value in one block.
 type inBlock struct {
 	run    int64
 	repeat int
 	value  float64
 }
 
-// Of looks at every pair as often as the blocks that it has by now were looked at
-// while they were added, so that it says the same however often it is asked. A
-// block is there when both of its runs are complete; they count in the order in
-// which they came to be so.
+// Of replays, for every pair, all interim analyses that its completed blocks allow, so the
+// result does not depend on how often Of is called. A block is complete when both of its runs
+// are. Blocks count in order of completion.
 func (d Deciding) Of(c *Comparison) []Decided {
 	decided := make([]Decided, len(d.Pairs))
 	for i, p := range d.Pairs {
@@ -127,8 +126,8 @@ func (d Deciding) noteIncomparable(l *Workload, decided []Decided) {
 	}
 }
 
-// valuesOf returns the values of each side in one part of a workload, and the sides of which
-// some run has none. The values of those must not be compared: see Metric.repeats.
+// valuesOf returns each side's values for one part of a workload, and the sides in which some
+// run has no value. Such sides must not be compared: see Metric.repeats.
 func (d Deciding) valuesOf(l *Workload, m Metric, part Part) (map[int][]inBlock, map[int]bool) {
 	values, seen, lacking := map[int][]inBlock{}, map[*Run]bool{}, map[int]bool{}
 	rows := l.Rows
@@ -148,7 +147,7 @@ func (d Deciding) valuesOf(l *Workload, m Metric, part Part) (map[int][]inBlock,
 	return values, lacking
 }
 
-// at looks at two sides at each planned number of blocks, until one decides.
+// at tests two sides at each planned number of blocks, and stops at the first decision.
 func (k *Look) at(a, b []inBlock, d Deciding) {
 	var valuesOfA, valuesOfB []stats.Value
 	for _, block := range common(a, b) {
@@ -173,8 +172,7 @@ func (k *Look) at(a, b []inBlock, d Deciding) {
 	}
 }
 
-// common returns the blocks that both sides have, in the order in which the later
-// of the two runs came.
+// common returns the blocks that both sides have, ordered by the later run of each.
 func common(a, b []inBlock) [][2]inBlock {
 	byRepeat := map[int]inBlock{}
 	for _, value := range a {

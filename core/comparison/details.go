@@ -11,56 +11,56 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Detailed is what the archive has of single runs.
+// Detailed gives access to the archive's per-run data.
 type Detailed interface {
-	// Quantiles hands summaries of measured phases that have latencies to take,
-	// with these at percentiles in ascending order.
+	// Quantiles calls take with each measured-phase summary that has latencies, and with its
+	// latencies at the given ascending percentiles.
 	Quantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error
-	// Scan hands every sample of a run to one of several takers, a chunk of a
-	// thread and phase at a time and in any order. Takers work side by side.
+	// Scan distributes a run's samples among the takers, one chunk of a thread and phase at a time
+	// and in any order. The takers run concurrently.
 	Scan(ctx context.Context, run int64, takers []func(sample.Header, []sample.Sample)) error
 	Phases(ctx context.Context, ids ...int64) ([]record.Phase, error)
 	NodeSeconds(ctx context.Context, run int64) ([]record.NodeSecond, error)
 	Events(ctx context.Context, run int64) ([]record.Event, error)
 }
 
-// Wanted is what is to be read of single runs.
+// Wanted selects the per-run data to read.
 type Wanted struct {
 	Quantiles bool
-	Seconds   bool // the course of the only run, from its zero on
-	Moments   bool // the course of each series over its measured phases
-	Threads   bool // what each thread did
+	Seconds   bool // the timeline of a single run, from its start
+	Moments   bool // the timeline of each series' measured phases
+	Threads   bool // per-thread totals
 }
 
-// Details are what single runs came to. What was not asked for is empty.
+// Details holds per-run data. Fields that were not requested are empty.
 type Details struct {
 	Quantiles map[*Row][]int64       // latencies at Percentiles
-	Courses   map[*Series]*Course    // the runs of each series put together
-	Threads   map[*Row][]ThreadTotal // by number
+	Courses   map[*Series]*Course    // timelines, each merged from all runs of a series
+	Threads   map[*Row][]ThreadTotal // indexed by thread
 }
 
-// Course is what happened over the time of runs, in columns of one width that count
-// from the zeros of the runs. What is not of the load is that of the first run.
+// Course is a timeline of one or more runs, in equally wide time columns measured from each
+// run's start. Phases, events and node usage come from the first run.
 type Course struct {
 	Begin, Width time.Duration
 	Columns      int
 	Parts        []CoursePart
 	Phases       []record.Phase
-	Events       []record.Event      // of the seconds
-	Nodes        []record.NodeSecond // of the seconds
+	Events       []record.Event      // only with Wanted.Seconds
+	Nodes        []record.NodeSecond // only with Wanted.Seconds
 }
 
-// Phase is the phase of a name, which the course has.
+// Phase returns the named phase, which must exist.
 func (c *Course) Phase(name string) record.Phase {
 	return c.Phases[slices.IndexFunc(c.Phases, func(p record.Phase) bool { return p.Name == name })]
 }
 
-// Covered is the least part of a column, or of its own time if that is shorter, that a
-// phase has to cover: a rate of less says nothing.
+// Covered is the minimum overlap of a phase and a column, as a fraction of the shorter of the
+// two. A rate computed from less would be unreliable.
 const Covered = 0.2
 
-// Within returns from when on, and for how many seconds, a phase was on in some columns; 0
-// where that is too short to say anything.
+// Within returns the start and length of a phase's overlap with a range of columns. The length
+// is 0 if the overlap is below Covered.
 func (c *Course) Within(phase record.Phase, first, columns int) (from time.Duration, seconds float64) {
 	width := c.Width * time.Duration(columns)
 	begin := c.Width * time.Duration(first)
@@ -72,28 +72,28 @@ func (c *Course) Within(phase record.Phase, first, columns int) (from time.Durat
 	return from, (to - from).Seconds()
 }
 
-// CoursePart is what came of an operation in a phase, by the column in which it ended.
+// CoursePart holds the results of one operation in one phase, binned by end time.
 type CoursePart struct {
 	Part
 	Warmup  bool
 	Columns []Tally
 }
 
-// Tally is operations: latencies in nanoseconds from the intended start of those that
-// succeeded, and the number of those that failed.
+// Tally holds the latencies of successful operations, in nanoseconds from the intended start,
+// and the number of failed operations.
 type Tally struct {
 	Latency stats.Histogram
 	Errors  int64
 }
 
-// ThreadTotal is what a thread did of an operation in a phase.
+// ThreadTotal is one thread's result for one operation in one phase.
 type ThreadTotal struct {
-	Ops   int64 // that succeeded
-	P99NS int64 // 0 where they are too few to carry it
+	Ops   int64 // successful operations
+	P99NS int64 // 0 if there are too few samples
 }
 
-// Percentiles are those at which distributions are kept: each half one, and of the
-// slowest operations ten for each power of ten, up to one in a million.
+// Percentiles are the points at which latency distributions are read: every half percent up to
+// p90, then ten per decade of the tail, up to p99.9999.
 var Percentiles = percentiles()
 
 func percentiles() []float64 {
@@ -104,8 +104,8 @@ func percentiles() []float64 {
 	return append(all, tail...)
 }
 
-// tail are the percentiles from 90 on: what is left to 100 shrinks by a tenth of a
-// power of ten, and is exact at p99, p99.9 and so on.
+// tail holds the percentiles from p90 up. Their distance from 100 shrinks by about a tenth of a
+// decade per step, and they include p99, p99.9 and so on exactly.
 var tail = func() []float64 {
 	var all []float64
 	left := []float64{10, 7.9, 6.3, 5, 4, 3.2, 2.5, 2, 1.6, 1.3}
@@ -119,7 +119,7 @@ var tail = func() []float64 {
 	return all
 }()
 
-// Detail reads what is wanted of the runs that are compared.
+// Detail reads the requested per-run data of the compared runs into l.Details.
 func (l *Workload) Detail(ctx context.Context, from Detailed, of Wanted) error {
 	var err error
 	if of.Quantiles {
@@ -141,13 +141,13 @@ func (l *Workload) Detail(ctx context.Context, from Detailed, of Wanted) error {
 	return err
 }
 
-// part is what tells the rows of a run apart.
+// part identifies a row.
 type part struct {
 	run       int64
 	phase, op string
 }
 
-// rowsBy finds the rows that are compared.
+// rowsBy indexes the compared rows.
 func (l *Workload) rowsBy() map[part]*Row {
 	rows := make(map[part]*Row, len(l.Rows))
 	for _, r := range l.Rows {
@@ -215,13 +215,13 @@ func (l *Workload) phasesBy(ctx context.Context, from Detailed) (map[int64][]rec
 	return by, nil
 }
 
-// The most columns of a course.
+// The maximum numbers of columns in a timeline.
 const (
 	mostSeconds = 240
-	mostMoments = 160 // of a series that is alone, and fewer where several share a picture
+	mostMoments = 160 // for a single series; fewer if several share a chart
 )
 
-// seconds is the course of the first run that is compared. Of warm-ups it has the
+// seconds returns the timeline of the first compared run. In warm-ups it includes only the
 // operations that are compared.
 func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Course, error) {
 	run, series := l.Runs[0], l.Series[l.Rows[0].group]
@@ -250,12 +250,12 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 	return map[*Series]*Course{series: c}, nil
 }
 
-// widths are those of columns of less than a second.
+// widths are the allowed sub-second column widths.
 var widths = []time.Duration{10 * time.Millisecond, 20 * time.Millisecond, 50 * time.Millisecond, 100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond}
 
-// widthOf is how wide the columns of a run are: whole seconds or, of one that is short,
-// as much less as leaves enough operations in most columns to carry a p99, or else a rate
-// and some columns in each phase.
+// widthOf returns the column width of a run's timeline: whole seconds, or less for a short run.
+// Columns should hold enough operations for a p99. If that would leave too few columns, enough
+// for a rate will do.
 func (l *Workload) widthOf(run *Run, end time.Duration) time.Duration {
 	const most, few, forP99, forRate = 50, 15, 150, 10
 	least := end / most
@@ -273,7 +273,8 @@ func (l *Workload) widthOf(run *Run, end time.Duration) time.Duration {
 	return max(end/mostSeconds+time.Second-1, time.Second).Truncate(time.Second)
 }
 
-// moments are the courses of all series, over one time: that of their measured phases.
+// moments returns the timelines of all series over a common time range that covers their
+// measured phases.
 func (l *Workload) moments(ctx context.Context, from Detailed) (map[*Series]*Course, error) {
 	phases, err := l.phasesBy(ctx, from)
 	if err != nil {
@@ -301,7 +302,8 @@ func (l *Workload) moments(ctx context.Context, from Detailed) (map[*Series]*Cou
 	return courses, nil
 }
 
-// momentsFor are as many columns as the operations of any series fill.
+// momentsFor returns the number of columns that the busiest series has enough operations to
+// fill.
 func (l *Workload) momentsFor() int {
 	const each, fewest = 6, 24
 	most := int64(0)
@@ -315,7 +317,7 @@ func (l *Workload) momentsFor() int {
 	return max(int(most/each), fewest)
 }
 
-// values are the phases of the runs, in their order.
+// values returns the phases of each run, in the order of l.Runs.
 func (l *Workload) values(phases map[int64][]record.Phase) [][]record.Phase {
 	var all [][]record.Phase
 	for _, run := range l.Runs {
@@ -324,7 +326,7 @@ func (l *Workload) values(phases map[int64][]record.Phase) [][]record.Phase {
 	return all
 }
 
-// extent is from the begin of the first of some phases to the end of the last.
+// extent returns the earliest start and the latest end of the matching phases.
 func extent(phases []record.Phase, of func(record.Phase) bool) (begin, end time.Duration) {
 	first := true
 	for _, p := range phases {

@@ -14,14 +14,14 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Differences are what sides of the runs of one workload differ in, each from the
-// first of them.
+// Differences compares the sides (groups of runs) of one workload with the first side, the
+// baseline.
 type Differences struct {
 	Workload *Workload `json:"-"`
 	Ref      string    `json:"workload"`
-	By       []string  `json:"-"`     // keys that tell the sides apart; of two selections those that they name
-	Sides    []*Side   `json:"sides"` // the first is what the others are compared with
-	Keys     []string  `json:"keys"`  // that tell the rows apart
+	By       []string  `json:"-"`     // the keys that define the sides, or that the two selections name
+	Sides    []*Side   `json:"sides"` // the first is the baseline
+	Keys     []string  `json:"keys"`  // the keys that distinguish the rows
 	Tables   []Table   `json:"tables"`
 	Gaps     []Gap     `json:"not_compared,omitempty"`
 	Warnings []string  `json:"warnings,omitempty"`
@@ -33,11 +33,11 @@ type Differences struct {
 	absent []*Differences // see noteAbsent
 }
 
-// Side is one of those that are compared.
+// Side is a group of runs that is compared with other groups.
 type Side struct {
 	Name   string `json:"side"`
 	Runs   int    `json:"runs"`
-	Blocks int    `json:"blocks,omitempty"` // that it has in common with the first side
+	Blocks int    `json:"blocks,omitempty"` // number of blocks shared with the baseline
 	// Unsettled counts the runs that were not measured at steady state.
 	Unsettled int `json:"unsettled_runs,omitempty"`
 	runs      []*Run
@@ -47,31 +47,31 @@ type Side struct {
 // Label names a side in a sentence: "3 nodes" where its Name is "3".
 func (d *Differences) Label(side int) string { return cmp.Or(d.Sides[side].label, d.Sides[side].Name) }
 
-// Table is one metric of all sides.
+// Table compares all sides in one metric.
 type Table struct {
 	Metric
 	Rows []*Cells `json:"rows"`
 }
 
-// Cells is a row: one thing that was measured on several sides.
+// Cells is a table row: one result, measured on several sides.
 type Cells struct {
-	Values []string `json:"values"` // of the keys
+	Values []string `json:"values"` // one for each of Differences.Keys
 	Phase  string   `json:"phase"`
-	Op     string   `json:"op,omitempty"` // empty in what is of a phase
-	Name   string   `json:"-"`            // of the operation or the phase
-	Cells  []Cell   `json:"cells"`        // one a side
+	Op     string   `json:"op,omitempty"` // empty for per-phase metrics
+	Name   string   `json:"-"`            // the name of the operation or phase
+	Cells  []Cell   `json:"cells"`        // one per side
 
-	partly bool // some runs of a side have a figure, and others have none
+	partly bool // only some runs of a side have a value
 }
 
-// Cell is one side of a row, and how it differs from the first.
+// Cell is one side's result in a row, with its difference from the baseline.
 type Cell struct {
 	Estimate   stats.Estimate    `json:"estimate"`
-	Difference *stats.Difference `json:"difference,omitempty"` // nil on the first side, and where one of the two has nothing
+	Difference *stats.Difference `json:"difference,omitempty"` // nil for the baseline, or if either side has no value
 	// Absolute is the same difference in the metric's own unit. Only fractions have it: their
 	// baseline is often zero, which makes the relative Difference infinite.
 	Absolute *stats.Difference `json:"absolute_difference,omitempty"`
-	Adjusted float64           `json:"-"` // p, corrected for how many were compared
+	Adjusted float64           `json:"-"` // the p-value, corrected for multiple comparisons
 	Unequal  bool              `json:"unequal_guarantees,omitempty"`
 	Verdict  Verdict           `json:"verdict,omitempty"`
 	// OtherTransport is set if one of the two sides is called in-process and the other over sockets.
@@ -85,12 +85,12 @@ type Cell struct {
 	// Unsettled is set if a run of this side or of the baseline was not at steady state.
 	Unsettled bool `json:"unsettled,omitempty"`
 
-	values    *[2][]stats.Value // of the baseline and of this side
+	values    *[2][]stats.Value // the values of the baseline and of this side
 	fixed     bool              // the workload's request rate determines the value on both sides
 	ran, some bool              // the side has runs in this row; some of them have a value
 }
 
-// MarshalJSON writes p where it is known.
+// MarshalJSON adds the adjusted p-value if it is known.
 func (c Cell) MarshalJSON() ([]byte, error) {
 	type plain Cell // without this method
 	document := struct {
@@ -103,29 +103,29 @@ func (c Cell) MarshalJSON() ([]byte, error) {
 	return json.Marshal(document)
 }
 
-// Verdict is what can be said of a difference.
+// Verdict is the conclusion drawn from a difference.
 type Verdict string
 
 // The verdicts.
 const (
 	Better    Verdict = "better"
 	Worse     Verdict = "worse"
-	Different Verdict = "different"           // and neither is better: see Cell.Incomparable
+	Different Verdict = "different"           // but neither side is better: see Cell.Incomparable
 	Same      Verdict = "no difference shown" // Outcome says whether the sides are equivalent
 	TooFew    Verdict = "too few repeats"
 )
 
-// Significance is how often a difference is reported where there is none.
+// Significance is the significance level: the accepted false positive rate.
 const Significance = 1 - stats.Confidence
 
-// sided is a row of the comparison with its side.
+// sided is a row with the index of its side.
 type sided struct {
 	*Row
 	side int
 }
 
-// differ compares sides of the runs of a workload. asked are the keys that tell
-// the sides apart on purpose.
+// differ compares the sides of a workload. asked lists the keys that are meant to differ between
+// them.
 func differ(l *Workload, sides []*Side, asked []string) *Differences {
 	d := tabulate(l, sides, asked)
 	own := l.own(ranked(d.oneSided(), d.partly(), besides(sides, d.Keys, asked), apart(sides), costless(sides)))
@@ -178,7 +178,7 @@ func within(sides []*Side, asked []string) []string {
 			}
 		}
 	}
-	keys := []string{} // which JSON has even if none varies
+	keys := []string{} // not nil, so that JSON has an empty array
 	for _, key := range selection.KeysOf(all) {
 		if vary[key] && !slices.Contains(asked, key) {
 			keys = append(keys, key)
@@ -187,8 +187,8 @@ func within(sides []*Side, asked []string) []string {
 	return keys
 }
 
-// blocksOf numbers the repeats of experiments: what was measured in one block
-// was measured close together, in an order that was drawn.
+// blocksOf assigns a block number to each run. A block is one repeat of an experiment: its runs
+// were measured close together, in random order.
 func blocksOf(sides []*Side) map[*Run]int {
 	type repeat struct {
 		experiment int64
@@ -240,7 +240,7 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 	}
 	groups := selection.GroupBy(rows, keys...)
 	groupOf := map[string]int{}
-	firsts := make([]sided, len(groups)) // they have all places, and are few
+	firsts := make([]sided, len(groups)) // one row per group is enough to enumerate the series
 	for i, g := range groups {
 		firsts[i], groupOf[fmt.Sprintf("%q", g.Values)] = g.Rows[0], i
 	}
@@ -268,7 +268,7 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 	return t
 }
 
-// totals are rows of all operations of a phase together.
+// totals returns rows that sum all operations of each phase.
 func totals(rows []sided) []sided {
 	sides, of := map[*Run]int{}, make([]*Row, len(rows))
 	for i, r := range rows {

@@ -10,14 +10,13 @@ import (
 )
 
 const (
-	driftSeries  = 4   // so many are slower together only if something beneath them is
-	driftRepeats = 3   // of each
-	driftFactor  = 1.2 // between the slowest repeat and the fastest that is said
+	driftSeries  = 4   // the minimum number of series: this many slowing down together implies a common cause
+	driftRepeats = 3   // the minimum number of repeats per series
+	driftFactor  = 1.2 // the minimum ratio of the fastest repeat to the slowest that is reported
 )
 
-// drift warns of a machine that was not the same all the time: all series together were
-// faster in one repeat of an experiment than in another. Neither the processors' load nor
-// what their host took need show why.
+// drift warns of performance drift: all series were faster in one repeat of an experiment than
+// in another. This can happen without visible CPU load or CPU steal.
 func drift(l *Workload) []Caveat {
 	type repeat struct {
 		experiment int64
@@ -26,7 +25,7 @@ func drift(l *Workload) []Caveat {
 	relative := map[repeat][]float64{}
 	series := map[int64]int{}
 	for _, s := range l.Series {
-		own := map[repeat][]float64{} // to its mean, of each operation
+		own := map[repeat][]float64{} // each operation's throughput relative to its mean
 		for _, op := range s.Operations {
 			rates := map[int64][]float64{}
 			for _, r := range op.Rows {
@@ -55,7 +54,7 @@ func drift(l *Workload) []Caveat {
 		}
 	}
 	most := 0.0
-	repeats := map[int64][][]float64{} // what each series came to in each of them
+	repeats := map[int64][][]float64{} // relative throughputs by experiment, repeat and series
 	for at, values := range relative {
 		if len(values) >= driftSeries && len(values) == series[at.experiment] {
 			repeats[at.experiment] = append(repeats[at.experiment], values)
@@ -77,9 +76,8 @@ func drift(l *Workload) []Caveat {
 	return caveat(warning.Drift.New(warning.Fraction(most-1)), everything)
 }
 
-// agreed reports whether series agree on which repeats were the faster ones, more than
-// they would by chance: Friedman's test (Journal of the American Statistical Association
-// 32, 1937).
+// agreed reports whether the series rank the repeats more consistently than chance would, by
+// Friedman's test (Journal of the American Statistical Association 32, 1937).
 func agreed(repeats [][]float64) bool {
 	k, n := float64(len(repeats)), float64(len(repeats[0]))
 	sorted := make([][]float64, len(repeats[0])) // by series
@@ -91,7 +89,7 @@ func agreed(repeats [][]float64) bool {
 	}
 	apart := 0.0
 	for _, one := range repeats {
-		ranks := 0.0 // from 0
+		ranks := 0.0 // sum of zero-based ranks
 		for series, value := range one {
 			lower, _ := slices.BinarySearch(sorted[series], value)
 			ranks += float64(lower)

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// failed warns of operations that failed: each by itself, or if there are more
-// than a reader would look at, all at once. The worst has its most frequent reason.
+// failed warns of failed operations: one warning per series and operation, or a single one if
+// there would be too many. The worst case includes its most frequent error.
 func failed(l *Workload, why reasons) []Caveat {
 	const few = 6
 	type of struct {
@@ -51,7 +51,7 @@ func failed(l *Workload, why reasons) []Caveat {
 	return caveats
 }
 
-// reasons are what operations failed of, by what failed.
+// reasons indexes errors by run, phase and operation.
 type reasons map[failing][]record.Failure
 
 type failing struct {
@@ -89,7 +89,7 @@ func (m *Measured) compares(run *Run) bool {
 	return m.Whatever || run.State == record.Complete && (run.LostNodes == 0 || m.Lost)
 }
 
-// incomplete says how many runs are left out because they did not complete.
+// incomplete warns of runs that are excluded because they did not complete.
 func (m *Measured) incomplete(runs []*Run) []Caveat {
 	counts := map[record.State]int{}
 	n, broken, first := 0, 0, ""
@@ -118,8 +118,7 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 		warning.Int("violations", broken), warning.String("first", first)))
 }
 
-// leftOut says how many complete runs are not compared because they have lost a
-// node, and how they are.
+// leftOut warns of complete runs that are excluded because they lost a node.
 func (m *Measured) leftOut(runs []*Run) []Caveat {
 	lost := 0
 	for _, run := range runs {
@@ -133,7 +132,7 @@ func (m *Measured) leftOut(runs []*Run) []Caveat {
 	return caveat(warning.RunsLostNodes.New(warning.Count("runs", lost, "run")))
 }
 
-// Nothing says why there is nothing to compare.
+// Nothing explains why there is nothing to compare.
 func (c *Comparison) Nothing() string {
 	switch {
 	case c.LeftOut != "":

@@ -6,24 +6,25 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Alarms is how often comparisons of the runs of one series with each other report
-// a difference in one metric.
+// Alarms is the false positive rate of one metric in an A/A test, which compares the runs of one
+// series with each other.
 type Alarms struct {
 	Workload string `json:"workload"`
 	Series   string `json:"series"`
 	Phase    string `json:"phase"`
 	Op       string `json:"op"`
-	Name     string `json:"-"` // of the operation
+	Name     string `json:"-"` // the operation's display name
 	Metric   string `json:"metric"`
 	Runs     int    `json:"runs"`
 	stats.Alarms
 }
 
-// splits of the runs of a series are enough for a share to a hundredth or two.
+// splits is the number of random splits, enough to estimate the rate to within one or two
+// percent.
 const splits = 1000
 
-// Self compares the runs of each series with each other, in the order of time, and
-// returns with that the number of series that have too few.
+// Self runs an A/A test on each series, with its runs in chronological order. It also returns
+// the number of series that have too few runs.
 func (c *Comparison) Self() (all []Alarms, tooFew int) {
 	for _, l := range c.Workloads {
 		for _, s := range l.Series {
@@ -55,10 +56,10 @@ func (l *Workload) alarms(s *Series, m Metric) (all []Alarms) {
 	return all
 }
 
-// FewestForSelf is how many runs are split into halves that can differ.
+// FewestForSelf is the minimum number of runs whose two halves can differ significantly.
 const FewestForSelf = 2 * stats.FewestBlocks
 
-// inTime returns a metric of rows in the order in which their runs began.
+// inTime returns the rows' values of a metric, ordered by run start time.
 func inTime(rows []*Row, m Metric) []stats.Value {
 	rows = slices.Clone(rows)
 	slices.SortStableFunc(rows, func(a, b *Row) int { return a.StartedAt.Compare(b.StartedAt) })

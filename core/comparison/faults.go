@@ -12,25 +12,24 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Fault is what faults of one kind cost in a phase of a series: medians of its runs, in
-// each of which the median of such faults counts. One after which no write was acknowledged
-// has an outage without an end, and one after which the rate was not back none of recovery:
-// they count as longer than any other, and there is no estimate where that is the median.
+// Fault is the impact of one kind of fault in one phase of a series. Each estimate is the median
+// over runs of the per-run medians. An outage that never ended, or a recovery that never
+// happened, counts as longer than any other. If that is the median, there is no estimate.
 type Fault struct {
 	Phase     string         `json:"phase"`
-	Fault     string         `json:"fault"` // what was done, and to whom, such as kill:leader
+	Fault     string         `json:"fault"` // ACTION:TARGET, such as kill:leader
 	Runs      int            `json:"runs"`
-	Faults    int            `json:"faults"`   // in all of them
-	Silent    int            `json:"silent"`   // of these, after which no write was acknowledged
-	NotBack   int            `json:"not_back"` // and after which the rate was not back
+	Faults    int            `json:"faults"`   // the total over all runs
+	Silent    int            `json:"silent"`   // faults after which no write was acknowledged
+	NotBack   int            `json:"not_back"` // faults after which throughput did not recover
 	Outage    stats.Estimate `json:"outage_ns"`
-	Before    stats.Estimate `json:"outage_before_ns"` // what was usual until then; none if the fault came too early to tell
-	OfThread  stats.Estimate `json:"thread_outage_ns"` // of the thread that waited longest
+	Before    stats.Estimate `json:"outage_before_ns"` // the longest gap between writes before the fault; empty if the fault came too early
+	OfThread  stats.Estimate `json:"thread_outage_ns"` // the outage of the thread that waited longest
 	FirstAck  stats.Estimate `json:"first_ack_ns"`
 	Recovered stats.Estimate `json:"recovered_ns"`
 	LostOps   stats.Estimate `json:"lost_ops"`
-	LostTime  stats.Estimate `json:"lost_time_ns"` // what these take at the rate before: unlike their number, it says nothing of how fast a store is
-	Done      stats.Estimate `json:"done_ns"`      // from the beginning to the end of what operators do; none of other faults
+	LostTime  stats.Estimate `json:"lost_time_ns"` // LostOps divided by the pre-fault throughput, which makes fast and slow stores comparable
+	Done      stats.Estimate `json:"done_ns"`      // the duration of a maintenance operation; empty for other faults
 	All       []record.Fault `json:"-"`
 
 	FailureDetection string `json:"failure_detection,omitempty"` // the store's setting, if it is known
@@ -39,7 +38,7 @@ type Fault struct {
 	OfThreadIsTimeout bool `json:"thread_outage_is_timeout,omitempty"`
 }
 
-// FaultName is what was done, and to whom: kill:leader, as at the command line.
+// FaultName returns a fault's action and target as on the command line, such as kill:leader.
 func FaultName(f record.Fault) string {
 	if f.Target == "" {
 		return f.Action
@@ -47,30 +46,31 @@ func FaultName(f record.Fault) string {
 	return f.Action + ":" + f.Target
 }
 
-// endless is what a time counts as that did not come to its end while anybody looked: more
-// nanoseconds than any run lasts, with which a median can be computed.
+// endless stands for a duration that had not ended when observation stopped. It is more
+// nanoseconds than any run lasts, but finite so that medians can be computed.
 const endless = 1e18
 
-// ended reports whether a median is of times that have.
+// ended reports whether a median is unaffected by endless values.
 func ended(median float64) bool { return median < endless/4 }
 
-// OutageOf is how long no write was acknowledged after a fault, and whether that came to its end.
+// OutageOf returns the longest time without an acknowledged write after a fault, and whether the
+// outage ended.
 func OutageOf(f record.Fault) (ns float64, over bool) { return metric.Outage(f) }
 
-// before is the longest time without an acknowledged write ahead of a fault.
+// before returns the longest time without an acknowledged write before a fault.
 func before(f record.Fault) (ns float64, known bool) {
 	return float64(f.Recovery.OutageBefore), f.Recovery.RateBefore > 0
 }
 
-// ofThread is OutageOf of the thread that waited longest.
+// ofThread is like OutageOf for the thread that waited longest.
 func ofThread(f record.Fault) (ns float64, over bool) {
 	return float64(f.Recovery.ThreadOutage), f.Recovery.FirstAck != nil
 }
 
-// firstAckOf is the time until a write that began after a fault was acknowledged.
+// firstAckOf returns the time until a write that started after a fault was acknowledged.
 func firstAckOf(f record.Fault) (ns float64, over bool) { return timeOf(f.Recovery.FirstAck) }
 
-// RecoveredOf is how long it took until the rate was back after a fault, and whether it was.
+// RecoveredOf returns how long throughput took to recover after a fault, and whether it did.
 func RecoveredOf(f record.Fault) (ns float64, over bool) { return metric.Recovery(f) }
 
 func timeOf(d *time.Duration) (ns float64, over bool) {
@@ -80,11 +80,11 @@ func timeOf(d *time.Duration) (ns float64, over bool) {
 	return float64(*d), true
 }
 
-// AnyFault stands in the place of a kind of fault where kinds are held against each other.
+// AnyFault replaces the fault name when different kinds of faults are compared with each other.
 const AnyFault = "fault"
 
-// ofFault finds the faults of one kind, or of any, in a phase of a run of which it is known
-// what they cost.
+// ofFault returns the run's faults in a phase that have the given name and a measured impact.
+// AnyFault matches every name.
 func (r *Run) ofFault(phase, name string) []record.Fault {
 	var found []record.Fault
 	for _, f := range r.Faults {
@@ -95,7 +95,7 @@ func (r *Run) ofFault(phase, name string) []record.Fault {
 	return found
 }
 
-// suffered names the kinds of faults that came in a run.
+// suffered lists the kinds of faults injected in a run.
 func (r *Run) suffered() string {
 	var names []string
 	for _, f := range r.Faults {
@@ -105,7 +105,7 @@ func (r *Run) suffered() string {
 	return strings.Join(slices.Compact(names), " ")
 }
 
-// faultsOf lists the kinds of faults in the phases of runs, in the order in which they come.
+// faultsOf lists the kinds of faults in each phase, in order of first appearance.
 func faultsOf(runs []*Run, phases []string) []Part {
 	var parts []Part
 	for _, phase := range phases {
@@ -121,7 +121,7 @@ func faultsOf(runs []*Run, phases []string) []Part {
 	return withPhases(parts)
 }
 
-// Suffered returns the faults as the series are held against each other by them.
+// Suffered returns the fault parts by which the series are compared.
 func (l *Workload) Suffered() []Part {
 	series := make([][]*Run, len(l.Series))
 	for i, s := range l.Series {
@@ -130,8 +130,8 @@ func (l *Workload) Suffered() []Part {
 	return against(l.Faults, l.Phases, series)
 }
 
-// against returns kinds of faults as some runs are held against others by them: where none
-// of these have suffered several kinds in a phase, what each has suffered is one part.
+// against returns the fault parts by which groups of runs are compared. If a phase has several
+// kinds of faults but each group has at most one, they become a single AnyFault part.
 func against(kinds []Part, phases []string, sides [][]*Run) []Part {
 	var parts []Part
 	for _, phase := range phases {
@@ -145,7 +145,7 @@ func against(kinds []Part, phases []string, sides [][]*Run) []Part {
 	return withPhases(parts)
 }
 
-// faultOf computes what the faults of one kind cost in some runs.
+// faultOf computes the impact of one kind of fault in the given runs.
 func faultOf(of Part, runs []*Run) Fault {
 	f := Fault{Phase: of.Phase, Fault: of.Op}
 	figures := []struct {
@@ -182,10 +182,11 @@ func faultOf(of Part, runs []*Run) Fault {
 	return f
 }
 
-// lostOps are the operations that a fault cost, which nobody knows without a rate before.
+// lostOps returns the number of operations lost to a fault. It is unknown without a pre-fault
+// throughput.
 func lostOps(f record.Fault) (float64, bool) { return f.Recovery.LostOps, f.Recovery.RateBefore > 0 }
 
-// lostTime is what the operations that a fault cost take at the rate before.
+// lostTime returns how long the lost operations would take at the pre-fault throughput.
 func lostTime(f record.Fault) (ns float64, known bool) {
 	if f.Recovery.RateBefore == 0 {
 		return 0, false
@@ -193,12 +194,13 @@ func lostTime(f record.Fault) (ns float64, known bool) {
 	return f.Recovery.LostOps / f.Recovery.RateBefore * float64(time.Second), true
 }
 
-// doneAfter is how long a fault lasted that ends by itself, as what operators do.
+// doneAfter returns the duration of a fault that needs no undoing, such as a maintenance
+// operation.
 func doneAfter(f record.Fault) (ns float64, known bool) {
 	return float64(f.Undone - f.Injected), f.Undone > 0 && f.Lifted == 0
 }
 
-// estimated is the estimate of times, or none if their median did not come to its end.
+// estimated summarizes durations. The estimate is empty if their median is endless.
 func estimated(times []float64) stats.Estimate {
 	e := stats.Summarize(times)
 	switch {
@@ -223,8 +225,8 @@ func median(faults []record.Fault, figure func(record.Fault) (float64, bool)) fl
 	return (values[(len(values)-1)/2] + values[len(values)/2]) / 2
 }
 
-// OfFault has a row for each run of some rows that has suffered a kind of fault: metrics of
-// faults are of such.
+// OfFault returns one synthetic row for each run in rows that had the given kind of fault. Fault
+// metrics are computed from such rows.
 func OfFault(rows []*Row, of Part) []*Row { return faultRows(runsOf(rows), of) }
 
 func faultRows(runs []*Run, of Part) []*Row {
@@ -237,7 +239,7 @@ func faultRows(runs []*Run, of Part) []*Row {
 	return rows
 }
 
-// ofFaults are the faults by which sides are held against each other, and their rows.
+// ofFaults returns the fault parts by which the sides are compared, and their rows.
 func ofFaults(l *Workload, sides []*Side) (parts []Part, rows []sided) {
 	runs := make([][]*Run, len(sides))
 	for i, s := range sides {
@@ -254,7 +256,8 @@ func ofFaults(l *Workload, sides []*Side) (parts []Part, rows []sided) {
 	return parts, rows
 }
 
-// costOfFault is a metric of a row that is of faults. One without an end has none.
+// costOfFault turns a per-fault measurement into a metric of fault rows. An endless median gives
+// no value.
 func costOfFault(figure func(record.Fault) (float64, bool)) func(*Row) (float64, bool) {
 	return func(r *Row) (float64, bool) {
 		found := r.ofFault(r.Phase, r.Op)
@@ -299,7 +302,7 @@ func notBack(l *Workload) (caveats []Caveat) {
 	return caveats
 }
 
-// Fault finds what faults of a kind, or the only one, cost the series, or nil.
+// Fault returns the impact of a kind of fault on the series, or nil. AnyFault matches any kind.
 func (s *Series) Fault(of Part) *Fault {
 	is := func(f Fault) bool { return f.Phase == of.Phase && (f.Fault == of.Op || of.Op == AnyFault) }
 	if i := slices.IndexFunc(s.Faults, is); i >= 0 {
@@ -308,7 +311,7 @@ func (s *Series) Fault(of Part) *Fault {
 	return nil
 }
 
-// addFaults computes what faults cost the series of a workload.
+// addFaults computes the fault impact for each series of the workload.
 func (l *Workload) addFaults() {
 	for _, s := range l.Series {
 		for _, part := range l.Faults {

@@ -14,15 +14,15 @@ import (
 // side. It must never be read as "no change".
 type Gap struct {
 	Metric string   `json:"metric"`
-	Values []string `json:"values"` // of Differences.Keys
+	Values []string `json:"values"` // one for each of Differences.Keys
 	Phase  string   `json:"phase"`
 	Op     string   `json:"op,omitempty"`
 	Side   string   `json:"side"`
 	Reason string   `json:"reason"`
-	Name   string   `json:"-"` // of the series and its operation or phase
+	Name   string   `json:"-"` // names the series and its operation or phase
 }
 
-// noteGaps records the sides of a row that have no difference from the baseline.
+// noteGaps records the sides of a row that could not be compared with the baseline.
 func (d *Differences) noteGaps(m Metric, row *Cells) {
 	baseline := row.Cells[0]
 	// Most phases have no search, and some stores no server process: a baseline without
@@ -68,10 +68,10 @@ func (d *Differences) rowName(row *Cells) string {
 	return row.Name
 }
 
-// noteAbsent finds the workloads that the baseline ran and one of the other sides did not
-// run at all. They have no tables, so their gaps travel with the first of the differences.
-// sidesOf returns the sides that have complete runs of a workload. The keys of by, if any, name the sides,
-// so that a side is noticed even if all of its runs failed.
+// noteAbsent finds the workloads that the baseline ran and another side did not. They have no
+// tables, so their gaps are attached to all[0]. sidesOf returns the sides that have complete
+// runs of a workload. The keys in by, if any, name the sides, so that a side is noticed even if
+// all of its runs failed.
 func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*Side, by sideNames) {
 	first := all[0]
 	var others []string
@@ -102,7 +102,7 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 			continue
 		}
 		first.absent = append(first.absent, tabulate(l, pair, first.By))
-		if len(sides) > 1 || len(l.LeftOut) == 0 { // otherwise Comparison.lacks has named it
+		if len(sides) > 1 || len(l.LeftOut) == 0 { // otherwise Comparison.lacks has reported it
 			c.noteSkipped(warning.WorkloadNotCompared.New(
 				warning.String("workload", l.Ref()), warning.String("sides", strings.Join(names, ", ")), warning.String("reason", "no complete run")))
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// grid counts the samples of a run by phase and operation, and by column: the time in
-// which they ended, or without a width the number of their thread. No sample is kept.
+// grid aggregates a run's samples by phase, operation and column, without retaining them.
+// Columns are end-time bins, or thread numbers if width is 0.
 type grid struct {
 	begin, width time.Duration
 	columns      int
@@ -20,10 +20,10 @@ type grid struct {
 	wanted       func(record.Phase, string) bool
 }
 
-// mostTakers are as many as one reader of the archive can feed.
+// mostTakers is the number of goroutines that one archive reader can keep busy.
 const mostTakers = 8
 
-// scan counts on all processors.
+// scan aggregates a run's samples in parallel.
 func (g *grid) scan(ctx context.Context, from Detailed, run int64) ([]CoursePart, error) {
 	counts := make([]*counter, min(runtime.GOMAXPROCS(0), mostTakers))
 	takers := make([]func(sample.Header, []sample.Sample), len(counts))
@@ -40,10 +40,10 @@ func (g *grid) scan(ctx context.Context, from Detailed, run int64) ([]CoursePart
 	return counts[0].parts(g.phases), nil
 }
 
-// operations are as many as a sample can name.
+// operations is the number of possible sample.Op values.
 const operations = math.MaxUint8 + 1
 
-// counter is what one goroutine counts.
+// counter holds the tallies of one goroutine.
 type counter struct {
 	begin, width int64
 	columns      int
@@ -63,8 +63,8 @@ func (g *grid) counter() *counter {
 	return c
 }
 
-// take counts a chunk. The samples of a thread end one after the other, so that a
-// column is looked for only where one is over.
+// take counts a chunk. A thread's samples are ordered by end time, so the column is recomputed
+// only when a sample passes its end.
 func (c *counter) take(h sample.Header, samples []sample.Sample) {
 	if h.Phase >= len(c.counts) || c.width == 0 && h.Thread >= c.columns {
 		return
@@ -96,8 +96,8 @@ func (c *counter) take(h sample.Header, samples []sample.Sample) {
 	}
 }
 
-// column is where a moment lies, and when the column is over. What lies outside is
-// counted in the first and the last.
+// column returns the column that contains a time, and the column's end. Times out of range go to
+// the first or last column.
 func (c *counter) column(at int64) (column int, until int64) {
 	column = int(min(max((at-c.begin)/c.width, 0), int64(c.columns-1)))
 	if column == c.columns-1 {
@@ -106,7 +106,7 @@ func (c *counter) column(at int64) (column int, until int64) {
 	return column, c.begin + int64(column+1)*c.width
 }
 
-// add adds what another one has counted.
+// add merges another counter into c.
 func (c *counter) add(other *counter) {
 	for phase := range c.counts {
 		for op, tallies := range other.counts[phase] {
@@ -115,7 +115,7 @@ func (c *counter) add(other *counter) {
 	}
 }
 
-// together adds tallies to others, which are as many. Either may be nil.
+// together merges more into tallies. They must have equal lengths unless one is nil.
 func together(tallies, more []Tally) []Tally {
 	if tallies == nil {
 		return more
@@ -127,7 +127,7 @@ func together(tallies, more []Tally) []Tally {
 	return tallies
 }
 
-// parts are what was counted, in the order of phases and operations.
+// parts returns the tallies, ordered by phase and operation.
 func (c *counter) parts(phases []record.Phase) []CoursePart {
 	var parts []CoursePart
 	for phase := range c.counts {
@@ -141,7 +141,7 @@ func (c *counter) parts(phases []record.Phase) []CoursePart {
 	return parts
 }
 
-// merged adds parts to others, which have as many columns.
+// merged merges more into parts. Both must have the same number of columns.
 func merged(parts, more []CoursePart) []CoursePart {
 	for _, p := range more {
 		i := slices.IndexFunc(parts, func(other CoursePart) bool { return other.Part == p.Part })

@@ -10,9 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// guarantees says what each store's setups promise, one line for each promise
-// with its notes. A store whose setups differ in them has named what tells them
-// apart.
+// guarantees returns one line for each store and set of guarantees. If a store's setups differ
+// in their guarantees, each line names the setting that distinguishes them.
 func guarantees(runs []*Run) []string {
 	declared := func(r *Run) string { return r.declared }
 	var lines []string
@@ -32,7 +31,7 @@ func guarantees(runs []*Run) []string {
 	return lines
 }
 
-// hop says how long the way to a driver in another process takes, if it is in one.
+// hop describes the IPC overhead of a driver in another process, if there is any.
 func hop(runs []*Run) string {
 	var times []time.Duration
 	for _, r := range runs {
@@ -49,8 +48,7 @@ func hop(runs []*Run) string {
 // UnequalGuarantees is the result of Cell.Incomparable for sides whose guarantees differ.
 const UnequalGuarantees = "unequal guarantees"
 
-// unequal warns of series that do not promise the same. What is not known of one is
-// not the same as what is not known of another.
+// unequal warns of series whose guarantees differ. Unknown guarantees never count as equal.
 func unequal(runs []*Run, series int) []Caveat {
 	promises := selection.GroupBy(runs, promiseWords)
 	unknown := slices.ContainsFunc(runs, func(r *Run) bool { return !r.known })
@@ -89,9 +87,9 @@ func mixedTransports(runs []*Run) []Caveat {
 	return caveat(warning.DifferentTransports.New(warning.String("stores", strings.Join(selection.ValuesOf(called, "store"), ", "))), everything)
 }
 
-// distinction names the runs of a store that promise one thing by what those
-// that promise another lack: their numbers of nodes, or else an option or a
-// label. It is empty if all promise it.
+// distinction names the setting that separates some from the store's runs with other guarantees:
+// the origin, the node count, an option or a label. It returns "" if all runs have the same
+// guarantees.
 func distinction(some, all []*Run, promise func(*Run) string) string {
 	var others []*Run
 	for _, r := range all {
@@ -123,7 +121,7 @@ func distinction(some, all []*Run, promise func(*Run) string) string {
 	return nodes(selection.ValuesOf(some, "nodes"))
 }
 
-// nodes names numbers of nodes: 1 node, 3 or 5 nodes.
+// nodes formats node counts, such as "1 node" or "3 or 5 nodes".
 func nodes(numbers []string) string {
 	if len(numbers) == 1 && numbers[0] == "1" {
 		return "1 node"

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Compared is a cell that differs from the first side, with where it stands.
+// Compared is a cell that has a difference from the baseline, with its position in the tables.
 type Compared struct {
 	*Cell
 	Of    *Differences
@@ -19,7 +19,7 @@ type Compared struct {
 	Side  int
 }
 
-// Compared returns all cells of the tables that are compared with the first side.
+// Compared returns all cells that have a difference from the baseline.
 func (d *Differences) Compared() []Compared {
 	var all []Compared
 	for i := range d.Tables {
@@ -34,7 +34,7 @@ func (d *Differences) Compared() []Compared {
 	return all
 }
 
-// TooFew says how many repeats there are, and how many it takes.
+// TooFew returns a message with the actual and required numbers of repeats.
 func (c Cell) TooFew() string {
 	return fmt.Sprintf("too few repeats: %d of %d needed", min(c.Difference.A, c.Difference.B), c.Difference.Needed)
 }
@@ -51,7 +51,7 @@ const (
 	NotTested    Outcome = "not tested"   // the workload fixes the metric, so there is no interval
 )
 
-// Criteria say how differences are judged.
+// Criteria configure how differences are judged.
 type Criteria struct {
 	Margin float64 // for equivalence, as a fraction; 0 means stats.DefaultMargin
 	// Thresholds are those that will be passed to Check. The tables then show the same
@@ -61,7 +61,8 @@ type Criteria struct {
 	Metrics []string
 }
 
-// Needs returns what must be read to judge sides by the criteria. keys, if any, tell the sides apart.
+// Needs returns the data required to judge sides by the criteria. keys, if any, define the
+// sides.
 func (k Criteria) Needs(keys ...string) Needs {
 	names := slices.Clone(k.Metrics)
 	for _, t := range k.Thresholds {
@@ -145,7 +146,7 @@ func judgeFamily(cells []Compared) (tests int) {
 	for i, p := range stats.Adjust(ps) {
 		level := shared
 		if math.IsNaN(p) {
-			level = Significance / float64(len(cells)) // so that Needed holds whatever the others show
+			level = Significance / float64(len(cells)) // the strictest level, so that Needed does not depend on the other results
 		}
 		cells[i].Adjusted = p
 		cells[i].conclude(level)

@@ -12,19 +12,19 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Metric is a result of single runs by which sides are compared. docs/metrics.md lists them.
+// Metric is a per-run result by which sides are compared. docs/metrics.md lists all metrics.
 type Metric struct {
 	Name   string `json:"metric"`
 	Unit   Unit   `json:"unit"`
 	Better string `json:"better"` // higher or lower
 	Help   string `json:"-"`
-	phase  bool   // it is of all operations of a phase together
-	fault  bool   // it is of faults, whose rows have their names in the place of operations
+	phase  bool   // it covers all operations of a phase together
+	fault  bool   // it measures faults; its rows have the fault name in Op
 	always bool   // it is compared without being requested
 	of     func(*Row) (float64, bool)
 }
 
-// Unit is what a metric is in.
+// Unit is the unit of a metric.
 type Unit string
 
 // The units.
@@ -56,7 +56,7 @@ func fromRegistry(m metric.Metric) Metric {
 		phase: m.Scope == metric.Phase, fault: m.Scope == metric.Fault, always: m.Default, of: of}
 }
 
-// OfFaults reports whether the metric is of faults.
+// OfFaults reports whether the metric measures the impact of faults.
 func (m Metric) OfFaults() bool { return m.fault }
 
 // Metrics returns the metrics by which runs of the workload are compared: the default ones,
@@ -99,17 +99,16 @@ func unknownMetric(name string) string {
 	return fmt.Sprintf("unknown metric %.40q%s; the metrics are %s", name, spelling.Meant(name, MetricNames()), strings.Join(MetricNames(), ", "))
 }
 
-// Values returns the metric of rows: one value a run of what is of a phase, and one
-// a row of the others. There is none if any of them lacks it, see repeats.
+// Values returns one value per row, or per run and phase for a per-phase metric. The result is
+// empty if any value is missing: see repeats.
 func (m Metric) Values(rows []*Row) []float64 {
 	values, _ := m.repeats(rows, func(*Run) int { return 0 })
 	return numbers(values)
 }
 
-// repeats returns the metric of rows, with the blocks of their runs, and whether any has
-// it. It returns no value unless all have one: slow runs have too few operations for a
-// percentile, and short ones no whole second for costs, so that the others would be
-// chosen by what they came to.
+// repeats returns the metric's values with their blocks, and whether any row has a value. It
+// returns no values unless all rows have one. Slow runs have too few samples for a percentile
+// and short runs have no resource usage, so using only the others would bias the result.
 func (m Metric) repeats(rows []*Row, block func(*Run) int) (values []stats.Value, some bool) {
 	type measured struct {
 		run   *Run
@@ -144,7 +143,7 @@ func numbers(values []stats.Value) []float64 {
 	return list
 }
 
-// Parts are what a metric has figures of: operations in phases, or phases.
+// Parts returns the parts that the metric applies to: operations, phases or faults.
 func (m Metric) Parts(l *Workload) []Part {
 	switch {
 	case m.fault:
@@ -161,10 +160,10 @@ func (m Metric) Parts(l *Workload) []Part {
 	return l.Parts
 }
 
-// Metrics are all that sides are compared by.
+// Metrics returns all metrics that sides can be compared by.
 func Metrics() []Metric { return slices.Clone(metrics) }
 
-// MetricNames are the names of all metrics.
+// MetricNames returns the names of all metrics.
 func MetricNames() []string {
 	names := make([]string, len(metrics))
 	for i, m := range metrics {

@@ -14,9 +14,9 @@ type eventSource interface {
 	Events(ctx context.Context, run int64) ([]record.Event, error)
 }
 
-// deriveOffered adds the offered rates of runs that were archived before rates were
-// (schema 1 to 4). A fixed rate follows from the workload and its parameters, and the result
-// of a search is in the run's events.
+// deriveOffered reconstructs the offered rates of runs from schema 1 to 4, which did not store
+// them. A fixed rate follows from the workload and its parameters, and the result of a search is
+// in the run's events.
 func (m *Measured) deriveOffered(ctx context.Context, from Source) error {
 	closedLoop := map[string]bool{} // by workload
 	for i := range m.Runs {

@@ -16,9 +16,9 @@ import (
 
 // OutageSettings are the settings of a run that decide how long its outages are.
 type OutageSettings struct {
-	FailureDetection string // of the store; empty if it is unknown
+	FailureDetection string // the store's setting; empty if unknown
 
-	timeout  time.Duration // of an operation
+	timeout  time.Duration // the operation timeout
 	timedOut []string      // the phases in which operations timed out
 }
 

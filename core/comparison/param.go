@@ -2,7 +2,7 @@ package comparison
 
 import "github.com/benchctl/benchctl/core/workload"
 
-// Param is what a workload says of one of its parameters.
+// Param describes a workload parameter.
 type Param struct {
 	Help string        `json:"help,omitempty"`
 	Unit workload.Unit `json:"unit,omitempty"`

@@ -6,18 +6,18 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Foresight is what repeats that are planned will show, by how much like runs
-// have spread.
+// Foresight is a power analysis for planned repeats, based on the spread of similar earlier
+// runs.
 type Foresight struct {
 	Runs   int     `json:"like_runs"`
-	Share  float64 `json:"shows"`  // the least difference in throughput that shows in 80 %, of the operation with the middle spread
-	Worst  float64 `json:"worst"`  // of the one that spreads most
-	Of     string  `json:"of"`     // which that is
+	Share  float64 `json:"shows"`  // the minimum detectable throughput difference at 80 % power, for the median spread
+	Worst  float64 `json:"worst"`  // the same for the operation with the largest spread
+	Of     string  `json:"of"`     // the name of that operation
 	Double float64 `json:"double"` // Share with twice as many repeats
 }
 
-// Foresee looks at the series that are like planned runs, of which so many repeats
-// are to come, and reports whether that says anything.
+// Foresee estimates the minimum detectable effect for the planned number of repeats from the
+// series that match like. It reports whether there is enough data for an estimate.
 func (c *Comparison) Foresee(like func(*Run) bool, repeats int) (Foresight, bool) {
 	var f Foresight
 	var spreads []float64

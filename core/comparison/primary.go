@@ -29,8 +29,8 @@ func (l *Workload) Primary() Metric {
 	return metricOf(workload.FigureThroughput)
 }
 
-// metricOf is the metric that a figure is compared by. As many threads run on both
-// sides, so that what one does differs by what all do.
+// metricOf returns the metric used to compare f. Both sides have the same thread count, so total
+// throughput stands in for throughput per thread.
 func metricOf(f workload.Figure) Metric {
 	if f == workload.FigurePerThread {
 		f = workload.FigureThroughput
@@ -39,7 +39,8 @@ func metricOf(f workload.Figure) Metric {
 	return m
 }
 
-// askedAbout returns a test of whether the workload's primary metrics cover a part.
+// askedAbout returns a function that reports whether the workload's primary metrics cover a
+// part.
 func (l *Workload) askedAbout(m Metric) func(Part) bool {
 	key := func(p Part) Part {
 		if m.phase || m.fault {

@@ -13,58 +13,57 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Source is the archive.
+// Source is the part of the archive that comparisons read.
 type Source interface {
-	// Values hands the values of keys to take: those of every run, or if a key is
-	// of operations, of every operation of every run, and of runs without any.
-	// take may not keep the slice.
+	// Values calls take with the values of the keys for every run. If a key applies to operations,
+	// it calls take once per operation, and once for a run without operations. take must not retain
+	// the slice.
 	Values(ctx context.Context, keys []string, take func(run int64, values []string)) error
-	// Compared, Verified and Figures return what there is of the runs with these
-	// ids, or of all. The runs have what comparisons look at.
+	// Compared, Verified and Figures return data for the runs with these ids, or for all runs if
+	// none is given. Compared fills in only the fields that comparisons use.
 	Compared(ctx context.Context, ids ...int64) ([]record.Run, error)
 	Verified(ctx context.Context, ids ...int64) (map[int64]record.Result, error)
-	// Figures returns summaries of measured phases with counts and throughput,
-	// and with percentiles of latency if these are asked for.
+	// Figures returns summaries of measured phases with counts and throughput and, if latency is
+	// set, with latency percentiles.
 	Figures(ctx context.Context, latency bool, ids ...int64) ([]record.Summary, error)
-	// Failures returns what operations failed of.
+	// Failures returns the errors of failed operations.
 	Failures(ctx context.Context, ids ...int64) ([]record.Failure, error)
 	RunsOf(ctx context.Context, experiment int64) ([]record.Run, error)
 	Environments(ctx context.Context, ids ...int64) ([]record.Environment, error)
-	// Offered returns what arrived in measured phases of open loops, by run and
-	// name of the phase.
+	// Offered returns the offered rates of measured open-loop phases, by run and phase name.
 	Offered(ctx context.Context, ids ...int64) (map[int64]map[string]record.Offered, error)
-	// Costs returns what nodes used in the whole seconds of measured phases.
+	// Costs returns the nodes' resource usage over the whole seconds of measured phases.
 	Costs(ctx context.Context, ids ...int64) ([]record.Cost, error)
-	// Faults returns those that were injected, with what they cost, by run and number.
+	// Faults returns the injected faults with their impact, ordered by run and fault number.
 	Faults(ctx context.Context, ids ...int64) ([]record.Fault, error)
 	Workloads(ctx context.Context) ([]record.Workload, error)
 }
 
-// Lenient is a source that leaves out runs which are damaged, and answers with the others.
+// Lenient is a Source that skips corrupt runs instead of failing.
 type Lenient interface {
-	LeftOut() []int64 // so far
+	LeftOut() []int64 // the runs skipped so far
 }
 
-// Needs is what a comparison is to have beside counts and throughput.
+// Needs selects what a comparison reads in addition to counts and throughput.
 type Needs struct {
 	Latency bool
-	Params  bool // what the workloads say of their parameters
-	Costs   bool // what the servers used
-	Lost    bool // of an experiment, runs that have lost a node where there are no others
-	Alike   bool // workloads that differ in their faults alone are one
-	Alone   bool // a run that is the only one, in whatever way it has ended
+	Params  bool // descriptions of workload parameters
+	Costs   bool // the servers' resource usage
+	Lost    bool // include runs that lost a node if the experiment has no intact run
+	Alike   bool // merge workloads that differ only in their faults
+	Alone   bool // if only one run is selected, include it in any state
 	// Metrics is a comma-separated list of metrics to read and compare in addition to the
 	// default ones. It is not a slice, so that Needs stays comparable.
 	Metrics string
 }
 
-// NoRuns is the error of a selection of which there is nothing.
+// NoRuns is the error for a selection that matches no run.
 type NoRuns struct {
 	Selection string
-	In        string // the archive, where there are two
-	Of        int    // runs that there are
+	In        string // the archive's name, if two are compared
+	Of        int    // the number of runs in the archive
 	Missing   []selection.Missing
-	Alone     []string // terms of it that match none, each on its own
+	Alone     []string // terms that match no run even on their own
 }
 
 func (e *NoRuns) Error() string {
@@ -74,9 +73,9 @@ func (e *NoRuns) Error() string {
 	return fmt.Sprintf("no run of %d matches %q", e.Of, e.Selection)
 }
 
-// Find returns the ids of the runs that an expression selects, in ascending
-// order, or none if it selects all, and what it names that no run has. A run is
-// selected if any of its operations is.
+// Find returns the ascending ids of the runs that an expression selects, or nil if it selects
+// all. It also returns the terms whose values no run has. A run is selected if any of its
+// operations is.
 func Find(ctx context.Context, from Source, e *selection.Expression) ([]int64, []selection.Missing, error) {
 	if len(e.Keys()) == 0 && e.Last() == 0 {
 		return nil, nil, nil
@@ -111,10 +110,10 @@ func Find(ctx context.Context, from Source, e *selection.Expression) ([]int64, [
 	return ids, missing, nil
 }
 
-// newestOf returns those of some runs that began last, in ascending order. Numbers do
-// not say when a run began that came from another archive.
+// newestOf returns the ids of the n most recently started runs, in ascending order. It uses
+// start times because the ids of imported runs are not chronological.
 func newestOf(ctx context.Context, from Source, ids []int64, n int) ([]int64, error) {
-	began := map[int64]string{} // which sorts
+	began := map[int64]string{} // sortable timestamps
 	err := from.Values(ctx, []string{selection.Started}, func(run int64, values []string) { began[run] = values[0] })
 	slices.SortStableFunc(ids, func(a, b int64) int { return strings.Compare(began[a], began[b]) })
 	newest := ids[len(ids)-n:]
@@ -122,8 +121,8 @@ func newestOf(ctx context.Context, from Source, ids []int64, n int) ([]int64, er
 	return newest, err
 }
 
-// matching returns the ids of the runs that an expression matches, and how many
-// runs there are. What values there are goes to seen.
+// matching returns the ids of the runs that an expression matches, and the total number of runs.
+// It records all values in seen.
 func matching(ctx context.Context, from Source, e *selection.Expression, seen *selection.Seen) (ids []int64, runs int, err error) {
 	last := int64(0)
 	match := e.Matcher()
@@ -153,8 +152,8 @@ func Select(ctx context.Context, from Source, e *selection.Expression, needs Nee
 	return c, nil
 }
 
-// Again compares the runs with these ids, or all, which an expression once selected.
-// Of their operations those are compared that it selects now.
+// Again compares the runs with these ids, or all runs if ids is empty. The expression is used
+// only to filter their operations.
 func Again(ctx context.Context, from Source, ids []int64, e *selection.Expression, needs Needs) (*Comparison, error) {
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
 	if e.OfOperations() {
@@ -172,7 +171,7 @@ func Again(ctx context.Context, from Source, ids []int64, e *selection.Expressio
 	return c, nil
 }
 
-// rowsOf returns what tells the rows that an expression selects.
+// rowsOf returns a filter for the rows that an expression selects.
 func rowsOf(e *selection.Expression) func(*Row) bool {
 	match, keys := e.Matcher(), e.Keys()
 	values := make([]string, len(keys))
@@ -212,7 +211,7 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 	return nil
 }
 
-// leaveOut takes away runs that are damaged, if they are among those with these ids, or all.
+// leaveOut removes the corrupt runs that are among ids, or all corrupt runs if ids is empty.
 func (m *Measured) leaveOut(damaged, ids []int64) {
 	for _, id := range damaged {
 		if len(ids) == 0 || slices.Contains(ids, id) {
@@ -222,8 +221,8 @@ func (m *Measured) leaveOut(damaged, ids []int64) {
 	}
 }
 
-// Experiment compares the runs of an experiment. Of those that were executed
-// again when it was resumed only the last one counts.
+// Experiment compares the runs of an experiment. If a run was retried after a resume, only its
+// last attempt counts.
 func Experiment(ctx context.Context, from Source, id int64, needs Needs) (*Comparison, error) {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil {
@@ -264,7 +263,7 @@ func latest(runs []record.Run) []record.Run {
 	return slices.DeleteFunc(runs, func(run record.Run) bool { return run.Position >= 0 && last[run.Position].ID != run.ID })
 }
 
-// figures reads what the operations of the runs with these ids came to, or of all.
+// figures reads the summaries and failures of the runs with these ids, or of all runs.
 func (m *Measured) figures(ctx context.Context, from Source, ids []int64) (err error) {
 	if m.Summaries, err = inputsOf(m.Metrics, m.Latency).summaries(ctx, from, ids); err != nil {
 		return err
@@ -275,9 +274,8 @@ func (m *Measured) figures(ctx context.Context, from Source, ids []int64) (err e
 	return err
 }
 
-// complete reads what few runs differ in: the machines, and the workloads with
-// what answers their questions. It then reads what the workloads' `answers` need
-// in addition to the requested metrics.
+// complete reads the data that many runs share: environments and workload definitions. It then
+// reads any further data that the workloads' primary metrics need.
 func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids []int64) error {
 	environments, err := from.Environments(ctx)
 	if err != nil {
@@ -301,7 +299,7 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 		if !used[w.SHA256] {
 			continue
 		}
-		// One that cannot be read has no answers of its own, and bare parameters.
+		// A workload that cannot be parsed gets the default metric and no parameter descriptions.
 		d, err := workload.Parse(w.Name, []byte(w.Source))
 		if err != nil {
 			continue
@@ -338,7 +336,7 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	return nil
 }
 
-// compare computes the comparison of what was read.
+// compare computes the comparison from the data that was read.
 func (m *Measured) compare(needs Needs) (*Comparison, error) {
 	c, err := Of(*m)
 	if err != nil || !needs.Params {
@@ -352,7 +350,7 @@ func (m *Measured) compare(needs Needs) (*Comparison, error) {
 	return c, nil
 }
 
-// costs returns what nodes used, by run and phase.
+// costs returns the nodes' resource usage, by run and phase.
 func costs(ctx context.Context, from Source, ids []int64) (map[int64]map[string]record.Cost, error) {
 	all, err := from.Costs(ctx, ids...)
 	if err != nil {

@@ -2,18 +2,17 @@ package comparison
 
 import "github.com/benchctl/benchctl/core/stats"
 
-// Cost is what the servers of a series used in a phase: medians of its runs.
+// Cost is the servers' resource usage in one phase of a series, as medians over its runs.
 type Cost struct {
-	CPU     stats.Estimate // processor time in nanoseconds, an operation
-	Memory  stats.Estimate // bytes, the most of each server added up
-	Written stats.Estimate // bytes that reached storage, an operation
+	CPU     stats.Estimate // CPU time per operation, in nanoseconds
+	Memory  stats.Estimate // sum of the servers' peak memory, in bytes
+	Written stats.Estimate // bytes written to storage per operation
 }
 
-// Known reports whether anything of it was measured.
+// Known reports whether any resource usage was measured.
 func (c Cost) Known() bool { return c.CPU.N > 0 || c.Memory.N > 0 || c.Written.N > 0 }
 
-// Cost returns what the servers of the series used in a phase, if costs were asked
-// for.
+// Cost returns the servers' resource usage in a phase. It requires Needs.Costs.
 func (s *Series) Cost(phase string) Cost {
 	rows := s.inPhase(phase)
 	estimate := func(name string) stats.Estimate {

@@ -16,28 +16,28 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// Run is a run with its documents decoded. Runs with the same documents share
-// what was decoded.
+// Run is a run with its JSON documents decoded. Runs with identical documents share the decoded
+// values.
 type Run struct {
 	*record.Run
-	Setup      *driver.Setup      `json:"-"` // the JSON has them as they are archived
+	Setup      *driver.Setup      `json:"-"` // JSON output uses the archived documents instead
 	Guarantees *driver.Guarantees `json:"-"`
-	Verified   record.Result      `json:"verified,omitempty"` // held or undecided, or empty if nothing was checked, or not to the end
+	Verified   record.Result      `json:"verified,omitempty"` // empty if verification was skipped or interrupted
 	Faults     []record.Fault     `json:"-"`
 
-	load       string                 // what is executed but for faults, where that tells workloads apart
+	load       string                 // identifies the workload without its faults; set if Measured.Alike
 	declared   string                 // all guarantees
 	promise    string                 // the guarantees that the workload uses
-	known      bool                   // whether these are known
-	machine    int64                  // its number: the least of the environments that are the same but for the filesystem
-	filesystem string                 // of the nodes' data; empty: no node keeps any
-	group      int                    // of the runs that are told apart at the moment
+	known      bool                   // whether those guarantees are known
+	machine    int64                  // the lowest ID among environments that differ only in the filesystem
+	filesystem string                 // the filesystem of the nodes' data; empty if no node stores any
+	group      int                    // scratch index of the run's current group
 	sample     *record.Coverage       // nil unless read-back checked only a sample
 	costs      map[string]record.Cost // by phase
 	offered    map[string]record.Offered
 	achieved   map[string]float64 // throughput of all operations, by fixed-rate phase
 	unsettled  bool               // it was not measured at steady state
-	phases     map[string]bool    // that were measured; nil unless the run has warnings
+	phases     map[string]bool    // the measured phases; nil unless the run has warnings
 	timedOut   []string           // the phases in which operations timed out
 }
 
@@ -47,15 +47,14 @@ type Row struct {
 	*record.Summary
 }
 
-// workloadHash is the key of what tells workloads apart for certain, which
-// nobody would select by.
+// workloadHash is an internal key that identifies a workload definition exactly.
 const workloadHash = "workload-sha256"
 
 // Occasion is the key of a point in a history: the experiment of a measured run, and the
 // start time of an imported run, because one import can hold the results of many dates.
 const Occasion = "occasion"
 
-// loadKey is the key of what a workload executes but for its faults.
+// loadKey is an internal key that identifies a workload without its faults.
 const loadKey = "load"
 
 // promiseWords is the key of the guarantees that a run's workload uses, in words.
@@ -68,7 +67,7 @@ func (r *Run) Value(key string) string {
 		return r.Store
 	case "nodes":
 		if r.Nodes == 0 {
-			return "" // of an external run whose source does not say it
+			return "" // an imported run whose source gives no node count
 		}
 		return strconv.Itoa(r.Nodes)
 	case "threads":
@@ -142,11 +141,10 @@ func (r *Run) Value(key string) string {
 	return r.Given().Value(key)
 }
 
-// reads is what the driver promises of reads: what was asked for, unless it
-// says otherwise.
+// reads returns the read consistency that the driver declared, or else the requested one.
 func (r *Run) reads() driver.Consistency { return cmp.Or(r.Guarantees.Reads, r.Setup.Reads) }
 
-// Given returns what the run was given by name.
+// Given returns the run's parameters, options, environment variables and labels.
 func (r *Run) Given() selection.Given {
 	return selection.Given{Params: r.Params, Options: r.Setup.Options, Env: r.Setup.Env, Labels: r.Labels}
 }
@@ -165,18 +163,17 @@ func (r *Row) Value(key string) string {
 // PerThread returns the throughput of one thread.
 func (r *Row) PerThread() float64 { return r.Throughput / float64(max(r.Threads, 1)) }
 
-// ErrDocument is the kind of error of a document in an archive that is not what
-// it should be.
+// ErrDocument marks errors caused by an invalid JSON document in an archive.
 var ErrDocument = errors.New("the archive is damaged")
 
-// decoder decodes documents, each that differs once.
+// decoder decodes JSON documents, caching each distinct one.
 type decoder struct {
 	setups     map[string]*driver.Setup
 	guarantees map[string]*driver.Guarantees
 	declared   map[declaration]string
 }
 
-// declaration is what a promise is made of.
+// declaration is the pair of documents that determines a run's guarantees.
 type declaration struct {
 	setup      *driver.Setup
 	guarantees *driver.Guarantees
@@ -207,8 +204,8 @@ func (d decoder) run(r *record.Run, verified record.Result) (*Run, error) {
 	return run, nil
 }
 
-// Declared returns how a run's store was set up and what that promises, in words; or
-// the documents, if they are not what they should be.
+// Declared describes a run's setup and guarantees in words. If the documents cannot be decoded,
+// it returns them verbatim.
 func Declared(r record.Run) (setup, guarantees string) {
 	run, err := newDecoder().run(&r, "")
 	if err != nil {

@@ -55,8 +55,8 @@ func runWarningLines(caveats []Caveat) []string {
 	return all
 }
 
-// seriesKeys returns the name of the workload of runs, and the keys that tell its series apart.
-// Finding those reads every key of every run, so a workload that has the runs is asked first.
+// seriesKeys returns the runs' workload name and the keys that distinguish its series. Computing
+// the keys is expensive, so it reuses those of a known workload if it can.
 func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
 	for _, l := range known {
 		if slices.Contains(l.Runs, runs[0]) {
@@ -93,7 +93,7 @@ type warningGroup struct {
 	places     []string // in the order of their first warning
 	seen       map[string]bool
 	affected   []Affected
-	affects    map[Affected]int // indexes of affected, by entries without a severity
+	affects    map[Affected]int // indexes into affected; the keys have no Severity
 	runs       map[*Run]bool
 }
 
@@ -136,7 +136,7 @@ func (g *warningGroup) caveat(all int) Caveat {
 		c.Workload = first
 	}
 	count := fmt.Sprintf("in %s of %s", format.Integer(c.Runs), format.Count(all, "run"))
-	// A text that was archived without its structured form already names its run, if it needs to.
+	// A warning that was archived as plain text already names its run where necessary.
 	stored := c.Code == warning.Unclassified.Code && c.Text == c.Message
 	switch {
 	case g.differ:

@@ -9,14 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Series is the runs that differ only in when they ran.
+// Series is a group of runs that differ only in when they ran.
 type Series struct {
 	Name       string      `json:"name"`
 	Store      string      `json:"store"`
-	Values     []string    `json:"values"` // of the keys that tell series apart
+	Values     []string    `json:"values"` // one for each of Workload.Keys
 	Runs       int         `json:"runs"`
 	Operations []Operation `json:"operations"`
-	All        *Operation  `json:"all,omitempty"` // of a mix: its operations together, which have no latency
+	All        *Operation  `json:"all,omitempty"` // the sum over a mixed phase; it has no latency
 	Phases     []Phase     `json:"phases,omitempty"`
 	Faults     []Fault     `json:"faults,omitempty"`
 	Rows       []*Row      `json:"-"`
@@ -24,37 +24,36 @@ type Series struct {
 	index seriesIndex
 }
 
-// Phase is what a measured phase of a series came to, all operations together.
+// Phase is the result of one measured phase of a series, over all operations.
 type Phase struct {
 	Name       string         `json:"phase"`
 	Throughput stats.Estimate `json:"throughput"`
-	Offered    stats.Estimate `json:"offered"` // arrivals a second, of an open loop
-	Rate       stats.Estimate `json:"rate"`    // that a search has found; 0 where no rate kept the bound
+	Offered    stats.Estimate `json:"offered"` // arrivals per second in an open loop
+	Rate       stats.Estimate `json:"rate"`    // the rate search's result; 0 if no rate met the latency target
 	Searches   int            `json:"searches,omitempty"`
-	Found      int            `json:"found,omitempty"` // of the searches
+	Found      int            `json:"found,omitempty"` // the number of searches that found a rate
 }
 
-// Operation is what one operation of a series came to: medians of its runs.
+// Operation is the result of one operation in a series, as medians over its runs.
 type Operation struct {
 	Phase      string         `json:"phase,omitempty"`
 	Op         string         `json:"op,omitempty"`
-	Ops        int64          `json:"ops"`    // that succeeded, in all runs
-	Errors     int64          `json:"errors"` // that failed
+	Ops        int64          `json:"ops"`    // successful operations in all runs
+	Errors     int64          `json:"errors"` // failed operations in all runs
 	Throughput stats.Estimate `json:"throughput"`
 	PerThread  stats.Estimate `json:"throughput_per_thread"`
-	Latency    *Latency       `json:"latency,omitempty"` // if it was asked for, and any succeeded
+	Latency    *Latency       `json:"latency,omitempty"` // nil unless requested and some operation succeeded
 	Rows       []*Row         `json:"-"`
 }
 
-// Succeeded reports whether any did. Those of runs that benchctl did not measure need not
-// be counted.
+// Succeeded reports whether any operation succeeded. Imported runs may have a throughput but no
+// count.
 func (o *Operation) Succeeded() bool {
 	return o.Ops > 0 || slices.ContainsFunc(o.Rows, func(r *Row) bool { return r.Origin != nil && r.Throughput > 0 })
 }
 
-// Latency is the percentiles of successful operations, in nanoseconds. They are
-// those of single runs, of which the median is taken. There is none that the
-// operations of any run are too few to carry.
+// Latency holds the medians of per-run latency percentiles of successful operations, in
+// nanoseconds. A percentile is empty if any run has too few samples for it.
 type Latency struct {
 	P50  stats.Estimate `json:"p50_ns"`
 	P90  stats.Estimate `json:"p90_ns"`
@@ -63,7 +62,8 @@ type Latency struct {
 	Max  stats.Estimate `json:"max_ns"`
 }
 
-// of returns a figure, and whether Latency has a field for it. A nil Latency has empty estimates.
+// of returns the estimate for f, and whether Latency has a field for it. A nil Latency has empty
+// estimates.
 func (l *Latency) of(f workload.Figure) (stats.Estimate, bool) {
 	if l == nil {
 		l = &Latency{}
@@ -74,7 +74,7 @@ func (l *Latency) of(f workload.Figure) (stats.Estimate, bool) {
 	return e, ok
 }
 
-// Operation finds an operation of the series, or nil.
+// Operation returns an operation of the series, or nil.
 func (s *Series) Operation(of Part) *Operation {
 	if len(s.index.operations) == len(s.Operations) {
 		i, known := s.index.operations[[2]string{of.Phase, of.Op}]
@@ -103,10 +103,10 @@ func operation(phase, op string, rows []*Row, latency bool) Operation {
 	return o
 }
 
-// Throughput returns the successful operations a second of all threads.
+// Throughput returns the successful operations per second of all threads.
 func Throughput(r *Row) float64 { return r.Throughput }
 
-// Estimate summarises a figure of rows, one row a run.
+// Estimate summarises a metric over rows, with one row per run.
 func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 	values := make([]float64, len(rows))
 	for i, r := range rows {
@@ -115,10 +115,9 @@ func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 	return stats.Summarize(values)
 }
 
-// Totals puts the operations of each phase of each run together: how many there
-// were and their throughput, which add up because all are counted over the time
-// of the phase. Latencies do not add up, so a total has none, and no operation.
-// What watchers were told is not among them.
+// Totals sums the operation counts and throughputs within each phase of each run, excluding
+// watch deliveries. Throughputs can be summed because all use the phase's duration. A total has
+// no latency and no operation name.
 func Totals(rows []*Row) []*Row {
 	type part struct {
 		run   *Run
@@ -126,7 +125,7 @@ func Totals(rows []*Row) []*Row {
 	}
 	var totals []*Row
 	at := map[part]*Row{}
-	var total *Row // of the row before, which mostly is of the same part
+	var total *Row // the previous row's total, which is usually the right one
 	for _, r := range rows {
 		if watched(r.Op) {
 			continue

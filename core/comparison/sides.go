@@ -12,14 +12,14 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// ErrSides is the error of sides that cannot be compared.
+// ErrSides is the error for sides that cannot be compared.
 var ErrSides = errors.New("no sides to compare")
 
-// Sided is what a comparison has to have for sides of it to be compared.
+// Sided selects the data needed to compare sides.
 var Sided = Needs{Latency: true, Costs: true}
 
-// SidedBy is what it has to have for sides that differ in some keys: faults, and workloads,
-// are held against each other under the same load.
+// SidedBy is like Sided for sides defined by the given keys. To compare by fault or by workload,
+// it merges workloads that differ only in their faults.
 func SidedBy(keys ...string) Needs {
 	needs := Sided
 	needs.Alike = slices.Contains(keys, selection.Fault) || slices.Contains(keys, "workload")
@@ -44,7 +44,7 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 		if err != nil {
 			return nil, nil, err
 		}
-		if found == nil { // it selects all
+		if found == nil { // the expression selects all runs
 			if err := from.Values(ctx, nil, func(run int64, _ []string) { found = append(found, run) }); err != nil {
 				return nil, nil, err
 			}
@@ -82,8 +82,8 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	return all, c, err
 }
 
-// between compares the runs of one side with those of another. asked are the keys
-// that tell them apart on purpose.
+// between compares the runs of two sides. asked lists the keys that are meant to differ between
+// them.
 func (c *Comparison) between(a, b string, asked []string, side func(run int64) int) ([]*Differences, error) {
 	sidesOf := func(l *Workload) []*Side {
 		sides := []*Side{{Name: a}, {Name: b}}
@@ -110,7 +110,7 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 	return all, nil
 }
 
-// workloadsOf says which workloads each side has.
+// workloadsOf describes the workloads that each side has.
 func (c *Comparison) workloadsOf(side func(run int64) int) string {
 	if len(c.Workloads) == 0 {
 		return c.Nothing()
@@ -131,8 +131,8 @@ func (c *Comparison) workloadsOf(side func(run int64) int) string {
 	return fmt.Sprintf("the first has %s, the second %s", strings.Join(has[0], ", "), strings.Join(has[1], ", "))
 }
 
-// By compares the runs by the values of keys: those that have the values of base
-// with each of the others. An empty base is the first in order.
+// By groups the runs by the values of keys and compares each group with the one named base, or
+// with the first group if base is empty.
 func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 	var all []*Differences
 	known, naming := map[string]bool{}, namesBy(keys, c.Workloads...)
@@ -170,7 +170,7 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 	return nil, fmt.Errorf("%w: the complete runs of each workload have one %s: %s", ErrSides, by, strings.Join(names, ", "))
 }
 
-// lead puts the side of a name before the others, if there is one.
+// lead moves the named side to the front, and reports whether it exists.
 func lead(sides []*Side, name string) bool {
 	i := slices.IndexFunc(sides, func(s *Side) bool { return s.Name == name })
 	if i >= 0 {
@@ -187,7 +187,7 @@ type sideNames struct {
 	ambiguous map[string]bool // names that different values would share without quotes
 }
 
-// namesBy prepares names that tell all sides of the workloads apart.
+// namesBy prepares a unique name for every side of the workloads.
 func namesBy(keys []string, loads ...*Workload) sideNames {
 	var runs []*Run
 	for _, l := range loads {
@@ -201,7 +201,7 @@ func namesBy(keys []string, loads ...*Workload) sideNames {
 	return n
 }
 
-// sides are the sides of a workload, in the order of their values.
+// sides returns the sides of a workload, ordered by their values.
 func (n sideNames) sides(l *Workload) []*Side {
 	var sides []*Side
 	for _, g := range selection.GroupBy(l.Runs, n.keys...) {

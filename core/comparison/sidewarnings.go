@@ -13,14 +13,14 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// oneSided leaves out what only one side has, as another archive has other setups, and
-// says so. Where nothing is on two sides all stays.
+// oneSided removes series that only one side has, and warns of them. If the sides have no series
+// in common, nothing is removed.
 func (d *Differences) oneSided() []Caveat {
 	place := func(row *Cells) string {
 		if name := selection.Name(d.Keys, row.Values); name != "" || len(d.Keys) == 0 {
 			return name
 		}
-		return "no " + selection.Short(d.Keys[0]) // as a store without an option that another has
+		return "no " + selection.Short(d.Keys[0]) // for example, a store that does not have this option
 	}
 	compared := map[string]bool{}
 	for _, c := range d.Compared() {
@@ -45,8 +45,8 @@ func (d *Differences) oneSided() []Caveat {
 	return caveat(warning.OneSided.New(warning.String("series", few(alone, "; "))))
 }
 
-// partly says which figures a side lacks because only some of its runs have them, and
-// leaves out those that no side has.
+// partly warns of metrics that only some runs of a side have, and removes rows in which no side
+// has a value.
 func (d *Differences) partly() []Caveat {
 	var of []string
 	seen := map[string]bool{}
@@ -66,7 +66,7 @@ func (d *Differences) partly() []Caveat {
 	return caveat(warning.PartialMetric.New(warning.String("metrics", few(of, ", "))))
 }
 
-// few lists names, of many the first ones.
+// few joins names, truncating a long list.
 func few(names []string, between string) string {
 	const most = 6
 	if more := len(names) - most; more > 1 {
@@ -75,7 +75,8 @@ func few(names []string, between string) string {
 	return strings.Join(names, between)
 }
 
-// besides warns of what differs between the sides beside what was asked for.
+// besides warns of confounders: keys that differ between the sides, other than those being
+// compared.
 func besides(sides []*Side, keys, asked []string) []Caveat {
 	var warnings []Caveat
 	byFault := slices.Contains(asked, selection.Fault)
@@ -93,13 +94,13 @@ func besides(sides []*Side, keys, asked []string) []Caveat {
 			case slices.Equal(a, b):
 				continue
 			case stores && (name == "store" || name == "plugin" || name == "endpoints" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
-				continue // each store has its own, or lacks it
+				continue // expected to differ between stores
 			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && slices.Contains(slices.Concat(a, b), ""):
-				continue // so has each workload
+				continue // expected to differ between workloads
 			case byFault && (name == "workload" || name == selection.ParamPrefix+workload.ParamFaults):
-				continue // they say which fault it is
+				continue // these define the fault being compared
 			case name == "durability" || name == "promised" || name == selection.LabelPrefix+selection.SetupLabel:
-				continue // the guarantees are said elsewhere, and a setup's name says nothing
+				continue // guarantees have their own warning, and a setup's name has no effect
 			}
 			unset := slices.Contains(a, "") || slices.Contains(b, "")
 			of = append(of, fmt.Sprintf("%s (%s and %s)", name, listed(a, unset), listed(b, unset)))
@@ -112,7 +113,7 @@ func besides(sides []*Side, keys, asked []string) []Caveat {
 	return warnings
 }
 
-// listed writes the values that a side has of a key.
+// listed formats a side's values for a key.
 func listed(values []string, quoted bool) string {
 	return strings.Join(named(values, quoted), ", ")
 }
@@ -139,7 +140,7 @@ const (
 
 // costless warns of the sides whose resource usage is unknown.
 func costless(sides []*Side) []Caveat {
-	unknown := map[string][]string{} // sides, by the reason
+	unknown := map[string][]string{} // side names, by reason
 	for _, s := range sides {
 		if why := s.costless(); why != "" {
 			unknown[why] = append(unknown[why], s.Name)

@@ -12,23 +12,23 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// Threshold is a difference that a side must not have from the first: p99>+10%.
+// Threshold is a limit on a side's difference from the baseline, such as p99>+10%.
 type Threshold struct {
 	text   string
 	metric string
-	op     string // or the phase; empty: any
+	op     string // an operation or phase; empty matches all
 	share  float64
 	points bool // share is an absolute difference of fractions, not one relative to the baseline
 }
 
-// ErrThreshold is the error of a threshold that cannot be read, or judged.
+// ErrThreshold is the error for a threshold that cannot be parsed or judged.
 var ErrThreshold = errors.New("threshold")
 
 var thresholdForm = regexp.MustCompile(`^\s*(?:(\S+)\s+)?([a-z0-9._-]+)\s*([<>])\s*([+-]?)\s*([0-9]+(?:\.[0-9]+)?)\s*(%|pp)\s*$`)
 
-// ParseThreshold reads a threshold: an operation or a phase if it is of one
-// alone, a metric, and how much more or less is too much: in percent of the baseline, or
-// for a fraction such as the error rate, in percentage points (pp).
+// ParseThreshold parses a threshold: an optional operation or phase, a metric, and a limit. The
+// limit is in percent of the baseline or, for a fraction such as the error rate, in percentage
+// points (pp).
 func ParseThreshold(text string) (Threshold, error) {
 	fail := func(why string) (Threshold, error) {
 		return Threshold{}, fmt.Errorf("%w %q: %s: write such as 'p99>+10%%', 'throughput<-5%%', 'set p99>+10%%' or 'error-rate>+0.1pp'", ErrThreshold, text, why)
@@ -64,7 +64,7 @@ func ParseThreshold(text string) (Threshold, error) {
 // String returns the threshold as it was written.
 func (t Threshold) String() string { return t.text }
 
-// beyond reports whether a share of change is beyond the threshold.
+// beyond reports whether a change exceeds the threshold.
 func (t Threshold) beyond(share float64) bool {
 	if t.share < 0 || math.Signbit(t.share) {
 		return share < t.share
@@ -72,7 +72,7 @@ func (t Threshold) beyond(share float64) bool {
 	return share > t.share
 }
 
-// names reports whether the threshold is of a cell.
+// names reports whether the threshold applies to a cell.
 func (t Threshold) names(c Compared) bool {
 	return c.Table.Name == t.metric && t.covers(c.Row.Phase, c.Row.Op)
 }
@@ -80,22 +80,23 @@ func (t Threshold) names(c Compared) bool {
 // covers reports whether the threshold applies to an operation of a phase.
 func (t Threshold) covers(phase, op string) bool { return t.op == "" || t.op == op || t.op == phase }
 
-// Checked is what came of a threshold.
+// Checked is the result of checking a threshold.
 type Checked struct {
 	Threshold  Threshold
-	Exceeded   []string // what is surely beyond it
-	Unsure     []string // what is beyond it, and not surely so
-	Judged     int      // differences
+	Exceeded   []string // results significantly beyond the threshold
+	Unsure     []string // results beyond it, but not significantly
+	Judged     int      // the number of differences that were judged
 	Unjudged   string   // the results that could not be judged, and why; empty if all were
-	Detectable float64  // of those in which none is shown, the greatest that would have to be there to show in 80 %; 0: none
+	Detectable float64  // the largest minimum detectable effect (80 % power) among results without a difference; 0 if none
 }
 
-// Blind reports whether a difference beyond the threshold would hardly have shown.
+// Blind reports whether the check had too little power to detect a difference as small as the
+// threshold.
 func (c Checked) Blind() bool {
 	return len(c.Exceeded) == 0 && c.Unjudged == "" && c.Judged > 0 && c.Detectable > math.Abs(c.Threshold.share)
 }
 
-// Hidden says which difference would have shown, where one beyond the threshold would not.
+// Hidden describes the minimum detectable effect of a Blind check.
 func (c Checked) Hidden() string {
 	switch {
 	case c.Threshold.points:
@@ -106,16 +107,16 @@ func (c Checked) Hidden() string {
 	return fmt.Sprintf("with so few repeats a difference shows in 80 %% of comparisons from %s on", format.Share(c.Detectable))
 }
 
-// Check judges the differences that any of the thresholds names: those are corrected
-// for how many they are, whatever else stands in the tables. It fails unless each
-// threshold was judged for everything that it names in the baseline.
+// Check judges the differences that the thresholds apply to. Only those count towards the
+// correction for multiple comparisons. Check fails unless each threshold could be judged for
+// every matching result of the baseline.
 func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err error) {
 	var named []Compared
 	criteria := Criteria{Thresholds: thresholds}
 	for _, d := range all {
 		for _, c := range d.Compared() {
 			if criteria.names(c) {
-				cell, difference := *c.Cell, *c.Difference // the tables keep what they say
+				cell, difference := *c.Cell, *c.Difference // copy, to leave the tables unchanged
 				cell.Difference = &difference
 				c.Cell = &cell
 				named = append(named, c)
@@ -130,11 +131,11 @@ func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err e
 	return checked, err
 }
 
-// check looks at what the threshold names.
+// check evaluates the threshold on the cells that it applies to.
 func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) {
 	checked := Checked{Threshold: t}
 	var unjudged []string
-	several := len(all) > 1 || len(all) == 1 && len(all[0].absent) > 0 // workloads
+	several := len(all) > 1 || len(all) == 1 && len(all[0].absent) > 0 // there are several workloads
 	of := func(d *Differences) string {
 		if several {
 			return d.Ref + ", "
@@ -157,7 +158,7 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 		if !t.beyond(d.Effect) {
 			continue
 		}
-		near := d.Low // the end of the interval that is nearer to none
+		near := d.Low // the end of the interval that is closer to zero
 		if d.Effect < 0 {
 			near = d.High
 		}
@@ -187,7 +188,7 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 	return checked, fmt.Errorf("%w %s cannot be judged: %s", ErrThreshold, t, checked.Unjudged)
 }
 
-// gaps describes the results that the threshold names and that have no difference.
+// gaps describes the results that the threshold applies to but that could not be compared.
 func (t Threshold) gaps(d *Differences) []string {
 	var gaps []string
 	for _, g := range d.Gaps {
@@ -221,7 +222,7 @@ func (c Compared) unjudged() string {
 	return ""
 }
 
-// where names what a cell is of.
+// where names a cell's row and the two sides that it compares.
 func (c Compared) where() string {
 	return fmt.Sprintf("%s, %s against %s", c.Of.rowName(c.Row), c.Of.Sides[c.Side].Name, c.Of.Sides[0].Name)
 }

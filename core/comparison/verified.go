@@ -24,8 +24,8 @@ func (m *Measured) readVerified(ctx context.Context, from Source, ids []int64) (
 	return err
 }
 
-// verified returns the line that says in how many runs verification passed, or nothing if no
-// run was verified. A sample does not count as a pass.
+// verified returns a line with the number of runs that passed verification, or nil if no run was
+// verified. A sampled check does not count as a pass.
 func verified(runs []*Run) []string {
 	counts := map[record.Result]int{}
 	var sampled int

@@ -48,8 +48,8 @@ func unsettled(l *Workload) []Caveat {
 	return caveat(warning.NotSteady.New(warning.String("series", few(series, "; "))), affects...)
 }
 
-// versionsToPin says which versions to run where the baseline has only other versions of a
-// workload than the second side.
+// versionsToPin suggests which workload version to run if the baseline and the second side used
+// different versions.
 func (c *Comparison) versionsToPin(side func(run int64) int) (hints []record.Warning) {
 	has := func(l *Workload, of int) bool {
 		return slices.ContainsFunc(l.Runs, func(r *Run) bool { return side(r.ID) == of })

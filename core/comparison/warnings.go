@@ -15,11 +15,11 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// repeats counts the groups of repeats that are too few for an interval.
+// repeats counts the results that have too few repeats for a confidence interval.
 type repeats struct {
 	few, groups int
-	least       int        // repeats of the smallest group that is too few
-	affects     []Affected // the groups that are too few
+	least       int        // the lowest repeat count among them
+	affects     []Affected // the results with too few repeats
 }
 
 func repeatsOf(l *Workload) repeats {
@@ -46,7 +46,7 @@ func (r repeats) and(more repeats) repeats {
 	return repeats{few: r.few + more.few, groups: r.groups + more.groups, least: min(r.least, more.least)}
 }
 
-// name names what is given with the medians.
+// name returns the name of the interval that is shown with the medians.
 func (r repeats) name() string {
 	switch {
 	case r.few == 0:
@@ -74,8 +74,8 @@ func (r repeats) warnings() []Caveat {
 		warning.Int("short", r.few).If(r.few < r.groups), warning.Int("results", r.groups), warning.String("confidence", confidence)), r.affects...)
 }
 
-// brief warns of measured phases that were too short in most runs for what else is
-// looked at.
+// brief warns of measured phases that, in most runs, were too short to check for warm-up or
+// background load.
 func brief(l *Workload) []Caveat {
 	var affects []Affected
 	var phases []string
@@ -101,8 +101,8 @@ func brief(l *Workload) []Caveat {
 	return caveat(warning.ShortPhase.New(warning.String("phases", noun+few(phases, ", "))), affects...)
 }
 
-// machineNumbers numbers the machines: environments that differ in their
-// filesystem only are of one. known are all environments of the archive.
+// machineNumbers maps each environment to a machine number. Environments that differ only in
+// their filesystem are the same machine. known must hold all environments of the archive.
 func machineNumbers(known map[int64]record.Environment) map[int64]int64 {
 	first, numbers := map[record.Environment]int64{}, map[int64]int64{}
 	for _, id := range slices.Sorted(maps.Keys(known)) {
@@ -116,8 +116,8 @@ func machineNumbers(known map[int64]record.Environment) map[int64]int64 {
 	return numbers
 }
 
-// machineNotes says for each machine of runs what it is, with its number if there
-// are several, and for nodes that were deployed where their data was.
+// machineNotes describes each machine that the runs used, including the filesystem of the nodes'
+// data. Machines are numbered if there are several.
 func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 	machines := selection.GroupBy(runs, "machine")
 	var notes []string
@@ -149,7 +149,7 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 	return notes
 }
 
-// machineNote says what a machine is.
+// machineNote describes a machine's hardware, limits and kernel.
 func machineNote(e record.Environment) string {
 	if !e.Known() {
 		return "not known"
@@ -164,8 +164,7 @@ func machineNote(e record.Environment) string {
 	return note
 }
 
-// spread writes what something took before runs: the median, and the least and the
-// greatest where they are far apart.
+// spread formats the median of some durations, and their range if it is wide.
 func spread(times []time.Duration) string {
 	slices.Sort(times)
 	least, middle, greatest := times[0], times[len(times)/2], times[len(times)-1]

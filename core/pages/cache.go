@@ -11,13 +11,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// many are as many samples as take a while to be counted.
+// many is the sample count from which a run's charts are worth caching.
 const many = 2_000_000
 
-// kept returns a kind of chart of a run from the cache, if there were many samples to
-// count for it, or else draws it. The cache is the person's own and does not lie beside the
-// archive: what comes with an archive may come from anybody, and pictures stand on pages
-// as they are.
+// kept returns a run's chart, using the cache if the run has many samples. The cache is per user
+// rather than in the archive's directory, because cached charts are embedded unescaped and files
+// that come with an archive cannot be trusted.
 func (s *Server) kept(a record.Account, kind string, draw func() (drawing, error)) (drawing, error) {
 	samples := int64(0)
 	for _, p := range a.Phases {
@@ -43,7 +42,7 @@ func (s *Server) kept(a record.Account, kind string, draw func() (drawing, error
 	return drawn, nil
 }
 
-// keep writes a file whole or not at all. That there is none costs time alone.
+// keep writes a cache file atomically. It ignores errors, which only cause a cache miss.
 func keep(file string, content []byte) {
 	if os.MkdirAll(filepath.Dir(file), 0o700) != nil {
 		return
@@ -54,6 +53,6 @@ func keep(file string, content []byte) {
 	}
 	_, err = beside.Write(content)
 	if closed := beside.Close(); err != nil || closed != nil || os.Rename(beside.Name(), file) != nil {
-		_ = os.Remove(beside.Name()) // what stays there is never read
+		_ = os.Remove(beside.Name()) // a leftover temporary file is never read
 	}
 }

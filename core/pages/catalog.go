@@ -22,7 +22,7 @@ type definition struct {
 	stores []string
 }
 
-// definitions are those that are shipped and those of the archive, by name and version.
+// definitions returns the shipped and archived workloads, sorted by name.
 func (s *Server) definitions(r *http.Request) ([]definition, error) {
 	shipped, err := workloads.All()
 	if err != nil {
@@ -40,7 +40,7 @@ func (s *Server) definitions(r *http.Request) ([]definition, error) {
 		if by[w.SHA256] != nil {
 			continue
 		}
-		// One that this benchctl cannot read has its text alone.
+		// List a workload that this version cannot parse by its name and version only.
 		d, err := workload.Parse(w.Name, []byte(w.Source))
 		if err != nil {
 			d = &workload.Definition{Name: w.Name, Version: w.Version, Summary: "cannot be read by this benchctl"}
@@ -65,7 +65,7 @@ func (s *Server) definitions(r *http.Request) ([]definition, error) {
 	return all, nil
 }
 
-// workloads lists definitions with who used them.
+// workloads lists the workloads with their run counts and stores.
 func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 	all, err := s.definitions(r)
 	if err != nil {
@@ -87,7 +87,7 @@ func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 	return s.page(w, frame{Title: "Workloads", Lead: "Those that are shipped, and those that runs of the archive had.", Here: "Workloads"}, part{"table", t})
 }
 
-// of selects the runs of a workload.
+// of returns the selection that matches a workload's runs.
 func of(d definition) string {
 	return fmt.Sprintf("%s workload-version:%d", term("workload", d.Name), d.Version)
 }
@@ -126,7 +126,7 @@ func (s *Server) workload(w http.ResponseWriter, r *http.Request) error {
 	return s.page(w, frame{Title: d.Ref(), Lead: d.Summary, Here: "Workloads"}, parts...)
 }
 
-// plugins lists the plugins that runs had, with what was proven of them.
+// plugins lists the plugins that runs used, with their verification statistics.
 func (s *Server) plugins(w http.ResponseWriter, r *http.Request) error {
 	proven, err := s.Archive.Proven(r.Context())
 	if err != nil {

@@ -21,12 +21,12 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// options reads how a kind of chart is to be made.
+// options reads the chart options from a request.
 func options(r *http.Request) kinds.Options {
 	return kinds.Options{Over: r.FormValue("over"), By: r.FormValue("by"), Versus: r.FormValue("vs"), Margin: r.FormValue("margin"), Metric: r.FormValue("metric"), Published: r.FormValue("published") != "", Floor: r.FormValue("floor") != ""}
 }
 
-// query is the request for a chart.
+// query encodes a selection and chart options as URL parameters.
 func query(selected string, o kinds.Options) url.Values {
 	values := url.Values{}
 	for name, value := range map[string]string{"select": selected, "over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric} {
@@ -42,12 +42,12 @@ func query(selected string, o kinds.Options) url.Values {
 	return values
 }
 
-// files leads to the files of a chart.
+// files returns the download links for a chart.
 func files(kind string, at url.Values) []report.Link {
 	return []report.Link{{Name: "SVG", Address: address("/files/"+kind+".svg", at)}, {Name: "PNG", Address: address("/files/"+kind+".png", at)}}
 }
 
-// kindOf is the kind of chart of that name.
+// kindOf looks up a chart kind by name.
 func kindOf(name string) (kinds.Kind, error) {
 	kind, ok := kinds.Find(name)
 	if !ok {
@@ -56,7 +56,7 @@ func kindOf(name string) (kinds.Kind, error) {
 	return kind, nil
 }
 
-// labels are what the fields of kinds are called.
+// labels are the form labels of the chart options.
 var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "with what others have published", "floor": "with the time of an fsync"}
 
 // metricField offers all metrics, and the list that the request gave.
@@ -82,7 +82,7 @@ func checkMetrics(list string) error {
 	return nil
 }
 
-// chart shows one kind of chart, of each workload that is selected.
+// chart shows one kind of chart for each selected workload.
 func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	kind, err := kindOf(r.PathValue("kind"))
 	if err != nil {
@@ -161,7 +161,7 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	return s.end(w)
 }
 
-// otherKinds leads to all kinds of charts of the same runs.
+// otherKinds returns links to every kind of chart for the same runs.
 func otherKinds(here, selected string) choice {
 	c := choice{Name: "Charts"}
 	for _, name := range kinds.Names() {
@@ -170,7 +170,7 @@ func otherKinds(here, selected string) choice {
 	return c
 }
 
-// figureOf makes a figure of a workload. That its runs cannot have it is a mistake.
+// figureOf builds a workload's chart. If the runs do not suit the kind, the error is a *mistake.
 func (s *Server) figureOf(ctx context.Context, kind kinds.Kind, o kinds.Options, l *comparison.Workload) (chart.Figure, error) {
 	if err := kind.Fits(l); err != nil {
 		return chart.Figure{}, &mistake{err.Error()}
@@ -185,10 +185,10 @@ func (s *Server) figureOf(ctx context.Context, kind kinds.Kind, o kinds.Options,
 	return figure, nil
 }
 
-// mostLines are as many series as a history can show of a long time.
+// mostLines is the maximum number of series in a history chart.
 const mostLines = 12
 
-// series leads to the history of each series of a workload.
+// series returns a table that links to the history of each series of a workload.
 func series(l *comparison.Workload, selected string) report.Section {
 	t := report.Named{Folds: true}
 	for _, key := range l.Keys {
@@ -211,7 +211,7 @@ func series(l *comparison.Workload, selected string) report.Section {
 	return report.Section{ID: l.FileName(), Title: l.Ref(), Text: []string{"These are too many series for one picture. Choose one, or select fewer."}, Tables: []report.Named{t}}
 }
 
-// alone is the section of one chart, with what weakens it.
+// alone builds the section for one chart, including its warnings.
 func (s *Server) alone(ctx context.Context, d *review.Drawing, kind kinds.Kind, o kinds.Options, l *comparison.Workload, selected string) (report.Section, error) {
 	section := report.Section{ID: l.FileName(), Title: "The chart"}
 	figure, err := s.figureOf(ctx, kind, o, l)
@@ -244,7 +244,7 @@ func (s *Server) alone(ctx context.Context, d *review.Drawing, kind kinds.Kind, 
 	return section, nil
 }
 
-// file answers with a file: a chart, or what a comparison is made of.
+// file serves a download: a chart, a report or exported data.
 func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 	name := r.PathValue("file")
 	switch name {
@@ -263,7 +263,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if name == "runs.csv" {
-		if ids == nil { // all of them
+		if ids == nil { // all runs are selected
 			if err := s.Archive.Values(r.Context(), nil, func(run int64, _ []string) { ids = append(ids, run) }); err != nil {
 				return err
 			}
@@ -294,8 +294,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 	return page.WriteHTML(w)
 }
 
-// picture answers with the file of a chart: of selected runs, or of one run in whatever
-// way it has ended.
+// picture serves a chart file for the selected runs, or for a single run in any state.
 func (s *Server) picture(w http.ResponseWriter, r *http.Request, name string) error {
 	kindName, _, _ := strings.Cut(name, ".")
 	kind, err := kindOf(kindName)
@@ -339,7 +338,7 @@ func (s *Server) picture(w http.ResponseWriter, r *http.Request, name string) er
 	return err
 }
 
-// attach has the browser keep what comes as a file.
+// attach sets the headers that make the browser download the response.
 func attach(w http.ResponseWriter, name, kind string) {
 	w.Header().Set("Content-Type", kind)
 	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)

@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// compared is a comparison as a request asks for it.
+// compared is a comparison together with the request parameters that produced it.
 type compared struct {
 	*comparison.Comparison
 	differences        []*comparison.Differences
@@ -27,8 +27,7 @@ type compared struct {
 	margin, metric     string // as the request gave them
 }
 
-// read compares the selected runs, as they differ in the keys that a request names, or
-// in what varies first.
+// read compares the selected runs by the requested keys, or by the default key.
 func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (compared, error) {
 	of := compared{selected: e.String(), by: r.FormValue("by"), base: r.FormValue("vs"), margin: r.FormValue("margin"), metric: r.FormValue("metric")}
 	criteria, err := comparison.WithMargin(of.margin)
@@ -59,7 +58,7 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 	return of, err
 }
 
-// checkBy refuses what no runs can be compared by.
+// checkBy rejects keys that runs cannot be compared by.
 func checkBy(keys string) error {
 	for _, name := range strings.Split(keys, ",") {
 		if key, known := selection.Lookup(name); keys != "" && (!known || key.Of == selection.Operations) {
@@ -69,7 +68,7 @@ func checkBy(keys string) error {
 	return nil
 }
 
-// address is that of the comparison by other keys or against another side.
+// address returns the URL of this comparison with other keys or another baseline.
 func (c compared) address(path, by, base string) string {
 	query := url.Values{}
 	for name, value := range map[string]string{"select": c.selected, "by": by, "vs": base, "margin": c.margin, "metric": c.metric} {
@@ -80,7 +79,7 @@ func (c compared) address(path, by, base string) string {
 	return address(path, query)
 }
 
-// choice is a row of links, of which one is chosen.
+// choice is a row of links, one of which is selected.
 type choice struct {
 	Name  string
 	Links []chosenLink
@@ -91,7 +90,7 @@ type chosenLink struct {
 	Here bool
 }
 
-// choices are what the runs can be compared by, and with which side.
+// choices returns the links that change the comparison key and the baseline.
 func (c compared) choices() []choice {
 	by, with := choice{Name: "Compare by"}, choice{Name: "against"}
 	var keys, sides []string
@@ -122,7 +121,7 @@ func (c compared) choices() []choice {
 	return slices.DeleteFunc([]choice{by, with}, func(c choice) bool { return len(c.Links) < 2 })
 }
 
-// page makes the page for a design review of it.
+// review builds the design review page for a comparison.
 func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Page, error) {
 	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, By: c.by, Versus: c.base, Margin: c.margin, Metric: c.metric, Inline: inline}
 	if inline {
@@ -150,12 +149,12 @@ func (s *Server) withCriteria(command, margin, metrics string) string {
 	return command
 }
 
-// ofWorkload is the selection of one of the workloads.
+// ofWorkload narrows the selection to one workload.
 func (c compared) ofWorkload(l *comparison.Workload) string {
 	if len(c.Workloads) == 1 {
 		return c.selected
 	}
-	if strings.Contains(c.selected, selection.Last+":") { // which would count others with one more term
+	if strings.Contains(c.selected, selection.Last+":") { // another term would change which runs last: selects
 		ids := make([]string, len(l.Runs))
 		for i, run := range l.Runs {
 			ids[i] = strconv.FormatInt(run.ID, 10)
@@ -165,7 +164,7 @@ func (c compared) ofWorkload(l *comparison.Workload) string {
 	return narrowed(c.selected, fmt.Sprintf("%s workload-version:%d", term("workload", l.Name), l.Version))
 }
 
-// compare shows what selected runs come to, and how they differ.
+// compare shows the results of the selected runs and their differences.
 func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	expression, err := s.selected(r)
 	if err != nil {

@@ -16,60 +16,60 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// view is what a page shows of a run that is under way: columns of time, as many as a
-// picture has room for, and no samples.
+// view is the live page's snapshot of a run in progress. It has a limited number of time columns
+// and no raw samples.
 type view struct {
-	Run    int64  `json:"run"` // 0: none is under way
+	Run    int64  `json:"run"` // 0 if no run is in progress
 	Name   string `json:"name"`
-	Said   string `json:"said"` // how it goes, in a sentence
+	Said   string `json:"said"` // a one-sentence status
 	Last   int64  `json:"last,omitempty"`
-	Failed string `json:"failed,omitempty"` // why there is no view
+	Failed string `json:"failed,omitempty"` // the error that prevented the snapshot
 
-	course            // whose load is of all operations together
+	course            // Load has one entry, for all operations together
 	Heat   heat       `json:"heat"`
-	Table  [][]string `json:"table"`          // the last columns, in words
-	Ends   *ends      `json:"ends,omitempty"` // nil: no time ends the phase that is on
+	Table  [][]string `json:"table"`          // the latest columns as text
+	Ends   *ends      `json:"ends,omitempty"` // nil unless the current phase has a fixed duration
 }
 
-// ends is how far a phase is that ends by time.
+// ends is the progress of a phase with a fixed duration.
 type ends struct {
 	Said   string  `json:"said"`
-	Lasted float64 `json:"lasted"` // s
-	Lasts  float64 `json:"lasts"`  // s
+	Lasted float64 `json:"lasted"` // elapsed seconds
+	Lasts  float64 `json:"lasts"`  // total seconds
 }
 
-// heat is the map of latencies: in each column a digit for each row says how many
-// operations took so long, from none, a space, to the most, F.
+// heat is a latency heat map. Each column is a string with one character per latency bucket,
+// from a space (no operations) to F (the most).
 type heat struct {
-	Low     float64  `json:"low"` // of the first row, in ms; each row reaches to twice as much
+	Low     float64  `json:"low"` // the first bucket's lower bound in ms; each bucket doubles it
 	Columns []string `json:"columns"`
 }
 
-// The columns of a view, and the samples that are looked at for latencies each time: of a
-// fast store some of them say as much as all.
+// Limits on the size of a view and on the samples read per poll. For a fast store, a subset of
+// the samples estimates latency well enough.
 const (
 	mostColumns  = 240
 	mostListed   = 12 // events
 	mostSamples  = 80_000
-	firstSamples = 400_000 // when a run is under way already
+	firstSamples = 400_000 // for the first poll, which has to catch up
 )
 
-// follower knows the run that is under way.
+// follower tracks the run in progress.
 type follower struct {
 	archive *archive.Archive
 	run     record.Run
 	now     time.Time
-	place   string                   // of the run in its experiment
-	lasts   map[string]time.Duration // of the phases that end by time
-	chunk   int64                    // the last one that was seen
+	place   string                   // describes the run's position in its experiment
+	lasts   map[string]time.Duration // the durations of timed phases
+	chunk   int64                    // the last chunk that was read
 
 	ops, errors []int64 // by second
 	nodes       map[string][]record.NodeSecond
-	width       int               // of the columns of latencies, in seconds
+	width       int               // the width of a latency column, in seconds
 	latencies   []stats.Histogram // by column
 }
 
-// look returns what there is to see now.
+// look returns the current snapshot.
 func (f *follower) look(ctx context.Context) view {
 	v, err := f.next(ctx)
 	if err != nil {
@@ -119,14 +119,14 @@ func (f *follower) next(ctx context.Context) (view, error) {
 	return v, nil
 }
 
-// begin turns to another run.
+// begin switches to another run.
 func (f *follower) begin(ctx context.Context, id int64) error {
 	run, err := f.archive.Run(ctx, id)
 	if err != nil {
 		return err
 	}
 	*f = follower{archive: f.archive, run: run, width: 1, nodes: map[string][]record.NodeSecond{}}
-	if workloads, err := f.archive.Workloads(ctx); err == nil { // else the page says less
+	if workloads, err := f.archive.Workloads(ctx); err == nil { // on error, the page omits the remaining time
 		f.lasts = durations(run, workloads)
 	}
 	f.place = fmt.Sprintf("Run %d", id)
@@ -138,8 +138,8 @@ func (f *follower) begin(ctx context.Context, id int64) error {
 	return nil
 }
 
-// durations are how long those phases of a run last that end by time; of a workload that this
-// benchctl cannot read they are not known.
+// durations returns the duration of each timed phase of a run, or nil if the workload cannot be
+// parsed.
 func durations(run record.Run, archived []record.Workload) map[string]time.Duration {
 	i := slices.IndexFunc(archived, func(w record.Workload) bool { return w.SHA256 == run.WorkloadSHA256 })
 	if i < 0 {
@@ -162,8 +162,8 @@ func durations(run record.Run, archived []record.Workload) map[string]time.Durat
 	return lasts
 }
 
-// ends is how far the first of some phases is, and how long it and the others still take;
-// nil where no time ends it.
+// ends returns the progress of phases[0] and the time remaining for it and for all phases. It
+// returns nil unless phases[0] is timed and in progress.
 func (f *follower) ends(phases []record.Phase) *ends {
 	p := phases[0]
 	lasts := f.lasts[p.Name]
@@ -174,7 +174,7 @@ func (f *follower) ends(phases []record.Phase) *ends {
 	left := lasts - lasted
 	e := &ends{fmt.Sprintf("Phase %s has lasted %s of %s: %s left", p.Name, format.ExactDuration(lasted), format.ExactDuration(lasts), format.ExactDuration(left)), lasted.Seconds(), lasts.Seconds()}
 	for _, later := range phases[1:] {
-		if f.lasts[later.Name] == 0 { // nobody knows when the load ends
+		if f.lasts[later.Name] == 0 { // the total remaining time is unknown
 			left = 0
 			break
 		}
@@ -187,9 +187,9 @@ func (f *follower) ends(phases []record.Phase) *ends {
 	return e
 }
 
-// read reads what was archived since.
+// read reads the data archived since the last poll.
 func (f *follower) read(ctx context.Context) error {
-	from := max(len(f.ops)-2, 0) // which may not have been whole
+	from := max(len(f.ops)-2, 0) // the last two seconds may have been incomplete
 	loads, err := f.archive.LoadSeconds(ctx, f.run.ID, from)
 	if err != nil {
 		return err
@@ -223,7 +223,7 @@ func (f *follower) read(ctx context.Context) error {
 	return err
 }
 
-// take counts latencies by the time at which operations ended.
+// take bins latencies by the operations' end times.
 func (f *follower) take(samples []sample.Sample) {
 	for i := range samples {
 		s := &samples[i]
@@ -242,7 +242,7 @@ func (f *follower) take(samples []sample.Sample) {
 	}
 }
 
-// halve makes one column of each two.
+// halve merges each pair of adjacent columns.
 func (f *follower) halve() {
 	half := make([]stats.Histogram, (len(f.latencies)+1)/2)
 	for i := range f.latencies {
@@ -251,8 +251,8 @@ func (f *follower) halve() {
 	f.latencies, f.width = half, 2*f.width
 }
 
-// view makes columns of what was read. The last second is left out: not all threads have
-// told of it.
+// view bins the data read so far into columns. It omits the last second, which not all threads
+// have reported yet.
 func (f *follower) view(phases []record.Phase) view {
 	v := view{Run: f.run.ID, Name: fmt.Sprintf("%s, %s, %s, %s@%d", f.run.Store, format.Count(f.run.Nodes, "node"), format.Count(f.run.Threads, "thread"), f.run.Workload, f.run.WorkloadVersion)}
 	whole := max(len(f.ops)-1, 0)
@@ -293,7 +293,7 @@ func (f *follower) view(phases []record.Phase) view {
 	return v
 }
 
-// heat writes how many operations took how long in each column.
+// heat builds the latency heat map.
 func (f *follower) heat(columns int) heat {
 	const rows = 24
 	low := int64(math.MaxInt64)

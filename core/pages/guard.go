@@ -13,15 +13,13 @@ import (
 	"time"
 )
 
-// policy lets pages load and run only what comes from here, and nobody frame them.
+// policy is a Content Security Policy that allows only same-origin resources and forbids
+// framing.
 const policy = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
-// guarded refuses who may not ask. Whatever site a person looks at could else have the
-// browser ask a server on the person's own machine:
-//
-//   - from a page of its own, which the browser says in Origin and Sec-Fetch-Site;
-//   - or by a name of its own that it has turned to this machine (DNS rebinding), which
-//     stands in Host.
+// guarded rejects unauthorized requests. Without it, any website could make the user's browser
+// query this local server, either with a cross-origin request (detected by Origin and
+// Sec-Fetch-Site) or by DNS rebinding (detected by Host).
 func (s *Server) guarded(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
@@ -48,8 +46,8 @@ func (s *Server) guarded(next http.Handler) http.Handler {
 	})
 }
 
-// named reports whether a request asks for this machine: by an address, which no other
-// site can stand for, or by a name that is known to be its own.
+// named reports whether a Host header refers to this machine: an IP address, which cannot be
+// rebound, or a known host name.
 func (s *Server) named(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
@@ -58,8 +56,8 @@ func (s *Server) named(host string) bool {
 	return net.ParseIP(host) != nil || host == "localhost" || slices.Contains(s.Names, host)
 }
 
-// foreign reports whether another site asks. A link to a page may lead here from
-// anywhere, if it opens a page of its own.
+// foreign reports whether a request is cross-site. Top-level navigation from a link on another
+// site is allowed.
 func foreign(r *http.Request) bool {
 	// Behind a proxy, the Origin of benchctl's own pages differs from Host. No page can forge
 	// Sec-Fetch-Site, but browsers omit it over plain HTTP. They then send Origin only for the
@@ -81,17 +79,18 @@ func linked(r *http.Request) bool {
 	return site == "cross-site" || site == "same-site"
 }
 
-// The token comes once in the address that is printed, and then in a cookie: an address
-// is seen by others, in histories and over shoulders.
+// The token appears only in the printed URL, and is then exchanged for a cookie, because URLs
+// are visible on screen and in the browser history.
 const (
 	tokenWord = "token"
 	tokenLife = 30 * 24 * time.Hour
 )
 
-// known reports whether a request has the token, and answers it if not.
+// known reports whether a request has a valid cookie. If not, it writes the response: a redirect
+// that sets the cookie if the URL has the token, and otherwise an error.
 func (s *Server) known(w http.ResponseWriter, r *http.Request) bool {
 	_, port, _ := net.SplitHostPort(r.Host)
-	name := "benchctl" + port // browsers do not tell ports apart
+	name := "benchctl" + port // cookies are not scoped by port
 	if cookie, err := r.Cookie(name); err == nil && same(cookie.Value, s.digest()) {
 		return true
 	}
@@ -102,14 +101,14 @@ func (s *Server) known(w http.ResponseWriter, r *http.Request) bool {
 	}
 	http.SetCookie(w, &http.Cookie{Name: name, Value: s.digest(), Path: "/", MaxAge: int(tokenLife.Seconds()), HttpOnly: true, SameSite: http.SameSiteLaxMode})
 	query.Del(tokenWord)
-	// A relative address keeps the path prefix of a proxy, and cannot name another site.
+	// A relative URL keeps the path prefix of a proxy, and cannot name another site.
 	_, page := path.Split(r.URL.EscapedPath())
 	w.Header().Set("Location", address("./"+page, query))
 	w.WriteHeader(http.StatusSeeOther)
 	return false
 }
 
-// digest is what the cookie has in the place of the token.
+// digest returns the hash of the token that the cookie stores.
 func (s *Server) digest() string {
 	sum := sha256.Sum256([]byte("cookie of " + s.Token))
 	return hex.EncodeToString(sum[:])

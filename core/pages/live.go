@@ -17,24 +17,24 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// A run is followed by what is committed of it to the archive, every half second: so it
-// makes no difference who executes it, and its load knows nothing of those who look.
+// The live view polls the archive, to which a run commits every half second. It therefore works
+// for a run in any process, and the load generator is unaware of viewers.
 const (
 	every   = time.Second
-	seldom  = 10 * time.Second // on a machine that is so busy that looking takes long
-	share   = 100              // what looking takes is at most one of so many parts of the time
+	seldom  = 10 * time.Second // the longest poll interval, used on a busy machine
+	share   = 100              // polling may take 1/share of the time
 	viewers = 200
-	give    = 10 * time.Second // what a viewer has to take a view
+	give    = 10 * time.Second // the write timeout for one view
 )
 
-// hub looks at the run that is under way while anybody looks at its pages, once for all.
+// hub polls the run in progress on behalf of all viewers, for as long as there are any.
 type hub struct {
 	ctx     context.Context
 	archive *archive.Archive
 
 	mu      sync.Mutex
 	viewers map[chan []byte]bool
-	latest  []byte // nil: nobody has looked yet
+	latest  []byte // nil before the first poll
 	follows bool
 }
 
@@ -42,10 +42,10 @@ func newHub(ctx context.Context, from *archive.Archive) *hub {
 	return &hub{ctx: ctx, archive: from, viewers: map[chan []byte]bool{}}
 }
 
-// errCrowded is the error of one viewer too many.
+// errCrowded is returned when the viewer limit is reached.
 var errCrowded = errors.New("too many look at this already")
 
-// join returns where views come. One that was not taken is replaced by the next.
+// join returns a channel of views. A view that was not received is replaced by the next.
 func (h *hub) join() (chan []byte, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -69,7 +69,7 @@ func (h *hub) leave(mine chan []byte) {
 	delete(h.viewers, mine)
 }
 
-// follow looks until nobody is left.
+// follow polls until no viewer is left.
 func (h *hub) follow() {
 	f := &follower{archive: h.archive}
 	for {
@@ -89,7 +89,7 @@ func (h *hub) follow() {
 	}
 }
 
-// hand gives a view to all viewers, and reports whether there are any.
+// hand sends a view to all viewers, and reports whether there are any.
 func (h *hub) hand(document []byte) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -99,15 +99,15 @@ func (h *hub) hand(document []byte) bool {
 	}
 	for viewer := range h.viewers {
 		select {
-		case <-viewer: // nobody has taken the last one
+		case <-viewer: // drop the unread previous view
 		default:
 		}
-		viewer <- document // there is room: only this hands anything
+		viewer <- document // cannot block: the buffer is empty and senders hold mu
 	}
 	return true
 }
 
-// events sends views as they come, as server-sent events.
+// events streams views as server-sent events.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	mine, err := s.live.join()
 	if err != nil {
@@ -126,7 +126,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 		case <-s.live.ctx.Done():
 			return
 		case document := <-mine:
-			_ = out.SetWriteDeadline(time.Now().Add(give)) // a recorder has none
+			_ = out.SetWriteDeadline(time.Now().Add(give)) // test recorders do not support deadlines
 			if _, err := fmt.Fprintf(w, "data: %s\n\n", document); err != nil || out.Flush() != nil {
 				return
 			}
@@ -134,7 +134,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// watch shows the run that is under way. Without scripts the page is asked for again.
+// watch shows the run in progress. Without JavaScript, the page reloads itself.
 func (s *Server) watch(w http.ResponseWriter, r *http.Request) error {
 	f := &follower{archive: s.Archive}
 	v := f.look(r.Context())
@@ -144,7 +144,7 @@ func (s *Server) watch(w http.ResponseWriter, r *http.Request) error {
 	return s.page(w, frame{Title: "Live", Here: "Live"}, part{"live", v})
 }
 
-// Recent is the table of the last columns, for those who see no charts.
+// Recent returns the latest columns as a table, the text alternative to the charts.
 func (v view) Recent() report.Named {
 	t := report.Named{Name: "The last seconds", Table: report.Table{Columns: []report.Column{
 		{Name: "from", Right: true}, {Name: "operations a second", Right: true}, {Name: "failed a second", Right: true}, {Name: "p50", Right: true}, {Name: "p99", Right: true},
@@ -153,12 +153,12 @@ func (v view) Recent() report.Named {
 	return t
 }
 
-// Happened are faults and events in the order of time.
+// Happened returns the faults and events in chronological order.
 func (v view) Happened() []mark {
 	return slices.SortedStableFunc(slices.Values(slices.Concat(v.Faults, v.Events)), func(a, b mark) int { return cmp.Compare(a.At, b.At) })
 }
 
-// seconds writes a number of seconds.
+// seconds formats a number of seconds.
 func seconds(n int) string { return format.ExactDuration(time.Duration(n) * time.Second) }
 
 // tabulate writes the last columns as rows, the newest first.

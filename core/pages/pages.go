@@ -1,9 +1,9 @@
-// Package pages shows an archive in a browser: its runs, what they come to, and a run
-// while it happens. It prints the values and tables that the terminal has, in the frame
-// of core/report, and is whole without scripts.
+// Package pages is the web UI. It shows an archive's runs, their results, and the run in
+// progress. It renders the same values and tables as the terminal, using the templates of
+// core/report, and works without JavaScript.
 //
-// It only reads, and answers nobody but the person who started it, or who has its token:
-// see guard.go.
+// The server is read-only and serves only the local user or clients that have its token: see
+// guard.go.
 package pages
 
 import (
@@ -26,7 +26,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// Commands writes the commands that do what a page does.
+// Commands builds the command line that is equivalent to each page.
 type Commands interface {
 	Runs(selection string) string
 	Show(run int64) string
@@ -37,28 +37,28 @@ type Commands interface {
 	Check(store string) string
 }
 
-// Server answers requests for pages.
+// Server serves the web UI.
 type Server struct {
 	Archive  *archive.Archive
-	Program  string // that charts name
+	Program  string // the program name and version recorded in charts
 	Commands Commands
 	// MarginFlag is the flag that gives the equivalence margin to these commands.
 	MarginFlag string
 	// MetricFlag is the flag that adds metrics to them.
 	MetricFlag string
-	Names      []string // of this machine, by which it may be asked beside its addresses
-	Token      string   // that a browser must have; empty: none
-	Cache      string   // folder for pictures that took long; empty: they are drawn again
+	Names      []string // accepted host names, in addition to IP addresses
+	Token      string   // the required access token; empty if there is none
+	Cache      string   // the directory for expensive charts; empty disables caching
 
-	busy chan struct{} // has room for what may be computed at once
+	busy chan struct{} // a semaphore that limits concurrent requests
 	live *hub
 }
 
-// The limits of what one request may cost.
+// Request limits.
 const (
-	atOnce    = 4               // pages that are computed at the same time
-	patience  = time.Minute     // for a page
-	writeTime = 2 * time.Minute // until a browser has read a page
+	atOnce    = 4               // pages computed concurrently
+	patience  = time.Minute     // the timeout for computing a page
+	writeTime = 2 * time.Minute // the timeout for sending a page
 )
 
 //go:embed pages.html
@@ -69,8 +69,7 @@ var static embed.FS
 
 var templates = template.Must(report.Template().Funcs(template.FuncMap{"time": timeOf}).Parse(pagesHTML))
 
-// Handler returns what answers requests. It ends what it does beside them with the
-// context.
+// Handler returns the HTTP handler. Its background work stops when ctx is cancelled.
 func (s *Server) Handler(ctx context.Context) http.Handler {
 	s.busy = make(chan struct{}, atOnce)
 	s.live = newHub(ctx, s.Archive)
@@ -98,7 +97,7 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 	return s.guarded(mux)
 }
 
-// limited answers a request when there is time for it, and says what went wrong.
+// limited applies the concurrency limit and the timeouts to a handler, and renders its errors.
 func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ctx, cancel := context.WithTimeout(r.Context(), patience)
@@ -110,7 +109,7 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 			http.Error(w, "There is too much to do at the moment: try again.", http.StatusServiceUnavailable)
 			return
 		}
-		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTime)) // a recorder has none
+		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
 		out := &answering{ResponseWriter: w, root: rootFrom(r)}
 		if err := answer(out, r.WithContext(ctx)); err != nil {
 			s.fail(out, r, err)
@@ -118,15 +117,15 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 	})
 }
 
-// answering knows whether an answer has begun.
+// answering is a ResponseWriter that tracks whether the response has started.
 type answering struct {
 	http.ResponseWriter
-	page  bool // its frame is open
+	page  bool // the page header has been written
 	begun bool
-	root  string // the relative address of the first page
+	root  string // the relative URL of the home page
 }
 
-// rootFrom returns the address of the first page, relative to the requested one.
+// rootFrom returns the URL of the home page, relative to the requested page.
 func rootFrom(r *http.Request) string {
 	return cmp.Or(strings.Repeat("../", strings.Count(r.URL.EscapedPath(), "/")-1), "./")
 }
@@ -150,25 +149,25 @@ func (a *answering) Write(b []byte) (int, error) {
 
 func (a *answering) Unwrap() http.ResponseWriter { return a.ResponseWriter }
 
-// notFound is the error of what there is not.
+// notFound is an error with HTTP status 404.
 type notFound struct{ text string }
 
 func (e *notFound) Error() string { return e.text }
 
-// mistake is an error of what was asked for.
+// mistake is an error in the request, with HTTP status 400.
 type mistake struct{ text string }
 
 func (e *mistake) Error() string { return e.text }
 
 func mistakef(text string, args ...any) error { return &mistake{fmt.Sprintf(text, args...)} }
 
-// fail says on a page what went wrong, below what is there of it already.
+// fail renders an error, below any part of the page that was already sent.
 func (s *Server) fail(w *answering, r *http.Request, err error) {
 	if r.Context().Err() != nil && !errors.Is(err, context.DeadlineExceeded) {
-		return // nobody reads it
+		return // the client has disconnected
 	}
 	if w.begun && !w.page {
-		panic(http.ErrAbortHandler) // so that the browser knows that the file is not whole
+		panic(http.ErrAbortHandler) // so that the browser sees an incomplete download
 	}
 	status, title := http.StatusInternalServerError, "This did not work"
 	var missing *notFound
@@ -185,7 +184,7 @@ func (s *Server) fail(w *answering, r *http.Request, err error) {
 		w.Header().Del("Content-Disposition")
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.WriteHeader(status)
-		_ = s.begin(w, frame{Title: title}) // the reader has gone
+		_ = s.begin(w, frame{Title: title}) // fails only if the client has disconnected
 		if text := r.FormValue("select"); text != "" && len(text) <= longest {
 			_ = execute(w, "choosing", choosing{Action: r.URL.Path, Select: text, Command: s.Commands.Runs(text), Button: "Again"})
 		}
@@ -196,22 +195,22 @@ func (s *Server) fail(w *answering, r *http.Request, err error) {
 	}
 }
 
-// frame is what stands around a page.
+// frame holds the data for a page's header.
 type frame struct {
 	Title, Lead string
-	Here        string // the place that it belongs to
+	Here        string // the active navigation entry
 	Archive     string
 }
 
-// Place is a page that all others lead to.
+// Place is an entry in the navigation bar.
 type Place struct{ Name, Address string }
 
-// Places are those pages.
+// Places returns the entries of the navigation bar.
 func (frame) Places() []Place {
 	return []Place{{"Runs", "/"}, {"Experiments", "/experiments"}, {"Live", "/live"}, {"Compare", "/compare"}, {"History", "/charts/history"}, {"SQL", "/sql"}, {"Workloads", "/workloads"}, {"Plugins", "/plugins"}}
 }
 
-// begin writes what stands above a page.
+// begin writes the page header.
 func (s *Server) begin(w http.ResponseWriter, f frame) error {
 	f.Archive = filepath.Base(s.Archive.Path())
 	if out, is := w.(*answering); is {
@@ -222,18 +221,18 @@ func (s *Server) begin(w http.ResponseWriter, f frame) error {
 	return execute(w, "head", f)
 }
 
-// waiting sends what there is of a page, and says what is done until the rest comes.
+// waiting flushes the page so far, with a progress message that shows until the rest arrives.
 func waiting(w http.ResponseWriter, doing string) error {
 	if err := execute(w, "waits", doing); err != nil {
 		return err
 	}
-	_ = http.NewResponseController(w).Flush() // a recorder has all at the end
+	_ = http.NewResponseController(w).Flush() // without flushing, the page just arrives at the end
 	return nil
 }
 
 func (s *Server) end(w http.ResponseWriter) error { return execute(w, "foot", nil) }
 
-// page writes a page of one piece.
+// page writes a complete page.
 func (s *Server) page(w http.ResponseWriter, f frame, parts ...part) error {
 	if err := s.begin(w, f); err != nil {
 		return err
@@ -246,14 +245,13 @@ func (s *Server) page(w http.ResponseWriter, f frame, parts ...part) error {
 	return s.end(w)
 }
 
-// part is a template with what it shows.
+// part is a template name and its data.
 type part struct {
 	template string
 	of       any
 }
 
-// execute writes a template in one piece. What would steer the reader's screen stands
-// there as escapes.
+// execute renders a template in a single write, escaping control characters.
 func execute(w io.Writer, name string, of any) error {
 	var b bytes.Buffer
 	if err := templates.ExecuteTemplate(&b, name, of); err != nil {
@@ -267,22 +265,21 @@ func execute(w io.Writer, name string, of any) error {
 	return err
 }
 
-// timeOf writes a moment in UTC, as the page says below, which scripts write in the
-// reader's zone too.
+// timeOf formats a time in UTC, as the page footer states. Scripts add the reader's local time.
 func timeOf(at time.Time) template.HTML {
 	at = at.UTC()
 	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.Format(time.RFC3339), at.Format(time.DateTime)))
 }
 
-// static answers with the files that pages load.
+// static serves the style sheets, scripts and icon.
 func (s *Server) static(w http.ResponseWriter, r *http.Request) {
 	name := r.PathValue("file")
 	switch name {
 	case "style.css":
-		own, _ := static.ReadFile("static/pages.css") // they are embedded
+		own, _ := static.ReadFile("static/pages.css") // embedded files cannot fail to read
 		charts, _ := static.ReadFile("static/uplot/uPlot.min.css")
 		w.Header().Set("Content-Type", "text/css; charset=utf-8")
-		_, _ = io.WriteString(w, report.Style+string(charts)+string(own)) // the reader has gone
+		_, _ = io.WriteString(w, report.Style+string(charts)+string(own)) // fails only if the client has disconnected
 	case "charts.js":
 		w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
 		_, _ = io.WriteString(w, report.Script)

@@ -42,7 +42,7 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 	if err := execute(w, "links", alike(account)); err != nil {
 		return err
 	}
-	// What was run and what it came to stand above the charts, all else below.
+	// The run's settings and results go above the charts, and everything else below.
 	first := max(slices.IndexFunc(page.Sections, func(s report.Section) bool { return s.ID == "operations" })+1, 1)
 	if err := execute(w, "sections", page.Sections[:first]); err != nil {
 		return err
@@ -56,7 +56,7 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 	return s.end(w)
 }
 
-// alike leads to what a run can be seen beside.
+// alike returns links to related runs: the run's experiment and its history.
 func alike(a record.Account) []report.Link {
 	of := fmt.Sprintf("experiment:%d", a.Experiment)
 	series := fmt.Sprintf("%s threads:%d %s", term("store", a.Store), a.Threads, term("workload", a.Workload))
@@ -70,10 +70,10 @@ func alike(a record.Account) []report.Link {
 	return links
 }
 
-// ofRun are the charts of a run.
+// ofRun lists the chart kinds on a run's page.
 var ofRun = []string{"heatmap", "timeline", "cdf", "fairness"}
 
-// courses sends the charts of a run as they are drawn.
+// courses streams a run's charts as they are drawn.
 func (s *Server) courses(w http.ResponseWriter, r *http.Request, a record.Account) error {
 	if a.State == record.Running || a.Origin != nil {
 		return nil
@@ -98,13 +98,13 @@ func (s *Server) courses(w http.ResponseWriter, r *http.Request, a record.Accoun
 	return nil
 }
 
-// drawing is a kind of chart of a run.
+// drawing is one rendered chart of a run.
 type drawing struct {
 	Sections []report.Section
-	Course   []byte // the same as JSON, of a timeline, which scripts draw; empty: there is none
+	Course   []byte // a timeline's data as JSON, for course.js; empty for other kinds
 }
 
-// drawn draws a kind of chart of a run, if it has what that shows.
+// drawn draws one kind of chart for a run, if the run has the data for it.
 func (s *Server) drawn(r *http.Request, a record.Account, name string) (drawing, error) {
 	return s.kept(a, name, func() (drawing, error) {
 		kind, err := kindOf(name)
@@ -124,7 +124,7 @@ func (s *Server) drawn(r *http.Request, a record.Account, name string) (drawing,
 			return drawing{}, err
 		}
 		drawn := drawing{Sections: charted(figures)}
-		if name != "timeline" || l.Details.Courses == nil { // its samples are pruned
+		if name != "timeline" || l.Details.Courses == nil { // Courses is nil if the samples were pruned
 			return drawn, nil
 		}
 		drawn.Course, err = json.Marshal(courseOf(l.Details.Courses[l.Series[0]], a.Faults))
@@ -132,7 +132,7 @@ func (s *Server) drawn(r *http.Request, a record.Account, name string) (drawing,
 	})
 }
 
-// charted makes a section of each figure.
+// charted wraps each figure in a section.
 func charted(figures []report.Figure) []report.Section {
 	var sections []report.Section
 	for i := range figures {
@@ -146,7 +146,7 @@ func charted(figures []report.Figure) []report.Section {
 	return sections
 }
 
-// again is how a run was planned, and what repeats it.
+// again builds the section with a run's plan and the commands that repeat it.
 func (s *Server) again(r *http.Request, a record.Account) report.Section {
 	section := report.Section{ID: "again", Title: "Plan and commands", Code: []string{s.Commands.Show(a.ID)}}
 	if a.Command != "" {
@@ -155,14 +155,14 @@ func (s *Server) again(r *http.Request, a record.Account) report.Section {
 	}
 	e, err := s.Archive.Experiment(r.Context(), a.Experiment)
 	if err != nil {
-		return section // it is said without
+		return section // omit the plan
 	}
 	var plan struct {
 		Name, Source string
 		Runs         []json.RawMessage
 	}
 	if json.Unmarshal(e.Plan, &plan) != nil {
-		return section // an old one
+		return section // an older plan format
 	}
 	if a.Position >= 0 && a.Position < len(plan.Runs) {
 		if text, err := json.MarshalIndent(plan.Runs[a.Position], "", "  "); err == nil {

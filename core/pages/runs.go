@@ -18,17 +18,17 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// perPage is how many runs or experiments a page has.
+// perPage is the number of runs or experiments on one page.
 const perPage = 50
 
-// pager leads through a long list.
+// pager holds the pagination links of a list.
 type pager struct {
 	From, To, Of int
 	What         string
-	Newer, Older string // addresses; empty: there are none
+	Newer, Older string // URLs; empty if there is no such page
 }
 
-// paged is the part of a list that a request asks for.
+// paged returns the requested page of a list.
 func paged[T any](r *http.Request, all []T, what string) ([]T, pager) {
 	pages := max((len(all)+perPage-1)/perPage, 1)
 	n, _ := strconv.Atoi(r.FormValue("page"))
@@ -54,7 +54,7 @@ func paged[T any](r *http.Request, all []T, what string) ([]T, pager) {
 	return all[from:to], p
 }
 
-// address is a path with a query, if there is any.
+// address joins a path and an optional query.
 func address(path string, query url.Values) string {
 	if len(query) == 0 {
 		return path
@@ -62,7 +62,7 @@ func address(path string, query url.Values) string {
 	return path + "?" + query.Encode()
 }
 
-// to is an address with a selection.
+// to returns the URL of path with a selection.
 func to(path, selected string) string {
 	if selected == "" {
 		return path
@@ -70,7 +70,7 @@ func to(path, selected string) string {
 	return address(path, url.Values{"select": {selected}})
 }
 
-// link is a link in the place of a cell.
+// link returns an HTML link for a table cell.
 func link(to, text string) template.HTML {
 	return template.HTML(fmt.Sprintf(`<a href="%s">%s</a>`, template.HTMLEscapeString(to), template.HTMLEscapeString(text)))
 }
@@ -102,7 +102,7 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 		part{"table", listed(lines)}, part{"pager", pager})
 }
 
-// newest returns the numbers of the selected runs, those that began last first.
+// newest returns the ids of the selected runs, most recently started first.
 func (s *Server) newest(ctx context.Context, e *selection.Expression) ([]int64, error) {
 	chosen, err := s.find(ctx, e)
 	if err != nil {
@@ -110,7 +110,7 @@ func (s *Server) newest(ctx context.Context, e *selection.Expression) ([]int64, 
 	}
 	type begun struct {
 		run int64
-		at  string // which sorts
+		at  string // a sortable timestamp
 	}
 	var all []begun
 	err = s.Archive.Values(ctx, []string{selection.Started}, func(run int64, values []string) {
@@ -126,7 +126,7 @@ func (s *Server) newest(ctx context.Context, e *selection.Expression) ([]int64, 
 	return ids, err
 }
 
-// listed is the table of the terminal with links, moments, and the course of each run.
+// listed returns the terminal's run list with links, timestamps and throughput sparklines.
 func listed(lines []record.Line) report.Named {
 	t := report.Named{Table: report.Runs(lines), Folds: true}
 	const course = "over time"
@@ -157,7 +157,7 @@ func listed(lines []record.Line) report.Named {
 	return t
 }
 
-// state is a state, which stands out where something is to be looked at.
+// state renders a run state, highlighted if it needs attention.
 func state(of record.State) template.HTML {
 	if of == record.Running {
 		return `<a class="state running" href="/live">running</a>`
@@ -180,7 +180,7 @@ func (s *Server) sparkline(w http.ResponseWriter, r *http.Request) error {
 		last = max(last, of.Second)
 	}
 	const width, height, most = 80.0, 16.0, 80
-	each := last/most + 1 // seconds in a column
+	each := last/most + 1 // seconds per column
 	ops, highest := make([]float64, last/each+1), 1.0
 	for _, of := range seconds {
 		if of.Second >= 0 {
@@ -189,7 +189,7 @@ func (s *Server) sparkline(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	w.Header().Set("Content-Type", "image/svg+xml")
-	w.Header().Set("Cache-Control", "max-age=3600") // it is over
+	w.Header().Set("Cache-Control", "max-age=3600") // a finished run does not change
 	fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g">`, width, height)
 	for i, n := range ops {
 		column := width / float64(len(ops))
@@ -200,7 +200,7 @@ func (s *Server) sparkline(w http.ResponseWriter, r *http.Request) error {
 	return err
 }
 
-// numbered is the run that a request names.
+// numbered returns the id of the run in the request's path.
 func (s *Server) numbered(r *http.Request) (int64, error) {
 	text := r.PathValue("run")
 	if text == selection.Last {
@@ -217,7 +217,7 @@ func (s *Server) numbered(r *http.Request) (int64, error) {
 	return run, nil
 }
 
-// experiments lists experiments, the newest first, with what became of their runs.
+// experiments lists experiments, the newest first, with their run counts by state.
 func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 	all, err := s.Archive.Experiments(r.Context())
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// longest is the most bytes of a selection.
+// longest is the maximum length of a selection, in bytes.
 var longest = limits.WebSelectionLength.Int()
 
 // selected reads the selection of a request.
@@ -28,7 +28,7 @@ func (s *Server) selected(r *http.Request) (*selection.Expression, error) {
 	expression, err := selection.Parse(text)
 	var unknown *selection.UnknownKey
 	if errors.As(err, &unknown) {
-		if keys, err := s.Archive.GivenKeys(r.Context()); err == nil { // else it is said without
+		if keys, err := s.Archive.GivenKeys(r.Context()); err == nil { // on error, omit the spelling suggestion
 			unknown.Meant(keys)
 		}
 		return nil, mistakef("Selection %q: %v", text, unknown)
@@ -39,13 +39,13 @@ func (s *Server) selected(r *http.Request) (*selection.Expression, error) {
 	return expression, nil
 }
 
-// find returns the runs that are selected, or none if all are.
+// find returns the ids of the selected runs, or nil if all are selected.
 func (s *Server) find(ctx context.Context, e *selection.Expression) ([]int64, error) {
 	ids, _, err := comparison.Find(ctx, s.Archive, e)
 	return ids, explained(err)
 }
 
-// explained says why nothing is selected.
+// explained turns a NoRuns error into a message that explains why nothing matches.
 func explained(err error) error {
 	var none *comparison.NoRuns
 	if !errors.As(err, &none) {
@@ -73,7 +73,7 @@ func explained(err error) error {
 	return &notFound{text}
 }
 
-// narrowed is a selection with one more term.
+// narrowed adds a term to a selection.
 func narrowed(to, term string) string {
 	if strings.Contains(to, "OR") {
 		to = "(" + to + ")"
@@ -81,7 +81,7 @@ func narrowed(to, term string) string {
 	return strings.TrimSpace(to + " " + term)
 }
 
-// term is a key with one value, in quotes where that takes them.
+// term formats key:value, with quotes where needed.
 func term(key, value string) string {
 	if !plain.MatchString(key) || strings.Contains(key, ":") {
 		key = strconv.Quote(key)
@@ -92,7 +92,7 @@ func term(key, value string) string {
 	return key + ":" + value
 }
 
-// choosing is the form that selects runs, on whatever page.
+// choosing is the run selection form that several pages share.
 type choosing struct {
 	Action  string
 	Select  string
@@ -101,13 +101,13 @@ type choosing struct {
 	Button  string
 }
 
-// field is a further field of the form: one with values is chosen from them.
+// field is an additional form field. If it has Values, it is a drop-down list.
 type field struct {
 	Name, Label, Value string
 	Values             []string
 }
 
-// Keys explains the words of a selection.
+// Keys returns the help table of selection keys.
 func (choosing) Keys() report.Named {
 	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{{Name: "key"}, {Name: "what it is"}}}}
 	for _, k := range selection.Keys {
@@ -120,10 +120,10 @@ func (choosing) Keys() report.Named {
 	return t
 }
 
-// plain is what stands in a selection without quotes.
+// plain matches text that needs no quotes in a selection.
 var plain = regexp.MustCompile(`^[A-Za-z0-9_@%+:./-]+$`)
 
-// complete answers how a selection can go on.
+// complete serves autocomplete suggestions for a selection.
 func (s *Server) complete(w http.ResponseWriter, r *http.Request) error {
 	text := r.FormValue("select")
 	if len(text) > longest {

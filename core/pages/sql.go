@@ -14,12 +14,12 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// What a query may cost.
+// Query limits.
 const (
-	mostRows   = 1000 // on a page; a file has all
+	mostRows   = 1000 // on a page; the CSV download has all rows
 	mostBytes  = 4 << 20
 	queryTime  = 20 * time.Second
-	mostMemory = 512 << 20 // more than there was before
+	mostMemory = 512 << 20 // in addition to the memory already in use
 )
 
 // asking is the form for a query.
@@ -30,7 +30,7 @@ type asking struct {
 
 type example struct{ Name, Address string }
 
-// examples are questions to begin with.
+// examples are the sample queries on the SQL page.
 var examples = []struct{ name, query string }{
 	{"Throughput and p99 of each run", "select store, nodes, threads, op, throughput_per_thread, p99_ns\nfrom runs join summaries on run_id = runs.id\nwhere not warmup order by 1, 2, 3, 4"},
 	{"What operations failed of", "select store, op, status, sum(count) as failed, min(failures.error) as first\nfrom failures join runs on run_id = runs.id\ngroup by 1, 2, 3 order by 4 desc"},
@@ -38,14 +38,14 @@ var examples = []struct{ name, query string }{
 	{"The slowest operations of the last run", "select phase, thread, op, status, start_ns / 1e9 as at_s, latency_ns / 1e6 as latency_ms\nfrom samples where run_id = (select max(id) from runs)\norder by latency_ns desc limit 20"},
 }
 
-// asked is the query of a request, which another site may write and not ask: a link
-// must not keep a machine busy.
+// asked returns a request's query and whether to run it. A link from another site may fill in
+// the form but not run the query, because that could keep the machine busy.
 func asked(r *http.Request) (query string, ask bool) {
 	query = strings.TrimSpace(r.FormValue("query"))
 	return query, query != "" && !linked(r)
 }
 
-// sql answers a query.
+// sql shows the query form and the query's result.
 func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	query, ask := asked(r)
 	form := asking{Query: query}
@@ -100,7 +100,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	return s.end(w)
 }
 
-// rows answers a query with a file.
+// rows serves a query's result as a CSV download.
 func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
 	query, ask := asked(r)
 	if !ask {
@@ -113,7 +113,7 @@ func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
 	})
 }
 
-// query hands the answer to a query to take, within what it may cost.
+// query runs a query within the time and memory limits, and passes its rows to take.
 func (s *Server) query(ctx context.Context, query string, take func(*archive.Rows) error) error {
 	ctx, cancel := context.WithTimeout(ctx, queryTime)
 	defer cancel()

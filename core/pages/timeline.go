@@ -14,41 +14,41 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// course is what happened over the time of a run, as course.js draws it: columns of time,
-// as many as a picture has room for, and no samples.
+// course is a run's timeline in the form that course.js draws: a limited number of time columns,
+// without raw samples.
 type course struct {
-	Width  float64 `json:"width"` // of a column, in s
+	Width  float64 `json:"width"` // column width in seconds
 	Load   []done  `json:"load"`
-	Errors curve   `json:"errors"` // failed operations a second
+	Errors curve   `json:"errors"` // failed operations per second
 	Nodes  []used  `json:"nodes"`
 	Phases []mark  `json:"phases"`
 	Faults []mark  `json:"faults"`
 	Events []mark  `json:"events"`
 }
 
-// done is what came of an operation, or of all together.
+// done holds the throughput and latency of one operation, or of all together.
 type done struct {
-	Op  string `json:"op"`  // empty: all
-	Ops curve  `json:"ops"` // successful ones a second
+	Op  string `json:"op"`  // empty for all operations
+	Ops curve  `json:"ops"` // successful operations per second
 	P50 curve  `json:"p50"` // ms
 	P99 curve  `json:"p99"`
 }
 
-// used is what a process used.
+// used holds the resource usage of a process.
 type used struct {
 	Name    string `json:"name"`
-	CPU     curve  `json:"cpu"`     // processors in use
+	CPU     curve  `json:"cpu"`     // cores in use
 	Memory  curve  `json:"memory"`  // MiB
 	Written curve  `json:"written"` // to disk, MiB/s
 }
 
-// curve has a value for each column; NaN where nothing is known.
+// curve has one value per column, or NaN if the value is unknown.
 type curve []float64
 
-// unknown is a curve of which nothing is known yet.
+// unknown returns a curve filled with NaN.
 func unknown(columns int) curve { return slices.Repeat(curve{math.NaN()}, columns) }
 
-// MarshalJSON writes as many digits as a picture shows, and null where nothing is known.
+// MarshalJSON writes four significant digits, and null for unknown values.
 func (c curve) MarshalJSON() ([]byte, error) {
 	text := []byte{'['}
 	for i, value := range c {
@@ -64,21 +64,21 @@ func (c curve) MarshalJSON() ([]byte, error) {
 	return append(text, ']'), nil
 }
 
-// mark is something that happened at a moment, or lasted from there on.
+// mark is a point or span in time on the timeline.
 type mark struct {
 	Name string  `json:"name"`
-	At   float64 `json:"at"`           // s
-	To   float64 `json:"to,omitempty"` // s; 0: it did not last, or does so still
-	// Undone is when a fault began to be undone, in seconds; 0: it was not.
+	At   float64 `json:"at"`           // seconds
+	To   float64 `json:"to,omitempty"` // seconds; 0 if instantaneous or still in progress
+	// Undone is when benchctl began to undo a fault, in seconds, or 0 if it did not.
 	Undone float64 `json:"undone,omitempty"`
 }
 
-// Said writes a mark for those who see no charts.
+// Said formats a mark for the text alternative to the charts.
 func (m mark) Said() string {
 	return format.Moment(time.Duration(m.At*float64(time.Second))) + ": " + m.Name
 }
 
-// begun are the phases that began.
+// begun returns marks for the phases that have started.
 func begun(phases []record.Phase) []mark {
 	marks := []mark{}
 	for _, p := range phases {
@@ -89,7 +89,7 @@ func begun(phases []record.Phase) []mark {
 	return marks
 }
 
-// suffered are faults with how long they lasted. One that was not undone ends with its phase.
+// suffered returns marks for faults. A fault that was not undone ends with its phase.
 func suffered(faults []record.Fault, phases []record.Phase) []mark {
 	marks := []mark{}
 	for _, f := range faults {
@@ -104,7 +104,7 @@ func suffered(faults []record.Fault, phases []record.Phase) []mark {
 	return marks
 }
 
-// happened are the last events while the load was on.
+// happened returns marks for the most recent events since the load started.
 func happened(events []record.Event, most int) []mark {
 	marks := []mark{}
 	for _, e := range events {
@@ -115,8 +115,8 @@ func happened(events []record.Event, most int) []mark {
 	return marks[max(0, len(marks)-most):]
 }
 
-// usedBy puts the seconds of a process into columns. Where these are shorter a second fills
-// several.
+// usedBy bins a process's per-second usage into columns. If columns are shorter than a second,
+// each second fills several.
 func usedBy(name string, seconds []record.NodeSecond, width time.Duration, columns int) used {
 	u := used{name, unknown(columns), unknown(columns), unknown(columns)}
 	long, processors, written := make([]float64, columns), make([]float64, columns), make([]float64, columns)
@@ -127,7 +127,7 @@ func usedBy(name string, seconds []record.NodeSecond, width time.Duration, colum
 		from := time.Duration(s.Second) * time.Second
 		for i := int(from / width); i <= int((from+time.Second-1)/width) && i < columns; i++ {
 			long[i], processors[i] = long[i]+s.Seconds, processors[i]+s.CPUSeconds
-			if memory := float64(s.RSSBytes) / (1 << 20); !(u.Memory[i] >= memory) { // NaN at first
+			if memory := float64(s.RSSBytes) / (1 << 20); !(u.Memory[i] >= memory) { // also true for the initial NaN
 				u.Memory[i] = memory
 			}
 			if s.WrittenBytes == nil {
@@ -145,7 +145,7 @@ func usedBy(name string, seconds []record.NodeSecond, width time.Duration, colum
 	return u
 }
 
-// usedByAll is what the processes used, the load generators last.
+// usedByAll returns the resource usage of all processes, with the load generators last.
 func usedByAll(nodes map[string][]record.NodeSecond, width time.Duration, columns int) []used {
 	all := []used{}
 	for name, seconds := range nodes {
@@ -155,7 +155,7 @@ func usedByAll(nodes map[string][]record.NodeSecond, width time.Duration, column
 	return all
 }
 
-// cmpNames puts the load generator behind the nodes.
+// cmpNames sorts load generators after nodes.
 func cmpNames(a, b string) int {
 	switch {
 	case record.IsClient(a) == record.IsClient(b):
@@ -166,10 +166,10 @@ func cmpNames(a, b string) int {
 	return -1
 }
 
-// mostEvents are as many as lines of a picture can be told apart.
+// mostEvents is the maximum number of event lines that a chart can show legibly.
 const mostEvents = 100
 
-// courseOf is the course of a run that has ended.
+// courseOf returns the timeline of a finished run.
 func courseOf(c *comparison.Course, faults []record.Fault) course {
 	of := course{
 		Width: c.Width.Seconds(), Load: []done{},
@@ -195,7 +195,7 @@ func courseOf(c *comparison.Course, faults []record.Fault) course {
 	return of
 }
 
-// doneOf adds up some parts of a course. errors are the failed operations a second.
+// doneOf sums the matching parts of a timeline. errors holds the failed operations per second.
 func doneOf(c *comparison.Course, some func(comparison.CoursePart) bool) (d done, errors curve) {
 	d, errors = done{Ops: unknown(c.Columns), P50: unknown(c.Columns), P99: unknown(c.Columns)}, unknown(c.Columns)
 	for i := range c.Columns {
@@ -223,7 +223,7 @@ func doneOf(c *comparison.Course, some func(comparison.CoursePart) bool) (d done
 	return d, errors
 }
 
-// latencies are p50 and p99 in ms, as far as there is enough to carry them.
+// latencies returns p50 and p99 in milliseconds, or NaN if there are too few samples.
 func latencies(of *stats.Histogram) (p50, p99 float64) {
 	p50, p99 = math.NaN(), math.NaN()
 	if of.N() > 0 {

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// questions are what the workloads ask, each once.
+// questions returns the summary of each workload.
 func (r Review) questions() []string {
 	var asked []string
 	for _, l := range r.Workloads {
@@ -24,8 +24,8 @@ func (r Review) questions() []string {
 	return asked
 }
 
-// answers are sentences: of each side what it does against the first one, in what
-// answers the question, and how sure that is.
+// answers returns one sentence per side, which compares its primary metric with the baseline's
+// and states the significance.
 func (r Review) answers() []string {
 	var all []string
 	for _, l := range r.Workloads {
@@ -56,7 +56,7 @@ func (r Review) answers() []string {
 	return all
 }
 
-// medians say what there is where nothing is compared.
+// medians reports plain medians for a workload that has no sides to compare.
 func medians(l *comparison.Workload) []string {
 	f := l.Answers.Figures[len(l.Answers.Figures)-1]
 	if first := l.Answers.Figures[0]; first.OfFaults() {
@@ -74,16 +74,17 @@ func medians(l *comparison.Workload) []string {
 	return all
 }
 
-// decisive is the table of the primary metric, or the first one if no side has that metric.
+// decisive returns the table of the primary metric, or the first table if no side has that
+// metric.
 func decisive(d *comparison.Differences) comparison.Table {
 	return d.Tables[max(0, slices.IndexFunc(d.Tables, func(t comparison.Table) bool { return t.Name == d.Primary }))]
 }
 
-// tally is how often a side differs from the first one in a way, and by how much.
+// tally counts the differences that have one outcome, and tracks the range of their effects.
 type tally struct {
 	cases     int
 	low, high float64
-	p         float64 // the greatest
+	p         float64 // the largest p-value
 }
 
 func (t *tally) add(share float64) {
@@ -94,7 +95,7 @@ func (t *tally) add(share float64) {
 	t.low, t.high = min(t.low, share), max(t.high, share)
 }
 
-// by writes the range of shares.
+// by formats the range of effects.
 func (t tally) by(write func(float64) string) string {
 	if write(t.low) == write(t.high) {
 		return write(t.low)
@@ -102,8 +103,8 @@ func (t tally) by(write func(float64) string) string {
 	return write(t.low) + " to " + write(t.high)
 }
 
-// verdict says what a side does against the first one, or nothing if they have
-// nothing in common.
+// verdict summarizes how a side compares with the baseline. It returns "" if they have no
+// results in common.
 func verdict(d *comparison.Differences, t comparison.Table, side int, gaps []comparison.Gap) string {
 	var higher, lower, same, open, few, fixed tally
 	tooFew, all, needed, incomparable := "", 0, 0, ""
@@ -199,7 +200,7 @@ func atMost(p float64) string {
 	return "at most " + text
 }
 
-// cases says in how many of all.
+// cases formats a count such as "2 of 5 cases".
 func cases(n, all int) string {
 	switch {
 	case n == all && all == 1:
@@ -210,7 +211,7 @@ func cases(n, all int) string {
 	return format.Integer(n) + " of " + format.Count(all, "case")
 }
 
-// decided is the section with what differs: a table of what decides, and the others.
+// decided builds the verdict section, with the primary metric's table first.
 func (r Review) decided(d *comparison.Differences) Section {
 	first := decisive(d)
 	text := fmt.Sprintf("Each %s against %s", contrast(d), d.Sides[0].Name)
@@ -227,8 +228,8 @@ func (r Review) decided(d *comparison.Differences) Section {
 	return s
 }
 
-// Verdict is the table of one metric with a row for each side but the first: it is
-// as wide for many sides as for two.
+// Verdict returns the table of one metric with a row for each side except the baseline, so its
+// width does not depend on the number of sides.
 func Verdict(d *comparison.Differences, t comparison.Table) Table {
 	var table Table
 	for i, key := range d.Keys {

@@ -1,5 +1,5 @@
-// Package report prints what was measured: tables, JSON documents and pages. It
-// decides nothing: what is selected and compared is core/comparison's work.
+// Package report formats results as tables, JSON documents and HTML or Markdown pages. Selection
+// and statistics belong to core/comparison.
 package report
 
 import (
@@ -21,13 +21,13 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// figured is a table of what a workload came to.
+// figured describes one result table of a workload.
 type figured struct {
-	title, lead string // of its section on a page, and what its figures are
+	title, lead string // the section title, and a description of the metrics
 	table       func(*comparison.Workload) Table
 }
 
-// tablesOf are those of a workload, the one that answers its question first.
+// tablesOf returns a workload's result tables, starting with its primary metric.
 func tablesOf(l *comparison.Workload) []figured {
 	var all []figured
 	if slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() }) {
@@ -42,9 +42,8 @@ func tablesOf(l *comparison.Workload) []figured {
 	return all
 }
 
-// Answers is the table of what answers the question of a workload, by store and
-// setup, as medians of the repeats with their intervals. What faults cost has one of its
-// own.
+// Answers returns the table of a workload's primary metrics by store and setup, as medians with
+// confidence intervals. Fault impact has its own table: see Faults.
 func Answers(l *comparison.Workload) Table {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		return perThread(l)
@@ -52,9 +51,8 @@ func Answers(l *comparison.Workload) Table {
 	return byOperation(l)
 }
 
-// perThread is the table that the project began with: what one thread does in a
-// second. Operations have a column each, and those of one mix one for all of
-// them together.
+// perThread returns the table of throughput per thread. It has a column for each operation and,
+// for a mixed phase, one for the total.
 func perThread(l *comparison.Workload) Table {
 	t := keyed(l)
 	var parts []comparison.Part
@@ -82,8 +80,8 @@ func perThread(l *comparison.Workload) Table {
 	return t
 }
 
-// byOperation has a row for each operation of a series that the question is of.
-// What is of a phase, and of the series, stands in the first of them.
+// byOperation returns a table with a row for each series and each operation that the primary
+// metrics cover. Per-phase and per-series values appear only in their first row.
 func byOperation(l *comparison.Workload) Table {
 	t := keyed(l)
 	parts := l.Answering()
@@ -135,7 +133,7 @@ func byOperation(l *comparison.Workload) Table {
 	return t
 }
 
-// keyed begins a table with the columns that tell series apart.
+// keyed starts a table with the columns that distinguish the series.
 func keyed(l *comparison.Workload) (t Table) {
 	for i, key := range l.Keys {
 		t.Columns = append(t.Columns, Column{selection.Short(key), numeric(l.Series, i)})
@@ -143,8 +141,8 @@ func keyed(l *comparison.Workload) (t Table) {
 	return t
 }
 
-// headed heads the columns of a figure: its own, and that of its interval where
-// it was measured.
+// headed returns the columns for a metric: its value and, if it is measured rather than
+// configured, its interval.
 func headed(l *comparison.Workload, f workload.Figure, op string) []Column {
 	switch {
 	case f == workload.FigureOffered:
@@ -155,7 +153,7 @@ func headed(l *comparison.Workload, f workload.Figure, op string) []Column {
 	return []Column{{op + metric.Of(f).Heading, true}, {"", false}}
 }
 
-// written writes a figure, with its interval where it was measured.
+// written formats the cells for the columns that headed returns.
 func written(f workload.Figure, e stats.Estimate) []string {
 	switch {
 	case f == workload.FigureOffered && e.N == 0:
@@ -172,7 +170,7 @@ func written(f workload.Figure, e stats.Estimate) []string {
 
 func nanoseconds(ns float64) string { return format.Duration(time.Duration(math.Round(ns))) }
 
-// lead says what the figures of a workload are.
+// lead describes a workload's primary metrics.
 func lead(l *comparison.Workload) string {
 	a := l.Answers
 	var of []string
@@ -199,8 +197,8 @@ func lead(l *comparison.Workload) string {
 	return strings.Join(of, "; ")
 }
 
-// spread writes an estimate's interval as a share of its value, or as it is where
-// that would be more than half.
+// spread formats an estimate's interval as ± a percentage of its value, or as bounds if that
+// would exceed 50 %.
 func spread(e stats.Estimate, write func(float64) string) string {
 	if !e.Known() || e.Value == 0 && e.High == 0 {
 		return "± ?"
@@ -211,7 +209,7 @@ func spread(e stats.Estimate, write func(float64) string) string {
 	return "± " + format.Share(e.Spread())
 }
 
-// numeric reports whether every series has a number or a duration of a key.
+// numeric reports whether all of the series' values for a key are numbers or durations.
 func numeric(series []*comparison.Series, key int) bool {
 	return !slices.ContainsFunc(series, func(s *comparison.Series) bool { return s.Values[key] != "" && !isNumber(s.Values[key]) })
 }
@@ -222,8 +220,8 @@ func isNumber(value string) bool {
 	return notNumber == nil || notDuration == nil
 }
 
-// Print prints a table for each workload with what weakens it beneath, and then
-// the guarantees, the machines and the runs' warnings.
+// Print prints each workload's tables and caveats, followed by the guarantees, the machines and
+// the runs' warnings.
 func Print(w io.Writer, c *comparison.Comparison) error {
 	if len(c.Workloads) == 0 {
 		if c.LeftOut != "" {
@@ -236,7 +234,7 @@ func Print(w io.Writer, c *comparison.Comparison) error {
 		}
 		return nil
 	}
-	common := tablesOf(c.Workloads[0])[0].lead // to all, or empty
+	common := tablesOf(c.Workloads[0])[0].lead // the description shared by all workloads, or empty
 	for _, load := range c.Workloads {
 		if tablesOf(load)[0].lead != common {
 			common = ""

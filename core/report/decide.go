@@ -11,25 +11,26 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// Decisions are what an experiment that runs until it is decided has come to.
+// Decisions holds the results of an experiment that runs until it is decided (a sequential
+// test).
 type Decisions struct {
-	Margin float64 `json:"margin"` // within which two sides count as equal, as a share
-	Looks  []int   `json:"looks"`  // numbers of blocks
-	Level  float64 `json:"level"`  // that p must come down to at any of them
+	Margin float64 `json:"margin"` // the equivalence margin, as a fraction
+	Looks  []int   `json:"looks"`  // the block counts at which interim analyses take place
+	Level  float64 `json:"level"`  // the significance level of each analysis
 
 	Pairs []comparison.Decided `json:"pairs"`
 }
 
-// NewDecisions makes the document.
+// NewDecisions builds the JSON document for the given pairs.
 func NewDecisions(d comparison.Deciding, pairs []comparison.Decided) *Decisions {
 	return &Decisions{d.Margin, d.Looks.At, d.Looks.Level, pairs}
 }
 
-// Margin writes the margin within which two sides count as equal.
+// Margin formats an equivalence margin as a percentage.
 func Margin(share float64) string { return format.Exact(100*share) + " %" }
 
-// NamesOf names pairs, and says once what all of their sides have in common, if
-// that is the same.
+// NamesOf returns a name for each pair. If all pairs share the same settings, it omits them from
+// the names and returns them as both.
 func NamesOf(pairs []comparison.Decided) (names []string, both string) {
 	same := !slices.ContainsFunc(pairs, func(pair comparison.Decided) bool { return pair.Both != pairs[0].Both })
 	for _, pair := range pairs {
@@ -45,7 +46,7 @@ func NamesOf(pairs []comparison.Decided) (names []string, both string) {
 	return names, both
 }
 
-// Foretell says what it means that an experiment runs until it is decided.
+// Foretell prints the stopping rule and the pairs that are still undecided.
 func (d *Decisions) Foretell(w io.Writer) {
 	open := slices.DeleteFunc(slices.Clone(d.Pairs), func(pair comparison.Decided) bool { return pair.Decided })
 	if len(open) == 0 {
@@ -122,9 +123,9 @@ func (d *Decisions) caveats(names []string) []string {
 	return caveats
 }
 
-// wouldDecide says what it takes to decide what is undecided, if the rest goes on like
-// what was measured: intervals that leave out zero, or lie within the margin. They are
-// half as wide after four times the blocks.
+// wouldDecide estimates how many blocks the undecided results need for their intervals to
+// exclude zero or fit within the margin. It assumes that the effects stay the same and that four
+// times as many blocks halve an interval.
 func (d *Decisions) wouldDecide() string {
 	blocks := 0
 	for _, pair := range d.Pairs {
@@ -142,7 +143,7 @@ func (d *Decisions) wouldDecide() string {
 	return fmt.Sprintf("it takes a wider margin or more repeats, some %s if they go on like this", format.Integer(blocks))
 }
 
-// decision writes how a part differs, after how many blocks, and what that decides.
+// decision formats a part's difference, block count and decision.
 func (d *Decisions) decision(look comparison.Look) []string {
 	if look.Difference == nil {
 		return []string{"–", "", format.Integer(look.Blocks), string(look.Decision)}
@@ -154,7 +155,7 @@ func (d *Decisions) decision(look comparison.Look) []string {
 	return []string{format.Change(look.Difference.Effect), format.Changes(look.Difference.Low, look.Difference.High), format.Integer(look.Difference.A), said}
 }
 
-// blocks lists numbers of blocks.
+// blocks formats a list of block counts.
 func blocks(at []int) string {
 	texts := make([]string, len(at))
 	for i, n := range at {
@@ -166,8 +167,8 @@ func blocks(at []int) string {
 	return format.Count(at[0], "block")
 }
 
-// Looked says in a few words what a look at a pair has come to: of what is undecided
-// between what it lies.
+// Looked summarizes an interim analysis of a pair in one line. Undecided parts show their
+// confidence interval.
 func Looked(name string, pair comparison.Decided) string {
 	var decided, open []string
 	n := 0

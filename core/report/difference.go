@@ -15,9 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// Difference is the table of one metric: what each side came to, and how the
-// others differ from the first. Two sides stand side by side, more of them one below
-// the other, as lines have an end.
+// Difference returns the table of one metric: each side's result and its difference from the
+// baseline. Two sides share a row. More sides get a row each, to limit the width.
 func Difference(d *comparison.Differences, t comparison.Table) Table {
 	var table Table
 	for i, key := range d.Keys {
@@ -40,7 +39,7 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 		named := append(slices.Clone(row.Values), row.Name)
 		for i, cell := range row.Cells {
 			if i > 0 {
-				named = make([]string, len(named)) // as above
+				named = make([]string, len(named)) // do not repeat the row's name
 			}
 			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, figure(t.Unit, cell.Estimate), differing(cell, i, d.Margin)))
 		}
@@ -48,7 +47,7 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 	return table
 }
 
-// of says what the rows of a table are of.
+// of returns the heading of the column that names the rows.
 func of(t comparison.Table) string {
 	switch {
 	case t.OfFaults():
@@ -59,12 +58,12 @@ func of(t comparison.Table) string {
 	return "op"
 }
 
-// numbers reports whether all rows have a number at a place.
+// numbers reports whether every row's value for a key is numeric.
 func numbers(rows []*comparison.Cells, key int) bool {
 	return !slices.ContainsFunc(rows, func(c *comparison.Cells) bool { return !isNumber(c.Values[key]) })
 }
 
-// figure writes what a side came to, with its interval.
+// figure formats an estimate and its interval.
 func figure(u comparison.Unit, e stats.Estimate) []string {
 	if e.N == 0 {
 		return []string{"–", ""}
@@ -73,8 +72,8 @@ func figure(u comparison.Unit, e stats.Estimate) []string {
 	return []string{write(e.Value), spread(e, write)}
 }
 
-// differing writes how a side differs from the first, how sure that is, of how
-// many repeats, and what can be said of it.
+// differing formats a side's difference from the baseline: effect, interval, confidence level,
+// p-value, repeats and verdict.
 func differing(c comparison.Cell, side int, margin float64) []string {
 	d := c.Difference
 	switch {
@@ -95,7 +94,7 @@ func differing(c comparison.Cell, side int, margin float64) []string {
 	return []string{effect, interval, level, p, repeats(*d), said(c, margin)}
 }
 
-// repeats says what a difference was computed of.
+// repeats formats the number of blocks or runs behind a difference.
 func repeats(d stats.Difference) string {
 	switch {
 	case d.Paired:
@@ -106,7 +105,7 @@ func repeats(d stats.Difference) string {
 	return fmt.Sprintf("%s and %s", format.Integer(d.A), format.Count(d.B, "run"))
 }
 
-// said is the verdict in words.
+// said returns a cell's verdict in words.
 func said(c comparison.Cell, margin float64) string {
 	switch {
 	case c.Outcome == comparison.NotTested:
@@ -125,13 +124,12 @@ func said(c comparison.Cell, margin float64) string {
 	return string(c.Verdict)
 }
 
-// PrintDifferences prints the tables of what sides differ in, and what is to be
-// known of them.
+// PrintDifferences prints the comparison tables with their notes and warnings.
 func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
 	return differences(w, all, c, Table.Write, func(title string) string { return title }, "%s: %s\n\n", func(sign string, notes []string) { Notes(w, sign, notes) })
 }
 
-// MarkdownThresholds prints what came of thresholds, if there are any, for a document.
+// MarkdownThresholds prints the results of threshold checks, if any, as Markdown.
 func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 	if len(checked) == 0 {
 		return nil
@@ -161,7 +159,8 @@ func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 	return err
 }
 
-// MarkdownDifferences prints what PrintDifferences does for a document, such as a pull request.
+// MarkdownDifferences is like PrintDifferences but prints Markdown, for example for a pull
+// request.
 func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
 	return differences(w, all, c, Table.WriteMarkdown, markdownHeading, "**%s**: %s\n\n", func(_ string, notes []string) {
 		for _, note := range notes {
@@ -175,7 +174,7 @@ func markdownHeading(title string) string { return "## " + escape.MarkdownBlock(
 // mostSentences is the number of verdicts above which the table is easier to read than sentences.
 const mostSentences = 12
 
-// differences prints tables in one way or the other.
+// differences implements PrintDifferences and MarkdownDifferences.
 func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading func(string) string, caption string, notes func(sign string, notes []string)) error {
 	var warnings, detection []string
 	seen := map[string]bool{}
@@ -202,7 +201,7 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 			fmt.Fprintln(w)
 		}
 		for _, caveat := range d.Caveats {
-			// Those of single runs are printed once for all workloads.
+			// Run warnings are printed separately, once for all workloads.
 			if line := caveat.String(); caveat.Runs == 0 && !seen[line] {
 				warnings, seen[line] = append(warnings, line), true
 			}
@@ -213,7 +212,7 @@ func differences(w io.Writer, all []*comparison.Differences, c *comparison.Compa
 	return nil
 }
 
-// SelfTable is how often comparisons of runs with themselves report a difference.
+// SelfTable returns the table of false positive rates from A/A tests.
 func SelfTable(all []comparison.Alarms) Table {
 	t := Table{Columns: []Column{{"series", false}, {"op", false}, {"metric", false}, {"runs", true}, {"in blocks", true}, {"", false}, {"apart in time", true}, {"", false}}}
 	for _, a := range all {
@@ -230,7 +229,7 @@ func rate(r stats.Rate) []string {
 	return []string{format.Share(r.Share), fmt.Sprintf("[%s, %s]", format.Share(r.Low), format.Share(r.High))}
 }
 
-// PrintSelf prints how often this machine cries wolf.
+// PrintSelf prints the false positive rates from A/A tests.
 func PrintSelf(w io.Writer, all []comparison.Alarms, c *comparison.Comparison) error {
 	fmt.Fprintf(w, "how often runs of one thing, split in two, are reported to differ at %s, with the 95 %% interval\n\n", format.Exact(comparison.Significance))
 	if err := SelfTable(all).Write(w); err != nil {

@@ -37,32 +37,32 @@ type Differences struct {
 	Compared    *comparison.Comparison    `json:"compared"` // all runs of all sides
 }
 
-// NewDifferences makes the document.
+// NewDifferences builds the JSON document of a comparison.
 func NewDifferences(all []*comparison.Differences, c *comparison.Comparison) Differences {
 	return Differences{DocumentVersion, c.Selection, all, c}
 }
 
-// Self is the JSON document of runs that are compared with themselves.
+// Self is the JSON document of an A/A test.
 type Self struct {
 	Version   int                 `json:"version"`
 	Selection string              `json:"selection,omitempty"`
 	Alarms    []comparison.Alarms `json:"false_alarms"`
 }
 
-// Plan is the JSON document of an experiment that is not executed.
+// Plan is the JSON document of a dry run.
 type Plan struct {
 	Version         int     `json:"version"`
-	Name            string  `json:"name,omitempty"`       // of the experiment file
-	Experiment      int64   `json:"experiment,omitempty"` // that is resumed
-	Workload        string  `json:"workload"`             // or several, with ", " between them
+	Name            string  `json:"name,omitempty"`       // the name in the experiment file
+	Experiment      int64   `json:"experiment,omitempty"` // the experiment being resumed, if any
+	Workload        string  `json:"workload"`             // a comma-separated list if there are several
 	Seed            uint64  `json:"seed"`
-	ExpectedSeconds float64 `json:"expected_seconds"`          // of phases that time ends, and a second a run for the rest
+	ExpectedSeconds float64 `json:"expected_seconds"`          // the timed phases, plus one second of overhead per run
 	LongestSeconds  float64 `json:"longest_seconds,omitempty"` // the same if every automatic warm-up runs to its maximum
-	Runs            any     `json:"runs"`                      // in their order
+	Runs            any     `json:"runs"`                      // in execution order
 
-	// Faults are what their stores are to suffer, in words: a line for each phase that differs.
+	// Faults describes the faults to inject, with one line for each distinct phase.
 	Faults []string `json:"faults,omitempty"`
 
 	Decisions *Decisions            `json:"until_decided,omitempty"` // nil unless the experiment runs until it is decided
-	Foresight *comparison.Foresight `json:"foresight,omitempty"`     // nil where the archive has no like runs, or the repeats are too few
+	Foresight *comparison.Foresight `json:"foresight,omitempty"`     // the power analysis; nil without similar runs or enough repeats
 }

@@ -13,11 +13,11 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// ofFaults says what the figures of Faults are.
+// ofFaults explains the columns of the Faults table.
 const ofFaults = "what each fault cost: the longest time without an acknowledged write (usual is the longest before the fault), that of one thread, how long it took until the rate was back, and the time lost, which the missing operations take at that rate"
 
-// Faults is the table of what faults cost, with a row for each kind in each series, so that
-// those of one kind stand together.
+// Faults returns the fault impact table. It has a row for each kind of fault and series, grouped
+// by kind.
 func Faults(l *comparison.Workload) Table {
 	t := Table{Columns: []Column{{"fault", false}}}
 	t.Columns = append(t.Columns, keyed(l).Columns...)
@@ -69,7 +69,7 @@ func markTimeout(cells []string, isTimeout bool) []string {
 	return cells
 }
 
-// ended writes a time, or that most of such times did not come to their end.
+// ended formats a duration, or returns the text otherwise if it did not end in most runs.
 func ended(e stats.Estimate, open bool, otherwise string) []string {
 	if e.N == 0 && open {
 		return []string{otherwise, ""}
@@ -77,7 +77,7 @@ func ended(e stats.Estimate, open bool, otherwise string) []string {
 	return figure(comparison.Nanoseconds, e)
 }
 
-// faults is the table of the faults of one run. JSON and the archive have more of each.
+// faults returns the table of one run's faults. JSON output and the archive have more fields.
 func faults(r record.Account) Table {
 	t := Table{Columns: []Column{
 		{"fault", false}, {"nodes", false}, {"phase", false}, {"into it", true}, {"undone after", true}, {"served after", true}, {"outage", true}, {"of a thread", true}, {"first write after", true}, {"rate back after", true},
@@ -119,7 +119,7 @@ func faults(r record.Account) Table {
 	return t
 }
 
-// watches writes what became of the changes that watchers were to be told of.
+// watches formats the missed and late watch events during a fault.
 func watches(r *record.Recovery) []string {
 	if r == nil || r.WatchesMissed == nil {
 		return []string{"–", "–", "–"}
@@ -127,7 +127,7 @@ func watches(r *record.Recovery) []string {
 	return []string{format.Integer(*r.WatchesMissed), format.Integer(*r.WatchesLate), format.Duration(*r.WatchDelay)}
 }
 
-// cost writes what a fault cost in the columns of a table.
+// cost formats a fault's impact as table cells.
 func cost(f record.Fault, settings comparison.OutageSettings) []string {
 	r := f.Recovery
 	if r == nil {
@@ -140,7 +140,7 @@ func cost(f record.Fault, settings comparison.OutageSettings) []string {
 		return format.Duration(outage)
 	}
 	outage, ofThread, back, lost := marked(r.Outage), marked(r.ThreadOutage), "–", "–"
-	if r.FirstAck == nil { // it goes on
+	if r.FirstAck == nil { // the outage had not ended
 		outage, ofThread = "> "+outage, "> "+ofThread
 	}
 	if r.RateBefore > 0 {
@@ -158,7 +158,7 @@ func cost(f record.Fault, settings comparison.OutageSettings) []string {
 	}
 }
 
-// after writes a time that may not have come to its end.
+// after formats a duration that is nil if its end was not observed.
 func after(d *time.Duration) string {
 	if d == nil {
 		return "not seen"

@@ -10,7 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// hosts says where each load generator and node was, and how far from the nodes on other hosts.
+// hosts lists the host of each load generator and node, with its round-trip times to remote
+// nodes.
 func hosts(r record.Account) Table {
 	t := Table{Columns: []Column{{"process", false}, {"threads", false}, {"host", false}, {"machine", false}, {"round trip to the nearest node", true}, {"the furthest", true}}}
 	for _, h := range r.Hosts {
@@ -27,8 +28,8 @@ func hosts(r record.Account) Table {
 	return t
 }
 
-// clocks returns by how much times of two load generators may be off at most, and how long
-// a question to the furthest took.
+// clocks returns the maximum clock offset between any two load generators, and the longest round
+// trip of a clock probe.
 func clocks(r record.Account) (off, trip time.Duration) {
 	most := map[string]time.Duration{}
 	for _, c := range r.Clocks {

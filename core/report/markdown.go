@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// WriteMarkdown prints the table for a document.
+// WriteMarkdown prints the table as Markdown.
 func (t Table) WriteMarkdown(w io.Writer) error {
 	out := bufio.NewWriter(w)
 	writeMarkdownNames(out, t.Columns)
@@ -30,7 +30,7 @@ func writeMarkdownNames(out *bufio.Writer, columns []Column) {
 			line += " --- |"
 		}
 	}
-	_ = writeMarkdownRow(out, names) // the next row says it
+	_ = writeMarkdownRow(out, names) // the next row's write reports any error
 	out.WriteString(line + "\n")
 }
 
@@ -39,6 +39,6 @@ func writeMarkdownRow(out *bufio.Writer, cells []string) error {
 	for _, cell := range cells {
 		out.WriteString(" " + escape.Markdown(cell) + " |")
 	}
-	_, err := out.WriteString("\n") // which remembers all that came before
+	_, err := out.WriteString("\n") // bufio.Writer also reports earlier errors here
 	return err
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// method says how the figures were measured.
+// method describes how the results were measured.
 func (r Review) method() []string {
 	var notes []string
 	for _, l := range r.Workloads {
@@ -34,7 +34,7 @@ func (r Review) method() []string {
 	return notes
 }
 
-// repeated says how often each series was run.
+// repeated describes how often each series was run.
 func repeated(l *comparison.Workload) string {
 	least, most := l.Series[0].Runs, l.Series[0].Runs
 	for _, s := range l.Series {
@@ -53,7 +53,7 @@ func times(n int) string {
 	return format.Integer(n) + " times"
 }
 
-// lasting says how long the measured phases lasted, and what of time was asked for.
+// lasting describes the actual and requested durations of the measured phases.
 func lasting(l *comparison.Workload) string {
 	var phases []string
 	seconds := map[string][]float64{}
@@ -78,7 +78,7 @@ func lasting(l *comparison.Workload) string {
 	return text + ". What came before them to warm up is archived and not counted."
 }
 
-// measured are the experiments in which benchctl has measured any of the runs.
+// measured returns the experiments that have a run which was measured rather than imported.
 func (r Review) measured() map[int64]bool {
 	experiments := map[int64]bool{}
 	for _, l := range r.Workloads {
@@ -91,7 +91,7 @@ func (r Review) measured() map[int64]bool {
 	return experiments
 }
 
-// order says in which order the runs of experiments were executed.
+// order describes the order in which the experiments' runs were executed.
 func (r Review) order(of map[int64]bool) string {
 	const drawn = "Each repeat executes every combination once, in an order that is drawn from the seed, so that what changes on the machine meanwhile falls on all of them alike."
 	var seeds []string
@@ -111,10 +111,10 @@ func (r Review) order(of map[int64]bool) string {
 	return fmt.Sprintf("%s %s. %s", name, strings.Join(seeds, ", "), drawn)
 }
 
-// mostListed is how many things of a kind are listed one by one.
+// mostListed is the length at which lists are truncated.
 const mostListed = 8
 
-// where says where the load ran, and the stores.
+// where describes where the load generator and the stores ran.
 func (r Review) where() string {
 	external, elsewhere := map[string]bool{}, map[string]bool{}
 	deployed := false
@@ -146,7 +146,7 @@ func (r Review) where() string {
 	return text + "."
 }
 
-// limits are what weakens the figures, by what warns of it.
+// limits returns the caveats, grouped into those of the comparison and those of individual runs.
 func (r Review) limits() []Group {
 	compared, seen := slices.Clone(r.Absent), map[string]bool{}
 	for _, l := range r.Workloads {
@@ -159,7 +159,7 @@ func (r Review) limits() []Group {
 			caveats = slices.Concat(d.Caveats, caveats) // the page also shows the setups that d does not compare
 		}
 		for _, c := range caveats {
-			if c.Runs > 0 { // listed in a group of their own
+			if c.Runs > 0 { // run warnings have their own group
 				continue
 			}
 			if c.Code == warning.UnequalGuarantees.Code {
@@ -178,7 +178,7 @@ func (r Review) limits() []Group {
 	return groups
 }
 
-// failures says what failed: operations, and runs.
+// failures builds the section on failed operations and excluded runs.
 func (r Review) failures() Section {
 	t := Table{Columns: []Column{{Name: "series"}, {Name: "op"}, {Name: "failed", Right: true}, {Name: "of", Right: true}, {Name: "share", Right: true}}}
 	all := int64(0)
@@ -214,7 +214,8 @@ func are(n int) string {
 	return format.Integer(n) + " are"
 }
 
-// again is what it takes to make the page again: from the archive, and anew.
+// again builds the section with the commands that regenerate the page and repeat the
+// measurements.
 func (r Review) again() Section {
 	s := Section{Title: "Make it again", Groups: []Group{{Notes: []string{"The first command writes this page from the archive, which has every operation. The others measured what is in it."}}}, Code: []string{r.Command}, Files: r.Files}
 	listed := map[string]bool{"": true, r.Command: true}

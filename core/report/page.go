@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// Page is a document for a design review. As HTML it is one file that is whole
-// without scripts: with them charts show values and hide series.
+// Page is a report for a design review. Its HTML form is a single file that works without
+// JavaScript. Scripts add chart tooltips and let the reader hide series.
 type Page struct {
 	Title    string
 	Lead     string // one sentence beneath the title
@@ -25,31 +25,31 @@ type Page struct {
 
 // Section is a part of a page.
 type Section struct {
-	ID     string // that links lead to
+	ID     string // the link anchor
 	Title  string
-	Under  bool // the section before it
+	Under  bool // it is a subsection of the preceding section
 	Text   []string
 	Figure *Figure
 	Tables []Named
-	Groups []Group  // remarks beneath
+	Groups []Group  // notes below the tables
 	Code   []string // commands
-	Files  []File   // that these name
+	Files  []File   // files that the commands refer to
 }
 
-// File is a text with what it is.
+// File is a text with a caption.
 type File struct{ Name, Text string }
 
 // Named is a table with a caption, which may be empty.
 type Named struct {
 	Name string
 	Table
-	Folds bool // its rows become lines on a narrow screen, so that no column is out of sight
-	// Show is what a page shows in the place of a cell's text, such as a link to what it
-	// names; empty: the text. nil: all are texts.
+	Folds bool // on narrow screens, stack each row's cells so that no column is hidden
+	// Show returns HTML to display instead of a cell's text, such as a link. If Show is nil or
+	// returns "", the text is displayed.
 	Show func(row, column int) template.HTML
 }
 
-// Group is remarks of one kind, with a heading that may be empty.
+// Group is a list of related notes with an optional heading.
 type Group struct {
 	Name  string
 	Notes []string
@@ -59,20 +59,20 @@ type Group struct {
 type Figure struct {
 	Kind  string
 	Title string
-	File  string // that it lies in, beside the page
-	Alt   string // what it shows, in words
-	SVG   []byte // of the file
-	// Light and Dark are the pictures in the page, on either ground.
+	File  string // the name of the SVG file in the page's directory
+	Alt   string // alternative text
+	SVG   []byte // the content of File
+	// Light and Dark are the inline SVGs for the light and dark themes.
 	Light, Dark []byte
 	Values      []Named
 	Links       []Link
-	Missing     string // why there is none of these; empty if there is
+	Missing     string // why the chart could not be drawn; empty if it was
 }
 
 // Link leads to another page or file.
 type Link struct{ Name, Address string }
 
-// Write writes the picture that lies beside the page.
+// Write writes the figure's SVG file.
 func (f *Figure) Write(w io.Writer) error {
 	_, err := w.Write(f.SVG)
 	return err
@@ -87,16 +87,16 @@ func (p *Page) add(s Section) {
 var (
 	//go:embed page.html
 	pageHTML string
-	// Style is the style of pages, which has no names but those of this package.
+	// Style is the style sheet of pages. It refers only to markup from this package.
 	//go:embed page.css
 	Style string
-	// Script shows the values of charts, and hides series.
+	// Script adds chart tooltips and lets the reader hide series.
 	//go:embed page.js
 	Script string
 )
 
-// policy allows the page its own style and script, and nothing else: what stands in
-// an archive can neither run nor load anything, wherever the page is opened.
+// policy is a Content Security Policy that allows only the page's own style and script, so that
+// text from an archive can neither run nor load anything.
 var policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'", hashed(Style), hashed(Script))
 
 func hashed(text string) string {
@@ -115,13 +115,13 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"shown":  shownCell,
 }).Parse(pageHTML))
 
-// Template returns a template for pages of another frame. It has "contents" and
-// "sections", which are executed with sections, and "table" with a Named.
+// Template returns the templates for use in another page layout. "contents" and "sections" take
+// a slice of Section, and "table" takes a Named.
 func Template() *template.Template {
 	return template.Must(pageTemplate.Clone())
 }
 
-// shownCell is a cell as a page has it.
+// shownCell returns the HTML of a table cell.
 func shownCell(show func(row, column int) template.HTML, row, column int, text string) template.HTML {
 	if show != nil {
 		if shown := show(row, column); shown != "" {
@@ -131,7 +131,7 @@ func shownCell(show func(row, column int) template.HTML, row, column int, text s
 	return template.HTML(template.HTMLEscapeString(text))
 }
 
-// class is that of a cell: words too long for a column are broken on paper.
+// class returns a cell's CSS classes. The class "long" lets long words wrap in print.
 func class(c Column, cell string) string {
 	const long = 24 // characters
 	var classes []string
@@ -144,7 +144,7 @@ func class(c Column, cell string) string {
 	return strings.Join(classes, " ")
 }
 
-// coded is a sentence whose benchctl commands are set as code.
+// coded escapes a sentence for HTML and marks up its benchctl commands as code.
 func coded(text string) template.HTML {
 	var b strings.Builder
 	for i, part := range escape.Commands(text) {
@@ -157,7 +157,7 @@ func coded(text string) template.HTML {
 	return template.HTML(b.String())
 }
 
-// WriteHTML writes the page as one file that needs no other.
+// WriteHTML writes the page as one self-contained file.
 func (p Page) WriteHTML(w io.Writer) error {
 	var page strings.Builder
 	if err := pageTemplate.Execute(&page, p); err != nil {
@@ -167,7 +167,7 @@ func (p Page) WriteHTML(w io.Writer) error {
 	return err
 }
 
-// WriteMarkdown writes the page as Markdown that shows the figures' files.
+// WriteMarkdown writes the page as Markdown that references the charts' SVG files.
 func (p Page) WriteMarkdown(w io.Writer) error {
 	var page strings.Builder
 	if err := p.markdown(&page); err != nil {

@@ -16,22 +16,22 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Review is what a page for a design review is made of.
+// Review is the input of a design review page.
 type Review struct {
 	*comparison.Comparison
-	Differences []*comparison.Differences // judged, at most one of each workload
-	Versus      string                    // the side that was asked for as the first of them
-	Experiments []record.Experiment       // that the runs are of
-	Title       string                    // empty: the workloads and the stores
+	Differences []*comparison.Differences // already judged; at most one per workload
+	Versus      string                    // the requested baseline
+	Experiments []record.Experiment       // the experiments that the runs belong to
+	Title       string                    // defaults to the names of the workloads and stores
 	Archive     string
-	Command     string // that writes the page
-	Files       []File // that the commands name
-	// Draw makes the charts of a workload; their files are told apart by a suffix.
+	Command     string // the command that generates the page
+	Files       []File // files that the commands refer to
+	// Draw renders a workload's charts, adding suffix to their file names.
 	Draw func(l *comparison.Workload, suffix string) ([]Figure, error)
 }
 
-// NewPage makes the page: the question and its answer first, then what that rests
-// on, and last what it takes to make it again.
+// NewPage builds the page: first the conclusion, then the evidence, and last the commands to
+// reproduce it.
 func NewPage(r Review) (Page, error) {
 	page := Page{Title: r.title(), Lead: r.lead()}
 	page.add(Section{Title: "Answer", Text: r.questions(), Groups: []Group{{Notes: r.answers()}}})
@@ -69,8 +69,8 @@ func (r Review) lead() string {
 	return fmt.Sprintf("%s of %s, %s, from %s%s.", format.Count(r.Compared, "complete run"), r.Refs(), days(r.Comparison), filepath.Base(r.Archive), chosen)
 }
 
-// FileSuffix tells the chart files of a workload from those of the other workloads in
-// a comparison. It is empty if there is only one workload.
+// FileSuffix returns the suffix that makes a workload's chart file names unique in a comparison.
+// It is empty if there is only one workload.
 func FileSuffix(c *comparison.Comparison, l *comparison.Workload) string {
 	if len(c.Workloads) == 1 {
 		return ""
@@ -78,7 +78,7 @@ func FileSuffix(c *comparison.Comparison, l *comparison.Workload) string {
 	return "-" + l.FileName()
 }
 
-// results adds what a workload came to: figures, verdicts, charts, latency, cost.
+// results adds a workload's result tables, verdicts, charts, latencies and resource usage.
 func (r Review) results(page *Page, l *comparison.Workload) error {
 	for i, t := range tablesOf(l) {
 		if i == 0 && len(r.Workloads) > 1 {
@@ -93,13 +93,13 @@ func (r Review) results(page *Page, l *comparison.Workload) error {
 	if d := r.differences(l); d != nil {
 		s := r.decided(d)
 		if i := slices.IndexFunc(figures, func(f Figure) bool { return f.Kind == "verdict" }); i >= 0 {
-			s.Figure, figures[i].Values = &figures[i], nil // the tables have them
+			s.Figure, figures[i].Values = &figures[i], nil // the verdict tables already show the values
 		}
 		page.add(s)
 	}
 	for i := range figures {
 		if figures[i].Kind == "verdict" {
-			continue // which stands above its tables
+			continue // already shown in the verdict section
 		}
 		if why := figures[i].Missing; why != "" {
 			page.add(Section{Title: figures[i].Title, Under: true, Text: []string{sentence(why) + "."}})
@@ -117,7 +117,7 @@ func (r Review) results(page *Page, l *comparison.Workload) error {
 	return nil
 }
 
-// differences are those of a workload, or nil.
+// differences returns the differences of a workload, or nil.
 func (r Review) differences(l *comparison.Workload) *comparison.Differences {
 	if i := slices.IndexFunc(r.Differences, func(d *comparison.Differences) bool { return d.Workload == l }); i >= 0 {
 		return r.Differences[i]
@@ -125,7 +125,7 @@ func (r Review) differences(l *comparison.Workload) *comparison.Differences {
 	return nil
 }
 
-// latencies is the table of percentiles by series and operation.
+// latencies returns the table of percentiles by series and operation.
 func latencies(l *comparison.Workload) Table {
 	t := keyed(l)
 	t.Columns = append(t.Columns, Column{"op", false})
@@ -150,7 +150,7 @@ func latencies(l *comparison.Workload) Table {
 	return t
 }
 
-// costs is the table of what servers used by series and phase.
+// costs returns the table of the servers' resource usage by series and phase.
 func costs(l *comparison.Workload) Table {
 	t := keyed(l)
 	t.Columns = append(t.Columns, Column{"phase", false}, Column{"processor time an op", true}, Column{"memory", true}, Column{"written an op", true})
@@ -165,10 +165,10 @@ func costs(l *comparison.Workload) Table {
 	return t
 }
 
-// joined makes one cell of a figure and its interval.
+// joined combines a value and its interval into one cell.
 func joined(cells []string) string { return strings.TrimRight(strings.Join(cells, " "), " ") }
 
-// titled is what the section of a workload's table is called.
+// titled returns the section title for a workload's result table.
 func titled(l *comparison.Workload) string {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		return "Throughput"
@@ -176,15 +176,15 @@ func titled(l *comparison.Workload) string {
 	return "Figures"
 }
 
-// sentence begins with a capital letter.
+// sentence capitalizes the first letter.
 func sentence(text string) string {
 	if text == "" || text[0] >= utf8.RuneSelf {
-		return text // it begins with a name
+		return text // leave a non-ASCII name unchanged
 	}
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// days says on which days the runs were started.
+// days formats the range of dates on which the runs started.
 func days(c *comparison.Comparison) string {
 	when := c.From.Local().Format(time.DateOnly)
 	if until := c.Until.Local().Format(time.DateOnly); until != when {
@@ -202,7 +202,7 @@ func setupsTable(setups []comparison.Setup) Table {
 	return t
 }
 
-// contrast is what tells sides apart, as people call it.
+// contrast returns the display names of the keys that define the sides.
 func contrast(d *comparison.Differences) string {
 	words := make([]string, len(d.By))
 	for i, key := range d.By {

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// Rows is the answer to a query, row by row.
+// Rows iterates over the result of a query.
 type Rows interface {
 	Columns() ([]string, error)
 	Next() bool
@@ -27,8 +27,8 @@ type Rows interface {
 // Formats lists the formats of WriteRows.
 var Formats = []string{"table", "csv", "json", "markdown"}
 
-// WriteRows prints rows in a format, as they come: of a table so many at a time
-// as are laid out together.
+// WriteRows streams rows in the given format. The table format buffers one page of rows at a
+// time.
 func WriteRows(w io.Writer, rows Rows, format string) error {
 	names, err := rows.Columns()
 	if err != nil {
@@ -65,14 +65,14 @@ func each(rows Rows, columns int, visit func([]any) error) error {
 	return rows.Err()
 }
 
-// mostOfCell is how many bytes of a text a page shows in a cell.
+// mostOfCell is the maximum number of bytes that a page shows in a cell.
 const mostOfCell = 4 << 10
 
-// errEnough ends what has more rows than are wanted.
+// errEnough stops the iteration once enough rows have been read.
 var errEnough = errors.New("enough")
 
-// Collect makes a table of the first rows, so many of them or so many bytes, and reports
-// whether there are more.
+// Collect reads rows into a table until it reaches the row limit most or the size limit bytes.
+// It reports whether more rows remain.
 func Collect(rows Rows, most, bytes int) (t Table, more bool, err error) {
 	names, err := rows.Columns()
 	if err != nil {
@@ -178,7 +178,7 @@ func writeJSON(w io.Writer, rows Rows, names []string) error {
 		return err
 	})
 	if err != nil {
-		// What was found until then ends where it ends: it is no document.
+		// Flush the rows so far, but leave the array open so that the output is not valid JSON.
 		_ = out.Flush()
 		return err
 	}
@@ -189,7 +189,7 @@ func writeJSON(w io.Writer, rows Rows, names []string) error {
 	return out.Flush()
 }
 
-// encoded writes a value as JSON, which has neither bytes nor infinity.
+// encoded encodes a value as JSON. Bytes and non-finite numbers become strings.
 func encoded(v any) ([]byte, error) {
 	if b, ok := bytesOf(v); ok {
 		v = b // base64
@@ -200,7 +200,7 @@ func encoded(v any) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-// distinct tells columns of the same name apart by their number among them.
+// distinct makes duplicate column names unique by adding a numeric suffix.
 func distinct(names []string) []string {
 	taken := map[string]bool{}
 	for _, name := range names {
@@ -218,14 +218,13 @@ func distinct(names []string) []string {
 	return apart
 }
 
-// The rows of a table that are laid out together: so many, or so many bytes.
+// The limits on one page of a table, whose rows are laid out together.
 const (
 	pageRows  = 1000
 	pageBytes = 1 << 20
 )
 
-// writeTable prints a table page by page. The columns of each are at least as
-// wide as those of the one before.
+// writeTable prints a table page by page. Columns never shrink from one page to the next.
 func writeTable(w io.Writer, rows Rows, names []string) error {
 	out := bufio.NewWriter(w)
 	var t Table
@@ -255,7 +254,7 @@ func writeTable(w io.Writer, rows Rows, names []string) error {
 		t.Rows = append(t.Rows, cells)
 		if len(t.Rows) == pageRows || size >= pageBytes {
 			write()
-			return out.Flush() // what nobody reads any more ends the query
+			return out.Flush() // a closed pipe ends the query
 		}
 		return nil
 	})
@@ -276,8 +275,8 @@ func numeral(v any) bool {
 	return false
 }
 
-// writeMarkdown prints a table for a document. Which columns have numbers is
-// known of the first row.
+// writeMarkdown prints a Markdown table. The first row determines which columns are
+// right-aligned.
 func writeMarkdown(w io.Writer, rows Rows, names []string) error {
 	out := bufio.NewWriter(w)
 	columns := make([]Column, len(names))
@@ -306,8 +305,7 @@ func writeMarkdown(w io.Writer, rows Rows, names []string) error {
 	return err
 }
 
-// bytesOf returns the bytes of a value that is no text: a blob, or what SQLite
-// keeps as text although it is not UTF-8.
+// bytesOf returns the bytes of a binary value: a blob, or SQLite text that is not valid UTF-8.
 func bytesOf(v any) ([]byte, bool) {
 	switch v := v.(type) {
 	case []byte:
@@ -320,10 +318,10 @@ func bytesOf(v any) ([]byte, bool) {
 	return nil, false
 }
 
-// bytesShown is how many of a value's bytes people see.
+// bytesShown is the number of bytes displayed for a binary value.
 const bytesShown = 8
 
-// shown writes a value for people: of bytes the first ones and how many there are.
+// shown formats a value for display. A long binary value shows its first bytes and its length.
 func shown(v any) string {
 	b, ok := bytesOf(v)
 	switch {

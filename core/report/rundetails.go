@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// NewAccount makes the page of a run: everything that Show prints.
+// NewAccount builds a run's details page, with the same content as Show.
 func NewAccount(r record.Account) Page {
 	p := Page{Title: fmt.Sprintf("Run %d", r.ID), Lead: fmt.Sprintf("%s@%d on %s with %s and %s; %s, in experiment %d.",
 		r.Workload, r.WorkloadVersion, r.Store, format.Count(r.Nodes, "node"), format.Count(r.Threads, "thread"), r.State, r.Experiment)}
@@ -45,7 +45,7 @@ func NewAccount(r record.Account) Page {
 	return p
 }
 
-// histories are the operations that show violations.
+// histories returns the operation histories that demonstrate violations.
 func histories(r record.Account) []File {
 	var files []File
 	for _, v := range r.Verdicts {
@@ -56,7 +56,7 @@ func histories(r record.Account) []File {
 	return files
 }
 
-// logs are the ends of the nodes' logs.
+// logs returns the tails of the nodes' logs.
 func logs(r record.Account) []File {
 	var files []File
 	for _, e := range r.Events {

@@ -19,8 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Runs is the table of runs, with a column for each parameter, option and label
-// in which they differ.
+// Runs returns the run list, with a column for each parameter, option and label that varies.
 func Runs(lines []record.Line) Table {
 	t := Table{Columns: []Column{
 		{"run", true}, {"experiment", true}, {"started", false}, {"state", false}, {"store", false}, {"nodes", true}, {"threads", true},
@@ -52,7 +51,7 @@ func Runs(lines []record.Line) Table {
 	return t
 }
 
-// known writes a number, which is 0 where the source of a run does not say it.
+// known formats a number, or a dash for a 0 that an imported run's source did not provide.
 func known[T ~int | ~int64](n T, of record.OriginKind) string {
 	if n == 0 && of != "" {
 		return "–"
@@ -60,15 +59,14 @@ func known[T ~int | ~int64](n T, of record.OriginKind) string {
 	return format.Integer(n)
 }
 
-// given is something by name that runs were given: the key in what of returns.
+// given is a column for a named setting. Its value for a line is of(line)[key].
 type given struct {
 	name, key string
 	of        func(record.Line) map[string]string
 }
 
-// varying returns what differs among runs: parameters among those of one
-// workload, options among those of one store, variables of the environment and
-// labels among all.
+// varying returns the settings that vary: parameters within a workload, options within a store,
+// and environment variables and labels across all runs.
 func varying(lines []record.Line) []given {
 	var all []given
 	for _, kind := range []struct {
@@ -141,13 +139,13 @@ func Show(w io.Writer, r record.Account) error {
 	return nil
 }
 
-// accountPart is a table of what is known of a run.
+// accountPart is one table of a run's details.
 type accountPart struct {
-	id, title, text string // of its section on a page
+	id, title, text string // for its section on a page
 	table           Table
 }
 
-// partsOf are the tables of a run that have any rows, in their order.
+// partsOf returns a run's non-empty tables in display order.
 func partsOf(r record.Account) []accountPart {
 	return slices.DeleteFunc([]accountPart{
 		{"operations", "Operations", "", summaries(r)},
@@ -162,8 +160,8 @@ func partsOf(r record.Account) []accountPart {
 }
 
 const (
-	logKept  = "node-log" // the kind of event whose detail is the end of a log
-	logShown = 15         // lines of it; `benchctl sql` prints all that is kept
+	logKept  = "node-log" // the event kind whose detail is the tail of a log
+	logShown = 15         // lines to print; `benchctl sql` shows the rest
 )
 
 // StartedRow returns the label of the row that shows a run's start time, and the text that
@@ -195,7 +193,7 @@ func facts(r record.Account) Table {
 		store += ", " + r.StoreVersion
 	}
 	add("store", "%s", store)
-	if r.PluginSHA256 != "" { // else it could not be launched
+	if r.PluginSHA256 != "" { // empty if the plugin could not be launched
 		add("plugin", "%s, sha256 %.16s…", r.PluginVersion, r.PluginSHA256)
 	}
 	if r.Watchers > 0 {
@@ -239,7 +237,7 @@ func facts(r record.Account) Table {
 	return t
 }
 
-// kindOf is where the figures of a run come from, if not from benchctl.
+// kindOf returns the origin of an imported run, or "" for a measured run.
 func kindOf(r record.Account) record.OriginKind {
 	if r.Origin == nil {
 		return ""
@@ -264,9 +262,9 @@ func summaries(r record.Account) Table {
 		}
 		perThread := format.Number(s.ThroughputPerThread)
 		if s.Op == sample.OpWatch.String() {
-			perThread = "–" // what watchers were told no thread has done
+			perThread = "–" // no thread executes watch deliveries
 			if r.Generators > 1 {
-				op += " ± " + format.Duration(off) // where another load generator has written
+				op += " ± " + format.Duration(off) // the write may have been timed by another load generator's clock
 			}
 		}
 		lasted := format.Number(s.Seconds)
@@ -279,7 +277,7 @@ func summaries(r record.Account) Table {
 			ns      int64
 		}{{0, s.MeanNS}, {50, s.P50NS}, {90, s.P90NS}, {99, s.P99NS}, {99.9, s.P999NS}, {0, s.MaxNS}} {
 			if r.Origin != nil && latency.ns == 0 {
-				row = append(row, "–") // its source does not say it
+				row = append(row, "–") // the imported source does not provide it
 				continue
 			}
 			row = append(row, percentile(s, latency.percent, latency.ns))
@@ -292,8 +290,8 @@ func summaries(r record.Account) Table {
 	return t
 }
 
-// percentile writes a percentile of latencies, unless there are too few of them to
-// carry it.
+// percentile formats a latency percentile, or a dash if there are too few samples to estimate
+// it.
 func percentile(s record.Summary, percent float64, ns int64) string {
 	if s.Ops == 0 || !stats.Carries(s.Ops, percent) {
 		return "–"
@@ -321,7 +319,8 @@ func verdicts(r record.Account) Table {
 	return t
 }
 
-// surroundings is what the machines did beside the run, if that is known of any phase.
+// surroundings returns the table of host interference by phase. It is empty if none was
+// recorded.
 func surroundings(r record.Account) Table {
 	others := slices.ContainsFunc(r.Phases, func(p record.Phase) bool { return len(p.Hosts) > 0 })
 	if !others && !slices.ContainsFunc(r.Phases, func(p record.Phase) bool { return p.Surroundings != nil }) {
@@ -376,7 +375,7 @@ func processes(r record.Account) Table {
 	return t
 }
 
-// size writes a size that may not be known.
+// size formats a size that is nil if unknown.
 func size(bytes *int64) string {
 	if bytes == nil {
 		return "–"
@@ -384,7 +383,7 @@ func size(bytes *int64) string {
 	return format.Size(*bytes)
 }
 
-// cores writes how many processors a process used on average.
+// cores formats the average number of CPU cores that a process used.
 func cores(p record.Process) string {
 	if p.Seconds == 0 {
 		return "–"
@@ -392,7 +391,7 @@ func cores(p record.Process) string {
 	return format.Number(p.CPUSeconds / p.Seconds)
 }
 
-// happened are the events of a run, with its faults among them.
+// happened returns a run's events and faults in chronological order.
 func happened(r record.Account) []record.Event {
 	all := slices.Clone(r.Events)
 	for _, f := range r.Faults {

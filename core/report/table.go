@@ -18,17 +18,17 @@ type Table struct {
 	Rows    [][]string
 }
 
-// Column is a column's name and the side its cells stand at.
+// Column is a column's name and alignment.
 type Column struct {
 	Name  string
-	Right bool // numbers
+	Right bool // right-aligned, for numbers
 }
 
-// gap stands between columns.
+// gap is the number of spaces between columns.
 const gap = 2
 
-// Write prints the table for a terminal. It is laid out here rather than by
-// go-pretty, which takes most of the time of a list of thousands of runs.
+// Write prints the table for a terminal. It does its own layout because go-pretty is too slow
+// for lists of thousands of runs.
 func (t Table) Write(w io.Writer) error {
 	widths := t.widths(nil)
 	out := bufio.NewWriter(w)
@@ -39,11 +39,11 @@ func (t Table) Write(w io.Writer) error {
 	return out.Flush()
 }
 
-// widest is how wide a cell can make its column. What is longer, such as a log,
-// moves only what stands to the right of it.
+// widest is the maximum column width. A longer cell, such as a log, shifts only the rest of its
+// own row.
 const widest = 300
 
-// widths returns how wide the columns must be, and were.
+// widths returns the column widths that the rows need, but no less than before.
 func (t Table) widths(before []int) []int {
 	widths := make([]int, len(t.Columns))
 	copy(widths, before)
@@ -75,15 +75,15 @@ func (t Table) writeNames(out *bufio.Writer, widths []int) {
 	fmt.Fprintln(out, strings.Repeat("─", total))
 }
 
-// writeRow prints the cells of a row, in as many lines as the longest has.
+// writeRow prints a row, whose cells may span several lines.
 func (t Table) writeRow(out *bufio.Writer, row []string, widths []int) {
-	left := make([]string, len(row)) // of each cell
+	left := make([]string, len(row)) // the unprinted text of each cell
 	for i, cell := range row {
 		left[i] = plainCell(cell)
 	}
 	for more := true; more; {
 		more = false
-		spaces := 0 // before the next text, so that none are at the end of a line
+		spaces := 0 // pending padding, so that lines have no trailing spaces
 		for i, cell := range left {
 			line, below, cut := strings.Cut(cell, "\n")
 			left[i], more = below, more || cut
@@ -103,7 +103,7 @@ func (t Table) writeRow(out *bufio.Writer, row []string, widths []int) {
 	}
 }
 
-// widthOf is how many columns of a terminal a line takes.
+// widthOf returns the width of a line in terminal columns.
 func widthOf(line string) int {
 	if format.Printable(line) == len(line) {
 		return len(line)
@@ -111,7 +111,7 @@ func widthOf(line string) int {
 	return text.StringWidthWithoutEscSequences(line)
 }
 
-// plainCell is a cell whose width can be told.
+// plainCell expands tabs and escapes control characters so that a cell's width can be measured.
 func plainCell(cell string) string {
 	if format.Printable(cell) == len(cell) {
 		return cell
@@ -119,7 +119,7 @@ func plainCell(cell string) string {
 	return format.Plain(strings.ReplaceAll(strings.ReplaceAll(cell, "\t", "    "), "\r\n", "\n"))
 }
 
-// Notes prints remarks beneath a table, each with a sign in front.
+// Notes prints notes below a table, each prefixed with sign.
 func Notes(w io.Writer, sign string, notes []string) {
 	for _, note := range notes {
 		fmt.Fprintln(w, sign, strings.ReplaceAll(note, "\n", "\n  "))

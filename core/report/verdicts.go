@@ -159,7 +159,7 @@ func printSentences(w io.Writer, sentences []string) error {
 	return err
 }
 
-// Judged says how differences were judged.
+// Judged describes the tests and corrections that were applied to the differences.
 func Judged(all []*comparison.Differences) string {
 	var tests, primary []string
 	compared, paired, margin := 0, false, 0.0
