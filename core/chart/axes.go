@@ -12,16 +12,16 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Axes are what somebody wants of a figure's axes instead of what fits it.
+// Axes overrides a figure's automatic axis settings.
 type Axes struct {
-	XLog, YLog *bool  // nil: what fits
-	Y          string // FROM..TO, of which one may be left out; empty: what fits
+	XLog, YLog *bool  // nil means automatic
+	Y          string // FROM..TO, with either end optional; empty means automatic
 }
 
-// ErrAxis is the kind of error of axes that a figure cannot have.
+// ErrAxis marks errors for axis settings that do not suit a figure.
 var ErrAxis = errors.New("axes")
 
-// SetAxes gives the figure other axes.
+// SetAxes applies axis overrides to the figure.
 func (f *Figure) SetAxes(a Axes) error {
 	f.Panels = slices.Clone(f.Panels)
 	if a.XLog != nil {
@@ -59,7 +59,7 @@ func (f *Figure) setX(log bool) error {
 	return nil
 }
 
-// setY sets the range of the panels whose unit it is written in.
+// setY sets the y range of every panel whose unit matches the range's.
 func (f *Figure) setY(text string) error {
 	from, to, ranged := strings.Cut(text, "..")
 	if !ranged || from == "" && to == "" {
@@ -99,8 +99,7 @@ func (p *Panel) setRange(from, to *float64, text string) error {
 	return nil
 }
 
-// parse reads a value that somebody chose, as the axis writes it; an empty text is one
-// that is left out.
+// parse parses a user-supplied value in the axis's unit. Empty text yields nil.
 func (u Unit) parse(text string) (*float64, bool) {
 	if text == "" {
 		return nil, true

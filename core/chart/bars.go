@@ -9,10 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Bars are a group of bars at every place. Their length means something only from
-// zero, so on a logarithmic axis, and on one that begins elsewhere, they are
-// points. Either every bar has its value above it or none has. What did not come to its
-// end is a dashed line that leaves the panel.
+// Bars draws a group of bars at each x position. Bars must start at zero, so they are drawn as
+// points if the axis is logarithmic or starts elsewhere. Either all bars have value labels or
+// none does. An Endless estimate is a dashed line that leaves the panel.
 type Bars struct {
 	Estimates
 	Flags Flags
@@ -26,7 +25,7 @@ func (b Bars) draw(a area) {
 	width, begin := a.barred()
 	style, valued := b.values(a, width)
 	pointed := a.y.log || a.y.low != 0
-	radius := min(4.2*a.theme.scale, max(width*0.4, 2)) // of points
+	radius := min(4.2*a.theme.scale, max(width*0.4, 2)) // marker radius
 	for i, look := range a.looks {
 		a.begin(look)
 		for j, e := range b.Estimates[i] {
@@ -73,7 +72,7 @@ func (b Bars) draw(a area) {
 	a.end()
 }
 
-// ringed is the radius of the ring around the end of a bar, and 0 if there is none.
+// ringed returns the radius of the ring at the top of a flagged bar, or 0.
 func (b Bars) ringed(series, place int, width vg.Length) vg.Length {
 	if !b.Flags.at(series, place) {
 		return 0
@@ -81,13 +80,13 @@ func (b Bars) ringed(series, place int, width vg.Length) vg.Length {
 	return min(max(width*0.4, 3), 7)
 }
 
-// barred is how wide a bar is, and where the first one begins beside the middle of a place.
+// barred returns the width of a bar, and the offset of a group's first bar from its centre.
 func (a area) barred() (width, begin vg.Length) {
 	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), 90)
 	return width, -width * vg.Length(len(a.looks)) / 2
 }
 
-// taken is where bars stand, with their intervals and values.
+// taken returns the areas covered by the bars, their error bars and their labels.
 func (b Bars) taken(a area) []vg.Rectangle {
 	var all []vg.Rectangle
 	width, begin := a.barred()
@@ -99,7 +98,7 @@ func (b Bars) taken(a area) []vg.Rectangle {
 			}
 			middle := a.at(j) + begin + width*(vg.Length(i)+0.5)
 			half, low, high := width/2, a.Min.Y, a.height(e.Value)
-			if (a.y.log || a.y.low != 0) && !endless(e) { // a point
+			if (a.y.log || a.y.low != 0) && !endless(e) { // drawn as a point
 				half, low, high = 5, high-5, high+5
 			}
 			if e.Known() {
@@ -116,16 +115,16 @@ func (b Bars) taken(a area) []vg.Rectangle {
 	return all
 }
 
-// clearance is how far above a bar its value stands.
+// clearance returns the gap between a bar and its value label.
 func (a area) clearance(e stats.Estimate) vg.Length {
 	if _, outside := a.off(e.Value); outside || e.Known() && e.High > a.y.high {
-		return 8 // above the arrow
+		return 8 // leave space for the arrow
 	}
 	return 3
 }
 
-// values is the style in which the value of every bar has room above it, if there
-// is one.
+// values returns the largest text style in which every value label fits its bar, and whether
+// there is one.
 func (b Bars) values(a area, width vg.Length) (style draw.TextStyle, valued bool) {
 	for _, scale := range []vg.Length{1, 0.9, 0.8} {
 		style = sized(a.theme.Value, scale)
@@ -156,8 +155,8 @@ func (a area) bar(look look, r vg.Rectangle) {
 	a.StrokeLines(outline, []vg.Point{{X: left, Y: r.Min.Y}, {X: left, Y: top}, {X: right, Y: top}, {X: right, Y: r.Min.Y}, {X: left, Y: r.Min.Y}})
 }
 
-// interval draws a bar's interval: in the colour of the ground where it lies on
-// the bar, in that of the axes where it rises above it.
+// interval draws a bar's error bar, in the background colour inside the bar and in the axis
+// colour above it.
 func (a area) interval(look look, e stats.Estimate, x, half vg.Length) {
 	if !e.Known() {
 		return
@@ -179,7 +178,7 @@ func (a area) interval(look look, e stats.Estimate, x, half vg.Length) {
 	a.StrokeLine2(above, x-half, high, x+half, high)
 }
 
-// point draws a value as a marker with its interval.
+// point draws an estimate as a marker with an error bar.
 func (a area) point(look look, e stats.Estimate, x, radius vg.Length) {
 	if e.Known() {
 		a.whisker(draw.LineStyle{Color: look.color, Width: 1.3}, e, x, radius/1.4)

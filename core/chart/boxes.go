@@ -7,17 +7,16 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Boxes show how values lie, by series and then by place: a box from the first to
-// the third quartile with a line at the median, whiskers, and what lies outside of
-// these as points.
+// Boxes is a box plot, indexed by series and then by x position. A box spans the first to the
+// third quartile, with a line at the median, whiskers, and outliers as points.
 type Boxes struct{ Boxes [][]Box }
 
-// Box is one of them. N = 0: there is none.
+// Box is one box of a box plot. It is not drawn if N is 0.
 type Box struct {
 	Low, Q1, Median, Q3, High float64 // whiskers and quartiles
 	Outside                   []float64
-	Beside                    []float64 // values that stand as points beside the box
-	N                         int       // values
+	Beside                    []float64 // individual values, drawn as points next to the box
+	N                         int       // number of values
 }
 
 func (b Boxes) span() span {
@@ -86,7 +85,7 @@ func (a area) box(look look, box Box, x, half vg.Length) {
 	a.whisker(line, stats.Estimate{Low: box.Low, High: box.High}, x, half/2)
 	fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: x - half, Y: bottom}, Max: vg.Point{X: x + half, Y: top}}, look.color)
 	median := draw.LineStyle{Color: a.theme.Background, Width: 2}
-	if top-bottom < 3*median.Width { // it would hide the box
+	if top-bottom < 3*median.Width { // a background-coloured line would hide so thin a box
 		median.Color = look.color
 	}
 	if _, outside := a.off(box.Median); !outside {

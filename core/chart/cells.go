@@ -8,14 +8,13 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Cells are a heat map: how many of something lie in each cell of a grid. Their
-// colours go by the logarithm of the number, and a bar above the panel says which is
-// which. They belong to no series.
+// Cells is a heat map of counts on a logarithmic colour scale, with a colour bar above the
+// panel. It belongs to no series.
 type Cells struct {
-	X, Y   []float64   // edges of the columns and of the rows, ascending
-	Counts [][]float64 // by column, and then by row; 0 is drawn as nothing
-	Most   float64     // what the strongest colour stands for; 0: the most of any cell
-	Of     string      // what is counted; empty: there is no bar, as beside a panel that has it
+	X, Y   []float64   // ascending column and row edges
+	Counts [][]float64 // by column, then by row; 0 is not drawn
+	Most   float64     // the count for the strongest colour; 0 means the largest count
+	Of     string      // the colour bar's unit; empty hides the bar
 }
 
 func (c Cells) most() float64 {
@@ -42,7 +41,7 @@ func (Cells) layer() layer { return standing }
 
 func (c Cells) only([]int) Mark { return c }
 
-// heats are as many colours as cells have.
+// heats is the number of colour levels.
 const heats = 16
 
 func (c Cells) draw(a area) {
@@ -51,7 +50,7 @@ func (c Cells) draw(a area) {
 		most = c.most()
 	}
 	out := leaving{area: a, style: draw.LineStyle{Color: a.theme.Axis}}
-	var alike [heats]vg.Path // the cells of each colour
+	var alike [heats]vg.Path // one path per colour level
 	for i, column := range c.Counts {
 		left, right := a.x(c.X[i]), a.x(c.X[i+1])
 		for j := 0; j < len(column); j++ {
@@ -63,11 +62,11 @@ func (c Cells) draw(a area) {
 				j++
 			}
 			bottom, top := a.height(c.Y[first]), a.height(c.Y[j+1])
-			if bottom == top { // they lie beyond the axis
+			if bottom == top { // the cells are outside the axis range
 				out.add((left+right)/2, (c.Y[first]+c.Y[j+1])/2)
 				continue
 			}
-			const overlap = 0.6 // of neighbours, more than a pixel, or a fine line would be seen between them
+			const overlap = 0.6 // neighbours overlap by more than a pixel to avoid hairline gaps
 			addRectangle(&alike[heat], vg.Rectangle{Min: vg.Point{X: left, Y: bottom}, Max: vg.Point{X: min(right+overlap, a.Max.X), Y: min(top+overlap, a.Max.Y)}})
 		}
 	}
@@ -83,7 +82,7 @@ func (c Cells) draw(a area) {
 	}
 }
 
-// heat is the colour of a number.
+// heat returns the colour level for a count.
 func (c Cells) heat(n, most float64) int {
 	return int(math.Round(min(max(shareOf(n, most), 0), 1) * (heats - 1)))
 }
@@ -96,7 +95,7 @@ func addRectangle(to *vg.Path, r vg.Rectangle) {
 	to.Close()
 }
 
-// shareOf is where a number stands between 1 and the greatest, by its logarithm.
+// shareOf returns the position of n between 1 and most, on a logarithmic scale.
 func shareOf(n, most float64) float64 {
 	if most <= 1 {
 		return 1
@@ -104,13 +103,13 @@ func shareOf(n, most float64) float64 {
 	return math.Log(max(n, 1)) / math.Log(most)
 }
 
-// bar draws the scale of colours above the right end of an area.
+// bar draws the colour bar above the right end of the plot area.
 func (c Cells) bar(a area, most float64) {
 	const height, steps, least = 7, 30, 20
 	style := a.theme.Caption
 	last := Count.exact(most) + " " + c.Of
 	width := min(90, a.Size().X/2-style.Width(last))
-	if width < least { // a label stands beside it
+	if width < least { // too narrow to fit next to the axis label
 		return
 	}
 	right := a.Max.X - style.Width(last) - 4
@@ -125,7 +124,7 @@ func (c Cells) bar(a area, most float64) {
 
 func (Cells) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 
-// heat is the colour of a share between none and all.
+// heat returns the heat map colour for a fraction between 0 and 1.
 func (t Theme) heat(share float64) color.RGBA {
 	at := min(max(share, 0), 1) * float64(len(t.palette.heat)-1)
 	i := min(int(at), len(t.palette.heat)-2)

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// What goes on beyond the frame of a panel ends at it, in an arrow.
+// Marks that extend beyond a panel's frame are clipped and end in an arrow.
 
 // off reports whether a value lies outside the y axis, and in which direction.
 func (a area) off(value float64) (direction vg.Length, outside bool) {
@@ -22,19 +22,19 @@ func (a area) off(value float64) (direction vg.Length, outside bool) {
 	return 0, false
 }
 
-// arrow points up or down from a place at the end of the y axis.
+// arrow draws an arrow that points up or down from the frame's edge.
 func (a area) arrow(style draw.LineStyle, x, y, half, direction vg.Length) {
 	half = min(max(half, 2.5), 5)
 	a.FillPolygon(style.Color, []vg.Point{{X: x - half, Y: y}, {X: x + half, Y: y}, {X: x, Y: y + direction*half*1.5}})
 }
 
-// aside points to a side from a place at the end of the x axis.
+// aside draws an arrow that points left or right from the frame's edge.
 func (a area) aside(style draw.LineStyle, x, y, half, direction vg.Length) {
 	half = min(max(half, 2.5), 5)
 	a.FillPolygon(style.Color, []vg.Point{{X: x, Y: y - half}, {X: x, Y: y + half}, {X: x + direction*half*1.5, Y: y}})
 }
 
-// whisker draws an interval of y.
+// whisker draws a vertical error bar.
 func (a area) whisker(style draw.LineStyle, e stats.Estimate, x, half vg.Length) {
 	low, high := a.height(e.Low), a.height(e.High)
 	a.StrokeLine2(style, x, low, x, high)
@@ -50,7 +50,7 @@ func (a area) whisker(style draw.LineStyle, e stats.Estimate, x, half vg.Length)
 	}
 }
 
-// acrossAt draws an interval of x.
+// acrossAt draws a horizontal error bar.
 func (a area) acrossAt(style draw.LineStyle, e stats.Estimate, y vg.Length) {
 	low, high := a.x(e.Low), a.x(e.High)
 	a.StrokeLine2(style, low, y, high, y)
@@ -62,7 +62,7 @@ func (a area) acrossAt(style draw.LineStyle, e stats.Estimate, y vg.Length) {
 	}
 }
 
-// beyond is where a value stands, be it outside of the frame.
+// beyond returns a value's y coordinate without clamping it to the frame.
 func (a area) beyond(value float64) vg.Length {
 	return a.Min.Y + vg.Length(a.y.share(value))*a.Size().Y
 }
@@ -72,10 +72,10 @@ func (a area) stroke(style draw.LineStyle, line []vg.Point) {
 	a.StrokeLines(style, a.ClipLinesY(fewer(line))...)
 }
 
-// fewer are the points of a line without those that nobody would miss: between their
-// neighbours it is as good as straight.
+// fewer simplifies a polyline by dropping points that are nearly collinear with their
+// neighbours.
 func fewer(line []vg.Point) []vg.Point {
-	const seen = 0.1 // points off the line
+	const seen = 0.1 // the largest allowed deviation, in points
 	if len(line) < 3 {
 		return line
 	}
@@ -95,8 +95,8 @@ func fewer(line []vg.Point) []vg.Point {
 	return append(kept, line[len(line)-1])
 }
 
-// leaving are neighbours from left to right that lie outside of the frame, above it and
-// below. Those that are near each other have one arrow.
+// leaving collects points above and below the frame, from left to right, so that nearby ones
+// share one arrow.
 type leaving struct {
 	area
 	style        draw.LineStyle
@@ -108,7 +108,7 @@ type outside struct {
 	from, to vg.Length
 }
 
-// add adds a neighbour.
+// add records a point if it is outside the frame.
 func (l *leaving) add(x vg.Length, value float64) {
 	const near = 10
 	direction, out := l.off(value)
@@ -128,7 +128,7 @@ func (l *leaving) add(x vg.Length, value float64) {
 	of.to = x
 }
 
-// end draws the arrows of those that there are.
+// end draws the pending arrows.
 func (l *leaving) end() {
 	if l.above.some {
 		l.arrow(l.style, (l.above.from+l.above.to)/2, l.Max.Y, 2.5, 1)

@@ -7,10 +7,9 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Curves are lines of each series along a numeric x axis without a marker at every
-// point, such as a figure over the seconds of a run. A Y that is not a number is a
-// gap. If Stepped, each value holds until the next one, as in a distribution. Thin
-// ones are beside others of the same series.
+// Curves draws a line without markers for each series over a numeric x axis, such as a metric
+// over the time of a run. A NaN Y leaves a gap. With Stepped, each value holds until the next,
+// as in a CDF. Thin is for secondary curves of the same series.
 type Curves struct {
 	Series  [][]Point
 	Stepped bool
@@ -63,9 +62,9 @@ func (c Curves) draw(a area) {
 	a.end()
 }
 
-// curve draws a line of a series, thinner than one with markers.
+// curve draws one unbroken part of a series' curve.
 func (a area) curve(look look, width vg.Length, line []vg.Point) {
-	if len(line) == 1 { // alone between two gaps
+	if len(line) == 1 { // an isolated point between two gaps
 		if a.Contains(line[0]) {
 			look.point(a.Canvas, a.theme.Background, line[0], 1.5)
 		}

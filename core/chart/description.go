@@ -5,10 +5,11 @@ import (
 	"strings"
 )
 
-// mostSaid are the values that a description has: more would not be listened to.
+// mostSaid is the maximum number of values in a description, which is read aloud by screen
+// readers.
 const mostSaid = 120
 
-// description says in words what the figure shows, for those who do not see it.
+// description returns the figure's alternative text.
 func (f Figure) description() string {
 	var said []string
 	add := func(before string, texts ...string) {
@@ -37,10 +38,10 @@ func (f Figure) description() string {
 	return strings.Join(said, "\n")
 }
 
-// named is what a panel is called where it cannot be pointed at.
+// named returns the panel's name for use in text.
 func (p Panel) named() string { return strings.Trim(p.Title+", "+p.YLabel, ", ") }
 
-// values are all estimates of the figure, a sentence for each, or nil if they are too many.
+// values returns a sentence for each estimate in the figure, or nil if there are too many.
 func (f Figure) values() []string {
 	var said []string
 	for _, p := range f.Panels {
@@ -69,7 +70,7 @@ func (f Figure) values() []string {
 	return said
 }
 
-// place names a place of the x axis.
+// place returns the label of an x position.
 func (p Panel) place(i int) string {
 	if p.X != nil {
 		return p.X.name(p.X.Places[i])

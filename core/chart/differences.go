@@ -9,14 +9,13 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Differences are by how much each series differs at places side by side, with
-// intervals about a line where nothing does. Those that are shown have filled markers,
-// the others hollow ones.
+// Differences draws each series' difference and its confidence interval around a no-difference
+// line. Markers are filled where Shown is set, and otherwise hollow.
 type Differences struct {
 	Estimates
-	Zero  float64 // where nothing differs
+	Zero  float64 // the value that means no difference
 	Shown Flags
-	Worse Flags // in a ring
+	Worse Flags // drawn with a ring
 	// Margin is the distance from Zero of two dashed lines that bound equivalence; 0 draws none.
 	Margin float64
 }
@@ -47,7 +46,7 @@ func (d Differences) draw(a area) {
 	begin := -width * vg.Length(len(a.looks)) / 2
 	style, valued := d.values(a, width)
 	radius := min(4.2*a.theme.scale, max(width*0.4, 2))
-	away := radius + 5 // from the middle of a marker, clear of a ring
+	away := radius + 5 // label distance from the marker's centre, clear of a ring
 	aside := d.widest(a, style)+2*away <= width && d.widest(a, style)+away <= a.slot/2
 	for i, look := range a.looks {
 		a.begin(look)
@@ -74,8 +73,8 @@ func (d Differences) draw(a area) {
 	a.end()
 }
 
-// said writes a difference above its interval, or beneath one that lies below. If there is
-// no room beneath, it stands on the interval, next to the marker.
+// said draws a difference's label above its error bar, or below it if below is set. If there is
+// no space below, the label covers the error bar next to the marker.
 func (a area) said(style draw.TextStyle, e stats.Estimate, x, radius vg.Length, below bool) {
 	marker, text := a.height(e.Value), a.unit.brief(e.Value)
 	top, bottom := marker+radius, marker-radius
@@ -94,8 +93,8 @@ func (a area) said(style draw.TextStyle, e stats.Estimate, x, radius vg.Length, 
 	a.theme.text(a.Canvas, style, x, y, draw.XCenter, draw.YBottom, text)
 }
 
-// values is the style in which every difference has room above its marker, if there is
-// one.
+// values returns the largest text style in which every label fits above its marker, and whether
+// there is one.
 func (d Differences) values(a area, width vg.Length) (style draw.TextStyle, valued bool) {
 	for _, scale := range []vg.Length{1, 0.9, 0.8} {
 		style = sized(a.theme.Value, scale)
@@ -106,7 +105,7 @@ func (d Differences) values(a area, width vg.Length) (style draw.TextStyle, valu
 	return style, false
 }
 
-// widest is the width of the longest difference in a style.
+// widest returns the width of the widest label in a style.
 func (d Differences) widest(a area, style draw.TextStyle) vg.Length {
 	widest := vg.Length(0)
 	for _, e := range slices.Concat(d.Estimates...) {

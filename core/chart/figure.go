@@ -1,15 +1,13 @@
-// Package chart draws figures: values in, SVG, PNG or PDF out. A figure has
-// panels, a panel has axes and marks between them, and a mark has estimates. It
-// knows stores only as names that keep their colour, and nothing of archives;
-// chart/kinds makes figures of what was measured. What a figure was made of is
-// written into the file, and read from it again.
+// Package chart renders figures as SVG, PNG or PDF. A figure has panels, a panel has axes and
+// marks, and a mark holds estimates. A "place" is a position on the x axis. The package knows
+// nothing of archives, and uses store names only to choose colours. Package chart/kinds builds
+// figures from results. Each file embeds its provenance, which can be read back.
 //
-// gonum/plot gives the canvases, the fonts and the shapes of points. Its own
-// plots, bar charts and error bars are not used: they give each plot its own
-// legend, a label that is turned by the side of the y axis, ticks at other than
-// 1, 2 and 5 times powers of ten, and whiskers of one colour, which are not seen
-// on dark bars. Panels here share a legend and ranges, say above the axis what it
-// shows, and choose which places of the x axis have room for their names.
+// gonum/plot provides the canvases, fonts and marker shapes. Its plots, bar charts and error
+// bars are not used, because they have one legend per plot, rotated y labels, ticks at values
+// other than 1, 2 and 5 times a power of ten, and single-colour whiskers that vanish on dark
+// bars. Panels here share a legend and ranges, put the y label above the axis, and drop x labels
+// that do not fit.
 package chart
 
 import (
@@ -30,42 +28,40 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Figure is a picture before it is drawn: panels with a common legend, between
-// a title and a caption.
+// Figure describes a chart: a title, panels that share a legend, and a caption.
 type Figure struct {
 	Title    string
 	Subtitle string
-	Series   []Series // the legend, in its order
+	Series   []Series // in legend order
 	Panels   []Panel
-	Tables   []Values // of what its marks have too much of to be read, in fewer rows
-	Columns  int      // panels in a row; 0: what fits
-	XLabel   string   // that all panels share
-	Notes    []string // what marks on the picture mean
-	Caption  []string // what the figure is made of
-	Missing  []string // what it would show, if there were anything of it, and why there is not
-	Warnings []string // what weakens it
+	Tables   []Values // condensed tables for marks that have too many values to list
+	Columns  int      // panels per row; 0 means automatic
+	XLabel   string   // shared by all panels
+	Notes    []string // explanations of the marks
+	Caption  []string // describes the underlying data
+	Missing  []string // the data that could not be shown, and why
+	Warnings []string // caveats about the data
 
 	Provenance Provenance
 }
 
 // Series is one entry of the legend.
 type Series struct {
-	// Words are what its name is made of. All series of a figure have as many, in
-	// one order; one that others have and it has not is empty. What all have in
-	// common is said once, and what few values of a word tell apart may stand in
-	// panels of its own.
+	// Words are the components of the name. All series of a figure have the same number of words in
+	// the same order, with "" for one that does not apply. Words common to all series are shown
+	// once, and a word with few values may split the figure into small multiples.
 	Words []string
-	Store string // its colour
-	Hue   int    // of what belongs to no store: from 1, one after the other, or Grey; 0: the store's
+	Store string // determines the colour
+	Hue   int    // overrides the store's colour: an index from 1, or Grey; 0 does not
 }
 
-// Grey is the hue of what only stands beside others.
+// Grey is the Hue for a series that is shown only for context.
 const Grey = -1
 
-// Name is the whole name of a series.
+// Name returns the full name of a series.
 func (s Series) Name() string { return joined(s.Words) }
 
-// joined makes one name of words.
+// joined joins the non-empty words with commas.
 func joined(words []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), ", ")
 }
@@ -80,7 +76,7 @@ const (
 	PDF Format = "pdf"
 )
 
-// ParseFormat finds the format that a file's name asks for.
+// ParseFormat returns the format that matches a file name's extension.
 func ParseFormat(file string) (Format, error) {
 	format := Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
 	if slices.Contains([]Format{SVG, PNG, PDF}, format) {
@@ -121,16 +117,16 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 	return fmt.Errorf("format %q is none of svg, png, pdf", format)
 }
 
-// The least inside of a panel that tells anything, in points of a slide.
+// The minimum size of a legible plot area, in points at Slide scale.
 const (
 	leastWide = 36
 	leastHigh = 24
 )
 
-// ErrSmall is the kind of error of a picture in which a figure has no room.
+// ErrSmall marks errors for a chart size that is too small for the figure.
 var ErrSmall = errors.New("too small")
 
-// paint draws the figure, if there is room for it.
+// paint draws the figure, or fails if it does not fit.
 func (f Figure) paint(c vg.CanvasSizer, theme Theme) error {
 	canvas := draw.New(c)
 	a := f.arranged(canvas, theme)
@@ -146,7 +142,7 @@ func (f Figure) paint(c vg.CanvasSizer, theme Theme) error {
 	return f.cramped(a.draw(), theme)
 }
 
-// cramped is an error if any inside of a panel is too small to tell anything.
+// cramped returns an error if any plot area is too small to be legible.
 func (f Figure) cramped(insides []vg.Rectangle, theme Theme) error {
 	for _, inside := range insides {
 		if size := inside.Size(); size.X < leastWide*theme.scale || size.Y < leastHigh*theme.scale {
@@ -161,7 +157,7 @@ func (f Figure) drawable() bool {
 	return slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
 }
 
-// xLabel is the label of the axis that all panels share.
+// xLabel returns the x axis label that all panels share.
 func (f Figure) xLabel() string {
 	if slices.ContainsFunc(f.Panels, func(p Panel) bool { return p.X != nil && p.X.Log && p.XLabel == "" }) {
 		return said(f.XLabel)
@@ -169,7 +165,7 @@ func (f Figure) xLabel() string {
 	return f.XLabel
 }
 
-// said is the label of a logarithmic axis.
+// said marks an axis label as logarithmic.
 func said(label string) string {
 	if label == "" {
 		return logarithmic
@@ -182,13 +178,13 @@ const logarithmic = "logarithmic"
 // Intervals reports whether any interval is drawn.
 func (f Figure) Intervals() bool { return f.estimated(stats.Estimate.Known) }
 
-// Single reports whether each value that is drawn as an estimate is that of one run.
+// Single reports whether the figure has estimates and each comes from a single run.
 func (f Figure) Single() bool {
 	some := func(stats.Estimate) bool { return true }
 	return f.estimated(some) && !f.estimated(func(e stats.Estimate) bool { return e.N > 1 })
 }
 
-// estimated reports whether any estimate that is drawn is as is asked.
+// estimated reports whether any drawn estimate satisfies is.
 func (f Figure) estimated(is func(stats.Estimate) bool) bool {
 	return slices.ContainsFunc(f.Panels, func(p Panel) bool {
 		return slices.ContainsFunc(p.Marks, func(m Mark) bool {
@@ -198,8 +194,8 @@ func (f Figure) estimated(is func(stats.Estimate) bool) bool {
 	})
 }
 
-// WithoutEmpty is the figure without the series of which it has no value, and
-// these.
+// WithoutEmpty returns a copy of the figure without the series that have no values, and the
+// removed series.
 func (f Figure) WithoutEmpty() (Figure, []Series) {
 	var kept []int
 	var empty []Series

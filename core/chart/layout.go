@@ -8,30 +8,30 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// What the parts around the panels may take of the height that a picture has at
-// least, so that data keeps the greater part however much there is to say.
+// The fractions of a chart's base height that the title, legend and caption may take, so that
+// most of it is left for the data.
 const (
 	mostTitle   = 0.2
 	mostLegend  = 0.2
 	mostCaption = 0.22
-	mostGrown   = 0.6 // a caption, where the picture grows with it
+	mostGrown   = 0.6 // the caption's limit if the chart can grow
 )
 
-// arrangement is where the parts of a figure stand.
+// arrangement is the computed layout of a figure.
 type arrangement struct {
 	Figure
 	theme  Theme
 	area   draw.Canvas // within the margins
 	title  []string
-	said   []string // beneath the title
+	said   []string // the subtitle's lines
 	key    key
-	label  []string // of the x axis that panels share
+	label  []string // the lines of the shared x label
 	foot   caption
 	tiles  []draw.Canvas
-	labels int // the most lines that the label of a panel takes
+	labels int // the largest number of lines in any panel's y label
 }
 
-// arranged places the parts of a figure from top to bottom.
+// arranged lays out a figure from top to bottom.
 func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	area := draw.Crop(c, theme.Margin, -theme.Margin, theme.Margin*0.8, -theme.Margin*0.9)
 	width := area.Size().X
@@ -52,11 +52,11 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	return a
 }
 
-// lineHigh is the height of a line as a multiple of its type.
+// lineHigh is the line height as a multiple of the font size.
 const lineHigh = 1.3
 
-// place gives the panels what is left between the legend and the label of the x
-// axis: axes begin at one height, and are of one.
+// place tiles the space between the legend and the x label with panels. It reserves the same
+// label height in each, so that their axes line up.
 func (a *arrangement) place() {
 	left := a.area
 	left.Max.Y = a.keyTop() - a.key.height() - 8*a.theme.scale
@@ -67,7 +67,7 @@ func (a *arrangement) place() {
 	}
 }
 
-// keyTop is where the legend begins.
+// keyTop returns the y coordinate of the top of the legend.
 func (a *arrangement) keyTop() vg.Length {
 	y := a.area.Max.Y - lineHigh*a.theme.Title.Font.Size*vg.Length(len(a.title))
 	if len(a.said) > 0 {
@@ -76,7 +76,7 @@ func (a *arrangement) keyTop() vg.Length {
 	return y - 10*a.theme.scale
 }
 
-// draw draws the figure, and returns where the marks stand.
+// draw draws the figure, and returns the panels' plot areas.
 func (a *arrangement) draw() []vg.Rectangle {
 	theme, area := a.theme, a.area
 	y := theme.lines(area, area.Max.Y, theme.Title, a.title)
@@ -100,11 +100,11 @@ func (a *arrangement) draw() []vg.Rectangle {
 	return data
 }
 
-// grown is the theme at the height that the panels of the figure need, unless somebody
-// chose its size: where a picture grows so that they are read with ease, and elsewhere if
-// they would be too low to be read.
+// grown returns the theme with enough height for the figure's panels, unless the size was set
+// explicitly. A theme with Grows set always grows to a comfortable height. Others grow only if
+// the panels would be illegible.
 func (f Figure) grown(theme Theme) Theme {
-	for range 3 { // what is above and below the panels may follow from the height
+	for range 3 { // iterate, because the layout around the panels depends on the height
 		if theme.sized {
 			return theme
 		}
@@ -118,7 +118,7 @@ func (f Figure) grown(theme Theme) Theme {
 	return theme
 }
 
-// lowest is the height of the inside of the lowest panel, and how many rows there are.
+// lowest returns the height of the shortest plot area, and the number of panel rows.
 func (a *arrangement) lowest() (height, rows vg.Length) {
 	height = vg.Length(math.Inf(1))
 	tops := map[vg.Length]bool{}
@@ -129,7 +129,7 @@ func (a *arrangement) lowest() (height, rows vg.Length) {
 	return height, vg.Length(len(tops))
 }
 
-// cut reports whether an interval or a value goes on beyond an axis.
+// cut reports whether any value or interval is clipped by an axis.
 func (a *arrangement) cut() bool {
 	for i, p := range a.Panels {
 		_, _, y := p.frame(a.tiles[i], a.theme, a.labels)
@@ -140,10 +140,10 @@ func (a *arrangement) cut() bool {
 	return false
 }
 
-// ticksWidths are the room for the names of ticks in each tile. Axes that stand above
-// each other begin at one place, so that what belongs together is seen above each other.
+// ticksWidths returns the width to reserve for y tick labels in each tile. Tiles in one column
+// get the same width, so that their axes line up.
 func (a *arrangement) ticksWidths() []vg.Length {
-	widest := map[[2]vg.Length]vg.Length{} // by the sides of the tiles
+	widest := map[[2]vg.Length]vg.Length{} // by the tile's left and right edges
 	for i, tile := range a.tiles {
 		sides := [2]vg.Length{tile.Min.X, tile.Max.X}
 		widest[sides] = max(widest[sides], a.Panels[i].ticksWidth(tile, a.theme, a.labels))
@@ -155,7 +155,7 @@ func (a *arrangement) ticksWidths() []vg.Length {
 	return widths
 }
 
-// keys is the mark that draws the keys of the legend.
+// keys returns the mark that draws the legend's symbols.
 func (f Figure) keys() Mark {
 	p := f.Panels[0]
 	for _, m := range p.Marks {
@@ -169,13 +169,13 @@ func (f Figure) keys() Mark {
 	return Points{}
 }
 
-// caption are the lines at the bottom of a figure, each in its style.
+// caption holds the lines at the bottom of a figure, and their styles.
 type caption struct {
 	lines  []string
 	styles []draw.TextStyle
 }
 
-// caption are the notes, the warnings and what the figure is made of.
+// caption lays out the notes, warnings, missing data and caption.
 func (f Figure) caption(theme Theme, width vg.Length) caption {
 	var c caption
 	add := func(style draw.TextStyle, prefix string, texts []string) {
@@ -200,7 +200,7 @@ func (f Figure) caption(theme Theme, width vg.Length) caption {
 	return c
 }
 
-// line is the height of a line.
+// line returns the height of a caption line.
 func (c caption) line(theme Theme) vg.Length { return theme.Caption.Font.Size * 1.35 }
 
 func (c caption) height(theme Theme) vg.Length { return c.line(theme) * vg.Length(len(c.lines)) }
@@ -226,7 +226,7 @@ func (f Figure) tiles(area draw.Canvas, theme Theme) []draw.Canvas {
 	var out []draw.Canvas
 	top := area.Max.Y
 	for row := range slices.Chunk(f.Panels, columns) {
-		shares := vg.Length(columns - len(row)) // of the width
+		shares := vg.Length(columns - len(row)) // units of width in this row, starting with the empty columns
 		for _, p := range row {
 			shares += p.share()
 		}
@@ -244,13 +244,13 @@ func (f Figure) tiles(area draw.Canvas, theme Theme) []draw.Canvas {
 	return out
 }
 
-// leastColumn is the inside of a panel where a row may end and another begin, in
-// points of a slide.
+// leastColumn is the plot area width below which panels wrap to a new row, in points at Slide
+// scale.
 const leastColumn = 120
 
-// columns chooses how many panels stand side by side: so many that the smaller
-// side of what is inside of each is greatest or, where the picture grows, as many as
-// are wide enough. No word beneath them is broken for one more.
+// columns chooses the number of panels per row. It maximizes the shorter side of the plot areas
+// or, if the chart can grow, fits as many as are wide enough. It never adds a column that would
+// break a word in an x label.
 func (f Figure) columns(size vg.Point, theme Theme) int {
 	if f.Columns > 0 {
 		return f.Columns

@@ -13,15 +13,14 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// key says which series looks how.
+// key is a legend in either list or grid form.
 type key interface {
 	height() vg.Length
-	// draw draws it from y down. The mark has the keys of the series.
+	// draw draws the legend from y downwards, using mark to draw each series' symbol.
 	draw(area draw.Canvas, y vg.Length, theme Theme, looks []look, mark Mark)
 }
 
-// key is a list of the series or, where they are many, a table that takes no more
-// room.
+// key returns a list legend or, if there are many series, a grid if that is no taller.
 func (f Figure) key(theme Theme, width vg.Length) key {
 	list := f.legend(theme, width)
 	if len(f.Series) <= fewSeries {
@@ -33,17 +32,17 @@ func (f Figure) key(theme Theme, width vg.Length) key {
 	return list
 }
 
-// fewSeries have names that are read one by one.
+// fewSeries is the number of series up to which the legend is always a list.
 const fewSeries = 6
 
-// legend names series in columns, after what all have in common.
+// legend lists the series in columns, after the words that they have in common.
 type legend struct {
 	common  string
 	names   []string
 	style   draw.TextStyle
 	columns int
-	column  vg.Length // its width
-	width   vg.Length // of the figure
+	column  vg.Length // the width of a column
+	width   vg.Length // the width of the figure
 }
 
 // Distances in a legend, in points.
@@ -51,15 +50,14 @@ const (
 	keyWidth  = 24
 	keyGap    = 5
 	columnGap = 18
-	keyLine   = 1.5 // the height of a line, as a multiple of its type
+	keyLine   = 1.5 // the line height, as a multiple of the font size
 )
 
-// centre is how far above the middle of its line a text stands in the middle for
-// the eye, as a part of its size.
+// centre is the upward shift that centres text optically, as a fraction of the font size.
 const centre = 0.09
 
-// legend lays the names of the series out: in smaller type where they would take
-// more than their share of the height, and shortened where they still do.
+// legend lays out the series names. If they are too tall, it first reduces the font size and
+// then shortens them.
 func (f Figure) legend(theme Theme, width vg.Length) legend {
 	common, names := apart(f.Series)
 	l := legend{common: common, names: names, style: theme.Label, columns: 1, width: width}
@@ -93,8 +91,8 @@ func longestShown(style draw.TextStyle, names []string, width vg.Length) int {
 	return mostThatFit(limit, func(n int) bool { return style.Width(shortened(style, []string{longest}, n)[0]) <= width })
 }
 
-// fit chooses the most columns that have room for the names, and reports whether
-// they take few enough rows.
+// fit chooses as many columns as fit the width, and reports whether the resulting rows fit the
+// height.
 func (l *legend) fit(theme Theme, width vg.Length, most int) bool {
 	widest := vg.Length(0)
 	for _, name := range l.names {
@@ -106,12 +104,12 @@ func (l *legend) fit(theme Theme, width vg.Length, most int) bool {
 	if l.common != "" {
 		height -= l.line()
 	}
-	l.columns = (len(l.names) + l.rows() - 1) / l.rows() // no row is shorter than it has to be
+	l.columns = (len(l.names) + l.rows() - 1) / l.rows() // drop columns that the rows do not need
 	return l.rows() <= min(int(height/l.line()), most) && l.column-columnGap <= width
 }
 
-// group gives each store a column, if all have as many series and that takes a row more at
-// most.
+// group gives each store its own column, if all stores have equally many series and that adds
+// only one row.
 func (l *legend) group(series []Series) {
 	each := 1
 	for each < len(series) && series[each].Store == series[0].Store {
@@ -131,7 +129,8 @@ func (l legend) line() vg.Length { return l.style.Font.Size * keyLine }
 
 func (l legend) rows() int { return (len(l.names) + l.columns - 1) / l.columns }
 
-// lead is what all names have in common, and the room that it takes before them.
+// lead returns the text common to all names, and either the indent that it needs or that it goes
+// on a line above them.
 func (l legend) lead(width vg.Length) (text string, indent vg.Length, above bool) {
 	if l.common == "" {
 		return "", 0, false
@@ -170,8 +169,7 @@ func (l legend) draw(area draw.Canvas, y vg.Length, theme Theme, looks []look, m
 	}
 }
 
-// apart returns what the names of all series have in common, and what is left of
-// each.
+// apart splits the series names into their common words and the remainder of each.
 func apart(series []Series) (common string, names []string) {
 	var shared []string
 	var constant []int // the words that all series have in common
@@ -192,7 +190,8 @@ func apart(series []Series) (common string, names []string) {
 	return joined(shared), names
 }
 
-// distinguishing are names without what all values of a word begin and end with.
+// distinguishing returns the series names with long common prefixes and suffixes of each word
+// elided.
 func distinguishing(series []Series) []string {
 	cut := make([]Series, len(series))
 	for i, s := range series {
@@ -206,11 +205,11 @@ func distinguishing(series []Series) []string {
 			begin = begin[:alike(begin, s.Words[word])]
 			end = end[len(end)-alike(reversed(end), reversed(s.Words[word])):]
 		}
-		begin, end = strings.TrimRight(begin, numerals), strings.TrimLeft(end, numerals) // numbers stay whole
+		begin, end = strings.TrimRight(begin, numerals), strings.TrimLeft(end, numerals) // do not split numbers
 		for i, s := range cut {
 			middle, whole := s.Words[word], s.Words[word]
 			if len(begin)+len(end) >= len(whole) {
-				continue // there is nothing between them
+				continue // nothing would be left
 			}
 			if len(begin) > longAlike {
 				middle = ellipsis + middle[len(begin):]
@@ -227,10 +226,10 @@ func distinguishing(series []Series) []string {
 
 const (
 	numerals  = "0123456789"
-	longAlike = 8 // bytes that are worth being left out
+	longAlike = 8 // a common prefix or suffix of more bytes is elided
 )
 
-// alike is how many bytes two texts begin with alike.
+// alike returns the length in bytes of the common prefix of a and b.
 func alike(a, b string) int {
 	n := 0
 	for i, r := range a {
@@ -248,8 +247,8 @@ func reversed(text string) string {
 	return string(runes)
 }
 
-// shortened are names of so many characters at most, of which no two are the
-// same: where shortening makes them so, they are numbered.
+// shortened elides the middle of names that are longer than most characters. Names that become
+// identical are numbered.
 func shortened(style draw.TextStyle, names []string, most int) []string {
 	short := make([]string, len(names))
 	seen := map[string]int{}
@@ -269,5 +268,5 @@ func shortened(style draw.TextStyle, names []string, most int) []string {
 	return short
 }
 
-// moreLines says how much of a caption is left out.
+// moreLines returns the last line of a truncated caption.
 func moreLines(n int) string { return "and " + format.Count(n, "more line") }

@@ -8,23 +8,23 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// crossed is a legend as a table: a row for each value of the first word that tells
-// the series apart, a column for each combination of the others. So each word is said
-// once, and what differs in one word stands in line.
+// crossed is a legend laid out as a grid. It has a row for each value of the first word that
+// varies between series, and a column for each combination of the other words. Each word thus
+// appears once, and related series line up.
 type crossed struct {
 	common string
 	style  draw.TextStyle
 	rows   []string
-	heads  [][]string  // of the columns, a line each; empty: as the column before
-	series [][]int     // by row and column; negative: there is none
-	left   vg.Length   // the width of the names of rows
-	widths []vg.Length // of the columns
+	heads  [][]string  // column headings by line; empty repeats the previous column's
+	series [][]int     // series index by row and column; negative if there is none
+	left   vg.Length   // the width of the row labels
+	widths []vg.Length // column widths
 }
 
-// crossed lays the legend out as a table, if the series make one that is nearly full and
-// fits the width.
+// crossed lays the legend out as a grid, and reports whether the grid is nearly full and fits
+// the width.
 func (f Figure) crossed(theme Theme, width vg.Length) (crossed, bool) {
-	var words []int // that differ
+	var words []int // indexes of the words that vary
 	for i, word := range f.Series[0].Words {
 		if slices.ContainsFunc(f.Series, func(s Series) bool { return s.Words[i] != word }) {
 			words = append(words, i)
@@ -95,7 +95,7 @@ func inOneLine(columns [][]string) [][]string {
 	return [][]string{heads}
 }
 
-// inLines has a line for each word, which is said where it changes.
+// inLines returns column headings with one line per word, showing a word only where it changes.
 func inLines(columns [][]string) [][]string {
 	heads := make([][]string, len(columns[0]))
 	for line := range heads {
@@ -109,7 +109,7 @@ func inLines(columns [][]string) [][]string {
 	return heads
 }
 
-// measure gives each column the room of its head, and returns the width of all.
+// measure sizes each column to fit its heading, and returns the total width.
 func (t *crossed) measure(theme Theme) vg.Length {
 	t.left = 0
 	for _, name := range append([]string{t.lead()}, t.rows...) {
@@ -131,7 +131,7 @@ func (t *crossed) measure(theme Theme) vg.Length {
 	return all
 }
 
-// lead is what all series have in common, which stands in the corner.
+// lead returns the text of the corner cell: the words common to all series.
 func (t *crossed) lead() string {
 	if t.common == "" {
 		return ""

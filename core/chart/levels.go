@@ -7,18 +7,17 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Levels are what the values of each series lie about, from place to place: thin
-// lines beneath the values. Where a level begins with a name it is a change, and one
-// for the worse has a ring.
+// Levels draws each series' levels between change points as thin horizontal lines. A labelled
+// level starts with a change, which is ringed if it is a regression.
 type Levels [][]Level
 
-// Level is one of them.
+// Level is a range of x positions over which a series is stable.
 type Level struct {
-	From, To int // the first and the last of its places
+	From, To int // the first and last x positions
 	Value    float64
-	First    float64 // the value at the first place
-	Label    string  // of the change that it begins with; empty: it does not
-	Interval string  // of the change, which is not drawn
+	First    float64 // the value at From
+	Label    string  // describes the change at From; empty if there is none
+	Interval string  // the change's confidence interval; not drawn
 	Worse    bool
 }
 
@@ -49,8 +48,8 @@ func (l Levels) draw(a area) {
 	}
 }
 
-// above writes a name above a point, or beneath one to which a line falls, where no
-// other name stands. It returns where names stand.
+// above draws a label above a point, or preferably below it if the line falls, avoiding other
+// labels. It returns the areas of all labels so far.
 func (a area) above(at vg.Point, label string, falls bool, names []vg.Rectangle) []vg.Rectangle {
 	style := a.theme.Value
 	width, size, away := style.Width(written(style, label)), style.Font.Size, 9*a.theme.scale
@@ -61,7 +60,7 @@ func (a area) above(at vg.Point, label string, falls bool, names []vg.Rectangle)
 	}
 	for _, bottom := range sides {
 		room := vg.Rectangle{Min: vg.Point{X: left, Y: bottom}, Max: vg.Point{X: left + width, Y: bottom + size}}
-		free := bottom >= a.Min.Y && bottom <= a.Max.Y // above the frame is room for one line
+		free := bottom >= a.Min.Y && bottom <= a.Max.Y // one line of text fits above the frame
 		for _, other := range names {
 			free = free && !(room.Min.X < other.Max.X && other.Min.X < room.Max.X && room.Min.Y < other.Max.Y && other.Min.Y < room.Max.Y)
 		}

@@ -5,12 +5,11 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Lines join the points of each series that stand at places side by side. Where
-// there is none, a line has a gap: nothing is known of what lies between.
+// Lines connects each series' points at adjacent x positions. A missing value leaves a gap.
 type Lines struct {
 	Estimates
 	Flags  Flags
-	Bridge bool // a line goes on over places where its series has no value
+	Bridge bool // connect points across missing values
 }
 
 func (Lines) layer() layer { return over }
@@ -21,7 +20,7 @@ func (l Lines) only(series []int) Mark {
 
 func (l Lines) draw(a area) {
 	radius, width := min(4.2, max(a.room*0.6, min(3.2, a.slot*0.45), 2)), vg.Length(lineWidth)
-	if len(a.looks) > mostSeries { // which lie close together
+	if len(a.looks) > mostSeries { // use smaller markers and lines in a crowded panel
 		radius, width = 3, 1.3
 	}
 	radius, width = radius*a.theme.scale, width*a.theme.scale
@@ -55,14 +54,13 @@ func (l Lines) draw(a area) {
 	a.end()
 }
 
-// shift is how far a series stands from its place, so that equal ones do not hide
-// each other.
+// shift returns a series' horizontal offset, which keeps equal values from hiding each other.
 func (a area) shift(series int) vg.Length {
 	shift := vg.Length(series) - vg.Length(len(a.looks)-1)/2
 	return shift * min(3, a.room/vg.Length(len(a.looks)))
 }
 
-// join draws a line of a series through points: one alone has none.
+// join draws a line through the points if there are at least two.
 func (a area) join(look look, width vg.Length, points []vg.Point) {
 	if len(points) > 1 {
 		a.stroke(lineOf(look, width), points)
@@ -79,7 +77,7 @@ func (Lines) key(c draw.Canvas, theme Theme, look look, x, y, width vg.Length) {
 	line := lineOf(look, lineWidth*theme.scale)
 	if look.pattern == solid {
 		c.StrokeLine2(line, x, y, x+width, y)
-	} else { // from both ends, so that the pattern is seen beside the marker
+	} else { // draw from both ends, so that the dashes show on each side of the marker
 		c.StrokeLine2(line, x, y, x+width/2, y)
 		c.StrokeLine2(line, x+width, y, x+width/2, y)
 	}

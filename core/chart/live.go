@@ -15,15 +15,14 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// live is a canvas that keeps apart which series is drawn, and what each value is.
+// live is a canvas that tags its output with series and values, for interactive charts.
 type live interface {
 	begin(series int, name string)
 	end()
 	value(at vg.Point, text string)
 }
 
-// live is the canvas beneath those that were cropped, or nil if it keeps nothing
-// apart.
+// live returns the underlying canvas, or nil if it does not implement live.
 func (a area) live() live {
 	var c vg.Canvas = a.Canvas
 	for {
@@ -37,7 +36,7 @@ func (a area) live() live {
 	return of
 }
 
-// begin says that what follows is of a series, until another begins or all end.
+// begin attributes subsequent drawing to a series, until the next begin or end.
 func (a area) begin(of look) {
 	if c := a.live(); c != nil {
 		c.begin(of.entry, of.name)
@@ -50,7 +49,7 @@ func (a area) end() {
 	}
 }
 
-// value says what a series has at a place, or without one if that is negative.
+// value adds a tooltip for a series at an x position. A negative place omits the position.
 func (a area) value(at vg.Point, of look, place int, text string) {
 	c := a.live()
 	if c == nil {
@@ -67,7 +66,7 @@ func (a area) value(at vg.Point, of look, place int, text string) {
 	c.value(at, strings.Join(where, " · ")+": "+text)
 }
 
-// places are the names of the places of x.
+// places returns the labels of the x positions.
 func (p Panel) places() []string {
 	if p.X == nil {
 		return p.Groups
@@ -79,7 +78,7 @@ func (p Panel) places() []string {
 	return names
 }
 
-// estimated writes an estimate with its interval.
+// estimated formats an estimate with its interval.
 func (u Unit) estimated(e stats.Estimate) string {
 	text := u.measured(e.Value)
 	if e.Known() {
@@ -88,14 +87,14 @@ func (u Unit) estimated(e stats.Estimate) string {
 	return text
 }
 
-// part is a part of a picture, of one series or of none.
+// part is a piece of the drawing that belongs to at most one series.
 type part struct {
-	series int // negative: none
+	series int // negative if there is none
 	name   string
 	canvas *vgsvg.Canvas
 }
 
-// shown is a value where it stands.
+// shown is a tooltip and its position.
 type shown struct {
 	series int
 	at     vg.Point
@@ -122,14 +121,14 @@ func (c *svgCanvas) value(at vg.Point, text string) {
 	}
 }
 
-// of says which series a text is of, if it is of one.
+// of writes the data-series attribute if the text belongs to a series.
 func (t placed) of(b *bytes.Buffer) {
 	if t.series >= 0 {
 		fmt.Fprintf(b, ` data-series="%d"`, t.series)
 	}
 }
 
-// cut ends a part: what follows is drawn on a canvas of its own.
+// cut ends the current part and starts a new canvas for the next.
 func (c *svgCanvas) cut() {
 	c.current.canvas = c.Canvas
 	c.parts = append(c.parts, c.current)
@@ -139,8 +138,8 @@ func (c *svgCanvas) cut() {
 
 var styled = regexp.MustCompile(`style="([^"]*)"`)
 
-// writeParts writes what was drawn, the parts of each series in groups that say so.
-// Attributes stand in the place of styles, which a page's policy may forbid.
+// writeParts writes the drawing, wrapping each series' parts in a tagged group. It replaces
+// inline styles with attributes, because a page's Content Security Policy may forbid styles.
 func (c *svgCanvas) writeParts(b *bytes.Buffer) error {
 	c.end()
 	for _, p := range c.parts {
@@ -163,7 +162,7 @@ func (c *svgCanvas) writeParts(b *bytes.Buffer) error {
 	return nil
 }
 
-// attributes are what a style says.
+// attributes converts an inline style to presentation attributes.
 func attributes(style []byte) []byte {
 	var b bytes.Buffer
 	for _, rule := range strings.Split(string(styled.FindSubmatch(style)[1]), ";") {
@@ -174,7 +173,7 @@ func attributes(style []byte) []byte {
 	return bytes.TrimRight(b.Bytes(), " ")
 }
 
-// writeValues writes an unseen circle over each value, which says what it is.
+// writeValues writes an invisible circle with a tooltip over each value.
 func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 	if len(c.values) == 0 {
 		return
@@ -186,8 +185,7 @@ func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 	b.WriteString("</g>\n")
 }
 
-// writeLive writes the picture of a figure as a part of a page, which says what it
-// is of, and shows and hides series.
+// writeLive writes an interactive SVG for embedding in a page.
 func (c *svgCanvas) writeLive(w io.Writer, f Figure) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "<svg xmlns=\"http://www.w3.org/2000/svg\" xmlns:xlink=\"http://www.w3.org/1999/xlink\" role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",

@@ -10,62 +10,62 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Mark is one way of showing values between the axes of a panel.
+// Mark is a way of plotting values in a panel, such as bars or lines.
 type Mark interface {
 	span() span
 	layer() layer
 	draw(area)
-	// key draws the legend's key of a series.
+	// key draws a series' legend symbol.
 	key(c draw.Canvas, theme Theme, look look, x, y, width vg.Length)
-	// only is the mark with the series at these indexes alone.
+	// only returns the mark restricted to the series at these indexes.
 	only(series []int) Mark
 }
 
-// layer is what a mark is drawn between.
+// layer is a mark's position in the drawing order.
 type layer int
 
 const (
-	ground   layer = iota // beneath the lines of the y axis
-	standing              // on the x axis, which is drawn over it
-	over                  // over the x axis: its places have ticks
+	ground   layer = iota // below the grid lines
+	standing              // above the grid lines and below the x axis
+	over                  // above the x axis; such marks get ticks at their x positions
 )
 
-// area is the inside of a panel.
+// area is the plot area of a panel.
 type area struct {
 	draw.Canvas
 	theme  Theme
 	y      scale
-	unit   Unit // of y
+	unit   Unit // the y unit
 	looks  []look
 	of     Panel
-	at     func(place int) vg.Length // where a place of x stands
-	x      func(float64) vg.Length   // where a value of a numeric x axis stands
-	across scale                     // of a numeric x axis
-	slot   vg.Length                 // least distance between two places
-	room   vg.Length                 // round a place, for the series to stand apart
+	at     func(place int) vg.Length // the coordinate of an x position
+	x      func(float64) vg.Length   // the coordinate of a value on a numeric x axis
+	across scale                     // the scale of a numeric x axis
+	slot   vg.Length                 // the smallest distance between x positions
+	room   vg.Length                 // the width over which series spread out at one position
 
-	headroom vg.Length // of names above the frame
+	headroom vg.Length // the height of the labels above the frame
 }
 
-// height is where a value stands, or the end of the axis beyond which it lies.
+// height returns a value's y coordinate, clamped to the axis.
 func (a area) height(value float64) vg.Length { return a.y.at(value, a.Min.Y, a.Max.Y) }
 
-// Estimates are medians with their intervals, by series and then by place of x.
-// N = 0: there is none.
+// Estimates are medians with their intervals, by series and then by x position. N = 0 marks a
+// missing value.
 type Estimates [][]stats.Estimate
 
-// Endless is the estimate of something that did not come to its end while anybody looked,
-// in so many repeats.
+// Endless returns the estimate for a duration that had not ended when observation stopped, in n
+// repeats.
 func Endless(n int) stats.Estimate {
 	return stats.Estimate{Value: math.Inf(1), Low: math.Inf(1), High: math.Inf(1), N: n}
 }
 
 func endless(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
 
-// only are the estimates of some series.
+// only returns the estimates of the given series.
 func (es Estimates) only(series []int) Estimates { return chosen(es, series) }
 
-// chosen are the elements of a list at some indexes.
+// chosen returns the elements at the given indexes.
 func chosen[T any](of []T, at []int) []T {
 	if of == nil {
 		return nil
@@ -77,12 +77,12 @@ func chosen[T any](of []T, at []int) []T {
 	return some
 }
 
-// span is what values reach over, and their intervals.
+// span is the range of some values and of their intervals.
 type span struct {
-	low, high   float64 // the least and the greatest value
-	least, most float64 // of the intervals too
-	above       float64 // the least value above 0
-	floor       float64 // the least above 0 of the intervals too
+	low, high   float64 // the smallest and largest value
+	least, most float64 // the same, including intervals
+	above       float64 // the smallest positive value
+	floor       float64 // the same, including intervals
 	empty       bool
 }
 
@@ -95,7 +95,7 @@ func (s span) and(more span) span {
 	}
 }
 
-// with is a span that holds a value with its interval.
+// with extends the span to include a value and its interval.
 func (s span) with(low, value, high float64) span {
 	s.empty = false
 	s.low, s.high = min(s.low, value), max(s.high, value)
@@ -105,7 +105,7 @@ func (s span) with(low, value, high float64) span {
 	return s.reaching(low).reaching(value).reaching(high)
 }
 
-// reaching is a span to which something else reaches that is no value.
+// reaching extends only the span's interval range to include x.
 func (s span) reaching(x float64) span {
 	s.least, s.most = min(s.least, x), max(s.most, x)
 	if x > 0 {
@@ -114,14 +114,14 @@ func (s span) reaching(x float64) span {
 	return s
 }
 
-// Intervals are cut where they reach further beyond all values than this: one wide
-// interval must not press all that is measured into a corner.
+// Intervals are clipped at these distances from the values, so that one wide interval cannot
+// squash the data.
 const (
-	beyond    = 1.5 // times the value that is furthest from 0, on a linear axis
-	beyondLog = 10  // times the greatest and the least, on a logarithmic one
+	beyond    = 1.5 // linear axis: a multiple of the largest absolute value
+	beyondLog = 10  // logarithmic axis: a factor beyond the largest and smallest value
 )
 
-// within is the range that an axis needs for a span.
+// within returns the axis range that the span needs.
 func (s span) within(log bool) (low, high float64) {
 	switch {
 	case s.empty:
@@ -147,29 +147,29 @@ func (es Estimates) span() span {
 	return s
 }
 
-// estimates are those of a mark that has them.
+// estimates exposes the estimates of marks that embed Estimates.
 func (es Estimates) estimates() Estimates { return es }
 
-// drawn are all estimates.
+// drawn returns all estimates in one slice.
 func (es Estimates) drawn() []stats.Estimate { return slices.Concat(es...) }
 
-// has reports whether there is any estimate of a series.
+// has reports whether a series has any estimate.
 func (es Estimates) has(series int) bool {
 	return slices.ContainsFunc(es[series], func(e stats.Estimate) bool { return e.N > 0 })
 }
 
-// Flags mark some of the estimates, by series and then by place, with a ring.
-// Nil: none.
+// Flags selects estimates, by series and then by x position, to be drawn with a ring. Nil
+// selects none.
 type Flags [][]bool
 
 func (f Flags) at(series, place int) bool { return f != nil && f[series][place] }
 
-// ring draws the mark of a flagged value.
+// ring draws a ring around a flagged value.
 func (a area) ring(at vg.Point, radius vg.Length) {
 	a.DrawGlyphNoClip(draw.GlyphStyle{Color: a.theme.Warning.Color, Radius: radius, Shape: thickRing{}}, at)
 }
 
-// thickRing is a circle that is seen around a marker.
+// thickRing is a ring that is thick enough to stand out around a marker.
 type thickRing struct{}
 
 func (thickRing) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {

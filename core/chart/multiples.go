@@ -7,22 +7,22 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-// What the eye keeps apart in one panel: so many series, and lines of a legend.
+// The numbers of series and legend lines above which a figure is split into small multiples.
 const (
 	mostSeries = 8
-	mostKeys   = 4 // one of which says what all have in common
+	mostKeys   = 4 // including the line of common words
 )
 
-// The least inside of a panel that is read, in points of a slide, and the part of a figure's
-// height that its panels have.
+// The minimum size of a readable plot area, in points at Slide scale, and the fraction of a
+// figure's height that its panels get.
 const (
 	leastWidth  = 90
 	leastHeight = 45
 	panelShare  = 0.58
-	mostRows    = 5 // of panels, where a picture grows with them
+	mostRows    = 5 // the maximum rows of panels if the chart can grow
 )
 
-// roomy reports whether so many multiples of the figure's panels have room.
+// roomy reports whether the given number of small multiples would fit.
 func (f Figure) roomy(multiples int, theme Theme, width vg.Length) bool {
 	panels, columns := multiples*len(f.Panels), f.Columns
 	switch {
@@ -40,14 +40,13 @@ func (f Figure) roomy(multiples int, theme Theme, width vg.Length) bool {
 	if theme.Grows {
 		return width >= leastWidth*theme.scale && rows <= mostRows
 	}
-	height := theme.least*panelShare/rows - theme.Gap/2 - theme.Label.Font.Size*3.5 // what is written above and below
+	height := theme.least*panelShare/rows - theme.Gap/2 - theme.Label.Font.Size*3.5 // minus the labels above and below
 	return width >= leastWidth*theme.scale && height >= leastHeight*theme.scale
 }
 
-// multiplied divides the panels of a figure with too many series among small
-// multiples: a panel for each value of one or two of the words that tell the
-// series apart, but for the store, which is their colour. What the words are stands
-// above the panels, and the legend has what is left.
+// multiplied splits a figure with too many series into small multiples, one for each value of
+// one or two words of the series names. The store is never used, because colour shows it. These
+// words move to the panel labels, and the rest stay in the legend.
 func (f Figure) multiplied(theme Theme, width vg.Length) Figure {
 	if len(f.Series) <= mostSeries && f.key(theme, width).height() <= mostKeys*theme.Label.Font.Size*keyLine {
 		return f
@@ -56,10 +55,10 @@ func (f Figure) multiplied(theme Theme, width vg.Length) Figure {
 	if by == nil {
 		return f
 	}
-	var titles []string       // of the multiples
-	var members [][]int       // series of each
-	var left []Series         // in the legend
-	entry := map[string]int{} // where a series stands in it
+	var titles []string       // one per multiple
+	var members [][]int       // the series of each multiple
+	var left []Series         // the remaining legend entries
+	entry := map[string]int{} // index into left, by name
 	at := make([]int, len(f.Series))
 	for i, s := range f.Series {
 		title, rest := s.split(by)
@@ -82,12 +81,12 @@ func (f Figure) multiplied(theme Theme, width vg.Length) Figure {
 	f.Panels, f.Series = nil, left
 	for m, title := range titles {
 		if title == "" {
-			title = "others" // which have no such word
+			title = "others" // series that do not have the word
 		}
 		for _, p := range panels {
 			q := p
-			q.Title, q.YLabel = "", strings.Trim(title+", "+p.Title, ", ")+": "+p.YLabel // one line says both
-			q.Y.Low, q.Y.High = p.span().within(p.Y.Log)                                 // one range in all multiples
+			q.Title, q.YLabel = "", strings.Trim(title+", "+p.Title, ", ")+": "+p.YLabel // merge the title into the label to save a line
+			q.Y.Low, q.Y.High = p.span().within(p.Y.Log)                                 // all multiples share one range
 			if p.Y.High > 0 {
 				q.Y.Low, q.Y.High = min(q.Y.Low, p.Y.Low), max(q.Y.High, p.Y.High)
 			}
@@ -101,7 +100,7 @@ func (f Figure) multiplied(theme Theme, width vg.Length) Figure {
 	return f
 }
 
-// split parts the name of a series: the words that a multiple is of, and the rest.
+// split separates a series name into the words at the given indexes and the rest.
 func (s Series) split(by []int) (title string, rest Series) {
 	of, left := make([]string, len(s.Words)), slices.Clone(s.Words)
 	for _, word := range by {
@@ -110,7 +109,7 @@ func (s Series) split(by []int) (title string, rest Series) {
 	return joined(of), Series{Words: left, Store: s.Store, Hue: s.Hue}
 }
 
-// dividing are the words that tell series apart, without the store.
+// dividing returns the indexes of the words that vary between series, except the store.
 func dividing(series []Series) []int {
 	var words []int
 	if len(series) == 0 {
@@ -126,13 +125,13 @@ func dividing(series []Series) []int {
 	return words
 }
 
-// divided chooses the words that multiples are made of: those that leave few
-// enough series in each, with as few panels as that takes, or else the fewest
-// series. Nil: no words do.
+// divided chooses the words to split by. It prefers the fewest panels that leave at most
+// mostSeries series in each, and otherwise the fewest series per panel. It returns nil if no
+// split works.
 func (f Figure) divided(theme Theme, width vg.Length) []int {
 	words := dividing(f.Series)
 	var best []int
-	var fewest, least int // series in a panel, and panels, of the best
+	var fewest, least int // the best split's series per panel and number of panels
 	try := func(by ...int) {
 		counts := map[string]int{}
 		most := 0
@@ -145,7 +144,7 @@ func (f Figure) divided(theme Theme, width vg.Length) []int {
 		if !f.roomy(len(counts), theme, width) || most == len(f.Series) || most == 1 {
 			return
 		}
-		most = max(most, mostSeries) // fewer are no better
+		most = max(most, mostSeries) // going below mostSeries gains nothing
 		if best == nil || most < fewest || most == fewest && panels < least {
 			best, fewest, least = by, most, panels
 		}

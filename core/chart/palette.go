@@ -11,24 +11,24 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// palette are the colours of series on one ground: a hue for each store, in three
-// shades. All have a contrast of 3 to the ground. Their distances, for people
-// with any of the common colour-vision deficiencies too, are held by a test.
+// palette holds the series colours for one background: a hue for each store, in three shades.
+// Each has a contrast ratio of at least 3 with the background. A test checks that they are
+// distinguishable, including with common colour-vision deficiencies.
 type palette struct {
-	stores map[string]shades // that have colours of their own
-	others []shades          // of named ones, of stores that nobody knows, and of what belongs to no store
-	heat   []color.RGBA      // from few to many
-	shade  color.RGBA        // of parts of a panel
-	band   color.RGBA        // of those in which something was wrong
-	after  color.RGBA        // of those in which that was not quite over
+	stores map[string]shades // stores with a dedicated hue
+	others []shades          // for the stores in named, unknown stores, and Series.Hue
+	heat   []color.RGBA      // from low to high counts
+	shade  color.RGBA        // the background of Spans
+	band   color.RGBA        // the background while a fault is active
+	after  color.RGBA        // the background during recovery
 }
 
-// shades of a hue, the strongest on its ground first.
+// shades are the shades of one hue, the highest contrast first.
 type shades [3]color.RGBA
 
-// The hues are about those of Okabe and Ito ("Color Universal Design", 2008) without
-// yellow. A search moved them until each stood clear of its ground, of its own
-// shades and of the other hues, for every vision: so hues differ in lightness too.
+// The hues are based on Okabe and Ito ("Color Universal Design", 2008), without yellow. They
+// were adjusted by a search until each was distinct from the background, its own shades and the
+// other hues for every type of colour vision. They therefore differ in lightness too.
 var (
 	onLight = palette{
 		stores: map[string]shades{
@@ -70,12 +70,11 @@ func rgb(hex uint32) color.RGBA {
 	return color.RGBA{uint8(hex >> 16), uint8(hex >> 8), uint8(hex), 0xff}
 }
 
-// named are the stores that keep one of the other hues in every chart.
+// named maps further stores to a fixed index in palette.others.
 var named = map[string]int{"nats": 0, "consul": 1, "redis": 2}
 
-// hues returns for each series the shades that it has one of. A store keeps its hue in
-// every chart. One that nobody knows has another hue than those beside it, as long as
-// there is one, in whatever order they stand.
+// hues returns each series' hue. A known store has the same hue in every chart. An unknown store
+// gets an unused hue while any remain, independent of the series order.
 func (p palette) hues(series []Series) []shades {
 	found := map[string]shades{}
 	var unknown []string
@@ -107,7 +106,7 @@ func (p palette) hues(series []Series) []shades {
 	return hues
 }
 
-// of returns the shades of the hue that a store has in every chart.
+// of returns a known store's fixed hue.
 func (p palette) of(store string) (hue shades, known bool) {
 	if i, known := named[store]; known {
 		return p.others[i], true
@@ -116,7 +115,7 @@ func (p palette) of(store string) (hue shades, known bool) {
 	return hue, known
 }
 
-// free returns the shades of one of the other hues that is not taken, or else of any.
+// free picks a hue from p.others for a store, preferring one that is not taken.
 func (p palette) free(store string, taken []shades) shades {
 	h := fnv.New32a()
 	h.Write([]byte(store))
@@ -129,23 +128,23 @@ func (p palette) free(store string, taken []shades) shades {
 	return p.others[first]
 }
 
-// look is how a series is told from the others.
+// look is the visual style of a series.
 type look struct {
 	color   color.RGBA
 	pattern pattern
 	marker  draw.GlyphDrawer
-	open    bool // the marker has the ground's colour inside
-	entry   int  // of the legend
+	open    bool // the marker is hollow
+	entry   int  // index in the legend
 	name    string
 }
 
-// pattern is what a bar is filled with, and how a line is broken.
+// pattern is a bar's fill pattern and a line's dash pattern.
 type pattern int
 
 const (
 	solid   pattern = iota
-	hollow          // a line is dashed
-	striped         // a line is dotted
+	hollow          // dashed, for lines
+	striped         // dotted, for lines
 	patterns
 )
 
@@ -165,10 +164,10 @@ func (l look) point(c draw.Canvas, ground color.Color, at vg.Point, radius vg.Le
 	}
 }
 
-// looks are those of the series of a figure: the colour is the store's, its shade
-// and pattern tell the store's series apart, and the marker tells all.
+// looks assigns styles to series. The hue identifies the store, shade and pattern distinguish a
+// store's series, and markers vary across all series.
 func (p palette) looks(series []Series) []look {
-	in := map[shades][]int{} // series, by hue: several stores may have the same
+	in := map[shades][]int{} // series by hue, which several stores may share
 	for i, hue := range p.hues(series) {
 		in[hue] = append(in[hue], i)
 	}
@@ -186,13 +185,13 @@ func (p palette) looks(series []Series) []look {
 	return looks
 }
 
-// grade is what tells a series from others of one hue.
+// grade is the shade and pattern that distinguish series of the same hue.
 type grade struct {
 	shade   int
 	pattern pattern
 }
 
-// ranked are the grades of so many series of one hue, in their order.
+// ranked assigns grades in order to the given number of series of one hue.
 func ranked(of int) []grade {
 	grades := make([]grade, of)
 	for i := range grades {
@@ -207,9 +206,9 @@ func ranked(of int) []grade {
 	return grades
 }
 
-// gradesOf have one shade for each value of one word of the names, and one pattern for
-// each of the others, in all stores alike. Nil: the values are too many, or there are no
-// two words.
+// gradesOf maps the first varying word and the remaining words to shade and pattern,
+// consistently across stores. It returns nil if fewer than two words vary or they have too many
+// values.
 func gradesOf(series []Series) []grade {
 	words := dividing(series)
 	if len(words) < 2 {
@@ -237,7 +236,7 @@ func gradesOf(series []Series) []grade {
 	return grades
 }
 
-// distinct reports whether there are grades and no two of them are the same.
+// distinct reports whether there are at least two grades and all are different.
 func distinct(grades []grade) bool {
 	seen := map[grade]bool{}
 	for _, g := range grades {
@@ -254,7 +253,7 @@ func (diamond) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {
 	c.FillPolygon(style.Color, []vg.Point{{X: at.X, Y: at.Y + r}, {X: at.X + r, Y: at.Y}, {X: at.X, Y: at.Y - r}, {X: at.X - r, Y: at.Y}})
 }
 
-// funnel is a filled triangle on its point, as large as draw.PyramidGlyph.
+// funnel is a filled downward triangle, the same size as draw.PyramidGlyph.
 type funnel struct{}
 
 func (funnel) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {

@@ -9,37 +9,37 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Panel is one pair of axes with marks between them.
+// Panel is one pair of axes and the marks plotted on them.
 type Panel struct {
 	Title  string
 	XLabel string
 	YLabel string
 	Wide   bool     // twice as wide as others in its row
-	Groups []string // the places of x, side by side
-	X      *Axis    // or the places of x at their true distances
+	Groups []string // the categories of a categorical x axis
+	X      *Axis    // a numeric x axis, used instead of Groups
 	Y      Scale
 	Marks  []Mark
 
-	series []int // of the figure's, if not all
+	series []int // indexes of the figure's series in this panel; nil means all
 }
 
-// Scale is what a panel's y axis measures.
+// Scale configures a panel's y axis.
 type Scale struct {
 	Unit Unit
 	Log  bool
-	// Low and High are the least range; 0 leaves it to the marks.
+	// Low and High are the minimum range. If they are 0, the marks determine it.
 	Low, High float64
-	// From and To are the ends that somebody chose; nil leaves them to the marks.
+	// From and To fix the ends of the axis. If one is nil, the marks determine it.
 	From, To *float64
 }
 
-// tickEvery is the distance of ticks that the eye likes, in points of a slide.
+// tickEvery is the preferred distance between ticks, in points at Slide scale.
 const tickEvery = 34
 
-// mostLabelLines are what a panel's label may take.
+// mostLabelLines is the maximum number of lines in a y label.
 const mostLabelLines = 2
 
-// label is what the y axis shows, in lines that fit a panel.
+// label returns the y label, wrapped to the panel's width.
 func (p Panel) label(c draw.Canvas, theme Theme) []string {
 	label := p.YLabel
 	if p.Y.Log {
@@ -48,7 +48,7 @@ func (p Panel) label(c draw.Canvas, theme Theme) []string {
 	return wrapped(theme.Value, label, c.Size().X, mostLabelLines)
 }
 
-// title are the lines of the panel's title: two where a panel is high enough.
+// title returns the panel's title, in up to two lines if the panel is tall enough.
 func (p Panel) title(c draw.Canvas, theme Theme) []string {
 	switch {
 	case p.Title == "":
@@ -59,7 +59,7 @@ func (p Panel) title(c draw.Canvas, theme Theme) []string {
 	return wrapped(theme.Panel, p.Title, c.Size().X, 2)
 }
 
-// valued reports whether any mark has its values above it.
+// valued reports whether any mark draws value labels above itself.
 func (p Panel) valued() bool {
 	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
 		switch m.(type) {
@@ -70,8 +70,8 @@ func (p Panel) valued() bool {
 	})
 }
 
-// frame is what a panel's marks stand between, with room above for a label of so many
-// lines and below for names, and the scale that fits.
+// frame returns the bottom and top of the plot area, and its y scale. It leaves space above for
+// the given number of label lines, and below for x labels.
 func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Length, y scale) {
 	bottom, top = c.Min.Y+theme.Label.Font.Size*1.5, c.Max.Y
 	top -= theme.Panel.Font.Size * lineHigh * vg.Length(len(p.title(c, theme)))
@@ -91,7 +91,7 @@ func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Len
 	return bottom, top, p.scale(int((top - bottom) / (tickEvery * theme.scale)))
 }
 
-// ticksWidth is the room left of the inside for the names of ticks.
+// ticksWidth returns the width of the y tick labels.
 func (p Panel) ticksWidth(c draw.Canvas, theme Theme, labels int) vg.Length {
 	_, _, y := p.frame(c, theme, labels)
 	width := vg.Length(0)
@@ -101,13 +101,13 @@ func (p Panel) ticksWidth(c draw.Canvas, theme Theme, labels int) vg.Length {
 	return min(width, c.Size().X/2)
 }
 
-// draw draws the panel, with room for a label of so many lines and left of the inside.
-// It returns where the marks stand.
+// draw draws the panel and returns its plot area. It reserves labels lines for the y label, and
+// the width ticks for tick labels.
 func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks vg.Length) vg.Rectangle {
 	bottom, top, y := p.frame(c, theme, labels)
 	above := c.Max.Y
 	above = theme.lines(c, above, theme.Panel, p.title(c, theme))
-	theme.lines(c, above, theme.Value, p.label(c, theme)) // above the axis, where it is read without turning the head
+	theme.lines(c, above, theme.Value, p.label(c, theme)) // above the axis, to avoid rotated text
 	if label := p.XLabel; label != "" {
 		if p.X != nil && p.X.Log {
 			label = said(label)
@@ -155,8 +155,7 @@ func (p Panel) span() span {
 	return s
 }
 
-// Align gives panels that stand side by side one range of values, so that
-// heights compare.
+// Align gives panels a common y range, so that their heights are comparable.
 func Align(panels []Panel) {
 	s := nothing
 	for _, p := range panels {
@@ -167,9 +166,8 @@ func Align(panels []Panel) {
 	}
 }
 
-// Match gives panels of one measure that stand side by side one range, as Align does. Where
-// the values of one would lie on the axis of another, or all lie far apart, axes are
-// logarithmic.
+// Match is like Align, but switches to logarithmic axes if one panel's values would be flattened
+// or all values span a wide range.
 func Match(panels []Panel) {
 	const flat, far = 10, 100
 	least, greatest, above := math.Inf(1), 0.0, math.Inf(1)
@@ -184,8 +182,8 @@ func Match(panels []Panel) {
 	Align(panels)
 }
 
-// scale holds every value, and its interval unless that is far wider than the
-// values reach.
+// scale returns a y scale that covers every value, and every interval that is not far wider than
+// the values' range.
 func (p Panel) scale(ticks int) scale {
 	ticks = max(ticks, 2)
 	low, high := p.span().within(p.Y.Log)
@@ -196,7 +194,7 @@ func (p Panel) scale(ticks int) scale {
 		low = 1
 	}
 	s := newScale(low, max(high, low), p.Y.Log, ticks)
-	if p.Y.Unit == Percent && low >= -1 && s.low < -1 { // less than nothing there is not
+	if p.Y.Unit == Percent && low >= -1 && s.low < -1 { // nothing can decrease by more than 100 %
 		s = fixedScale(-1, s.high, p.Y.Log, ticks)
 	}
 	if p.Y.From == nil && p.Y.To == nil {
@@ -212,10 +210,10 @@ func (p Panel) scale(ticks int) scale {
 	return fixedScale(low, high, p.Y.Log, ticks)
 }
 
-// pointed reports whether bars are points: their length would mean nothing.
+// pointed reports whether bars are drawn as points because the axis does not start at zero.
 func (p Panel) pointed() bool { return p.Y.Log || p.scale(5).low != 0 }
 
-// beyond reports whether an interval or a value goes on beyond an axis.
+// beyond reports whether any value or interval is clipped by an axis.
 func (p Panel) beyond(s scale) bool {
 	span := p.span()
 	for _, m := range p.Marks {
@@ -226,12 +224,11 @@ func (p Panel) beyond(s scale) bool {
 	return span.most > s.high*(1+1e-9) || span.least < s.low-1e-9*math.Abs(s.low)
 }
 
-// mostRoom is the most that series stand apart at one place, in points.
+// mostRoom is the maximum width over which series spread out at one x position, in points.
 const mostRoom = 14
 
-// names chooses the type in which the names of the groups stand side by side in a
-// width, and says in how many lines: two where one is too short, and in smaller type
-// where words would be broken.
+// names returns the text style and number of lines for the category labels. It uses two lines if
+// needed, and a smaller font if words would be broken.
 func (p Panel) names(width vg.Length, theme Theme) (style draw.TextStyle, lines int) {
 	for _, scale := range namesScales {
 		style, lines = sized(theme.Label, scale), 1
@@ -247,25 +244,25 @@ func (p Panel) names(width vg.Length, theme Theme) (style draw.TextStyle, lines 
 	return style, min(lines, 2)
 }
 
-// namesScales are the sizes of the names of groups, as parts of that of labels.
+// namesScales are the font sizes to try for category labels, relative to Theme.Label.
 var namesScales = [...]vg.Length{1, 0.85, 0.7}
 
-// broken reports whether a word of the names of groups is longer than their room.
+// broken reports whether any word of a category label is wider than its slot.
 func (p Panel) broken(style draw.TextStyle, width vg.Length) bool {
 	long := func(word string) bool { return style.Width(word) > p.slot(width) }
 	return slices.ContainsFunc(p.Groups, func(name string) bool { return slices.ContainsFunc(strings.Fields(written(style, name)), long) })
 }
 
-// narrow reports whether some panel has no room for the names of its groups in a width.
+// narrow reports whether any panel's category labels would be broken even in the smallest font.
 func narrow(panels []Panel, theme Theme, width vg.Length) bool {
 	smallest := sized(theme.Label, namesScales[len(namesScales)-1])
 	return slices.ContainsFunc(panels, func(p Panel) bool { return p.broken(smallest, width) })
 }
 
-// slot is the room for the name of a group.
+// slot returns the width available for one category label.
 func (p Panel) slot(width vg.Length) vg.Length { return width/vg.Length(max(len(p.Groups), 1)) - 4 }
 
-// slots divides the width among groups, and names them.
+// slots divides the width among the categories and draws their labels.
 func (p Panel) slots(a *area, ticked bool) {
 	width := a.Size().X / vg.Length(max(len(p.Groups), 1))
 	a.at = func(place int) vg.Length { return a.Min.X + width*(vg.Length(place)+0.5) }

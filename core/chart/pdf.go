@@ -16,15 +16,14 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// pdfCanvas draws on a page of fpdf, which vgpdf does as well: but of several fonts
-// that embeds one, takes text as Windows-1252 only, and writes nothing of what a
-// document is about. Here text is embedded in both weights, as the part of the face
-// that is used, and can be searched.
+// pdfCanvas draws on an fpdf page. It replaces vgpdf, which embeds only one font, supports only
+// Windows-1252 text and writes no metadata. pdfCanvas embeds subsets of both font weights, and
+// its text is searchable.
 type pdfCanvas struct {
 	untransformed
 	doc   *fpdf.Fpdf
 	theme Theme
-	known map[stdfont.Weight]bool // faces that the document has
+	known map[stdfont.Weight]bool // the font weights embedded so far
 }
 
 func newPDF(theme Theme) *pdfCanvas {
@@ -44,7 +43,7 @@ func (c *pdfCanvas) Size() (w, h vg.Length) { return c.theme.Width, c.theme.Heig
 // SetLineWidth sets the width of lines.
 func (c *pdfCanvas) SetLineWidth(w vg.Length) { c.doc.SetLineWidth(w.Points()) }
 
-// SetLineDash sets how lines are broken.
+// SetLineDash sets the dash pattern of lines.
 func (c *pdfCanvas) SetLineDash(dashes []vg.Length, offset vg.Length) {
 	lengths := make([]float64, len(dashes))
 	for i, d := range dashes {
@@ -53,7 +52,7 @@ func (c *pdfCanvas) SetLineDash(dashes []vg.Length, offset vg.Length) {
 	c.doc.SetDashPattern(lengths, offset.Points())
 }
 
-// SetColor sets the colour of what is drawn next.
+// SetColor sets the colour for subsequent drawing.
 func (c *pdfCanvas) SetColor(with color.Color) {
 	red, green, blue, _ := with.RGBA()
 	r, g, b := int(red>>8), int(green>>8), int(blue>>8)
@@ -68,7 +67,7 @@ func (c *pdfCanvas) Stroke(path vg.Path) { c.path(path, "D") }
 // Fill fills a path.
 func (c *pdfCanvas) Fill(path vg.Path) { c.path(path, "F") }
 
-// at is a point as a page has it, whose y goes down.
+// at converts a point to page coordinates, in which y increases downwards.
 func (c *pdfCanvas) at(p vg.Point) (x, y float64) {
 	return p.X.Points(), (c.theme.Height - p.Y).Points()
 }
@@ -92,7 +91,7 @@ func (c *pdfCanvas) path(path vg.Path, style string) {
 	c.doc.DrawPath(style)
 }
 
-// FillString draws a text.
+// FillString draws text.
 func (c *pdfCanvas) FillString(face font.Face, at vg.Point, text string) {
 	style := ""
 	if face.Font.Weight == stdfont.WeightBold {
@@ -112,7 +111,7 @@ func (c *pdfCanvas) FillString(face font.Face, at vg.Point, text string) {
 	c.doc.Text(x, y, text)
 }
 
-// write writes the document of a figure.
+// write adds the figure's metadata and writes the PDF.
 func (c *pdfCanvas) write(w io.Writer, f Figure) error {
 	provenance, err := f.Provenance.xml()
 	if err != nil {
@@ -128,7 +127,7 @@ func (c *pdfCanvas) write(w io.Writer, f Figure) error {
 	return c.doc.Output(w)
 }
 
-// untransformed is the part of a canvas that figures are drawn without.
+// untransformed implements the canvas methods that figures never use. They all panic.
 type untransformed struct{}
 
 func (untransformed) Rotate(float64)                      { panic(noTransforms) }

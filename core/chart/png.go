@@ -9,17 +9,18 @@ import (
 	"gonum.org/v1/plot/vg/vgimg"
 )
 
-// PNG (ISO/IEC 15948) is a signature, and then chunks: length, type, content and a
-// checksum of the two before. The first one is IHDR, of 13 bytes.
+// A PNG (ISO/IEC 15948) is a signature followed by chunks. Each chunk has a length, a type,
+// content, and a checksum of the type and content. The first chunk is IHDR, with 13 bytes of
+// content.
 const (
 	pngSignature = "\x89PNG\r\n\x1a\n"
 	pngHeader    = len(pngSignature) + 4 + 4 + 13 + 4
 )
 
-// keyword is that of the text chunk with a chart's provenance.
+// keyword identifies the text chunk that holds a chart's provenance.
 const keyword = "benchctl"
 
-// writePNG writes a picture of a figure, with texts about it behind its header.
+// writePNG writes the image, inserting metadata text chunks after its header.
 func writePNG(w io.Writer, canvas vgimg.PngCanvas, f Figure) error {
 	var picture bytes.Buffer
 	if _, err := canvas.WriteTo(&picture); err != nil {
@@ -32,7 +33,7 @@ func writePNG(w io.Writer, canvas vgimg.PngCanvas, f Figure) error {
 	out := bytes.Clone(picture.Next(pngHeader))
 	for _, text := range [][2]string{{"Title", f.Title}, {"Description", f.description()}, {keyword, string(provenance)}} {
 		chunk := append([]byte("iTXt"), text[0]...)
-		chunk = append(chunk, 0, 0, 0, 0, 0) // not compressed, in no language
+		chunk = append(chunk, 0, 0, 0, 0, 0) // uncompressed, with no language tag
 		chunk = append(chunk, text[1]...)
 		out = binary.BigEndian.AppendUint32(out, uint32(len(chunk)-4))
 		out = append(out, chunk...)

@@ -9,20 +9,20 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Points are values of each series anywhere on a numeric x axis, such as latency at
-// throughput. A line joins those of a series in their order, if Joined.
+// Points is a scatter plot on a numeric x axis, such as latency against throughput. If Joined is
+// set, a line connects each series' points in order.
 type Points struct {
 	Series [][]Point
 	Joined bool
 }
 
-// Point is a value at a place, with the name that stands beside it, if any.
+// Point is a data point with an optional label.
 type Point struct {
 	X, Y    float64
 	Label   string
-	Across  stats.Estimate // of X with its interval, if there is one
-	Up      stats.Estimate // of Y
-	Flagged bool           // in a ring
+	Across  stats.Estimate // the interval of X, if any
+	Up      stats.Estimate // the interval of Y, if any
+	Flagged bool           // drawn with a ring
 }
 
 func known(e stats.Estimate) bool { return e.N > 0 && e.Known() }
@@ -52,7 +52,7 @@ func (p Points) drawn() []stats.Estimate {
 	return all
 }
 
-// wide reports whether an interval goes on beyond the x axis.
+// wide reports whether any interval is clipped by the x axis.
 func (p Points) wide(across scale) bool {
 	return slices.ContainsFunc(slices.Concat(p.Series...), func(at Point) bool {
 		return known(at.Across) && (at.Across.Low < across.low || at.Across.High > across.high)
@@ -62,7 +62,7 @@ func (p Points) wide(across scale) bool {
 func (p Points) has(series int) bool { return len(p.Series[series]) > 0 }
 
 func (p Points) draw(a area) {
-	var taken []vg.Point // by lines and points, which no name is to stand on
+	var taken []vg.Point // points on lines and markers, which labels must avoid
 	places := make([][]vg.Point, len(a.looks))
 	for i, look := range a.looks {
 		a.begin(look)
@@ -86,7 +86,7 @@ func (p Points) draw(a area) {
 			a.pointAt(look, at, places[i][j])
 		}
 	}
-	var names []vg.Rectangle // beside points
+	var names []vg.Rectangle // the areas of the labels so far
 	for i, look := range a.looks {
 		a.begin(look)
 		for j, at := range p.Series[i] {
@@ -118,7 +118,7 @@ func (a area) pointAt(look look, of Point, at vg.Point) {
 	}
 }
 
-// whiskers are points all along the intervals of a point.
+// whiskers returns sample points along a point's error bars.
 func (a area) whiskers(of Point, at vg.Point) []vg.Point {
 	var all []vg.Point
 	if known(of.Up) {
@@ -130,7 +130,7 @@ func (a area) whiskers(of Point, at vg.Point) []vg.Point {
 	return all
 }
 
-// between are points all along the lines that join some, near each other.
+// between returns closely spaced sample points along a polyline.
 func between(joined []vg.Point) []vg.Point {
 	const steps = 24
 	var all []vg.Point
@@ -143,12 +143,13 @@ func between(joined []vg.Point) []vg.Point {
 	return all
 }
 
-// beside writes a name beside a point, on a side where no line, point or other name
-// is, if there is one. It returns where names stand.
+// beside draws a label next to a point, on a side that is free of lines, points and other
+// labels. It omits the label if there is no such side. It returns the areas of all labels so
+// far.
 func (a area) beside(at vg.Point, label string, names []vg.Rectangle, taken []vg.Point) []vg.Rectangle {
 	style := a.theme.Value
 	width, half, away := style.Width(written(style, label)), style.Font.Size*0.5, 6*a.theme.scale
-	const gap = 3 // to lines and points
+	const gap = 3 // clearance from lines and points
 	free := func(room vg.Rectangle) bool {
 		inside := room.Min.X >= a.Min.X && room.Max.X <= a.Max.X && room.Min.Y >= a.Min.Y && room.Max.Y <= a.Max.Y
 		on := func(other vg.Rectangle) bool { return overlap(room, other) }

@@ -5,9 +5,9 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Proportions are thin lines on which y goes with x, by the slope of each series: what
-// it would come to if twice as much did twice as much. 0: there is none. They need a
-// numeric x axis, and set no range.
+// Proportions draws a thin line through the origin for each series, with the given slope, to
+// show ideal linear scaling. A slope of 0 draws nothing. It needs a numeric x axis and does not
+// affect the axis ranges.
 type Proportions []float64
 
 func (Proportions) span() span { return nothing }

@@ -14,24 +14,22 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// Provenance is what a chart was made of, and how: what it takes to make it again.
-// Every chart has it in its file: an SVG in its metadata, a PNG in a text chunk, a
-// PDF in its XMP packet.
+// Provenance records the data and options needed to redraw a chart. It is embedded in every
+// chart file: in an SVG's metadata, a PNG's text chunk or a PDF's XMP packet.
 type Provenance struct {
-	Program   string            `json:"program"`           // with its version
-	Kind      string            `json:"kind"`              // of chart
-	Options   map[string]string `json:"options,omitempty"` // of the kind and of how it looks
-	Selection string            `json:"selection"`         // of operations too, which the runs alone do not say
+	Program   string            `json:"program"`           // including its version
+	Kind      string            `json:"kind"`              // the chart kind
+	Options   map[string]string `json:"options,omitempty"` // kind and appearance options
+	Selection string            `json:"selection"`         // needed in addition to Runs, because it can filter operations
 	Workload  string            `json:"workload"`          // name@version
-	SHA256    string            `json:"workload_sha256"`   // of its definition
-	Runs      []string          `json:"runs"`              // uids of those that are compared
+	SHA256    string            `json:"workload_sha256"`   // the hash of the workload definition
+	Runs      []string          `json:"runs"`              // the UIDs of the compared runs
 }
 
-// namespace is that of the element with the provenance.
+// namespace is the XML namespace of the provenance element.
 const namespace = "https://github.com/benchctl/benchctl/chart"
 
-// json is the provenance as a document of ASCII, which every kind of file keeps as
-// it is.
+// json encodes the provenance as ASCII-only JSON, which all file formats preserve.
 func (p Provenance) json() ([]byte, error) {
 	document, err := json.Marshal(p)
 	var plain []byte
@@ -47,21 +45,20 @@ func (p Provenance) json() ([]byte, error) {
 	return plain, err
 }
 
-// xml is the provenance as an element.
+// xml encodes the provenance as an XML element.
 func (p Provenance) xml() (string, error) {
 	document, err := p.json()
 	return fmt.Sprintf(`<provenance xmlns="%s">%s</provenance>`, namespace, inXML(string(document))), err
 }
 
-// ErrProvenance is the kind of error of a file that does not say what it was drawn
-// from.
+// ErrProvenance marks errors for a file that has no valid provenance.
 var ErrProvenance = errors.New("no provenance")
 
-// longest is how large a chart's file may be: no chart is.
+// longest is the size limit for reading a chart file. Real charts are smaller.
 var longest = limits.ChartFileSize.Max
 
-// ReadProvenance reads from a chart's file what it was made of. The file may come
-// from anywhere: what it says is to be checked before it is used.
+// ReadProvenance reads the provenance from a chart file. The file is untrusted, so the caller
+// must validate the result before using it.
 func ReadProvenance(from io.Reader) (Provenance, error) {
 	file, err := io.ReadAll(io.LimitReader(from, longest+1))
 	if err != nil {
@@ -98,7 +95,7 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 	return p, p.check()
 }
 
-// check refuses a provenance of which nothing can be drawn.
+// check rejects a provenance from which no chart can be drawn.
 func (p Provenance) check() error {
 	if p.Kind == "" || len(p.Runs) == 0 {
 		return errkind.Errorf(ErrProvenance, "it names no kind of chart or no runs: it was drawn from an archive whose runs had no identities yet, or was changed")
@@ -112,7 +109,7 @@ func (p Provenance) check() error {
 	return nil
 }
 
-// xmlText is the text of the provenance element of a document.
+// xmlText returns the text of a document's provenance element.
 func xmlText(document []byte) ([]byte, bool) {
 	decoder := xml.NewDecoder(bytes.NewReader(document))
 	for {

@@ -8,11 +8,11 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// References are named lines at places side by side, such as figures that others have
-// published of an operation. They belong to no series.
+// References are labelled horizontal lines at individual x positions, such as published results
+// for an operation. They belong to no series.
 type References []Reference
 
-// Reference is one of them, at a place.
+// Reference is a labelled value at one x position.
 type Reference struct {
 	Place int
 	At    float64
@@ -24,7 +24,7 @@ func (r References) span() span {
 	for _, reference := range r {
 		s = s.with(reference.At, reference.At, reference.At)
 	}
-	s.empty = true // references alone are no figure
+	s.empty = true // a panel with only references counts as empty
 	return s
 }
 
@@ -53,7 +53,7 @@ func (r References) draw(a area) {
 	}
 }
 
-// taken is where bars, their values and the lines themselves stand.
+// taken returns the areas covered by bars, their labels and the reference lines.
 func (r References) taken(a area) []vg.Rectangle {
 	var all []vg.Rectangle
 	for _, m := range a.of.Marks {
@@ -68,9 +68,8 @@ func (r References) taken(a area) []vg.Rectangle {
 	return all
 }
 
-// along is where the name of a line stands: above it or beneath, as far left as nothing
-// else stands. Where something does everywhere, it is above the left end, and above the
-// names there.
+// along places a line's label at the leftmost free position above or below the line. If none is
+// free, it stacks the label above the line's left end and any labels there.
 func (a area) along(style draw.TextStyle, label string, middle, half, line vg.Length, taken, names []vg.Rectangle) vg.Rectangle {
 	const step = 4
 	size := vg.Point{X: style.Width(written(style, label)), Y: style.Font.Size}
@@ -97,7 +96,7 @@ func (a area) along(style draw.TextStyle, label string, middle, half, line vg.Le
 	return at
 }
 
-// overlap reports whether two rectangles have a point in common.
+// overlap reports whether two rectangles overlap.
 func overlap(a, b vg.Rectangle) bool {
 	return a.Min.X < b.Max.X && b.Min.X < a.Max.X && a.Min.Y < b.Max.Y && b.Min.Y < a.Max.Y
 }

@@ -8,15 +8,15 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Rules are named lines across a panel: published figures, bounds and floors along
-// the x axis, or events along the y axis of a panel whose x is numeric. They belong
-// to no series, and one far from all values is said at the edge.
+// Rules are labelled lines across a panel. Horizontal ones show published results, targets or
+// lower bounds. Vertical ones show events and need a numeric x axis. They belong to no series. A
+// rule far from all values becomes an arrow at the edge.
 type Rules struct {
-	Y []Rule // across, at a height
-	X []Rule // up, at a place
+	Y []Rule // horizontal lines
+	X []Rule // vertical lines
 }
 
-// Rule is one of them. Without a label only the line is drawn.
+// Rule is one line with an optional label.
 type Rule struct {
 	At    float64
 	Label string
@@ -24,7 +24,7 @@ type Rule struct {
 
 func (r Rules) span() span {
 	s := nothing
-	for _, rule := range r.Y { // as an interval is: it is shown where it is near
+	for _, rule := range r.Y { // like an interval, a rule extends the axis only if it is near the values
 		s = s.reaching(rule.At)
 	}
 	return s
@@ -34,14 +34,14 @@ func (Rules) layer() layer { return over }
 
 func (r Rules) only([]int) Mark { return r }
 
-// ruleLine is the line of a rule.
+// ruleLine returns the line style of rules.
 func ruleLine(theme Theme) draw.LineStyle {
 	return draw.LineStyle{Color: theme.Axis, Width: 1.2, Dashes: []vg.Length{4, 3}}
 }
 
 func (r Rules) draw(a area) {
 	line, style := ruleLine(a.theme), a.theme.Caption
-	for _, rule := range r.X { // whose names stand above the frame
+	for _, rule := range r.X { // Panel.head draws their labels
 		a.StrokeLine2(line, a.x(rule.At), a.Min.Y, a.x(rule.At), a.Max.Y)
 	}
 	rules := ordered(r.Y)
@@ -52,7 +52,7 @@ func (r Rules) draw(a area) {
 			a.StrokeLine2(line, a.Min.X, a.height(rule.At), a.Max.X, a.height(rule.At))
 		}
 	}
-	above := a.Min.Y - style.Font.Size // where the last name ends
+	above := a.Min.Y - style.Font.Size // the top of the previous label
 	for _, rule := range rules {
 		if rule.Label == "" {
 			continue
@@ -64,8 +64,8 @@ func (r Rules) draw(a area) {
 	}
 }
 
-// onGround writes a text from its lower side up, on a piece of ground: what it stands on
-// would else strike it through.
+// onGround draws text, with its bottom at y, on a background-coloured box so that no line runs
+// through it.
 func (a area) onGround(style draw.TextStyle, x, y vg.Length, align draw.XAlignment, text string) {
 	width := style.Width(written(style, text))
 	left := x + width*vg.Length(align)
@@ -79,11 +79,11 @@ func ordered(rules []Rule) []Rule {
 
 func (Rules) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 
-// Spans are parts of a numeric x axis, such as the phases of a run: every other one
-// is shaded. They belong to no series.
+// Spans are ranges of a numeric x axis, such as the phases of a run. Every other span is shaded.
+// They belong to no series.
 type Spans []Span
 
-// Span is one of them.
+// Span is a labelled range of the x axis.
 type Span struct {
 	From, To float64
 	Label    string
@@ -96,7 +96,7 @@ func (Spans) layer() layer { return ground }
 func (s Spans) only([]int) Mark { return s }
 
 func (s Spans) draw(a area) {
-	for i, part := range s { // whose names stand above the frame
+	for i, part := range s { // Panel.head draws their labels
 		if i%2 == 0 {
 			fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: a.x(part.From), Y: a.Min.Y}, Max: vg.Point{X: a.x(part.To), Y: a.Max.Y}}, a.theme.palette.shade)
 		}
@@ -105,11 +105,11 @@ func (s Spans) draw(a area) {
 
 func (Spans) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 
-// Bands are parts of a numeric x axis in a tint of their own, such as the times in which a
-// store suffered a fault. They belong to no series, and have no names.
+// Bands are tinted, unlabelled ranges of a numeric x axis, such as the times when a fault was
+// active. They belong to no series.
 type Bands []Band
 
-// Band is one of them. What follows it is paler until it is over too.
+// Band is tinted from From to To, and in a paler tint from To to Over.
 type Band struct{ From, To, Over float64 }
 
 func (Bands) span() span { return nothing }
@@ -126,7 +126,7 @@ func (b Bands) draw(a area) {
 	}
 }
 
-// leastBand is how wide the shortest one is, in points.
+// leastBand is the minimum width of a band, in points.
 const leastBand = 2
 
 func (Bands) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}

@@ -14,9 +14,8 @@ type scale struct {
 	ticks     []float64
 }
 
-// newScale chooses a scale that holds all values between low and high, with
-// about the number of ticks asked for, at 1, 2 or 5 times a power of ten. A
-// linear one has zero on it.
+// newScale returns a scale that covers low to high, with about the given number of ticks at 1, 2
+// or 5 times a power of ten. A linear scale always includes zero.
 func newScale(low, high float64, log bool, ticks int) scale {
 	if log {
 		return logScale(low, high, ticks)
@@ -28,7 +27,7 @@ func newScale(low, high float64, log bool, ticks int) scale {
 	step := niceStep((high - low) / float64(max(ticks, 1)))
 	s := scale{}
 	for i := math.Floor(low/step + 1e-9); ; i++ {
-		tick := i*step + 0 // not -0
+		tick := i*step + 0 // turns -0 into 0
 		s.ticks = append(s.ticks, tick)
 		if tick >= high {
 			s.low, s.high = s.ticks[0], tick
@@ -37,8 +36,7 @@ func newScale(low, high float64, log bool, ticks int) scale {
 	}
 }
 
-// fixedScale is from low to high, as somebody chose, with ticks at round values
-// between them.
+// fixedScale returns a scale from exactly low to high, with ticks at round values.
 func fixedScale(low, high float64, log bool, ticks int) scale {
 	s := scale{low: low, high: high, log: log}
 	s.ticks = s.round(max(ticks, 2))
@@ -48,8 +46,7 @@ func fixedScale(low, high float64, log bool, ticks int) scale {
 	return s
 }
 
-// niceStep returns the least 1, 2 or 5 times a power of ten that is no less
-// than x.
+// niceStep rounds x up to 1, 2 or 5 times a power of ten.
 func niceStep(x float64) float64 {
 	power := math.Pow(10, math.Floor(math.Log10(x)))
 	for _, m := range []float64{1, 2, 5, 10} {
@@ -60,9 +57,8 @@ func niceStep(x float64) float64 {
 	return 10 * power
 }
 
-// logScale has ticks at 1, 2 and 5 times powers of ten where they are about as
-// many as asked for, and at powers of ten, or each nth of them, where they would
-// be more.
+// logScale returns a logarithmic scale with ticks at 1, 2 and 5 times powers of ten. If those
+// are too many, it uses only powers of ten, or every nth of them.
 func logScale(low, high float64, ticks int) scale {
 	first := math.Pow(10, math.Floor(math.Log10(low)+1e-9))
 	last := math.Pow(10, math.Ceil(math.Log10(high)-1e-9))
@@ -78,7 +74,7 @@ func logScale(low, high float64, ticks int) scale {
 			}
 		}
 	}
-	for len(fine) > 2 && fine[1] <= low { // what lies outside the values is only empty space
+	for len(fine) > 2 && fine[1] <= low { // trim empty space beyond the values
 		fine = fine[1:]
 	}
 	for len(fine) > 2 && fine[len(fine)-2] >= high {
@@ -89,7 +85,7 @@ func logScale(low, high float64, ticks int) scale {
 		return s
 	}
 	powers = slices.DeleteFunc(powers, func(x float64) bool { return x < s.low*(1-1e-9) || x > s.high*(1+1e-9) })
-	if len(powers) < 2 { // it stands between the ends, of which one alone would say little
+	if len(powers) < 2 { // a single tick does not convey the scale, so label both ends too
 		s.ticks = slices.Compact(slices.Concat([]float64{s.low}, powers, []float64{s.high}))
 		return s
 	}
@@ -100,7 +96,7 @@ func logScale(low, high float64, ticks int) scale {
 	return s
 }
 
-// round returns at most about n round values within the scale.
+// round returns up to about n round values within the scale.
 func (s scale) round(n int) []float64 {
 	var values []float64
 	if s.log {
@@ -112,18 +108,17 @@ func (s scale) round(n int) []float64 {
 		}
 		if len(values) > 1 {
 			return values
-		} // a scale that is so short is nearly linear
+		} // so short a logarithmic scale is nearly linear
 		values = nil
 	}
 	step := niceStep((s.high - s.low) / float64(n))
 	for i := math.Ceil(s.low/step - 1e-9); i*step <= s.high+step*1e-9; i++ {
-		values = append(values, i*step+0) // not -0
+		values = append(values, i*step+0) // adding 0 turns -0 into 0
 	}
 	return values
 }
 
-// spaced are the ticks, or the first and the last of them if not all have so much
-// room between them.
+// spaced returns the ticks, or only the first and last if any two are closer than room.
 func (s scale) spaced(height, room vg.Length) []float64 {
 	for i := range len(s.ticks) - 1 {
 		if s.at(s.ticks[i+1], 0, height)-s.at(s.ticks[i], 0, height) < room {
@@ -133,17 +128,16 @@ func (s scale) spaced(height, room vg.Length) []float64 {
 	return s.ticks
 }
 
-// at returns where a value lies between bottom and top, or the end beyond which it
-// does.
+// at maps a value to a coordinate between bottom and top, clamping it to that range.
 func (s scale) at(v float64, bottom, top vg.Length) vg.Length {
 	return bottom + vg.Length(min(max(s.share(v), 0), 1))*(top-bottom)
 }
 
-// share is how far a value lies from the low end to the high one: below 0 or above 1
-// beyond them.
+// share returns a value's position on the scale: 0 at the low end and 1 at the high end,
+// unclamped.
 func (s scale) share(v float64) float64 {
 	if s.log {
-		const least = 1e-9 // in the place of what has no logarithm
+		const least = 1e-9 // stands in for values that have no logarithm
 		return math.Log(max(v/s.low, least)) / math.Log(s.high/s.low)
 	}
 	return (v - s.low) / (s.high - s.low)

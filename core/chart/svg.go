@@ -21,30 +21,29 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// svgCanvas draws paths as vgsvg does. Texts it keeps for the end, where they are
-// written as outlines: each glyph is defined once, in the units of its face, and
-// used wherever it stands. Above them lies the same text unseen, for those who
-// search and copy.
+// svgCanvas draws paths with vgsvg, and collects text to write at the end as outlines. Each
+// glyph is defined once, in font units, and then referenced. An invisible copy of the text lies
+// on top, so that it can be searched and copied.
 type svgCanvas struct {
 	*vgsvg.Canvas
 	theme  Theme
 	color  color.Color
 	texts  []placed
-	glyphs map[glyph]string // its path, empty if nothing is seen of it
-	order  []glyph          // in which they came
+	glyphs map[glyph]string // outline paths; empty for a blank glyph
+	order  []glyph          // in order of first use
 
-	parts   []part // of a live picture, before the current one
+	parts   []part // the finished parts of an interactive chart
 	current part
 	values  []shown
 }
 
-// placed is a text where it stands.
+// placed is a text and its position.
 type placed struct {
 	face   font.Face
 	at     vg.Point
 	text   string
 	color  color.Color
-	series int // negative: of none
+	series int // negative if it belongs to no series
 }
 
 type glyph struct {
@@ -56,18 +55,18 @@ func newSVG(theme Theme) *svgCanvas {
 	return &svgCanvas{Canvas: vgsvg.New(theme.Width, theme.Height), theme: theme, glyphs: map[glyph]string{}, current: part{series: -1}}
 }
 
-// SetColor sets the colour of what is drawn next.
+// SetColor sets the colour for subsequent drawing.
 func (c *svgCanvas) SetColor(color color.Color) {
 	c.color = color
 	c.Canvas.SetColor(color)
 }
 
-// FillString keeps a text.
+// FillString records text to be written later.
 func (c *svgCanvas) FillString(face font.Face, at vg.Point, text string) {
 	c.texts = append(c.texts, placed{face, vg.Point{X: at.X, Y: c.theme.Height - at.Y}, text, c.color, c.current.series})
 }
 
-// write writes the picture of a figure.
+// write writes the SVG document.
 func (c *svgCanvas) write(w io.Writer, f Figure) error {
 	if c.theme.Live {
 		return c.writeLive(w, f)
@@ -98,7 +97,7 @@ func (c *svgCanvas) write(w io.Writer, f Figure) error {
 	return err
 }
 
-// define writes the glyphs that are used, but for those that the page has.
+// define writes the definitions of the used glyphs, except those that the page already has.
 func (c *svgCanvas) define(b *bytes.Buffer) {
 	if len(c.order) == 0 {
 		return
@@ -116,7 +115,7 @@ func (c *svgCanvas) define(b *bytes.Buffer) {
 	b.WriteString("</defs>")
 }
 
-// taken are the attributes of a picture that was drawn, and what is in it.
+// taken splits vgsvg's output into the root element's attributes and its shortened body.
 func taken(drawn []byte) (attributes, body []byte) {
 	_, picture, _ := bytes.Cut(drawn, []byte("<svg"))
 	attributes, body, _ = bytes.Cut(picture, []byte(">"))
@@ -126,8 +125,8 @@ func taken(drawn []byte) (attributes, body []byte) {
 
 var pathData = regexp.MustCompile(`[ML][-0-9.e]+,[-0-9.e]+(L[-0-9.e]+,[-0-9.e]+)+`)
 
-// briefer is a line of a path in which what goes across or up has one number in the
-// place of two. Most lines do.
+// briefer shortens path data by using H and V commands for horizontal and vertical segments,
+// which are the most common.
 func briefer(line []byte) []byte {
 	short := make([]byte, 0, len(line))
 	var x, y []byte
@@ -148,8 +147,8 @@ func briefer(line []byte) []byte {
 	return short
 }
 
-// id names a glyph: whichever figures stand in one page, the same name is the
-// same glyph.
+// id returns an element ID that is the same in every figure, so that figures on one page can
+// share glyphs.
 func (g glyph) id() string {
 	if g.bold {
 		return fmt.Sprintf("bc-b%d", g.index)
@@ -157,7 +156,7 @@ func (g glyph) id() string {
 	return fmt.Sprintf("bc-%d", g.index)
 }
 
-// outline draws the glyphs of a text, as the font package measures them.
+// outline writes a text as glyph outlines, with the same metrics that the font package uses.
 func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {
 	var buffer sfnt.Buffer
 	units := fixed.Int26_6(t.face.Face.UnitsPerEm())
@@ -190,7 +189,7 @@ func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {
 	b.WriteString("</g>\n")
 }
 
-// path is the outline of a glyph in the units of its face.
+// path returns the outline of a glyph in font units.
 func (c *svgCanvas) path(g glyph, face font.Face, units fixed.Int26_6) string {
 	if path, known := c.glyphs[g]; known {
 		return path
@@ -228,8 +227,8 @@ func (c *svgCanvas) path(g glyph, face font.Face, units fixed.Int26_6) string {
 	return c.glyphs[g]
 }
 
-// typed writes all texts as text, in the width that they were measured with: seen
-// if the theme leaves text as text, and else not.
+// typed writes all texts as text elements, stretched to their measured width. They are invisible
+// unless Theme.Text is set.
 func (c *svgCanvas) typed(b *bytes.Buffer) {
 	fmt.Fprintf(b, `<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif"`)
 	if !c.theme.Text {
@@ -252,7 +251,7 @@ func (c *svgCanvas) typed(b *bytes.Buffer) {
 	b.WriteString("</g>\n")
 }
 
-// places writes a number with so many decimal places at most.
+// places formats a number with at most n decimal places.
 func places(x float64, n int) string {
 	scale := math.Pow(10, float64(n))
 	return strconv.FormatFloat(math.Round(x*scale)/scale, 'f', -1, 64)
@@ -263,9 +262,9 @@ func hex(c color.Color) string {
 	return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8)
 }
 
-// inXML is a text as an element has it.
+// inXML escapes text for XML.
 func inXML(text string) string {
 	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(format.Plain(text))) // a builder takes all
+	_ = xml.EscapeText(&b, []byte(format.Plain(text))) // a strings.Builder never fails
 	return b.String()
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// written is a text as it is drawn: one line, in which characters that the
-// typeface lacks, or that steer, are escapes.
+// written prepares text for drawing. It joins the text into one line, and escapes control
+// characters and characters that the font does not have.
 func written(style draw.TextStyle, text string) string {
 	text = strings.Join(strings.Fields(format.Plain(text)), " ")
 	face := font.DefaultCache.Lookup(style.Font, style.Font.Size).Face
@@ -36,7 +36,7 @@ func written(style draw.TextStyle, text string) string {
 	return b.String()
 }
 
-// sized is a style with its type scaled.
+// sized returns the style with a scaled font size.
 func sized(style draw.TextStyle, scale vg.Length) draw.TextStyle {
 	style.Font.Size *= scale
 	return style
@@ -58,8 +58,8 @@ func (t Theme) lines(c draw.Canvas, y vg.Length, style draw.TextStyle, lines []s
 
 const ellipsis = "…"
 
-// elided is a text that fits a width: what does not is left out of its middle,
-// since names differ at their ends.
+// elided shortens text to a width by eliding its middle, because names tend to differ at their
+// ends.
 func elided(style draw.TextStyle, text string, width vg.Length) string {
 	text = written(style, text)
 	if style.Width(text) <= width {
@@ -86,8 +86,8 @@ func mostThatFit(limit int, fit func(n int) bool) int {
 	return sort.Search(min(bound, limit), func(n int) bool { return !fit(n + 1) })
 }
 
-// wrapped breaks a text into at most so many lines that fit a width. The last one
-// ends in an ellipsis if there would be more.
+// wrapped breaks text into lines that fit a width. If it needs more than most lines, the last
+// one ends in an ellipsis.
 func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []string {
 	if strings.TrimSpace(text) == "" || most < 1 {
 		return nil
@@ -128,8 +128,7 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 	return lines
 }
 
-// fitting is the longest beginning of a word that fits a width, of one character
-// at least.
+// fitting returns the longest prefix of a word that fits a width, but at least one character.
 func fitting(style draw.TextStyle, word string, width vg.Length) string {
 	runes := []rune(word)
 	return string(runes[:max(1, mostThatFit(len(runes), func(n int) bool { return style.Width(string(runes[:n])) <= width }))])

@@ -10,40 +10,39 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Theme is how a figure looks: sizes in points, colours, type.
+// Theme sets a figure's size in points, its colours and its fonts.
 type Theme struct {
 	Width, Height vg.Length
-	Grows         bool // it is higher where panels or captions need that, as in a document
-	DPI           int  // of a PNG
+	Grows         bool // the height grows to fit panels and captions
+	DPI           int  // for PNG output
 	Margin, Gap   vg.Length
 
 	Title, Subtitle, Panel, Label, Value, Caption, Warning draw.TextStyle
 
 	Background, Grid, Axis color.Color
 
-	// Text leaves text in an SVG as text, for a page that embeds the typeface:
-	// Liberation Sans, regular and bold. Else its glyphs are drawn as outlines,
-	// which look the same everywhere.
+	// Text keeps SVG text as text, for pages that embed the font (Liberation Sans, regular and
+	// bold). Otherwise glyphs are drawn as outlines, which look the same everywhere.
 	Text bool
 
-	// Live has an SVG say which series its parts are of and what its values are, for
-	// a page that shows and hides them. It has no styles of its own, since a page may
-	// forbid them, and no provenance. Glyphs are those that the page has already, which
-	// are not drawn again; nil: none are shared.
+	// Live produces an interactive SVG for embedding in a page: its elements are tagged with their
+	// series and values. It has no provenance, and no inline styles, which a page may forbid.
+	// Glyphs, if not nil, tracks the glyphs that the page already defines, so that they are not
+	// repeated.
 	Live   bool
 	Glyphs map[string]bool
 
 	palette palette
-	scale   vg.Length // of the type
-	least   vg.Length // the height before it grew
-	sized   bool      // somebody chose the size, which is kept
+	scale   vg.Length // the font scale
+	least   vg.Length // the height before growing
+	sized   bool      // the size was set explicitly and must not change
 }
 
-// Slide fills a slide of 16 to 9, and is readable from the back of a room. It is higher
-// only where panels would else be too low to be read.
+// Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the
+// panels would otherwise be illegible.
 var Slide = newTheme(960, 540, 1, light)
 
-// Page is for a document: narrower, with smaller type, and as high as it has to be.
+// Page is a theme for documents. It is narrower, has smaller fonts, and grows as tall as needed.
 var Page = growing(newTheme(640, 400, 0.8, light))
 
 func growing(t Theme) Theme {
@@ -51,7 +50,7 @@ func growing(t Theme) Theme {
 	return t
 }
 
-// Dark is the theme on a dark ground.
+// Dark returns the theme with a dark background.
 func (t Theme) Dark() Theme {
 	dark := newTheme(t.Width, t.Height, t.scale, dark)
 	dark.DPI, dark.Text, dark.Live, dark.Glyphs = t.DPI, t.Text, t.Live, t.Glyphs
@@ -59,14 +58,14 @@ func (t Theme) Dark() Theme {
 	return dark
 }
 
-// Sized is the theme at just another size. Its type stays as it is.
+// Sized returns the theme with a fixed size. Font sizes do not change.
 func (t Theme) Sized(width, height float64) Theme {
 	t.Width, t.Height = vg.Length(width), vg.Length(height)
 	t.least, t.Grows, t.sized = t.Height, false, true
 	return t
 }
 
-// colours are those of what a figure is drawn on, and of what is seen on it.
+// colours is a light or dark colour scheme.
 type colours struct {
 	background, ink, soft, warning, grid, axis color.Color
 	palette                                    palette

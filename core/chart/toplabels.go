@@ -7,30 +7,30 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// head is a name above the frame of a panel, where no value is: of a phase over what it
-// covers, or of a moment beside its line, which goes up to it.
+// head is a label above a panel's frame. It names either a span, such as a phase, or an event,
+// whose vertical line extends up to the label.
 type head struct {
 	label       string
 	left, right vg.Length
-	row         int       // from the frame up
-	at          vg.Length // of the moment
+	row         int       // counted upwards from the frame
+	at          vg.Length // the x coordinate of the event's line
 	ruled       bool
 }
 
-// mostHeads are the rows that names may take. A moment whose name has no room there keeps
-// its line.
+// mostHeads is the maximum number of label rows. An event whose label does not fit keeps its
+// line.
 const mostHeads = 4
 
-// leastHead is the shortest part of a name that says anything, in characters.
+// leastHead is the length in characters that a shortened label must exceed to be useful.
 const leastHead = 4
 
-// heads places the names of phases in the lowest row, and above them those of moments.
-// Each is in the lowest row in which neither another name nor the line of one stands.
+// heads places span labels in the lowest row and event labels above them. Each event label takes
+// the lowest row where it overlaps no other label or line.
 func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Length) []head {
 	style := theme.Caption
 	const gap = 4
 	var heads []head
-	first := 0 // row of moments
+	first := 0 // the first row for event labels
 	for _, m := range p.Marks {
 		spans, _ := m.(Spans)
 		for _, s := range spans {
@@ -40,7 +40,7 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 			}
 		}
 	}
-	var early, late []head // whose names stand right of their lines, and left where there is no room
+	var early, late []head // labels to the right of their lines, and those that fit only to the left
 	for _, m := range p.Marks {
 		rules, _ := m.(Rules)
 		for _, moment := range ordered(rules.X) {
@@ -59,7 +59,7 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 			}
 		}
 	}
-	slices.Reverse(early) // a name is above the lines that it stands over
+	slices.Reverse(early) // place right to left, so that a label ends up above the lines it would cross
 	for _, h := range append(early, late...) {
 		taken := func(other head) bool {
 			under := other.ruled && other.row >= h.row && other.at > h.left-gap && other.at < h.right+gap
@@ -75,15 +75,15 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 	return heads
 }
 
-// headLine is the height of a row of names.
+// headLine returns the height of a row of labels.
 func (t Theme) headLine() vg.Length { return t.Caption.Font.Size * 1.25 }
 
-// headroom is the height that the names above a panel take.
+// headroom returns the height of the labels above a panel.
 func (p Panel) headroom(c draw.Canvas, theme Theme) vg.Length {
 	if p.X == nil {
 		return 0
 	}
-	left := c.Min.X + theme.Label.Font.Size*4.5 // with the names of ticks, as wide as they are mostly
+	left := c.Min.X + theme.Label.Font.Size*4.5 // allow for tick labels of typical width
 	rows := 0
 	for _, h := range p.heads(theme, left, c.Max.X, p.X.placing(theme, left, c.Max.X)) {
 		rows = max(rows, h.row+1)
@@ -91,7 +91,7 @@ func (p Panel) headroom(c draw.Canvas, theme Theme) vg.Length {
 	return theme.headLine() * vg.Length(rows)
 }
 
-// head draws the names above an area, as far as there is room for them.
+// head draws the labels that fit above a plot area.
 func (p Panel) head(a area) {
 	style := a.theme.Caption
 	for _, h := range p.heads(a.theme, a.Min.X, a.Max.X, a.x) {

@@ -7,20 +7,20 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// Unit is what an axis counts in.
+// Unit is the unit of an axis.
 type Unit int
 
 // The units.
 const (
-	Count Unit = iota // of things
-	Time              // nanoseconds
+	Count Unit = iota
+	Time       // nanoseconds
 	Bytes
-	Share   // a part of 1, written in percent
-	Percent // by what share something differs
-	Ratio   // how many times something is another, written as the share by which it differs
+	Share   // a fraction, shown as a percentage
+	Percent // a relative difference, shown as a signed percentage
+	Ratio   // a ratio, shown as the signed percentage by which it differs from 1
 )
 
-// measured writes a value that was measured.
+// measured formats a measured value.
 func (u Unit) measured(x float64) string {
 	if math.IsInf(x, 1) {
 		return "no end"
@@ -40,8 +40,7 @@ func (u Unit) measured(x float64) string {
 	return format.Number(x)
 }
 
-// brief writes a difference where there is little room: as a whole percentage, unless
-// it is small.
+// brief formats a difference compactly: as a whole percentage, or with one decimal below 10 %.
 func (u Unit) brief(x float64) string {
 	if u == Ratio {
 		x--
@@ -52,7 +51,7 @@ func (u Unit) brief(x float64) string {
 	return Percent.round(math.Round(x*100) / 100)
 }
 
-// round writes a tick at a round value.
+// round formats a tick label.
 func (u Unit) round(x float64) string {
 	switch u {
 	case Time:
@@ -71,7 +70,7 @@ func (u Unit) round(x float64) string {
 	return u.exact(x)
 }
 
-// exact writes a value that somebody chose.
+// exact formats a configured value without rounding.
 func (u Unit) exact(x float64) string {
 	switch u {
 	case Time:

@@ -5,21 +5,20 @@ import (
 	"strings"
 )
 
-// Values are those of a panel as a table, for a page that shows both.
+// Values is a panel's data as a table, for pages that show it with the chart.
 type Values struct {
 	Title   string
-	Words   int // columns after the first that have words and no numbers
+	Words   int // the number of text columns after the first
 	Columns []string
 	Rows    [][]string
 }
 
-// tabled is a mark whose values stand in a table, a row a series.
+// tabled is a mark that can be shown as a table with one row per series.
 type tabled interface {
-	cells(u Unit, series int) []string // a cell a place
+	cells(u Unit, series int) []string // one cell per x position
 }
 
-// Values returns the tables of the panels whose values are few enough to be read, and
-// those that the figure has itself.
+// Values returns a table for each panel whose marks can be tabulated, followed by f.Tables.
 func (f Figure) Values() []Values {
 	var all []Values
 	for _, p := range f.Panels {
@@ -47,7 +46,7 @@ func (f Figure) Values() []Values {
 	return append(all, f.Tables...)
 }
 
-// across is what the x axis of a panel shows.
+// across returns a panel's x label.
 func (f Figure) across(p Panel) string {
 	if p.XLabel != "" {
 		return p.XLabel
@@ -55,7 +54,8 @@ func (f Figure) across(p Panel) string {
 	return f.XLabel
 }
 
-// namesOf heads the names of series beside numbers, whose axis it names.
+// namesOf returns the heading of the series column. For a numeric x axis it also names the axis,
+// because the other headings are bare numbers.
 func (f Figure) namesOf(p Panel) string {
 	if label := f.across(p); label != "" && p.X != nil {
 		return "series; then by " + label
@@ -85,12 +85,12 @@ func (b Boxes) cells(u Unit, series int) []string {
 	return cells
 }
 
-// said writes a box: its median, with its quartiles and where its whiskers end.
+// said formats a box's median, quartiles and whiskers.
 func (b Box) said(u Unit) string {
 	return fmt.Sprintf("%s, half in [%s, %s], whiskers [%s, %s]", u.measured(b.Median), u.measured(b.Q1), u.measured(b.Q3), u.measured(b.Low), u.measured(b.High))
 }
 
-// said writes a point of a panel.
+// said formats a point in the panel's units.
 func (p Point) said(of Panel) string {
 	text := of.Y.Unit.measured(p.Y) + " at " + of.X.Unit.measured(p.X)
 	if p.Label != "" {

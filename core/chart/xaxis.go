@@ -8,17 +8,17 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Axis is a numeric x axis, on which everything stands at its true distance.
+// Axis is a numeric x axis, drawn to scale.
 type Axis struct {
 	Unit   Unit
-	Log    bool      // everything is above 0
-	Places []float64 // of the marks, each of which has a tick; none: there are ticks at round values
-	Names  []string  // of the places, ascending, if they are not called by their numbers
-	// Low and High are the least range; 0 leaves it to the places.
+	Log    bool      // requires positive values
+	Places []float64 // the marks' x positions, each with a tick; if empty, ticks are at round values
+	Names  []string  // optional labels for the positions, in ascending order
+	// Low and High are the minimum range. If they are 0, Places determines it.
 	Low, High float64
 }
 
-// tick is a named place of an axis.
+// tick is a labelled position on an axis.
 type tick struct {
 	at   float64
 	name string
@@ -26,11 +26,11 @@ type tick struct {
 
 // Distances on a numeric axis, in points.
 const (
-	inset    = 14 // of the outermost places, so that they stand clear of the y axis
-	betweenX = 8  // the least between two names
+	inset    = 14 // the margin that keeps the outermost positions clear of the y axis
+	betweenX = 8  // the minimum gap between labels
 )
 
-// draw names places beneath an area, and says where marks stand in it.
+// draw draws the ticks and labels below a plot area, and sets the area's x mapping.
 func (a Axis) draw(in *area) {
 	s := a.scale()
 	place := a.placing(in.theme, in.Min.X, in.Max.X)
@@ -53,26 +53,26 @@ func (a Axis) draw(in *area) {
 	in.room = min(mostRoom, in.slot/5)
 }
 
-// placing is where values stand between two sides of a panel.
+// placing returns the function that maps values to coordinates between left and right.
 func (a Axis) placing(theme Theme, left, right vg.Length) func(float64) vg.Length {
 	s, edge := a.scale(), vg.Length(0)
 	if len(a.Places) > 0 {
 		edge = inset
 	}
-	if n := len(a.Names); n > 0 { // the last one ends in the panel
+	if n := len(a.Names); n > 0 { // keep the last label inside the panel
 		edge = max(edge, min(theme.Label.Width(a.Names[n-1])/2-4, (right-left)/6))
 	}
 	return func(x float64) vg.Length { return s.at(x, left+edge, right-edge) }
 }
 
-// distinct returns every place once, in ascending order.
+// distinct returns the distinct positions in ascending order.
 func (a Axis) distinct() []float64 {
 	all := slices.Clone(a.Places)
 	slices.Sort(all)
 	return slices.Compact(all)
 }
 
-// scale reaches over all places, and over the least range.
+// scale returns a scale that covers all positions and the minimum range.
 func (a Axis) scale() scale {
 	low, high := math.Inf(1), math.Inf(-1)
 	for _, x := range a.Places {
@@ -83,7 +83,7 @@ func (a Axis) scale() scale {
 	}
 	switch {
 	case low < high:
-	case low > high: // there is nothing
+	case low > high: // no positions and no range
 		low, high = 1, 10
 	case a.Log:
 		low, high = low/2, high*2
@@ -93,7 +93,7 @@ func (a Axis) scale() scale {
 	return scale{low: low, high: high, log: a.Log}
 }
 
-// wanted are the ticks of all places.
+// wanted returns a tick for every position.
 func (a Axis) wanted() []tick {
 	var ticks []tick
 	for i, x := range a.distinct() {
@@ -106,7 +106,7 @@ func (a Axis) wanted() []tick {
 	return ticks
 }
 
-// name is what a place is called.
+// name returns the label of a position.
 func (a Axis) name(x float64) string {
 	if a.Names == nil {
 		return a.Unit.exact(x)
@@ -114,9 +114,8 @@ func (a Axis) name(x float64) string {
 	return a.Names[slices.Index(a.distinct(), x)]
 }
 
-// named chooses the ticks whose names have room: of the places all, or each nth of
-// them if that keeps the first and the last, or what there is room for. No name
-// stands where nothing was measured.
+// named chooses the ticks to label: all positions, or every nth if that keeps the first and
+// last, or else as many as fit. If the axis has Places, only those are labelled.
 func (a Axis) named(s scale, place func(float64) vg.Length, width func(string) vg.Length) []tick {
 	room := func(a, b tick) bool {
 		return place(b.at)-place(a.at) >= (width(a.name)+width(b.name))/2+betweenX
@@ -134,7 +133,7 @@ func (a Axis) named(s scale, place func(float64) vg.Length, width func(string) v
 	return thin(ticks, room)
 }
 
-// candidates are the ticks that an axis may have, the best first.
+// candidates returns the possible sets of ticks, the best first.
 func (a Axis) candidates(s scale) [][]tick {
 	var lists [][]tick
 	if len(a.Places) == 0 {
@@ -157,8 +156,7 @@ func (a Axis) candidates(s scale) [][]tick {
 	return append(lists, all)
 }
 
-// thin leaves out ticks for which there is no room, the last one only where it would
-// stand on the first.
+// thin drops ticks whose labels would overlap. It keeps the last unless that overlaps the first.
 func thin(ticks []tick, room func(a, b tick) bool) []tick {
 	if len(ticks) < 2 {
 		return ticks
@@ -176,7 +174,7 @@ func thin(ticks []tick, room func(a, b tick) bool) []tick {
 	return append(kept, last)
 }
 
-// every returns each nth of a list, beginning with the first.
+// every returns every nth element, starting with the first.
 func every[T any](n int, of []T) []T {
 	var kept []T
 	for i := 0; i < len(of); i += n {

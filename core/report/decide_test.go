@@ -85,7 +85,7 @@ func TestInterimAnalysisSummary(t *testing.T) {
 	}
 }
 
-func TestEstimatesRepeatsToDecide(t *testing.T) {
+func TestForetellPrintsStoppingRule(t *testing.T) {
 	cases := map[string]struct {
 		change func([]comparison.Decided)
 		want   string

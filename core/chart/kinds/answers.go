@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// answers compares what answers the question of a workload: a panel of bars for
-// each figure, by operation and setup.
+// answers draws a workload's primary metrics: a bar panel for each metric, by operation and
+// setup.
 func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	subtitle := "of successful operations"
 	if l.Answers.Figures[0].OfFaults() {
@@ -24,7 +24,7 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	var without missing
 	for _, figure := range l.Answers.Figures {
 		if figure == workload.FigureOffered {
-			continue // which was asked for, and not measured
+			continue // the offered rate is configured, not measured
 		}
 		parts := partsOf(l, figure)
 		flags := saturated(l, parts)
@@ -45,7 +45,7 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// titleOf says what figures are of.
+// titleOf builds a chart title from the metrics' groups.
 func titleOf(figures []workload.Figure) string {
 	var all []string
 	for _, figure := range figures {
@@ -62,7 +62,7 @@ func titleOf(figures []workload.Figure) string {
 	return strings.ToUpper(title[:1]) + title[1:]
 }
 
-// legendOf explains the figures that the usual subtitles do not cover, or returns "".
+// legendOf explains the metrics that the usual subtitles do not cover, or returns "".
 func legendOf(figures []workload.Figure) string {
 	var legends []string
 	for _, f := range figures {
@@ -90,7 +90,7 @@ func withMetrics(l *comparison.Workload, list string) (*comparison.Workload, err
 	return &chosen, nil
 }
 
-// scaleOf returns the y axis of a figure. That of a duration is logarithmic.
+// scaleOf returns the y axis for a metric. Durations get a logarithmic one.
 func scaleOf(f workload.Figure) chart.Scale {
 	switch metric.Of(f).Unit {
 	case metric.Nanoseconds:
@@ -103,8 +103,8 @@ func scaleOf(f workload.Figure) chart.Scale {
 	return chart.Scale{}
 }
 
-// partsOf lists what a figure of the answers is of: phases, their operations, or faults.
-// What watchers were told has no throughput of a thread.
+// partsOf lists the phases, operations or faults that a primary metric applies to. Watch
+// deliveries have no per-thread throughput.
 func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
 	parts := l.AnsweringOf(of)
 	switch {
@@ -123,9 +123,8 @@ func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
 	return parts
 }
 
-// answer is a figure of a part of a series, or an estimate of no runs where there
-// is none to draw: too few operations carry no percentile, and a search may find
-// no rate.
+// answer returns a series' estimate for a metric and part. N is 0 if there is nothing to draw,
+// such as a percentile with too few samples or a search that found no rate.
 func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.Estimate {
 	e := s.Answer(f, of)
 	if f == workload.FigureRate && e.Value == 0 {
@@ -134,8 +133,8 @@ func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.E
 	return e
 }
 
-// label is what the axis of a figure says. A rate is one that keeps a bound; throughput of an open loop is what was
-// achieved of the arrivals that were offered.
+// label returns a metric's axis label. It names a rate search's latency target, and calls
+// open-loop throughput "achieved".
 func label(l *comparison.Workload, of workload.Figure) string {
 	switch {
 	case of == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):
@@ -146,8 +145,8 @@ func label(l *comparison.Workload, of workload.Figure) string {
 	return metric.Of(of).Label
 }
 
-// bars is a panel of a figure, with a bar for each part of each series. Flagged ones
-// are ringed.
+// bars returns a metric's panel, with a bar for each part of each series. Flagged bars are
+// ringed.
 func bars(l *comparison.Workload, of workload.Figure, parts []comparison.Part, flags chart.Flags) (panel chart.Panel, measured bool) {
 	panel.YLabel, panel.Y = label(l, of), scaleOf(of)
 	for _, p := range parts {

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// boxplot shows how the repeats of each series lie: what answers the question of the
-// workload, or throughput and p99 where that is throughput per thread.
+// boxplot shows the spread of each series' repeats in the workload's primary metrics. If the
+// only one is throughput per thread, it adds p99.
 func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("Spread of the repeats", "each repeat is a point", l)
 	f.Series = legend(l)
@@ -50,8 +50,8 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// boxOf is a box of repeats with its whiskers at the least and the greatest: of a few
-// repeats none is an outlier for certain.
+// boxOf returns a box with whiskers at the minimum and maximum, because there are too few
+// repeats to identify outliers.
 func boxOf(values []float64) chart.Box {
 	if len(values) == 0 {
 		return chart.Box{}

@@ -9,9 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// cdf shows how the latencies of successful operations are distributed: for each
-// operation which share took no longer, and on a logarithmic axis which took longer,
-// where the slowest are seen.
+// cdf shows each operation's latency distribution as a CDF, and as a complementary CDF on a
+// logarithmic axis to expose the tail. It counts only successful operations.
 func cdf(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	axis := &chart.Axis{Unit: chart.Time, Log: true, Low: math.Inf(1)}
 	var within, beyond []chart.Panel
@@ -45,8 +44,7 @@ func cdf(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// rowed puts panels above others that belong to them, or where they are more than a
-// row has room for, beside them.
+// rowed arranges pairs of panels in two rows, or in two columns if a row would be too long.
 func rowed(above, below []chart.Panel) (panels []chart.Panel, columns int) {
 	if len(above) <= mostPanels {
 		return slices.Concat(above, below), max(len(above), 1)
@@ -60,9 +58,9 @@ func rowed(above, below []chart.Panel) (panels []chart.Panel, columns int) {
 	return panels, 2
 }
 
-// distribution is the latency of a part at each share, as the median of the runs. It
-// ends where the operations of any run are too few to carry it: beyond that the median
-// would be of other runs, and the line could turn back.
+// distribution returns the median across runs of each latency percentile. It stops at the first
+// percentile for which any run has too few samples, because a median of the remaining runs could
+// make the curve go backwards.
 func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Part) []chart.Point {
 	o := s.Operation(of)
 	if o == nil {

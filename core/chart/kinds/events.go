@@ -13,21 +13,21 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// mostEvents are as many as lines can be told apart.
+// mostEvents is the maximum number of event lines that a chart can show legibly.
 const mostEvents = 24
 
-// nearlyOne is the part of a run within which events are at one moment: their lines
-// would be one.
+// nearlyOne is the fraction of a run's duration within which events count as simultaneous,
+// because their lines would merge.
 const nearlyOne = 0.01
 
-// happening are alike events at nearly one moment.
+// happening is a group of similar, nearly simultaneous events.
 type happening struct {
-	at    time.Duration // of the first
+	at    time.Duration // the time of the first
 	label string
 }
 
-// events mark what happened while the load was on, say when that was, and how many more
-// events there were.
+// events returns lines and descriptions for the events during the load, and the number of events
+// omitted.
 func (t timed) events() (rules chart.Rules, said []string, more int) {
 	for _, at := range t.moments() {
 		if len(rules.X) >= mostEvents {
@@ -38,10 +38,10 @@ func (t timed) events() (rules chart.Rules, said []string, more int) {
 		for i, h := range happenings(at) {
 			said = append(said, h.label+" at "+format.Moment(h.at))
 			if i > 0 && suffered {
-				continue // it follows from the fault
+				continue // a consequence of the fault
 			}
 			at := float64(h.at)
-			if i > 0 { // on the line of the first
+			if i > 0 { // share the first group's line
 				at = rules.X[len(rules.X)-1].At
 			}
 			rules.X = append(rules.X, chart.Rule{At: at, Label: h.label})
@@ -50,7 +50,7 @@ func (t timed) events() (rules chart.Rules, said []string, more int) {
 	return rules, said, more
 }
 
-// moments are the events while the load was on, those at nearly one moment together.
+// moments returns the events during the load, with nearly simultaneous ones grouped.
 func (t timed) moments() [][]measured.Event {
 	end := t.course.Width * time.Duration(t.course.Columns)
 	during := slices.Clone(t.course.Events)
@@ -71,14 +71,14 @@ func (t timed) moments() [][]measured.Event {
 	return moments
 }
 
-// injected is the kind of a fault beside events.
+// injected is the event kind that represents a fault.
 const injected = "fault"
 
-// happenings join alike events of a moment: first faults and what became of nodes, since
-// the rest follows from it, and last what sessions met.
+// happenings merges simultaneous events of the same kind. Faults and node events come first
+// because they cause the others, and session events come last.
 func happenings(events []measured.Event) []happening {
 	var faults, nodes, others, sessions []happening
-	names, met := map[string][]string{}, map[string]int{} // by kind
+	names, met := map[string][]string{}, map[string]int{} // node names and event counts, by kind
 	for _, e := range events {
 		met[e.Kind]++
 		if strings.HasPrefix(e.Kind, "node-") {
@@ -95,7 +95,7 @@ func happenings(events []measured.Event) []happening {
 		node, ofNode := strings.CutPrefix(e.Kind, "node-")
 		session, ofSession := strings.CutPrefix(e.Kind, "session-")
 		switch {
-		case n == 0: // said already
+		case n == 0: // this kind was already reported
 		case ofNode:
 			nodes = append(nodes, happening{e.At, strings.Join(names[e.Kind], ", ") + " " + node})
 		case ofSession && len(sessions) > 0:

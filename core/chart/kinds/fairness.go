@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// fairness shows what each thread got: for each operation its share of those that
-// succeeded, as a multiple of an equal share, and below their p99 latency.
+// fairness shows, for each operation, each thread's successful operations relative to an equal
+// share, and each thread's p99 latency.
 func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	l, alone := sharing(l)
 	axis := &chart.Axis{Low: -0.5}
@@ -62,7 +62,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// severalThreads refuses runs of one thread each.
+// severalThreads rejects a workload whose runs all have one thread.
 func severalThreads(l *comparison.Workload) error {
 	if l, _ := sharing(l); len(l.Series) == 0 {
 		return hint.With(hint.RunThreadCounts, errkind.Errorf(ErrOneThread, "all selected runs have one thread, but fairness needs runs with several threads"))
@@ -70,11 +70,11 @@ func severalThreads(l *comparison.Workload) error {
 	return nil
 }
 
-// ErrOneThread is the kind of error of runs in which no thread has another beside it.
+// ErrOneThread marks errors for a selection whose runs all have one thread.
 var ErrOneThread = errors.New("one thread")
 
-// sharing is a workload with the series alone that have several threads, and how many
-// have one.
+// sharing returns the workload without its single-threaded series, and the number of series
+// removed.
 func sharing(l *comparison.Workload) (some *comparison.Workload, alone int) {
 	of := *l
 	of.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
@@ -83,19 +83,19 @@ func sharing(l *comparison.Workload) (some *comparison.Workload, alone int) {
 	return &of, len(l.Series) - len(of.Series)
 }
 
-// carried reports whether any thread of a panel has a p99.
+// carried reports whether any thread in a panel has a p99.
 func carried(p chart.Panel) bool {
 	return slices.ContainsFunc(p.Marks[0].(chart.Points).Series, func(points []chart.Point) bool { return len(points) > 0 })
 }
 
-// mostPlaces are as many threads as have a tick each.
+// mostPlaces is the thread count up to which each thread gets a tick.
 const mostPlaces = 50
 
-// byThread is what the threads of a series did, as medians of its runs.
+// byThread holds a series' per-thread results, as medians over its runs.
 type byThread struct{ share, p99 []chart.Point }
 
-// threadsOf places them a little beside their numbers, by a shift, so that equal ones of
-// several series do not hide each other.
+// threadsOf computes a series' per-thread points. shift offsets them horizontally, so that equal
+// values of different series do not hide each other.
 func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part, shift float64) byThread {
 	var shares, p99s [][]float64 // by thread, and then by run
 	for _, totals := range totalsOf(l, s, of) {
@@ -124,8 +124,7 @@ func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part,
 	return by
 }
 
-// totalsOf are what the threads did in each run of a series in which any operation
-// succeeded.
+// totalsOf returns the per-thread totals of each run in which any operation succeeded.
 func totalsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part) [][]comparison.ThreadTotal {
 	o := s.Operation(of)
 	if o == nil {
@@ -140,8 +139,8 @@ func totalsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part) 
 	return all
 }
 
-// jain is the index of fairness of Jain, Chiu and Hawe: 1 where all threads did as much
-// as each other, and 1/n where one of n did everything.
+// jain returns the fairness index of Jain, Chiu and Hawe. It is 1 if all threads did equal work,
+// and 1/n if one of n threads did everything.
 func jain(totals []comparison.ThreadTotal) float64 {
 	sum, squares := 0.0, 0.0
 	for _, t := range totals {
@@ -151,7 +150,7 @@ func jain(totals []comparison.ThreadTotal) float64 {
 	return min(sum*sum/(float64(len(totals))*squares), 1)
 }
 
-// jainOf says the least index of each series, the least first.
+// jainOf formats each series' lowest Jain fairness index, in ascending order.
 func jainOf(l *comparison.Workload, parts []comparison.Part) []string {
 	const few = 6
 	type index struct {

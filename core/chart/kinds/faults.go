@@ -16,10 +16,10 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrNoFaults is the kind of error of runs whose stores suffered nothing.
+// ErrNoFaults marks errors for a selection in which no fault was injected.
 var ErrNoFaults = errors.New("no faults")
 
-// withFaults refuses runs without faults that anything is known of.
+// withFaults rejects a workload that has no fault with a measured impact.
 func withFaults(l *comparison.Workload) error {
 	if len(l.Faults) == 0 {
 		return hint.With(hint.RunFaults, errkind.Errorf(ErrNoFaults, "no fault was injected in the selected runs"))
@@ -29,8 +29,8 @@ func withFaults(l *comparison.Workload) error {
 
 const withoutWrites = "outage: the longest time without an acknowledged write"
 
-// costsOfFaults are the times that bars show of faults, with how many faults are known to
-// have had none that came to its end.
+// costsOfFaults are the durations that the outage chart shows. Each function also returns the
+// number of faults for which the duration never ended.
 var costsOfFaults = []struct {
 	name string
 	of   func(*comparison.Fault) (e stats.Estimate, endless int)
@@ -38,21 +38,21 @@ var costsOfFaults = []struct {
 	{"outage", func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
 	{"outage of a thread", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
 	{"until the rate was back", func(f *comparison.Fault) (stats.Estimate, int) {
-		if f.LostOps.N == 0 { // nor is there a rate that could be back
+		if f.LostOps.N == 0 { // without a pre-fault throughput, recovery is undefined
 			return f.Recovered, 0
 		}
 		return f.Recovered, f.NotBack
 	}},
 }
 
-// spans are the times of which distributions are shown.
+// spans are the durations whose distributions the recovery chart shows.
 var spans = [...]struct {
 	name string
 	of   func(measured.Fault) (float64, bool)
 }{{"outage", comparison.OutageOf}, {"until the rate was back", comparison.RecoveredOf}}
 
-// outage shows what each kind of fault cost each series: a panel for each, or one for all
-// where each series suffered one kind.
+// outage shows the impact of faults on each series. It has a panel for each kind of fault, or a
+// single panel if each series had only one kind.
 func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Cost of faults", withoutWrites, l)
 	f.Series, f.Notes = legend(l), l.FailureDetection()
@@ -93,14 +93,14 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// recovery shows which share of the faults of a kind was over after which time, as figure
-// 16 of the Raft paper shows elections: a column for each kind of fault.
+// recovery shows the CDF of outage and recovery times for each kind of fault, in the style of
+// Figure 16 of the Raft paper.
 func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("Distribution of recovery", withoutWrites, l)
 	f.Series, f.XLabel = legend(l), "time since the fault"
 	f.Notes = l.FailureDetection()
 	var rows [len(spans)][]chart.Panel
-	var some [len(spans)]bool // of the row's panels have a line
+	var some [len(spans)]bool // whether any panel in the row has a curve
 	for _, part := range l.Suffered() {
 		axis := &chart.Axis{Unit: chart.Time, Log: true, Low: math.Inf(1)}
 		for row, span := range spans {
@@ -139,13 +139,13 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// steps are the shares of faults that were over by the time at which each was. An axis has
-// room for them.
+// steps returns the empirical CDF of a duration over all faults, and extends the axis to cover
+// it.
 func steps(f *comparison.Fault, of func(measured.Fault) (float64, bool), axis *chart.Axis) []chart.Point {
 	if f == nil {
 		return nil
 	}
-	var times []float64 // of those that were over
+	var times []float64 // only the durations that ended
 	for _, one := range f.All {
 		if t, over := of(one); over {
 			times = append(times, max(t, shortest))
@@ -163,19 +163,19 @@ func steps(f *comparison.Fault, of func(measured.Fault) (float64, bool), axis *c
 	return points
 }
 
-// reach gives an axis room for a value.
+// reach extends an axis to include x.
 func reach(axis *chart.Axis, x float64) {
 	axis.Low, axis.High = min(axis.Low, x*0.9), max(axis.High, x*1.1)
 }
 
-// shortest stands on a logarithmic axis in the place of no time, in nanoseconds: recovery
-// is told to this.
+// shortest is the resolution of recovery times, in nanoseconds. It replaces zero on a
+// logarithmic axis.
 const shortest = 10e6
 
 func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 
-// ofOthers says whose the published figures are that were asked for. They are of leaders
-// that failed.
+// ofOthers cites the sources of the published election times. They apply only to runs that kill
+// the leader.
 func ofOthers(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(l.Faults, killsLeaders) {
 		return f, errkind.Errorf(ErrPublished, "no published figure compares with these runs: there are those of leaders that were killed")

@@ -16,13 +16,13 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// ErrFloor is the kind of error of runs whose floor was not measured.
+// ErrFloor marks errors for runs that have no measured fsync time.
 var ErrFloor = errors.New("floor")
 
-// withFloor draws the machine's fsync into panels of latency, and says how many times
-// of it the median of each series is. What is on the disk of a majority when it is
-// acknowledged took one fsync at least, and with several nodes a round trip between
-// them: that is not measured.
+// withFloor adds the machine's fsync time to latency panels, and reports each durable series'
+// median latency as a multiple of it. A write that is on a majority's disks when acknowledged
+// takes at least one fsync. With several nodes it also takes a round trip, which is not
+// measured.
 func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) (chart.Figure, error) {
 	fsync := fsyncOf(l.Runs)
 	if fsync == 0 {
@@ -56,7 +56,7 @@ func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) 
 	return f, nil
 }
 
-// fsyncOf is the median of what fsync took before runs, or 0.
+// fsyncOf returns the median of the fsync times measured before the runs, or 0.
 func fsyncOf(runs []*comparison.Run) time.Duration {
 	var times []float64
 	for _, r := range runs {
@@ -67,7 +67,7 @@ func fsyncOf(runs []*comparison.Run) time.Duration {
 	return time.Duration(stats.Summarize(times).Value)
 }
 
-// runsOf are the runs of rows, each once.
+// runsOf returns the distinct runs of the rows.
 func runsOf(rows []*comparison.Row) []*comparison.Run {
 	var runs []*comparison.Run
 	seen := map[*comparison.Run]bool{}

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// heatmap shows when operations took how long: a panel for each series, with how many
-// of all its runs ended in a column of time and took as long as a row says.
+// heatmap shows latency over time. Each series has a panel that counts the operations of all its
+// runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Latency over time", "successful operations by when they ended, latency "+measuredFrom(l, l.Parts), l)
 	f.XLabel = "time since the load began"
@@ -49,7 +49,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if small {
 		f.Notes = []string{fmt.Sprintf("colours go by the logarithm of the operations in a cell, up to %s; a line is where a phase begins", format.Exact(most))}
 	}
-	for i, p := range f.Panels { // one scale of colours, which is said once
+	for i, p := range f.Panels { // all panels share one colour scale and one colour bar
 		counts := p.Marks[0].(chart.Cells)
 		counts.Most = most
 		if i == 0 && !small {
@@ -61,7 +61,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 	}
 	chart.Align(f.Panels)
-	if len(l.Series) == 1 { // which the picture names
+	if len(l.Series) == 1 { // the chart already names the only series
 		table.Columns = table.Columns[1:]
 		for i, row := range table.Rows {
 			table.Rows[i] = row[1:]
@@ -73,11 +73,11 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// mostNamed are as many panels as have room for a scale of colours and names of phases.
+// mostNamed is the number of panels above which the colour bar and phase labels no longer fit.
 const mostNamed = 6
 
-// toldApart are the words that all series have in common, if there are several, and
-// what is left of each.
+// toldApart splits the names of several series into their common words and the remainder of
+// each.
 func toldApart(series []chart.Series) (common string, names []string) {
 	var shared []string
 	for i, word := range series[0].Words {
@@ -93,16 +93,14 @@ func toldApart(series []chart.Series) (common string, names []string) {
 	return strings.Join(shared, ", "), names
 }
 
-// mostRows are what the eye tells apart in a heat map, and fewRows where several share a
-// picture.
+// The maximum number of rows in a heat map: mostRows for up to two series, and fewRows for more.
 const (
 	mostRows = 60
 	fewRows  = 36
 )
 
-// rowsOf are the edges of rows that hold the latencies of all courses: so many of
-// equal height to a factor of two as there is room for. They are moved to where what
-// was counted can be told apart.
+// rowsOf returns logarithmically spaced row edges that cover all latencies, with as many rows
+// per doubling as fit. The edges are aligned to histogram bucket boundaries.
 func rowsOf(l *comparison.Workload) []float64 {
 	low, high := int64(math.MaxInt64), int64(0)
 	for _, c := range l.Details.Courses {
@@ -123,7 +121,7 @@ func rowsOf(l *comparison.Workload) []float64 {
 		most = fewRows
 	}
 	doublings := math.Log2(float64(high)/float64(low)) + 1
-	each := 16.0 // to a factor of two
+	each := 16.0 // rows per doubling
 	for each > 1 && doublings*each > most {
 		each /= 2
 	}
@@ -138,7 +136,7 @@ func rowsOf(l *comparison.Workload) []float64 {
 	}
 }
 
-// cells counts the operations of a course in rows.
+// cells bins a timeline's operations into latency rows.
 func cells(c *comparison.Course, edges []float64) chart.Cells {
 	of := chart.Cells{Y: edges}
 	for column := range c.Columns {
@@ -159,7 +157,7 @@ func cells(c *comparison.Course, edges []float64) chart.Cells {
 	return of
 }
 
-// begins marks where phases begin.
+// begins returns a vertical line at the start of each named phase.
 func begins(c *comparison.Course, names []string) chart.Rules {
 	var rules chart.Rules
 	for _, p := range c.Phases {

@@ -18,14 +18,13 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrHistory is the kind of error of what no history can be drawn over.
+// ErrHistory marks errors for a key that a history cannot be drawn over.
 var ErrHistory = errors.New("history over")
 
-// history shows how what answers the question of a workload went over time, and where
-// its level changed: a point for each experiment or date of imported results or, if
-// there is only one, for each run.
-// Options may name a label or another key in the place of time: its values stand in
-// the order in which they were first measured.
+// history shows a workload's primary metrics over time, with change points. It has one point per
+// experiment or date of imported results, or one per run if there is only one of those.
+// Options.Over may name a label or another key to use instead of time. Its values are ordered by
+// when they were first measured.
 func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	key, err := recalled(l.Runs, o.Over)
 	if err != nil {
@@ -51,10 +50,10 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 		axis.Places, axis.Names = append(axis.Places, float64(i+1)), append(axis.Names, m.name)
 	}
 	cells := celled(l, over, moments)
-	var worse, others []string // changes
+	var worse, others []string // descriptions of the change points
 	var without missing
 	var covered coverage
-	var of []workload.Figure // the panels
+	var of []workload.Figure // the metric of each panel
 	for _, a := range shown.figures {
 		values := make(chart.Estimates, len(over.series))
 		levels := make(chart.Levels, len(over.series))
@@ -104,14 +103,14 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// coverage tracks where a history lacks the values to show a change. A series that became
-// too slow for a percentile, or whose runs all fail, must not read as unchanged.
+// coverage tracks where a history has too few values to show a change. A series that became too
+// slow for a percentile, or whose runs all fail, must not read as unchanged.
 type coverage struct {
 	searched int // lines with enough points to find a change
 	gaps     []string
 }
 
-// add checks one line. rows are those of its series at each moment.
+// add checks one line. rows holds its series' rows at each x position.
 func (c *coverage) add(line string, values []stats.Estimate, rows [][]*comparison.Row, moments []moment) {
 	points, lacking, last := 0, 0, -1
 	for j, e := range values {
@@ -149,7 +148,7 @@ func isTime(key string) bool {
 	return key == comparison.Occasion || key == "experiment" || key == "run"
 }
 
-// recalled is the key of what a history is drawn over.
+// recalled returns the key for a history's x axis.
 func recalled(runs []*comparison.Run, over string) (string, error) {
 	if over == "" {
 		if selection.Varies(runs, comparison.Occasion) {
@@ -169,8 +168,8 @@ func recalled(runs []*comparison.Run, over string) (string, error) {
 	return "", hint.With(hint.LabelRuns, errkind.Errorf(ErrHistory, "cannot plot over %s: no selected run has such a label or key", over))
 }
 
-// recurring are lines without the labels and versions that only say at which moment
-// a run was made, such as that of a nightly build: they would tell each point apart.
+// recurring stops splitting lines by labels and versions that change only along the x axis, such
+// as a nightly build number. They would make each point a separate series.
 func recurring(over lines, runs []*comparison.Run) lines {
 	if over.key == "run" {
 		return over
@@ -186,14 +185,14 @@ func recurring(over lines, runs []*comparison.Run) lines {
 	return over
 }
 
-// moment is a place of a history: the runs of an experiment, or of a value.
+// moment is one x position of a history: an experiment, or a value of the key.
 type moment struct {
 	name  string
 	value string
 	first time.Time
 }
 
-// momentsOf are the values of a key in the order of the first run of each.
+// momentsOf returns the values of a key, ordered by the first run of each.
 func momentsOf(runs []*comparison.Run, key string) []moment {
 	var moments []moment
 	unset := false
@@ -238,7 +237,7 @@ func momentsOf(runs []*comparison.Run, key string) []moment {
 	return moments
 }
 
-// celled are the rows of each series at each moment.
+// celled groups the rows by series and x position.
 func celled(l *comparison.Workload, over lines, moments []moment) [][][]*comparison.Row {
 	places := make(map[string]int, len(moments))
 	for j, m := range moments {
@@ -261,7 +260,7 @@ func celled(l *comparison.Workload, over lines, moments []moment) [][][]*compari
 	return cells
 }
 
-// levelsOf are the levels of a series, if it has several.
+// levelsOf returns a series' levels between change points, or nil if it has no change point.
 func levelsOf(values []stats.Estimate, of workload.Figure) (levels []chart.Level) {
 	var series []float64
 	var places []int
@@ -288,5 +287,5 @@ func levelsOf(values []stats.Estimate, of workload.Figure) (levels []chart.Level
 	return levels
 }
 
-// called is what people call a figure of the answers.
+// called returns a metric's short display name.
 func called(f workload.Figure) string { return metric.Of(f).Short }

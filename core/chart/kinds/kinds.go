@@ -1,6 +1,5 @@
-// Package kinds makes figures of what was measured: each kind of chart is a
-// value that says what it needs, which flags it takes and how it is made. It
-// draws nothing.
+// Package kinds builds chart figures from comparison results. Each Kind declares the data that
+// it needs, the flags that it takes and how to build its figure. Package chart does the drawing.
 package kinds
 
 import (
@@ -23,18 +22,18 @@ import (
 type Kind struct {
 	Name  string
 	Help  string
-	Flags []string // it takes beside those of all kinds
+	Flags []string // in addition to the flags that all kinds take
 	Needs []Input
-	says  string                              // of its values; empty: medians of the runs, with whiskers
-	omits func(*comparison.Workload) []string // warnings of what it does not show
-	fits  func(*comparison.Workload) error    // refuses what it cannot show; nil: it can show all
+	says  string                              // explains the values in the subtitle; empty for medians with whiskers
+	omits func(*comparison.Workload) []string // returns warnings that do not apply to this kind
+	fits  func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
 	make  func(*comparison.Workload, Options) (chart.Figure, error)
 
 	ofAnswers bool // it shows the workload's `answers`, which Options.Metric replaces
 }
 
-// Make makes a figure of what was measured. What was made of which runs it says in
-// the figure's provenance, but for the program and the selection.
+// Make builds the figure for a workload. It fills in the provenance except for Program and
+// Selection.
 func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if k.ofAnswers {
 		var err error
@@ -48,7 +47,7 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	all := f.Series
 	f, empty := f.WithoutEmpty()
-	if len(f.Series) > 0 { // else what is missing says it of all
+	if len(f.Series) > 0 { // otherwise f.Missing already covers all series
 		f.Missing = append(f.Missing, nothingOf(l, all, empty)...)
 	}
 	switch {
@@ -66,14 +65,15 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Provenance = chart.Provenance{Kind: k.Name, Options: o.given(), Workload: l.Ref(), SHA256: l.SHA256}
 	for _, run := range l.Runs {
-		if run.UID != "" { // as all have that were archived
+		if run.UID != "" { // every archived run has one
 			f.Provenance.Runs = append(f.Provenance.Runs, run.UID)
 		}
 	}
 	return f, nil
 }
 
-// Fits refuses what the kind cannot show, before more is read of it.
+// Fits returns an error if the kind cannot show the workload. Call it before Read to avoid
+// needless reading.
 func (k Kind) Fits(l *comparison.Workload) error {
 	if k.fits == nil {
 		return nil
@@ -81,45 +81,44 @@ func (k Kind) Fits(l *comparison.Workload) error {
 	return k.fits(l)
 }
 
-// Read reads what the kind is made of beside the comparison.
+// Read reads the per-run data that the kind needs in addition to the comparison.
 func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload) error {
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
 	return l.Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
 }
 
-// Input is something of the selected runs that a kind is made of. What a kind
-// does not name is not read.
+// Input is a type of data that a kind needs. Inputs that it does not list are not read.
 type Input string
 
 // The inputs. Counts and throughput are read for all kinds.
 const (
 	Latency Input = "latency" // percentiles of every operation
-	Params  Input = "params"  // what the workload says of its parameters
-	Costs   Input = "costs"   // what servers used
-	Alike   Input = "alike"   // workloads that differ in their faults alone, as one
-	Alone   Input = "alone"   // a run that is the only one, in whatever way it has ended
+	Params  Input = "params"  // descriptions of workload parameters
+	Costs   Input = "costs"   // the servers' resource usage
+	Alike   Input = "alike"   // merge workloads that differ only in their faults
+	Alone   Input = "alone"   // if only one run is selected, include it in any state
 
-	// Of single runs.
-	Quantiles Input = "quantiles" // how the latencies of every operation are distributed
-	Seconds   Input = "seconds"   // what the load, the processes and events were over the time of one run
+	// Per-run data.
+	Quantiles Input = "quantiles" // the latency distribution of every operation
+	Seconds   Input = "seconds"   // one run's timeline of load, resource usage and events
 	Moments   Input = "moments"   // latencies over the time of the measured phases
-	Threads   Input = "threads"   // what each thread did
+	Threads   Input = "threads"   // per-thread totals
 )
 
-// Options are what the flags of kinds say.
+// Options holds the values of the kinds' flags.
 type Options struct {
-	Over      string // what a sweep, a tradeoff or a history is drawn over; empty: what varies, or time
-	By        string // keys that a verdict compares by, with commas between; empty: what varies first
-	Versus    string // their values on the side that the others are compared with; empty: the first
-	Margin    string // within which a verdict calls sides equivalent, such as 5%; empty: the default
-	Published bool   // with what others have published
-	Floor     bool   // with the machine's fsync
+	Over      string // the x axis key of a sweep, tradeoff or history; empty means automatic
+	By        string // comma-separated keys that a verdict compares by; empty means automatic
+	Versus    string // the baseline's values for those keys; empty means the first side
+	Margin    string // a verdict's equivalence margin, such as 5%; empty means the default
+	Published bool   // add published results
+	Floor     bool   // add the machine's fsync time
 	// Metric is a comma-separated list of metrics. They replace the workload's `answers`, or are
 	// added to a verdict. The comparison must have been read with the same list in Needs.Metrics.
 	Metric string
 }
 
-// given are the options that were given, by name.
+// given returns the options that are set, by name.
 func (o Options) given() map[string]string {
 	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric}
 	if o.Published {
@@ -132,13 +131,13 @@ func (o Options) given() map[string]string {
 	return given
 }
 
-// OptionsOf are the options of a provenance.
+// OptionsOf returns the options recorded in a provenance.
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
 	return Options{Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
 }
 
-// All are the kinds, by name.
+// All lists the kinds, sorted by name.
 var All = []Kind{
 	{Name: "answers", Help: "the workload's primary metrics, as bars with confidence intervals",
 		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers},
@@ -167,10 +166,12 @@ var All = []Kind{
 		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, says: "by what share they differ, with confidence intervals", make: verdict},
 }
 
-// ofIntervals are warnings that do not weaken what shows all that runs did.
+// ofIntervals returns the warnings about too few repeats, which do not apply to charts without
+// confidence intervals.
 func ofIntervals(l *comparison.Workload) []string { return l.FewRepeats }
 
-// ofSeveralExperiments are warnings that do not weaken what shows one after the other.
+// ofSeveralExperiments returns the warnings about pooled experiments, which do not apply to
+// charts that show experiments separately.
 func ofSeveralExperiments(l *comparison.Workload) []string { return l.Mixture }
 
 // Names returns the names of all kinds.
@@ -190,8 +191,8 @@ func Find(name string) (Kind, bool) {
 	return Kind{}, false
 }
 
-// NeedsOf returns what a comparison has to have for some kinds. Workloads are kept apart
-// unless all kinds have them together.
+// NeedsOf returns the data that a comparison must read for the given kinds. Workloads are merged
+// only if every kind asks for it.
 func NeedsOf(some ...Kind) comparison.Needs {
 	ofAll := func(input Input) bool {
 		return !slices.ContainsFunc(some, func(k Kind) bool { return !slices.Contains(k.Needs, input) })
@@ -205,11 +206,9 @@ func NeedsOf(some ...Kind) comparison.Needs {
 	return needs
 }
 
-// Fitting is the kind of chart for what varies between runs, and how it is made
-// of them: what faults cost if there were any, else over the parameter that was swept if
-// there is one, else over threads
-// if there are several numbers of them, else as bars of what answers the
-// workload's question.
+// Fitting returns the default chart for a workload, with its options. In order of preference it
+// shows fault impact, the one swept parameter, the thread count if that varies, or bars of the
+// primary metrics.
 func Fitting(l *comparison.Workload) (Kind, Options) {
 	var swept []string
 	for _, key := range l.Keys {
@@ -235,8 +234,7 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 	return kind, options
 }
 
-// throughput compares what one thread does in a second: bars by operation and
-// setup.
+// throughput draws throughput per thread as bars, by operation and setup.
 func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("Throughput per thread", "successful operations per second and thread", l)
 	f.Series = legend(l)
@@ -248,8 +246,8 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// threads shows how throughput goes with the number of threads: for each
-// operation per thread above and in total below.
+// threads shows how each operation's throughput scales with the thread count: per thread above,
+// and in total below.
 func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Throughput over threads", "per thread above, all threads together below", l)
 	over := along(l, "threads")
@@ -285,8 +283,7 @@ func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// ideal is what series would come to if their throughput went with the threads, from
-// their first point on.
+// ideal returns each series' linear scaling, extrapolated from its first point.
 func ideal(threads []float64, throughput chart.Estimates) chart.Proportions {
 	slopes := make(chart.Proportions, len(throughput))
 	for i, values := range throughput {
@@ -297,7 +294,7 @@ func ideal(threads []float64, throughput chart.Estimates) chart.Proportions {
 	return slopes
 }
 
-// figure begins a figure with the caption that all kinds have.
+// figure returns a figure with the caption and warnings that all kinds share.
 func figure(title, subtitle string, l *comparison.Workload) chart.Figure {
 	dates := l.From.UTC().Format(time.DateOnly)
 	if day := l.Until.UTC().Format(time.DateOnly); day != dates {
@@ -311,7 +308,7 @@ func figure(title, subtitle string, l *comparison.Workload) chart.Figure {
 	}
 }
 
-// sources are where the figures come from that benchctl did not measure.
+// sources lists the sources of imported results.
 func sources(l *comparison.Workload) []string {
 	var all []string
 	for _, r := range l.Runs {
@@ -325,7 +322,7 @@ func sources(l *comparison.Workload) []string {
 	return all
 }
 
-// legend names series.
+// legend returns the legend entries for a workload's series.
 func legend(l *comparison.Workload) []chart.Series {
 	names := make([]chart.Series, len(l.Series))
 	for i, s := range l.Series {
@@ -334,7 +331,7 @@ func legend(l *comparison.Workload) []chart.Series {
 	return names
 }
 
-// words are what the name of a series is made of: one for each key.
+// words returns the components of a series name, one for each key.
 func words(keys, values []string) []string {
 	words := make([]string, len(keys))
 	for i := range keys {

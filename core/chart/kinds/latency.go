@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// percentiles are the places of a latency chart.
+// percentiles are the x positions of a latency chart.
 var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 
 // latency shows the percentiles of successful operations, a panel for each
@@ -55,9 +55,8 @@ func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// measuredFrom says from when until when the latency of some parts counts, which
-// depends on the operation and on whether threads wait for an answer before they
-// begin the next one.
+// measuredFrom describes the start and end points of the parts' latencies. They depend on the
+// operation and on whether the load is an open or a closed loop.
 func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 	const answered, due = "from request to answer", "from when each should have started to its answer"
 	const told, gone = "from the acknowledgement of the write until the watcher is told", "from the death of a session until its key is gone"
@@ -77,7 +76,7 @@ func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 			kinds = append(kinds, k)
 		}
 	}
-	if slices.Contains(kinds, kind{from: due}) { // which in a closed loop is the request
+	if slices.Contains(kinds, kind{from: due}) { // in a closed loop the intended start is the request, so one phrase covers both
 		kinds = slices.DeleteFunc(kinds, func(k kind) bool { return k.from == answered })
 	}
 	slices.SortStableFunc(kinds, func(a, b kind) int { return strings.Compare(a.op, b.op) })
@@ -91,7 +90,7 @@ func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 	return strings.Join(said, ", ")
 }
 
-// open reports whether the operations of a phase arrived by a rate, in any run.
+// open reports whether a phase was an open loop in any run.
 func open(l *comparison.Workload, phase string) bool {
 	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Phase(phase).Offered.N > 0 })
 }

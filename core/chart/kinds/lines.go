@@ -9,22 +9,22 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// lines are series that run over the values of one key, and are told apart by
-// the others.
+// lines groups runs into series that are plotted over one key and distinguished by the other
+// keys.
 type lines struct {
 	key    string
-	values []string // of the key, in ascending order
-	keys   []string // of the series
+	values []string // the key's values, in ascending order
+	keys   []string // the keys that distinguish the series
 	series []selection.Group[*comparison.Run]
 }
 
 func along(l *comparison.Workload, key string) lines {
-	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Origin != nil && r.Value(key) == "" }) // it is not known where they stand
+	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Origin != nil && r.Value(key) == "" }) // these imported runs have no x position
 	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == key })
 	return lines{key: key, values: selection.ValuesOf(runs, key), keys: keys, series: selection.GroupBy(runs, keys...)}
 }
 
-// legend names the series.
+// legend returns the legend entries for the series.
 func (ls lines) legend() []chart.Series {
 	names := make([]chart.Series, len(ls.series))
 	for i, s := range ls.series {
@@ -33,8 +33,8 @@ func (ls lines) legend() []chart.Series {
 	return names
 }
 
-// each takes something of each series of the workload to where it stands: by
-// line, and then by value of the key.
+// each applies of to every series of the workload, and arranges the results by line and then by
+// x position.
 func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T) [][]T {
 	placed := make([][]T, len(ls.series))
 	for i := range placed {

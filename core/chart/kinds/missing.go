@@ -10,18 +10,18 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// missing is what a chart would show and no run has, by why there is none.
+// missing lists the results that no series has, grouped by reason.
 type missing struct {
-	few       []string // operations, to carry a percentile
+	few       []string // too few samples for a percentile
 	failed    []string // no operation succeeded
-	unstarted []string // no thread executed any
-	unsaid    []string // their sources do not say it
-	endless   []string // what faults cost did not come to its end
+	unstarted []string // no thread executed the operation
+	unsaid    []string // the imported source does not provide it
+	endless   []string // the outage or recovery did not end
 	absent    []string // for any other reason
 }
 
-// add notes that no series has a figure of a part. Of searches that found no rate
-// the warnings speak.
+// add records that no series has a metric for a part. It skips searches that found no rate,
+// which have their own warning.
 func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.Part) {
 	name, group := called(f)+" of "+of.Name, metric.Of(f).Group
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
@@ -38,7 +38,7 @@ func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.P
 	}
 }
 
-// latency notes that no series has something of the latencies of a part.
+// latency records that no series has the named latency result for a part.
 func (m *missing) latency(l *comparison.Workload, name string, of comparison.Part) {
 	succeeded, measured := false, false
 	for _, s := range l.Series {
@@ -57,7 +57,7 @@ func (m *missing) latency(l *comparison.Workload, name string, of comparison.Par
 	}
 }
 
-// lines are the sentences of a caption.
+// lines returns one caption line per reason.
 func (m *missing) lines() []string {
 	var lines []string
 	say := func(of []string, why string) {
@@ -74,8 +74,8 @@ func (m *missing) lines() []string {
 	return lines
 }
 
-// nothingOf names the series of which no operation succeeded, and the others of which
-// a chart has no value.
+// nothingOf returns caption lines that name the series in which no operation succeeded, and any
+// other series without a value.
 func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 	var failed, others []string
 	succeeded := succeededSeries(l)
@@ -92,7 +92,7 @@ func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 		}
 	}
 	var lines []string
-	if len(failed) > 0 && len(failed) < len(all) { // else the warnings say it of all
+	if len(failed) > 0 && len(failed) < len(all) { // if all failed, the warnings already report it
 		lines = append(lines, "no operation succeeded in any run of "+strings.Join(failed, "; "))
 	}
 	if len(others) > 0 {

@@ -8,20 +8,20 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Chosen is a kind of chart with how it is made.
+// Chosen is a chart kind with its options.
 type Chosen struct {
 	Kind
 	Options Options
 }
 
-// With more than this tables answer better, and a page stays small.
+// Above these limits a chart is omitted: tables are easier to read, and the page stays small.
 const (
-	mostOnPage = 12   // lines, or bars beside each other
-	mostPoints = 1000 // of a history
+	mostOnPage = 12   // lines, or bars in a group
+	mostPoints = 1000 // points in a history
 )
 
-// ForPage returns the charts that a page shows of a workload: one for each question
-// that its runs can answer, by what varies between them.
+// ForPage chooses the charts for a workload's report page, based on what varies between its
+// runs.
 func ForPage(l *comparison.Workload) []Chosen {
 	fitting, options := Fitting(l)
 	varies := func(key string) bool { return selection.Differs(l.Runs, key) }
@@ -51,13 +51,13 @@ func ForPage(l *comparison.Workload) []Chosen {
 	return chosen
 }
 
-// distributed reports whether a series has faults enough of a kind for a distribution.
+// distributed reports whether a series has enough faults of one kind to plot a distribution.
 func distributed(s *comparison.Series) bool {
 	const fewest = 5
 	return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Faults >= fewest })
 }
 
-// costly counts the series of which it is known what their servers used.
+// costly returns the number of series whose resource usage is known.
 func costly(l *comparison.Workload) int {
 	n := 0
 	for _, s := range l.Series {

@@ -14,12 +14,11 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// ErrPublished is the kind of error of runs with which no published figure compares.
+// ErrPublished marks errors for runs that are not comparable with any published result.
 var ErrPublished = errors.New("published figures")
 
-// withPublished draws what others have published of the throughput of a thread into its
-// panel, whose groups are operations. Only figures of the load of a shipped workload
-// compare.
+// withPublished adds published results to the throughput-per-thread panel, whose categories are
+// operations. Only results whose load matches a shipped workload are comparable.
 func withPublished(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
 	var known []string
 	drawn := false
@@ -51,7 +50,7 @@ func withPublished(f chart.Figure, l *comparison.Workload) (chart.Figure, error)
 	return f, nil
 }
 
-// referencesOf are the figures of a set, each at the place of its operation.
+// referencesOf returns a set's published results, each at the x position of its operation.
 func referencesOf(set published.Set, ops []string) chart.References {
 	var references chart.References
 	for _, result := range set.Results {
@@ -64,8 +63,8 @@ func referencesOf(set published.Set, ops []string) chart.References {
 	return references
 }
 
-// farFrom reports whether published figures lie so far from what was measured that
-// they need a logarithmic axis.
+// farFrom reports whether published and measured results are so far apart that they need a
+// logarithmic axis.
 func farFrom(bars chart.Mark, references chart.References) bool {
 	measured, ok := bars.(chart.Bars)
 	if !ok {

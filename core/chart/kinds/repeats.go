@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// repeats are what a figure of a part came to in single runs.
+// repeats returns each run's value of a metric for one part.
 func repeats(f workload.Figure, of comparison.Part, rows []*comparison.Row) []float64 {
 	if f.OfFaults() {
 		rows = comparison.OfFault(rows, of)
@@ -34,7 +34,7 @@ func repeats(f workload.Figure, of comparison.Part, rows []*comparison.Row) []fl
 	return values
 }
 
-// estimateOf is the median of some rows, or of no run where there is none to draw.
+// estimateOf summarizes a metric over rows. N is 0 if there is nothing to draw.
 func estimateOf(f workload.Figure, of comparison.Part, rows []*comparison.Row) stats.Estimate {
 	e := stats.Summarize(repeats(f, of, rows))
 	if f == workload.FigureRate && e.Value == 0 {

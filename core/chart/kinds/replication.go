@@ -13,12 +13,11 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrOneNumber is the kind of error of runs that all have one number of what a chart is
-// drawn over.
+// ErrOneNumber marks errors for runs that all have the same value on the chart's x axis.
 var ErrOneNumber = errors.New("one number")
 
-// replication shows how throughput and latency go with the number of nodes: a column
-// for each operation, a line for each setup but for its nodes.
+// replication shows throughput and latency over the number of nodes, with a column for each
+// operation and a line for each setup.
 func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
 		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
@@ -27,7 +26,7 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	over := along(l, "nodes")
 	f.Series, f.XLabel = over.legend(), "nodes"
 	axis := axisOf(over.values, "")
-	axis.Log = false // 1, 3, 5 and 7 are few, and no ratio is meant
+	axis.Log = false // node counts are small, and their ratios do not matter
 	parts := l.Executed()
 	f.Columns = min(len(parts), mostPanels)
 	figures := []workload.Figure{workload.FigureThroughput, workload.FigureP99}

@@ -7,9 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// cost shows what the servers of each setup used in each phase: processor time and
-// what they wrote for each operation that succeeded, and the most memory of all
-// servers together.
+// cost shows the servers' resource usage by setup and phase: CPU time and bytes written per
+// successful operation, and total peak memory.
 func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Cost of the servers", "of all nodes together; processor time and bytes are for each operation that succeeded", l)
 	f.Series = legend(l)
@@ -49,7 +48,7 @@ func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// inPhase are the rows of a phase of a series.
+// inPhase returns a series' rows for one phase.
 func inPhase(s *comparison.Series, phase string) []*comparison.Row {
 	var rows []*comparison.Row
 	for _, r := range s.Rows {

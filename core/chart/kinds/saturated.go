@@ -9,19 +9,18 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// keepsUp is the share of the offered arrivals that an open loop achieves unless it
-// is saturated: then those that are late wait for those before them, and latency
-// says how long the run was rather than how fast the store is.
+// keepsUp is the fraction of the offered rate below which an open loop counts as saturated.
+// Requests then queue up, so latency reflects the run's length rather than the store's speed.
 const keepsUp = 0.98
 
-// isSaturated reports whether an open loop of a series has not kept up. Of a search
-// the rate that it found has.
+// isSaturated reports whether a series fell behind the offered rate in a phase. The result of a
+// rate search never counts as saturated.
 func isSaturated(s *comparison.Series, phase string) bool {
 	p := s.Phase(phase)
 	return p.Offered.N > 0 && p.Searches == 0 && p.Throughput.Value < keepsUp*p.Offered.Value
 }
 
-// saturated are the parts of each series in which its open loop has not kept up.
+// saturated flags the parts in which each series fell behind the offered rate.
 func saturated(l *comparison.Workload, parts []comparison.Part) chart.Flags {
 	flags := make(chart.Flags, len(l.Series))
 	for i, s := range l.Series {
@@ -32,7 +31,7 @@ func saturated(l *comparison.Workload, parts []comparison.Part) chart.Flags {
 	return flags
 }
 
-// ringed says once what a ring around a value means, where there is one.
+// ringed adds a note that explains the rings, if any value is flagged.
 func ringed(f *chart.Figure, flags chart.Flags) {
 	if slices.ContainsFunc(flags, func(of []bool) bool { return slices.Contains(of, true) }) {
 		f.Notes = []string{fmt.Sprintf("in a ring: saturated, fewer operations succeeded than %s of the arrivals that were offered", format.Share(keepsUp))}

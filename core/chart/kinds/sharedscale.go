@@ -5,8 +5,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// level gives the panels of each figure one range, and all those of latencies, so that
-// heights compare. It is told of which figure each panel is.
+// level gives a common y range to the panels of each metric, treating all latencies as one
+// metric. of[i] is the metric of panels[i].
 func level(panels []chart.Panel, of []workload.Figure) {
 	alike := map[workload.Figure][]int{}
 	for i, f := range of {

@@ -17,13 +17,12 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// sweep shows how what answers the question of a workload goes with what was
-// swept: a parameter of the workload, the distance between nodes, the threads or the nodes. A figure of a
-// phase has a panel for each phase, with all threads together. Percentiles have
-// one for each operation, since those of different operations do not combine.
+// sweep shows a workload's primary metrics over a swept key: a workload parameter, the
+// round-trip time between nodes, threads or nodes. A per-phase metric gets a panel for each
+// phase. Percentiles get a panel for each operation, because they cannot be combined.
 //
-// Options name what was swept. Without a name one parameter, or the threads, may
-// vary, or the nodes if none of those does.
+// Options.Over names the key. Without it, exactly one of the other keys must vary, or else only
+// the node count.
 func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	key, err := swept(l.Runs, o.Over)
 	if err != nil {
@@ -44,7 +43,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.Series = over.legend()
 	axis := axisOf(over.values, unit)
 	var without missing
-	var of []workload.Figure // the panels
+	var of []workload.Figure // the metric of each panel
 	for _, a := range shown.figures {
 		values := each(over, l, func(s *comparison.Series) stats.Estimate { return answer(s, a.of, a.part) })
 		flags := each(over, l, func(s *comparison.Series) bool { return isSaturated(s, a.part.Phase) })
@@ -68,7 +67,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// shown is what a sweep shows of a workload.
+// shown holds the titles and metrics of a sweep or history.
 type shown struct {
 	title, subtitle string
 	figures         []answering
@@ -79,9 +78,9 @@ type answering struct {
 	part comparison.Part
 }
 
-// shownOf chooses what a sweep shows: what answers the question of the workload.
-// Throughput per thread says little of a sweep, which then has that of all threads
-// together, with p99 latency.
+// shownOf chooses the metrics to show, which are normally the primary metrics. If the only one
+// is throughput per thread, total throughput and p99 latency are more informative and replace
+// it.
 func shownOf(l *comparison.Workload, o Options) shown {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		s := shown{title: "Throughput", subtitle: "all threads together, and p99 latency of each operation"}
@@ -98,13 +97,13 @@ func shownOf(l *comparison.Workload, o Options) shown {
 	for _, of := range l.Answers.Figures {
 		switch {
 		case of == workload.FigureOffered:
-			continue // which was asked for, and not measured
+			continue // the offered rate is configured, not measured
 		case of.OfLatency():
 			latencies = append(latencies, of)
 			continue
 		case of.OfFaults():
 			s.title, s.subtitle = "Cost of faults", withoutWrites
-		case s.subtitle == withoutWrites: // which the title is of
+		case s.subtitle == withoutWrites: // keep the title about faults
 		case of == workload.FigureRate:
 			s.title = "Rate that was found"
 		case !l.Answers.Has(workload.FigureOffered) && !l.Answers.Has(workload.FigureRate):
@@ -132,10 +131,10 @@ func shownOf(l *comparison.Workload, o Options) shown {
 	return s
 }
 
-// mostPanels are what one row of a sweep has room for.
+// mostPanels is the maximum number of panels in a row.
 const mostPanels = 4
 
-// foremost chooses the latencies that say most: p50 and p99, or else the first.
+// foremost picks the most informative latencies: p50 and p99, or else the first.
 func foremost(latencies []workload.Figure) []workload.Figure {
 	chosen := slices.DeleteFunc(slices.Clone(latencies), func(f workload.Figure) bool { return f != workload.FigureP50 && f != workload.FigureP99 })
 	if len(chosen) == 0 {
@@ -144,9 +143,9 @@ func foremost(latencies []workload.Figure) []workload.Figure {
 	return chosen
 }
 
-// swept finds the key of what a sweep is drawn over.
+// swept returns the key for a sweep's x axis.
 func swept(runs []*comparison.Run, over string) (string, error) {
-	keys := []string{"threads"} // of all that can be swept
+	keys := []string{"threads"} // all keys that can be swept
 	for _, key := range selection.KeysOf(runs) {
 		if strings.HasPrefix(key, selection.ParamPrefix) {
 			keys = append(keys, key)
@@ -179,15 +178,15 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 	return keys[i], nil
 }
 
-// The kinds of errors of a sweep.
+// The errors of a sweep.
 var (
 	ErrNothingSwept = errors.New("nothing swept") // the selected runs do not differ
 	ErrManySwept    = errors.New("several things were swept")
-	ErrOver         = errors.New("sweep over") // what is to be drawn over is not known, or does not vary
+	ErrOver         = errors.New("sweep over") // the requested key is unknown or does not vary
 )
 
-// nameOf is what a person calls a key: a parameter by its own name, unless it is
-// that of another key.
+// nameOf returns a key's display name. A parameter drops its prefix unless it would then be
+// mistaken for another key.
 func nameOf(key string) string {
 	name := strings.TrimPrefix(key, selection.ParamPrefix)
 	if name == "threads" || name == "nodes" {
@@ -204,8 +203,8 @@ func nameAll(keys []string) string {
 	return strings.Join(names, ", ")
 }
 
-// apart reports whether medians lie more than two decades apart, so that the low
-// ones would lie on the axis of a linear scale.
+// apart reports whether the medians span more than two orders of magnitude, so that a linear
+// scale would flatten the small ones.
 func apart(estimates chart.Estimates) bool {
 	low, high := math.Inf(1), 0.0
 	for _, e := range slices.Concat(estimates...) {
@@ -216,8 +215,8 @@ func apart(estimates chart.Estimates) bool {
 	return low > 0 && high/low > 100
 }
 
-// axisOf places values on an axis as numbers of a unit, or else as durations. It
-// returns nil for words.
+// axisOf returns a numeric axis for values that are all numbers or all durations, and otherwise
+// nil.
 func axisOf(values []string, unit workload.Unit) *chart.Axis {
 	number := func(text string) (float64, error) { return strconv.ParseFloat(text, 64) }
 	duration := func(text string) (float64, error) { d, err := time.ParseDuration(text); return float64(d), err }
@@ -235,9 +234,8 @@ func axisOf(values []string, unit workload.Unit) *chart.Axis {
 	return &axis
 }
 
-// closer reports whether places in ascending order stand much closer on a linear
-// axis than on a logarithmic one: their least distance is a smaller part of the
-// whole.
+// closer reports whether ascending positions would be much more crowded on a linear axis than on
+// a logarithmic one, judged by the smallest gap relative to the whole range.
 func closer(places []float64) bool {
 	const much = 1.4
 	if len(places) < 2 || places[0] <= 0 {
@@ -253,7 +251,7 @@ func closer(places []float64) bool {
 	return least(math.Log) > much*least(func(x float64) float64 { return x })
 }
 
-// parsed reads all values alike, and returns nil if one cannot be placed.
+// parsed parses all values, or returns nil if any is invalid or not finite.
 func parsed(values []string, parse func(string) (float64, error)) []float64 {
 	places := make([]float64, len(values))
 	for i, value := range values {

@@ -12,14 +12,14 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// mostRowsOfTable are about as many rows as somebody reads of what a picture shows in
-// hundreds of columns: stretches of time take in several.
+// mostRowsOfTable is the approximate row limit for the table of a time-based chart. Each row
+// merges several of the chart's columns.
 const mostRowsOfTable = 60
 
-// stretch is how many columns a row takes in, so that the rows are as many as that.
+// stretch returns the number of columns to merge into each row to stay within the row limit.
 func stretch(columns, rows int) int { return max((columns+rows-1)/max(rows, 1), 1) }
 
-// tables are the values of a timeline: of the load, and of the processes.
+// tables returns a timeline's data tables: load and resource usage.
 func (t timed) tables() []chart.Values {
 	var tables []chart.Values
 	for _, table := range []chart.Values{t.loadTable(), t.usedTable()} {
@@ -30,7 +30,7 @@ func (t timed) tables() []chart.Values {
 	return tables
 }
 
-// loadTable has a row for each stretch of an operation in a phase.
+// loadTable returns a table with a row for each phase, operation and time window.
 func (t timed) loadTable() chart.Values {
 	table := chart.Values{Title: "the load", Words: 1, Columns: []string{"phase", "operation", "from", "successful ops/s", "p50", "p99", "failed ops/s"}}
 	columns := 0
@@ -66,7 +66,7 @@ func summed(columns []comparison.Tally) comparison.Tally {
 	return sum
 }
 
-// latencyAt writes a percentile, where there is enough to carry it.
+// latencyAt formats a percentile, or a dash if there are too few samples.
 func latencyAt(of *comparison.Tally, percent float64) string {
 	ns := percentile(percent)(of, 0)
 	if math.IsNaN(ns) {
@@ -75,7 +75,7 @@ func latencyAt(of *comparison.Tally, percent float64) string {
 	return format.Duration(time.Duration(ns))
 }
 
-// usedTable has a row for each stretch of a process.
+// usedTable returns a table with a row for each process and time window.
 func (t timed) usedTable() chart.Values {
 	table := chart.Values{Title: "the processes", Columns: []string{"process", "from", "processors in use", "memory, MiB", "written to disk, MiB/s"}}
 	each := stretch(len(t.course.Nodes), mostRowsOfTable)
@@ -101,7 +101,7 @@ func (t timed) usedTable() chart.Values {
 	return table
 }
 
-// latencies are the rows of a series in the table of a heat map.
+// latencies returns a series' rows for a heat map's data table.
 func latencies(c *comparison.Course, name string, most int) [][]string {
 	var rows [][]string
 	each := stretch(c.Columns, max(most, 4))

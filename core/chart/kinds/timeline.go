@@ -17,11 +17,11 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// ErrSeveralRuns is the kind of error of a timeline of several runs.
+// ErrSeveralRuns marks errors for a timeline of more than one run.
 var ErrSeveralRuns = errors.New("timeline of several runs")
 
-// oneRun refuses several runs: their events and nodes cannot be told apart in one
-// picture, and a median over runs would have none of the moments that matter.
+// oneRun rejects several runs. Their events and nodes could not be distinguished in one chart,
+// and a median would smooth away the interesting events.
 func oneRun(l *comparison.Workload) error {
 	if l.Compared == 1 {
 		return nil
@@ -29,8 +29,7 @@ func oneRun(l *comparison.Workload) error {
 	return errkind.Errorf(ErrSeveralRuns, "a timeline is of one run, and %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
 }
 
-// timeline shows what happened in the seconds of a run: the load above, and below over
-// the same time what the processes used.
+// timeline shows one run over time: the load above, and the processes' resource usage below.
 func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	run, c := l.Runs[0], l.Details.Courses[l.Series[0]]
 	width := "second"
@@ -60,7 +59,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		failed = chart.Curves{}
 		f.Notes = []string{"no operation failed"}
 	}
-	var hidden time.Duration // the greatest latency of a moment without a p99, as those of an outage are
+	var hidden time.Duration // the highest latency in columns with too few samples for a p99, as during an outage
 	p99 := t.load(func(p *comparison.Tally, seconds float64) float64 {
 		value := percentile(99)(p, seconds)
 		if math.IsNaN(value) && p.Latency.N() > 0 {
@@ -121,8 +120,7 @@ func measuredIn(marks []chart.Mark) bool {
 	})
 }
 
-// unnamed are spans and rules without their names, for panels beside one that has
-// them.
+// unnamed returns copies of spans and rules without labels, for panels other than the first.
 func unnamed(spans chart.Spans, rules chart.Rules) (chart.Spans, chart.Rules) {
 	spans, rules.X = slices.Clone(spans), slices.Clone(rules.X)
 	for i := range spans {
@@ -134,15 +132,15 @@ func unnamed(spans chart.Spans, rules chart.Rules) (chart.Spans, chart.Rules) {
 	return spans, rules
 }
 
-// timed makes curves of a course: of operations, and behind them of nodes.
+// timed builds the curves of a timeline. The series are the operations followed by the nodes.
 type timed struct {
 	course     *comparison.Course
 	ops, nodes []string
 	faults     []measured.Fault
 }
 
-// operationsOf are the operations of measured phases, in the order in which they come.
-// Warm-ups have no others.
+// operationsOf returns the operations of the measured phases in order of first appearance.
+// Warm-ups have no other operations.
 func operationsOf(c *comparison.Course) []string {
 	var ops []string
 	for _, p := range c.Parts {
@@ -153,7 +151,7 @@ func operationsOf(c *comparison.Course) []string {
 	return ops
 }
 
-// nodesOf are the processes of a course, the load generator's last.
+// nodesOf returns a timeline's processes, with the load generators last.
 func nodesOf(c *comparison.Course) []string {
 	var nodes []string
 	for _, n := range c.Nodes {
@@ -173,7 +171,8 @@ func nodesOf(c *comparison.Course) []string {
 	return nodes
 }
 
-// percentile is one of the latencies of a column, where they are enough to carry it.
+// percentile returns a function that computes a column's latency percentile, or NaN if there are
+// too few samples.
 func percentile(percent float64) func(*comparison.Tally, float64) float64 {
 	return func(t *comparison.Tally, _ float64) float64 {
 		if n := t.Latency.N(); n == 0 || !stats.Carries(n, percent) {
@@ -183,8 +182,8 @@ func percentile(percent float64) func(*comparison.Tally, float64) float64 {
 	}
 }
 
-// load is a curve of each operation. Each phase has a line of its own, in which a
-// column counts for the time that the phase was on.
+// load returns a curve for each operation, with a gap between phases. of receives the number of
+// seconds for which the phase overlapped the column.
 func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
 	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
 	for _, p := range t.course.Parts {
@@ -206,10 +205,10 @@ func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
 	return curves
 }
 
-// used is a curve of each process, with a gap where it did not run.
+// used returns a curve for each process, with gaps where it was not running.
 func (t timed) used(of func(measured.NodeSecond) float64) chart.Curves {
 	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
-	last := map[string]int{} // second of each node
+	last := map[string]int{} // the previous second seen for each node
 	for _, n := range t.course.Nodes {
 		if n.Seconds < comparison.Covered {
 			continue
@@ -230,7 +229,7 @@ func (t timed) used(of func(measured.NodeSecond) float64) chart.Curves {
 
 const mebi = 1 << 20 // bytes
 
-// written is what a process wrote in MiB, where that is known.
+// written returns the MiB that a process wrote, or NaN if that is unknown.
 func written(n measured.NodeSecond) float64 {
 	if n.WrittenBytes == nil {
 		return math.NaN()
@@ -238,7 +237,7 @@ func written(n measured.NodeSecond) float64 {
 	return float64(*n.WrittenBytes) / mebi
 }
 
-// phases are the parts of the run.
+// phases returns a span for each phase that started.
 func (t timed) phases() chart.Spans {
 	var spans chart.Spans
 	for _, p := range t.course.Phases {
@@ -249,7 +248,7 @@ func (t timed) phases() chart.Spans {
 	return spans
 }
 
-// suffering are the times in which faults were on.
+// suffering returns a band for each period in which a fault was active.
 func (t timed) suffering() chart.Bands {
 	var bands chart.Bands
 	for _, f := range t.faults {

@@ -13,14 +13,13 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// tradeoff shows latency at throughput: a point for each load, joined in the order of
-// the load. The load is the number of threads, or a parameter such as the rate; where
-// neither varies, each series is one point. What throughput costs in latency is read
-// off one line, and what stores differ in between two.
+// tradeoff plots latency against throughput, with one point per load level, joined in order. The
+// load level is the thread count or a parameter such as the rate. If neither varies, each series
+// is a single point.
 func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	key, err := swept(l.Runs, o.Over)
 	if errors.Is(err, ErrNothingSwept) || err == nil && o.Over == "" && key == "nodes" {
-		key, err = "threads", nil // one point a series
+		key, err = "threads", nil // one point per series
 	}
 	if err != nil {
 		return chart.Figure{}, err
@@ -67,7 +66,7 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// pointsOf are the latency of a part over the throughput of its phase.
+// pointsOf returns a part's latency against the throughput of its phase.
 func pointsOf(l *comparison.Workload, over lines, of workload.Figure, part comparison.Part) (points chart.Points, flagged bool) {
 	points.Joined = len(over.values) > 1
 	type pair struct {
@@ -95,7 +94,8 @@ func pointsOf(l *comparison.Workload, over lines, of workload.Figure, part compa
 	return points, flagged
 }
 
-// across is one axis of the throughputs in all panels, from 0 unless they are far apart.
+// across returns a throughput axis for all panels. It starts at 0, or is logarithmic if the
+// values span a wide range.
 func across(panels []chart.Panel) *chart.Axis {
 	low, high := math.Inf(1), 0.0
 	for _, panel := range panels {

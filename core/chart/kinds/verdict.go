@@ -18,11 +18,11 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrBy is the kind of error of keys that runs cannot be compared by.
+// ErrBy marks errors for keys that runs cannot be compared by.
 var ErrBy = errors.New("compared by")
 
-// verdict shows the differences of a comparison with their intervals against a line of
-// zero, as the tables of a comparison have them: a panel for each metric.
+// verdict plots the differences from the comparison tables, with their confidence intervals,
+// around a zero line. It has a panel for each metric.
 func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	keys := strings.Split(o.By, ",")
 	if o.By == "" {
@@ -93,7 +93,7 @@ var verdictNames = []string{
 	string(comparison.Inconclusive), string(comparison.TooFew), string(comparison.NotTested),
 }
 
-// verdictName is the more specific of a cell's verdict and its outcome.
+// verdictName returns the more specific of a cell's verdict and its outcome.
 func verdictName(c comparison.Cell) string {
 	if c.Verdict == comparison.Same {
 		return string(c.Outcome)
@@ -123,7 +123,7 @@ func judgement(d *comparison.Differences) []string {
 	return notes
 }
 
-// sideOf names a side as series are named.
+// sideOf formats a side's name like a series name.
 func sideOf(keys []string, name string) string {
 	values := strings.Split(name, ",")
 	if len(values) != len(keys) {
@@ -132,16 +132,16 @@ func sideOf(keys []string, name string) string {
 	return selection.Name(keys, values)
 }
 
-// sides are the series of differences: each side but the first, for each set of values
+// sides holds the series of a verdict chart: one for each non-baseline side and each combination
 // of the keys that vary within sides.
 type sides struct {
-	values [][]string // of the keys, in order
+	values [][]string // the combinations of values of Differences.Keys
 	legend []chart.Series
 	margin float64
 
 	verdicts     map[string]int
 	incomparable map[string]bool // the reasons for the verdict Different
-	nothing      int             // differences that have no share: a side's median is nothing
+	nothing      int             // the number of differences that cannot be plotted because a median is zero
 }
 
 func newSides(l *comparison.Workload, d *comparison.Differences, keys []string) *sides {
@@ -169,8 +169,8 @@ func newSides(l *comparison.Workload, d *comparison.Differences, keys []string) 
 	return s
 }
 
-// steep is how many times the greatest of what sides are to each other is the least,
-// from where on a logarithmic axis shows it: there half stands as far off as double.
+// steep is the spread of ratios from which the axis becomes logarithmic, so that halving and
+// doubling are equally far from the baseline.
 const steep = 4
 
 // panel shows the differences in a metric, and counts the verdicts.
@@ -196,7 +196,7 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 		mark.Estimates = append(mark.Estimates, make([]stats.Estimate, n))
 		mark.Shown, mark.Worse = append(mark.Shown, make([]bool, n)), append(mark.Worse, make([]bool, n))
 	}
-	least, greatest := 1.0, 1.0 // of what a side is to the first one
+	least, greatest := 1.0, 1.0 // the range of ratios to the baseline
 	for _, row := range table.Rows {
 		place := placeOf[row.Name]
 		of := slices.IndexFunc(s.values, func(v []string) bool { return slices.Equal(v, row.Values) })
@@ -235,11 +235,11 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 	return panel, some
 }
 
-// ratio is what something is to another from which it differs by an estimate.
+// ratio converts a relative difference to a ratio.
 func ratio(e stats.Estimate) stats.Estimate {
 	if e.N == 0 {
 		return e
 	}
-	const tiny = 1e-9 // in the place of nothing, which has no logarithm
+	const tiny = 1e-9 // stands in for zero, which has no logarithm
 	return stats.Estimate{Value: 1 + e.Value, Low: max(1+e.Low, tiny), High: 1 + e.High, N: e.N}
 }
