@@ -1,13 +1,12 @@
-// Package host is the machines that plugins and the nodes of stores run on: one
-// interface for this machine, for one that is reached by SSH, for a network namespace.
+// Package host provides one interface to the machines that run plugins and store nodes:
+// the local machine, a machine reached over SSH, or a network namespace.
 //
-// What is asked of a host ends with whoever asked for it. Processes are killed with all
-// that they have started, folders are removed and ports are given back: when the host is
-// closed, when benchctl has been killed, and when another machine has heard nothing of it
-// for some time.
+// Resources on a host do not outlive their owner. Process trees are killed, directories
+// removed and ports released when the host is closed, when benchctl is killed, or when a
+// remote host loses contact with benchctl.
 //
-// All paths of this package are the host's own, and absolute. An empty folder is the one in
-// which the host keeps temporary files.
+// All paths are absolute paths on the host. An empty directory name means the host's
+// temporary directory.
 package host
 
 import (
@@ -22,130 +21,134 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Host is a machine that plugins and nodes run on. Its methods may be called at once.
+// Host is a machine that runs plugins and nodes. It is safe for concurrent use.
 type Host interface {
 	About() About
-	// Machine looks at the host, and at a folder that nodes are to keep data in.
+	// Machine describes the host and the data directory dir.
 	Machine(ctx context.Context, dir string) (Machine, error)
 	Files
 	Ports
 	Processes
-	// Dial connects to a socket as a program on the host does: tcp, or unix with a path.
+	// Dial connects from the host to a TCP address or a Unix socket path.
 	Dial(ctx context.Context, network, address string) (net.Conn, error)
-	// RoundTrip returns how long the host waits for an answer from a TCP port, at the least.
-	// That nobody listens there is an answer too.
+	// RoundTrip returns the minimum round-trip time from the host to a TCP address. A
+	// refused connection counts as a response.
 	RoundTrip(ctx context.Context, address string) (time.Duration, error)
-	// Close ends all that was started and removes all that was made. It may be called twice.
+	// Close kills all started processes and removes all created directories. It may be
+	// called more than once.
 	Close() error
 }
 
-// About says which machine a host is.
+// About identifies a host.
 type About struct {
-	Name    string // that people know it by; empty: this machine
-	Address string // of the host's own, by which the others of a cluster reach what listens there
-	Here    bool   // it has this machine's processors and files, though perhaps another network
-	// Made says what hosts are that were made for this process, such as pods: neither their
-	// names nor their addresses come again. It is empty for one that stays.
+	Name    string // display name; empty for the local machine
+	Address string // IP address at which the cluster's other hosts reach this host
+	Here    bool   // the host shares the local CPUs and files, but maybe not the network
+	// Made describes the kind of a temporary host created for this process, such as a pod,
+	// whose name and address will not be reused. It is empty for a permanent host.
 	Made string
 }
 
-// Machine is what of a host bears on figures that come from it.
+// Machine holds the properties of a host that affect benchmark results.
 type Machine struct {
 	record.Environment
-	Fsync        time.Duration `json:"fsync_ns"`      // of a small write in the folder, the median
-	CountsWrites bool          `json:"counts_writes"` // the system counts truly what is written there
+	Fsync        time.Duration `json:"fsync_ns"`      // median latency of a small write and fsync in the data directory
+	CountsWrites bool          `json:"counts_writes"` // the kernel counts the bytes written there accurately
 }
 
-// ErrLost is the kind of error of a host that cannot be reached any more.
+// ErrLost matches errors from a host that is no longer reachable.
 var ErrLost = errors.New("host lost")
 
-// Lost asks a host, and waits until it answers or is known to be lost.
+// Lost reports whether a host is unreachable. It blocks until the host responds or is
+// declared lost.
 func Lost(ctx context.Context, h Host) bool {
-	return errors.Is(h.CheckPorts(ctx), ErrLost) // of no port, so only the answer counts
+	return errors.Is(h.CheckPorts(ctx), ErrLost) // with no ports, this is a ping
 }
 
-// Files are folders, files and programs on a host.
+// Files manages directories, files and programs on a host.
 type Files interface {
-	// MakeFolder makes a folder, whose path it returns.
+	// MakeFolder creates a directory and returns its path.
 	MakeFolder(ctx context.Context, f Folder) (path string, err error)
-	// RemoveFolder removes a folder with all that is in it.
+	// RemoveFolder removes a directory and its contents.
 	RemoveFolder(ctx context.Context, path string) error
-	// WriteFile writes a small file, which only the user may read, and makes the folders
-	// that it lies in.
+	// WriteFile writes a small file that only the user can read, creating parent
+	// directories as needed.
 	WriteFile(ctx context.Context, path string, content []byte) error
-	// ReadFile returns the end of what a file has after an offset, at most so many bytes.
+	// ReadFile returns a file's data after offset from. If there are more than most bytes,
+	// it returns the last most bytes.
 	ReadFile(ctx context.Context, path string, from int64, most int) ([]byte, error)
-	// PlaceProgram lets a path be a program of this machine. A host that has had the
-	// program before, as its SHA-256 tells, is not sent it again.
+	// PlaceProgram makes a local program available at path on the host. Uploads are cached
+	// by SHA-256.
 	PlaceProgram(ctx context.Context, p *Program, path string) error
 }
 
-// Folder is a folder to be made. Its name begins with benchctl- and Name.
+// Folder describes a directory to create. Its name starts with "benchctl-" followed by
+// Name.
 type Folder struct {
-	In    string // that it is made in
+	In    string // parent directory
 	Name  string
-	Keep  bool     // it outlives whoever asked for it, unless it is removed
-	Below []string // names of folders to be made in it
+	Keep  bool     // do not remove it automatically
+	Below []string // subdirectories to create
 }
 
-// Ports are the TCP ports of a host's address.
+// Ports manages the TCP ports of a host's address.
 type Ports interface {
-	// TakePorts returns different ports at which nobody listens. No other benchctl of the
-	// host is given them until they are released, though it may take long until somebody
-	// listens there.
+	// TakePorts reserves n distinct free ports. No other benchctl process on the host gets
+	// them until they are released, even while nothing listens on them.
 	TakePorts(ctx context.Context, n int) ([]int, error)
 	ReleasePorts(ports ...int)
-	// CheckPorts refuses ports at which somebody listens.
+	// CheckPorts returns an error if any of the ports is in use.
 	CheckPorts(ctx context.Context, ports ...int) error
 }
 
-// Processes starts processes on a host and tells what they use.
+// Processes starts processes on a host and reports their resource usage.
 type Processes interface {
 	Start(ctx context.Context, c Command) (Process, error)
-	// Usage returns what is used by processes, each with all that it has started, and by
-	// control groups. Those that have ended are left out.
+	// Usage returns the resource usage of the given processes, including their
+	// descendants, and of the given cgroups. It omits those that no longer exist.
 	Usage(ctx context.Context, processes []int, groups []string) (Usage, error)
-	// Activity returns what the host has done so far. What was started through it and control
-	// groups count as its own.
+	// Activity returns the host's cumulative CPU activity. Processes started through this
+	// host and those in the given cgroups count as the benchmark's own.
 	Activity(ctx context.Context, groups []string) (machine.Activity, error)
 }
 
-// Command says how to start a process.
+// Command describes how to start a process.
 type Command struct {
-	Args []string // the program, by its path or its name on the host's PATH, and its arguments
-	Env  []string // KEY=value, added to the few variables that all servers have
-	Dir  string   // in which it runs
-	// Log is the file that its output is added to. If it is empty the output goes to
-	// Stdout and Stderr, which may be nil.
+	Args []string // program (a path, or a name on the host's PATH) and arguments
+	Env  []string // KEY=value, added to the minimal environment that all servers get
+	Dir  string   // working directory
+	// Log is the file to append the output to. If it is empty, the output goes to Stdout
+	// and Stderr, which may be nil.
 	Log            string
 	Stdout, Stderr io.Writer
-	// Finally is a command that is executed in Dir whenever the process has ended, however
-	// that was, and also after whoever started it was killed.
+	// Finally is a cleanup command. It runs in Dir after the process exits for any reason,
+	// even if benchctl was killed.
 	Finally []string
 }
 
 // Process is a process that was started on a host.
 type Process interface {
-	ID() int       // its number on the host
-	Logged() int64 // how long the log was when it was started
-	// Signal sends a signal to the process and its group, unless it has ended.
+	ID() int       // process ID on the host
+	Logged() int64 // size of the log when the process started
+	// Signal sends a signal to the process group, unless the process has exited.
 	Signal(s syscall.Signal)
-	// Ended is closed when nothing is left of the process and its Finally was executed.
+	// Ended is closed once the process group is gone and Finally has run.
 	Ended() <-chan struct{}
-	// How says how it has ended, as os.ProcessState does: exit status 3.
+	// How returns the exit status in the format of os.ProcessState, such as "exit status
+	// 3".
 	How() string
 }
 
-// Usage is what processes and control groups use, by number and by path.
+// Usage holds resource usage by process ID and by cgroup path.
 type Usage struct {
 	Processes map[int]machine.Usage
 	Groups    map[string]machine.Usage
-	// Bytes that the whole host has sent to others and received from them; nil unless it was
-	// made for one node or load generator, whose they are then.
+	// Network traffic of the whole host. These are nil unless the host is dedicated to one
+	// node or load generator.
 	SentBytes, ReceivedBytes *int64
 }
 
-// Kill ends processes and all that they have started, and waits until they are gone.
+// Kill kills processes and their children, and waits until they are gone.
 func Kill(processes ...Process) {
 	for _, p := range processes {
 		p.Signal(syscall.SIGKILL)
@@ -155,10 +158,10 @@ func Kill(processes ...Process) {
 	}
 }
 
-// Stop asks a process to end, and kills it when it has not after some time.
+// Stop sends SIGTERM to a process, and kills it if it does not exit in time.
 func Stop(p Process, within time.Duration) {
 	p.Signal(syscall.SIGTERM)
-	p.Signal(syscall.SIGCONT) // one that is paused could not end
+	p.Signal(syscall.SIGCONT) // a paused process cannot handle SIGTERM
 	select {
 	case <-p.Ended():
 	case <-time.After(within):

@@ -11,16 +11,16 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// janitor is a process that executes a command when this one has ended without
-// dismissing it, as after SIGKILL: its standard input then ends.
+// janitor is a helper process that runs a cleanup command if this process exits without
+// dismissing it, for example after SIGKILL. It detects the exit as EOF on its stdin.
 type janitor struct {
 	stdin *os.File
 	cmd   *exec.Cmd
 	once  sync.Once
 }
 
-// janitorScript reads of process groups that begin and end, until an empty line dismisses
-// the janitor. If the input ends without one, those that are left are killed first.
+// janitorScript tracks process groups from "begun" and "ended" lines, and exits on an
+// empty line. On EOF it kills the remaining groups and runs the cleanup command.
 const janitorScript = `groups=
 while read -r what group; do
 	case $what in
@@ -32,11 +32,12 @@ done
 for group in $groups; do kill -9 "-$group"; done 2>/dev/null
 exec "$@"`
 
-// removal removes folders. What is still written there by nodes that are just dying
-// is removed by a later try.
+// removal is a script that removes directories. It repeats because dying nodes may still
+// write to them.
 const removal = `for try in 1 2 3 4 5 6 7 8 9 10; do rm -rf -- "$@"; sleep 0.1; done`
 
-// hire starts a janitor for a command. Another, if there is one, waits until it has ended.
+// hire starts a janitor for a command. If waits is not nil, that janitor does not start
+// its own cleanup until the new one has exited.
 func hire(dir string, env, command []string, waits *janitor) (*janitor, error) {
 	stdin, input, err := os.Pipe()
 	if err != nil {
@@ -64,23 +65,23 @@ func hireForFolders(folders []string) (*janitor, error) {
 	return j, nil
 }
 
-// tell lets the janitor know of a process group: that it has begun, or ended. Nobody tells
-// where there is none.
+// tell reports to the janitor that a process group has "begun" or "ended". It does nothing
+// on a nil janitor.
 func (j *janitor) tell(what string, group int) {
 	if j != nil {
-		_, _ = fmt.Fprintln(j.stdin, what, group) // it may have been killed
+		_, _ = fmt.Fprintln(j.stdin, what, group) // the janitor may have been killed
 	}
 }
 
-// dismiss ends the janitor, who then does nothing.
+// dismiss makes the janitor exit without running its command.
 func (j *janitor) dismiss() {
 	j.once.Do(func() {
-		_, _ = j.stdin.WriteString("\n") // it may have been killed
+		_, _ = j.stdin.WriteString("\n") // the janitor may have been killed
 		_ = j.stdin.Close()
 		_ = j.cmd.Wait()
 	})
 }
 
-// survivor gives a process a session of its own, so that neither Ctrl-C nor the
-// end of the terminal reaches it.
+// survivor puts a process in its own session, so that neither Ctrl-C nor a terminal hangup
+// reaches it.
 func survivor() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setsid: true} }

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// This is this machine, where nodes listen on the loopback interface.
+// This is the local machine, with nodes listening on the loopback interface.
 var This = NewLocal(About{Address: "127.0.0.1", Here: true})
 
 // local is the machine that this process runs on.
@@ -29,14 +29,14 @@ type local struct {
 	processes map[*process]bool
 	ports     map[int]bool
 
-	usage struct { // what is remembered from one look at the processes to the next
+	usage struct { // state kept between Usage calls
 		sync.Mutex
 		of     *machine.Processes
 		looked time.Time
 	}
 }
 
-// NewLocal returns the machine that this process runs on under a name and an address.
+// NewLocal returns the local machine as a host with the given name and address.
 func NewLocal(about About) Host {
 	return &local{about: about, folders: map[string]*folder{}, processes: map[*process]bool{}, ports: map[int]bool{}}
 }
@@ -54,8 +54,8 @@ func (l *local) Machine(ctx context.Context, dir string) (m Machine, err error) 
 	return m, err
 }
 
-// Fsync returns the median time of a small write made durable in a folder of this machine. What
-// that takes there is gone with this process, however it ends.
+// Fsync returns the median latency of a small write and fsync in a local directory. Its
+// temporary files are removed even if this process is killed.
 func Fsync(dir string) (time.Duration, error) {
 	probe, err := This.MakeFolder(context.Background(), Folder{In: dir, Name: "fsync"})
 	if cause := prereq.Cause(err); cause != nil {
@@ -65,7 +65,7 @@ func Fsync(dir string) (time.Duration, error) {
 		return 0, machine.Unwritable(dir, err)
 	}
 	took, err := machine.Fsync(dir, probe)
-	_ = This.RemoveFolder(context.Background(), probe) // what is left is removed by the next
+	_ = This.RemoveFolder(context.Background(), probe) // a later sweep removes any leftovers
 	return took, err
 }
 
@@ -75,7 +75,8 @@ func (l *local) Dial(ctx context.Context, network, address string) (net.Conn, er
 
 var errClosed = errors.New("the host is closed")
 
-// Close ends processes by force, as nothing that they have is of more use.
+// Close kills processes without a graceful shutdown, because their state is no longer
+// needed.
 func (l *local) Close() error {
 	l.mu.Lock()
 	l.closed = true
@@ -101,21 +102,21 @@ func (l *local) Close() error {
 	return errors.Join(errs...)
 }
 
-// folder is one that is removed with this process.
+// folder is a directory that is removed when this process exits.
 type folder struct {
 	*owned.Folder
 	janitor *janitor
 }
 
 func (l *local) MakeFolder(ctx context.Context, f Folder) (string, error) {
-	in, err := filepath.Abs(cmp.Or(f.In, os.TempDir())) // processes run in folders of their own
+	in, err := filepath.Abs(cmp.Or(f.In, os.TempDir())) // child processes have their own working directories
 	if err == nil {
 		err = machine.CheckName(in)
 	}
 	if err != nil {
 		return "", err
 	}
-	owned.Sweep(in) // the janitor of a benchctl may have been killed with it
+	owned.Sweep(in) // an earlier benchctl may have been killed together with its janitor
 	mk := l.own
 	if f.Keep {
 		mk = owned.Keepable
@@ -132,7 +133,7 @@ func (l *local) MakeFolder(ctx context.Context, f Folder) (string, error) {
 	return made.Path, nil
 }
 
-// own makes a folder that is removed with this process, however and whenever that ends.
+// own creates a directory that is removed however this process exits.
 func (l *local) own(in, name string) (*owned.Folder, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -160,14 +161,14 @@ func (l *local) RemoveFolder(_ context.Context, path string) error {
 	mine := l.folders[path]
 	delete(l.folders, path)
 	l.mu.Unlock()
-	if mine == nil { // it was to be kept
+	if mine == nil { // created with Keep
 		return os.RemoveAll(path)
 	}
 	defer mine.janitor.dismiss()
 	return mine.Remove()
 }
 
-// janitorOf returns the janitor of the folder that a path lies in, nil if there is none.
+// janitorOf returns the janitor of the directory that contains path, or nil.
 func (l *local) janitorOf(path string) *janitor {
 	l.mu.Lock()
 	defer l.mu.Unlock()

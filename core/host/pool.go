@@ -8,25 +8,25 @@ import (
 	"sync"
 )
 
-// Pool keeps hosts that were reached by their names, for as long as they answer.
+// Pool caches connected hosts by name for as long as they respond.
 type Pool struct {
-	// Reach reaches what a name stands for, one host or several, for the first time, or
-	// again when one was lost.
+	// Reach connects to the host or hosts that a name stands for. It is called on first
+	// use, and again after one of them was lost.
 	Reach func(ctx context.Context, name string) ([]Host, error)
 
 	mu      sync.Mutex
 	reached map[string][]Host
 }
 
-// Hosts returns the hosts with these names. They are reached one after the other, as each
-// may have something to ask of the user.
+// Hosts returns the hosts with the given names. It connects to them one at a time, because
+// each may prompt the user.
 func (p *Pool) Hosts(ctx context.Context, names []string) ([]Host, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var hosts []Host
 	for _, name := range names {
 		if slices.ContainsFunc(p.reached[name], func(h Host) bool { return Lost(ctx, h) }) {
-			_ = closeAll(p.reached[name]) // that nothing is left of those that answer
+			_ = closeAll(p.reached[name]) // clean up the hosts that still respond
 			delete(p.reached, name)
 		}
 		if p.reached[name] == nil {
@@ -44,7 +44,7 @@ func (p *Pool) Hosts(ctx context.Context, names []string) ([]Host, error) {
 	return hosts, nil
 }
 
-// closeAll closes hosts. One that is lost has nothing left to be ended.
+// closeAll closes hosts. It ignores ErrLost, because a lost host cleans up after itself.
 func closeAll(hosts []Host) error {
 	var errs []error
 	for _, h := range hosts {
@@ -55,7 +55,7 @@ func closeAll(hosts []Host) error {
 	return errors.Join(errs...)
 }
 
-// Close closes all of them.
+// Close closes all hosts.
 func (p *Pool) Close() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()

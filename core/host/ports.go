@@ -17,13 +17,13 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// given are the ports that this process has taken.
+// given holds the ports that this process has reserved.
 var given = struct {
 	sync.Mutex
 	claims map[int]io.Closer
 }{claims: map[int]io.Closer{}}
 
-// give reports whether a port was nobody's; it is the caller's from now on.
+// give reserves a port for the caller, and reports false if it is already reserved.
 func give(port int) bool {
 	given.Lock()
 	defer given.Unlock()
@@ -38,20 +38,20 @@ func give(port int) bool {
 	return true
 }
 
-// release gives ports back that no node will have again.
+// release releases ports that no node will use again.
 func release(ports ...int) {
 	given.Lock()
 	defer given.Unlock()
 	for _, port := range ports {
 		if claimed := given.claims[port]; claimed != nil {
-			_ = claimed.Close() // a mark, through which nothing is written
+			_ = claimed.Close() // only a marker, so no data can be lost
 			delete(given.claims, port)
 		}
 	}
 }
 
-// TakePorts avoids the ports that the system hands to outgoing connections: one of them
-// could be taken between a node's end and its next start.
+// TakePorts avoids the ephemeral port range, because an outgoing connection could take
+// such a port while a node restarts.
 func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 	if net.ParseIP(l.about.Address).IsLoopback() {
 		if err := prereq.Loopback(); err != nil { // listening may succeed, but nothing could connect
@@ -67,7 +67,8 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 	var ports []int
 	for tries := 0; len(ports) < n; tries++ {
 		if end := firstOutgoing(); tries < 10*n+100 && end > firstPort+10*n {
-			// Nobody listens, not for a moment, at what is another's.
+			// Reserve before listening, so that another process's port is never bound,
+			// even briefly.
 			port := firstPort + rand.IntN(end-firstPort)
 			if !give(port) {
 				continue
@@ -80,12 +81,12 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 			listeners, ports = append(listeners, listener), append(ports, port)
 			continue
 		}
-		listener, err := l.listen(0) // any that the system has
+		listener, err := l.listen(0) // let the kernel choose
 		if err != nil {
 			release(ports...)
 			return nil, l.unlistenable(err)
 		}
-		listeners = append(listeners, listener) // also at another's, so that the next is not the same
+		listeners = append(listeners, listener) // keep it open even if reserved elsewhere, so that the next port differs
 		if port := listener.Addr().(*net.TCPAddr).Port; give(port) {
 			ports = append(ports, port)
 		}
@@ -98,7 +99,7 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 	return ports, nil
 }
 
-// unlistenable says why nobody can listen at the host's address.
+// unlistenable explains a failure to listen on the host's address.
 func (l *local) unlistenable(err error) error {
 	if cause := prereq.Cause(err); cause != nil {
 		err = cause
@@ -107,7 +108,7 @@ func (l *local) unlistenable(err error) error {
 		return fmt.Errorf("find a free port: %w", err)
 	}
 	var own []string
-	addresses, _ := net.InterfaceAddrs() // none, where the system does not tell
+	addresses, _ := net.InterfaceAddrs() // on error, list no addresses
 	for _, a := range addresses {
 		if ip, is := a.(*net.IPNet); is && !ip.IP.IsLinkLocalUnicast() {
 			own = append(own, ip.IP.String())
@@ -125,13 +126,12 @@ func (l *local) ReleasePorts(ports ...int) {
 	release(ports...)
 }
 
-// firstPort is the lowest port that is given to a node.
+// firstPort is the lowest port assigned to a node.
 const firstPort = 20000
 
-// firstOutgoing returns the lowest port that the system may give to an outgoing
-// connection.
+// firstOutgoing returns the lower end of the ephemeral port range.
 func firstOutgoing() int {
-	lowest := 32768 // Linux's default; other systems begin higher
+	lowest := 32768 // Linux's default; other systems start higher
 	if text, err := os.ReadFile("/proc/sys/net/ipv4/ip_local_port_range"); err == nil {
 		if fields := strings.Fields(string(text)); len(fields) > 0 {
 			if n, err := strconv.Atoi(fields[0]); err == nil {
@@ -142,8 +142,8 @@ func firstOutgoing() int {
 	return lowest
 }
 
-// CheckPorts asks again for a moment: a process that is being started has, until its
-// program begins, what was open in the one that starts it.
+// CheckPorts retries briefly, because a forked child holds its parent's sockets until it
+// calls exec.
 func (l *local) CheckPorts(ctx context.Context, ports ...int) error {
 	for _, port := range ports {
 		for tried := time.Now(); ; time.Sleep(takenEvery) {
@@ -163,7 +163,7 @@ func (l *local) CheckPorts(ctx context.Context, ports ...int) error {
 	return nil
 }
 
-// takenFor is how long a port may be taken before somebody is said to have it.
+// A port counts as in use if it stays bound for takenFor. It is checked every takenEvery.
 const (
 	takenFor   = 2 * time.Second
 	takenEvery = 20 * time.Millisecond

@@ -15,26 +15,25 @@ import (
 )
 
 const (
-	// finallyWithin bounds a command that ends what a process has left.
+	// finallyWithin is the timeout for a Finally command.
 	finallyWithin = 30 * time.Second
-	// lastWords is how long what a process has started can keep its output open once it
-	// has ended itself.
+	// lastWords is how long children may keep a process's output open after it exits.
 	lastWords = time.Second
 )
 
-// process is a process of this machine.
+// process is a local process.
 type process struct {
 	cmd     *exec.Cmd
-	log     string        // the file that it prints to, if it does
-	logged  int64         // how long that was
-	keeper  *janitor      // of the folder that it runs in, which ends it should benchctl be killed; nil: there is none
-	janitor *janitor      // who executes finally then; nil: there is none
-	gone    chan struct{} // closed when it has been reaped
-	ended   chan struct{} // closed when nothing is left of it
+	log     string        // log file, if any
+	logged  int64         // size of the log at the start
+	keeper  *janitor      // janitor of the working directory, which kills the process if benchctl dies; may be nil
+	janitor *janitor      // runs Finally if benchctl dies; may be nil
+	gone    chan struct{} // closed once the process is reaped
+	ended   chan struct{} // closed once cleanup is complete
 }
 
-// Start starts a process from a thread that lives as long as it does, because on Linux
-// the kernel kills it together with that thread.
+// Start starts a process from a thread that stays alive as long as the process, because
+// Linux sends the parent-death signal when that thread exits.
 func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
 	cmd.Dir, cmd.Env = c.Dir, append(variables.Make(nil), c.Env...)
@@ -60,13 +59,13 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	}
 	started := make(chan error)
 	go func() {
-		runtime.LockOSThread() // never unlocked: the thread ends with the goroutine
+		runtime.LockOSThread() // never unlocked, so the thread exits with the goroutine
 		err := l.begin(p)
 		started <- err
 		if err == nil {
-			_ = cmd.Wait() // how it ended stands in ProcessState
+			_ = cmd.Wait() // the exit status is in ProcessState
 			close(p.gone)
-			// What it started and left behind goes with it.
+			// Kill the process group so that no children are orphaned.
 			_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 			p.keeper.tell("ended", cmd.Process.Pid)
 			p.tidy(c.Finally)
@@ -105,8 +104,8 @@ func (l *local) forget(p *process) {
 	delete(l.processes, p)
 }
 
-// tidy executes a command that ends what the process has left. What goes wrong
-// stands in the log: often there was nothing left.
+// tidy runs the Finally command. A failure is only logged, because it often means that
+// there was nothing to clean up.
 func (p *process) tidy(command []string) {
 	if len(command) == 0 {
 		return
@@ -127,8 +126,7 @@ func (p *process) Logged() int64          { return p.logged }
 func (p *process) Ended() <-chan struct{} { return p.ended }
 func (p *process) How() string            { return p.cmd.ProcessState.String() }
 
-// Signal leaves a process alone that has been reaped: its number may belong to another
-// by now.
+// Signal does nothing once the process is reaped, because its ID may have been reused.
 func (p *process) Signal(s syscall.Signal) {
 	select {
 	case <-p.gone:

@@ -2,8 +2,8 @@ package host
 
 import "syscall"
 
-// attributes give a process a group of its own, and let the kernel kill it
-// when benchctl is killed.
+// attributes gives a process its own process group and makes the kernel kill it if
+// benchctl dies.
 func attributes() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 }

@@ -4,5 +4,5 @@ package host
 
 import "syscall"
 
-// attributes give a process a group of its own.
+// attributes gives a process its own process group.
 func attributes() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: true} }

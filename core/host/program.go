@@ -12,9 +12,9 @@ import (
 	"sync"
 )
 
-// Program is a program of this machine, which hosts can be given.
+// Program is a local executable that can be sent to hosts.
 type Program struct {
-	Name string // the path that commands name it by; the file may have another by now, or none
+	Name string // path used in commands; the file may since have been moved or deleted
 	Path string // where the file can be read, such as /proc/17/exe
 
 	once sync.Once
@@ -41,7 +41,7 @@ func (p *Program) SHA256() (string, error) {
 	return p.sum, p.err
 }
 
-// Open opens the file, and says its hash and size.
+// Open opens the file and returns it with its hash and size.
 func (p *Program) Open() (file *os.File, sum string, size int64, err error) {
 	if sum, err = p.SHA256(); err != nil {
 		return nil, "", 0, err
@@ -57,7 +57,7 @@ func (p *Program) Open() (file *os.File, sum string, size int64, err error) {
 	return file, sum, info.Size(), nil
 }
 
-// PlaceProgram makes a link: the file is here.
+// PlaceProgram creates a symbolic link, because the file is already on this machine.
 func (l *local) PlaceProgram(_ context.Context, p *Program, path string) error {
 	if err := os.Symlink(p.Path, path); err != nil && !errors.Is(err, fs.ErrExist) {
 		return err

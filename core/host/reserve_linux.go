@@ -6,9 +6,9 @@ import (
 	"net"
 )
 
-// claim marks a port as given to a node, for all processes of this machine and
-// also while nobody listens at it, until it is closed or this process ends. The
-// mark is a socket with a name of its own: nothing is left of it in the end.
+// claim reserves a port against other benchctl processes on this machine, until the result
+// is closed or this process exits. The reservation is an abstract Unix socket, so it
+// leaves no file behind.
 func claim(port int) (io.Closer, error) {
 	return net.Listen("unix", fmt.Sprintf("@benchctl/port/%d", port))
 }

@@ -4,8 +4,8 @@ package host
 
 import "io"
 
-// claim knows no mark that ends with this process: another one may find the
-// same port free until a node listens at it.
+// claim does nothing, because this system has no abstract sockets. Another process may
+// pick the same port until a node listens on it.
 func claim(int) (io.Closer, error) { return unmarked{}, nil }
 
 type unmarked struct{}

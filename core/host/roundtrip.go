@@ -9,8 +9,9 @@ import (
 	"time"
 )
 
-// RoundTrip times the beginning of a connection, which the other kernel answers by itself. Unlike
-// ping it needs no rights. Of some tries the shortest has waited least for a processor.
+// RoundTrip times a TCP handshake, which the remote kernel answers directly and which,
+// unlike ping, needs no privileges. It returns the fastest of several tries, which has the
+// least scheduling delay.
 func (l *local) RoundTrip(ctx context.Context, address string) (time.Duration, error) {
 	var tries [5]time.Duration
 	for i := range tries {

@@ -15,19 +15,18 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// binary is a plugin's file, held open from before it is hashed until it speaks:
-// whatever becomes of its name meanwhile, the bytes that run are those that were
-// hashed.
+// binary is a plugin's executable. It is held open from before hashing until the
+// handshake, so the hashed bytes are the ones that run even if the path is replaced.
 type binary struct {
 	path   string
 	file   *os.File
 	sha256 string // in hexadecimal
-	runs   string // what is executed: a link to the open file, or a copy
+	runs   string // path to execute: a link to the open file, or a copy
 }
 
-// openBinary opens a plugin's file, unless somebody else can write to it, and hashes
-// it. admit, if there is one, refuses it by its hash. folder is one of our own, for as
-// long as the plugin starts.
+// openBinary opens and hashes a plugin's executable. It fails if other users can write to
+// the file, or if admit is not nil and rejects the hash. folder is a private directory
+// that exists while the plugin starts.
 func openBinary(path, folder string, admit func(sha256 string) error) (*binary, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -45,7 +44,8 @@ func openBinary(path, folder string, admit func(sha256 string) error) (*binary, 
 	return b, nil
 }
 
-// held is a path by which the open file can be read, whatever has become of its name.
+// held returns a path to the open file that stays valid if the file is renamed or
+// replaced.
 func (b *binary) held() string {
 	if byDescriptor {
 		return fmt.Sprintf("/proc/self/fd/%d", b.file.Fd())
@@ -53,7 +53,7 @@ func (b *binary) held() string {
 	return b.runs
 }
 
-// close lets others write to the file again.
+// close closes the file and releases the lease that blocks writers.
 func (b *binary) close() {
 	letGo(b.file)
 	b.file.Close()
@@ -98,15 +98,16 @@ func (b *binary) read() error {
 	return nil
 }
 
-// hashes has the hash of each content that this process has read, as most plugins are launched
-// for one run after the other.
+// hashes caches the SHA-256 of each file version, because a plugin is usually launched
+// once per run.
 var hashes sync.Map
 
-// start starts the binary as a command, whose first argument is the path, for people
-// who look at what runs.
+// start runs the binary as cmd. It sets argv[0] to the original path so that process
+// listings are readable.
 func (b *binary) start(cmd *exec.Cmd) error {
 	if byDescriptor {
-		// A script needs the descriptor too: its interpreter reads it by the link.
+		// Scripts need the descriptor too, because the interpreter reads them through the
+		// link.
 		cmd.ExtraFiles = []*os.File{b.file}
 		if err := os.Symlink(ownDescriptor, b.runs); err != nil {
 			return err

@@ -8,21 +8,20 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// byDescriptor says that an open file can be executed, whatever its path leads to.
-var byDescriptor = true // tests do without
+// byDescriptor is true if an open file can be executed through its descriptor.
+var byDescriptor = true // tests turn it off
 
-// ownDescriptor is what the first file that a process is given beside its standard
-// ones is called there. Executed so, it goes on to have its own path: /proc/PID/exe,
-// and with it os.Executable.
+// ownDescriptor is the child's path to the first of cmd.ExtraFiles. A binary executed this
+// way still sees its real path in /proc/PID/exe and os.Executable.
 const ownDescriptor = "/proc/self/fd/3"
 
-// written is how long a file may still be open for writing, as one is that has just
-// been made, while another process is being started.
+// written is how long a newly written file may stay open for writing, because a forked
+// child holds the descriptor until it calls exec.
 const written = time.Second
 
-// hold keeps everybody from writing to a file, until it is let go: who opens it for
-// that waits. Some filesystems have no leases, and only owners get them. The kernel
-// lets nobody write to a program that runs, but to a script.
+// hold takes a read lease, which blocks writers until letGo is called. This is best
+// effort: some filesystems have no leases, and only the owner can take one. The kernel
+// protects running binaries from writes, but not scripts.
 func hold(file *os.File) {
 	for late := time.Now().Add(written); time.Now().Before(late); time.Sleep(written / 100) {
 		if _, err := unix.FcntlInt(file.Fd(), unix.F_SETLEASE, unix.F_RDLCK); !errors.Is(err, unix.EAGAIN) {
@@ -33,15 +32,15 @@ func hold(file *os.File) {
 
 func letGo(file *os.File) { _, _ = unix.FcntlInt(file.Fd(), unix.F_SETLEASE, unix.F_UNLCK) }
 
-// content tells what a file has in it from what it had before: the kernel changes the time
-// with every change of the file, and lets nobody set it.
+// content identifies a version of a file. The kernel updates ctime on every change, and
+// users cannot set it.
 type content struct {
 	dev, ino uint64
 	changed  unix.Timespec
 }
 
-// contentOf returns the content of a file. It is not known of one that has changed so lately
-// that another change could have the same time, nor where files are copied to be executed.
+// contentOf returns the version of a file. known is false if the file changed so recently
+// that another change could get the same ctime, or if binaries are run from copies.
 func contentOf(file *os.File) (c content, known bool) {
 	var stat unix.Stat_t
 	if !byDescriptor || unix.Fstat(int(file.Fd()), &stat) != nil {

@@ -4,7 +4,8 @@ package launch
 
 import "os"
 
-// byDescriptor says that an open file can be executed. Here a copy of its own is.
+// byDescriptor is false because this system cannot execute an open file. A private copy
+// runs instead.
 var byDescriptor = false
 
 const ownDescriptor = ""

@@ -29,7 +29,7 @@ type trace struct {
 	cause string
 	// causeFollows is set within a Python traceback, which ends with its cause.
 	causeFollows bool
-	saved        string // where the text is, for the message
+	saved        string // message text that says where the trace was saved
 }
 
 // take keeps a line if it belongs to a trace. The lines that were logged before the trace

@@ -1,6 +1,5 @@
-// Package launch finds, verifies and launches plugins, speaks with them, routes
-// their logs and ends them. It leaves no process behind, whichever side dies
-// first.
+// Package launch finds, verifies, starts and stops plugins, connects to them and routes
+// their logs. It leaves no process behind, whichever side dies first.
 package launch
 
 import (
@@ -14,21 +13,21 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// Found is a plugin's binary.
+// Found is a plugin binary found by a Search.
 type Found struct {
-	Name   string // of the store
+	Name   string // store name
 	Path   string
-	Hidden bool // another of the same name comes first
-	Plain  bool // it is not executable, so it is none yet
+	Hidden bool // shadowed by an earlier plugin with the same name
+	Plain  bool // not executable, and so not usable
 }
 
-// Search is where plugins are looked for.
+// Search is the list of directories to search for plugins.
 type Search struct {
 	folders []string
 }
 
-// Installed is the folder for plugins that a user installs: the system's usual place
-// for data of programs. It is empty if there is no home.
+// Installed returns the directory for user-installed plugins, under the XDG data
+// directory. It returns "" if there is no home directory.
 func Installed(getenv func(string) string) string {
 	data := getenv("XDG_DATA_HOME")
 	if home := getenv("HOME"); data == "" && home != "" {
@@ -40,8 +39,8 @@ func Installed(getenv func(string) string) string {
 	return filepath.Join(data, "benchctl", "plugins")
 }
 
-// NewSearch looks in the folders of $BENCHCTL_PLUGIN_PATH, in that of Installed,
-// beside benchctl's own binary, and then in the folders of $PATH.
+// NewSearch returns the default search path: $BENCHCTL_PLUGIN_PATH, the Installed
+// directory, the directory of benchctl's own binary, and then $PATH.
 func NewSearch(getenv func(string) string) Search {
 	folders := append(filepath.SplitList(getenv("BENCHCTL_PLUGIN_PATH")), Installed(getenv))
 	if self, err := os.Executable(); err == nil {
@@ -54,10 +53,10 @@ func NewSearch(getenv func(string) string) Search {
 	var search Search
 	seen := map[string]bool{}
 	for _, folder := range folders {
-		if folder == "" { // as os/exec does, so that a folder is searched only if it is named
+		if folder == "" { // like os/exec, do not search the working directory implicitly
 			continue
 		}
-		folder, err := filepath.Abs(folder) // a bare name would be looked up on PATH when it is run
+		folder, err := filepath.Abs(folder) // exec would look up a bare name on PATH
 		if err != nil {
 			continue
 		}
@@ -71,15 +70,15 @@ func NewSearch(getenv func(string) string) Search {
 	return search
 }
 
-// List returns every plugin that is found, by name and then in the order of
-// the search, and what would be one if it were executable.
+// List returns all plugins found, including non-executable ones, sorted by name and then
+// by search order.
 func (s Search) List() []Found {
 	var all []Found
 	seen := map[string]bool{}
 	for _, folder := range s.folders {
 		entries, err := os.ReadDir(folder)
 		if err != nil {
-			continue // PATH may name what this person cannot read
+			continue // PATH may list unreadable directories
 		}
 		for _, entry := range entries {
 			name, ok := strings.CutPrefix(entry.Name(), protocol.BinaryPrefix)
@@ -92,7 +91,7 @@ func (s Search) List() []Found {
 				continue
 			}
 			found := Found{Name: name, Path: path, Hidden: seen[name], Plain: info.Mode()&0o111 == 0}
-			if found.Plain && strings.Contains(name, ".") { // such as a checksum, or notes
+			if found.Plain && strings.Contains(name, ".") { // such as a checksum or README file
 				continue
 			}
 			all = append(all, found)
@@ -103,7 +102,7 @@ func (s Search) List() []Found {
 	return all
 }
 
-// Names returns the stores for which there are plugins.
+// Names returns the names of the stores that have a usable plugin.
 func (s Search) Names() []string {
 	var names []string
 	for _, found := range s.List() {

@@ -9,11 +9,11 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 )
 
-// engineBinary is the program that executes the loads of plugins which have no engine.
+// engineBinary is the program that runs loads for plugins without a built-in engine.
 const engineBinary = "benchctl-engine"
 
-// withEngine starts an engine beside a plugin that has none. It takes the plugin's
-// place: what is asked of it, it asks the plugin.
+// withEngine starts an engine process for a plugin that has none. The engine stands in for
+// the plugin and forwards requests to it.
 func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, error) {
 	program := NewSearch(os.Getenv).Program(engineBinary)
 	if program == "" {
@@ -23,7 +23,7 @@ func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, erro
 	open := func(folder string) (*binary, error) { return openBinary(program, folder, nil) }
 	engine, err := launch(ctx, p.name, open, p, options)
 	if err != nil {
-		p.Close() // first, so that all that it said has been read
+		p.Close() // close first, so that all of its output has been read
 		if output := p.lastOutput(); output != "" {
 			err = client.Failf(err, "%v%s", err, output)
 		}
@@ -32,8 +32,8 @@ func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, erro
 	return engine, nil
 }
 
-// Program returns the path of another program that belongs to benchctl, empty if it is not
-// there.
+// Program returns the path of one of benchctl's companion programs, or "" if it is not
+// found.
 func (s Search) Program(name string) string {
 	for _, folder := range s.folders {
 		if path, err := exec.LookPath(filepath.Join(folder, name)); err == nil {

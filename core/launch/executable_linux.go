@@ -8,9 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// Own returns the binary that runs as the plugin, for nodes that are processes of it: by
-// the path that os.Executable tells the plugin, whatever lies there by now. It is nil if
-// the plugin has ended, or runs on another host.
+// Own returns the running plugin's binary, for nodes that run the same executable. Its
+// Name is the path that os.Executable returns in the plugin, even if that file has since
+// been replaced. Own returns nil if the plugin has exited or runs on a remote host.
 func (p *Plugin) Own() *host.Program {
 	if p.process.away != nil {
 		return nil

@@ -4,6 +4,6 @@ package launch
 
 import "github.com/benchctl/benchctl/core/host"
 
-// Own returns nil: nodes that are processes of the plugin's binary run what lies at its
-// path.
+// Own returns nil on this system. Nodes that use the plugin's executable run whatever file
+// is at its path.
 func (p *Plugin) Own() *host.Program { return nil }

@@ -36,51 +36,52 @@ import (
 const (
 	startTimeout = 15 * time.Second
 	closeTimeout = 5 * time.Second
-	endTimeout   = 2 * time.Second // for a plugin without an engine to see that it is no longer needed
+	endTimeout   = 2 * time.Second // time for a plugin without an engine to notice that it should exit
 )
 
-// crashTimeout is between a broken connection and the end of its process.
+// crashTimeout is how long to wait for the process to exit after its connection breaks.
 var crashTimeout = 5 * time.Second
 
-// Options is how a plugin is launched.
+// Options configures how a plugin is launched.
 type Options struct {
-	// Log takes what the plugin logs, each line at its level; one without a
-	// level is at debug, as is a stack trace. What is said of the launch itself
-	// is at debug. Nil: nothing is logged.
+	// Log receives the plugin's log lines at their own levels. Lines without a level,
+	// stack traces and messages about the launch are logged at debug level. If Log is nil,
+	// nothing is logged.
 	Log hclog.Logger
-	// StartTimeout is how long the plugin may take to begin to speak; 0: 15 s.
+	// StartTimeout is the timeout for the plugin's handshake. 0 means 15 s.
 	StartTimeout time.Duration
-	// Env has variables that are added to the plugin's environment.
+	// Env holds extra environment variables for the plugin.
 	Env map[string]string
-	// Host is what the plugin runs on; nil: this machine. On another machine it has nothing
-	// of benchctl's own environment.
+	// Host is where the plugin runs; nil means the local machine. On a remote machine the
+	// plugin inherits none of benchctl's environment.
 	Host host.Host
-	// Admit refuses a binary by its hash, in hexadecimal, before it runs; nil: none is.
+	// Admit, if not nil, is called with the binary's hexadecimal SHA-256 before it runs.
+	// An error rejects the binary.
 	Admit func(sha256 string) error
 }
 
-// Plugin is a plugin's process.
+// Plugin is a running plugin.
 type Plugin struct {
 	name    string
-	within  time.Duration // it has to begin to speak
+	within  time.Duration // handshake timeout
 	process *process
-	socket  socket // in which the plugin makes its socket
+	socket  socket // directory for the plugin's socket
 	client  *plugin.Client
 	*client.Client
 	stderr  *tail
 	trace   trace
-	address string  // of its socket
-	frames  string  // where a plugin without an engine listens
-	driver  *Plugin // that plugin, of the engine beside it
-	// stranger says that the address which it gave is not to be used.
+	address string  // socket address
+	frames  string  // address of a plugin without an engine
+	driver  *Plugin // if this is an engine, the plugin that it drives
+	// stranger is set if the plugin announced an address that must not be used.
 	stranger bool
 	closed   sync.Once
 	gone     chan struct{} // closed when the process is no longer needed
-	fault    atomic.Value  // why benchctl has ended it, a string
+	fault    atomic.Value  // string: why benchctl killed the process
 }
 
-// Launch starts the plugin at path for a store and checks that both sides
-// speak the same protocol. The bytes that run are the bytes that were hashed.
+// Launch starts the plugin at path for a store and checks that the protocol versions
+// match. The binary that runs is guaranteed to be the one that was hashed.
 func Launch(ctx context.Context, store, path string, options Options) (*Plugin, error) {
 	if options.Log == nil {
 		options.Log = hclog.NewNullLogger()
@@ -88,7 +89,7 @@ func Launch(ctx context.Context, store, path string, options Options) (*Plugin, 
 	if options.StartTimeout == 0 {
 		options.StartTimeout = startTimeout
 	}
-	path, err := filepath.Abs(path) // the plugin runs in a folder of its own choice
+	path, err := filepath.Abs(path) // the plugin may use a different working directory
 	if err != nil {
 		return nil, client.Failf(err, "find plugin %s: %v", path, err)
 	}
@@ -100,7 +101,7 @@ func Launch(ctx context.Context, store, path string, options Options) (*Plugin, 
 	return p, err
 }
 
-// launch starts a plugin, or the engine beside one that has none.
+// launch starts a plugin or, if beside is not nil, an engine for that plugin.
 func launch(ctx context.Context, store string, open func(folder string) (*binary, error), beside *Plugin, options Options) (*Plugin, error) {
 	socket, err := newSocket(ctx)
 	if err != nil {
@@ -108,7 +109,7 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 	}
 	runs, err := open(socket.folder)
 	if err != nil {
-		_ = socket.remove() // what is left is removed by the next
+		_ = socket.remove() // a later sweep removes any leftovers
 		return nil, err
 	}
 	var on *away
@@ -161,11 +162,12 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 		AutoMTLS:         true,
 		AllowedProtocols: []plugin.Protocol{plugin.ProtocolGRPC, protocol.Frames},
 		StartTimeout:     options.StartTimeout,
-		// What go-plugin puts in the place of Go's os.Stdout and os.Stderr once it serves.
+		// go-plugin redirects the plugin's os.Stdout and os.Stderr here once it is
+		// serving.
 		SyncStdout: output(),
 		SyncStderr: output(),
 		Logger:     quiet{options.Log},
-		// The connection cannot be made anew: see connect.
+		// The connection cannot be re-established (see connect).
 		GRPCDialOptions: dialling,
 	})
 	if err := p.start(ctx); err != nil {
@@ -174,14 +176,14 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 	return p, nil
 }
 
-// start runs the process from a thread that lives as long as the process is
-// needed, because on Linux the process is killed with the thread that began it.
+// start runs the process from a thread that stays alive as long as the process is needed,
+// because Linux sends the parent-death signal when that thread exits.
 func (p *Plugin) start(ctx context.Context) error {
 	started := make(chan error, 1)
 	go func() {
-		runtime.LockOSThread() // never unlocked: the thread ends with the goroutine
+		runtime.LockOSThread() // never unlocked, so the thread exits with the goroutine
 		err := p.connect()
-		p.process.binary.close() // not before: an interpreter reads its script only once it runs
+		p.process.binary.close() // only now, because an interpreter reads its script after it starts
 		started <- err
 		<-p.gone
 	}()
@@ -190,12 +192,12 @@ func (p *Plugin) start(ctx context.Context) error {
 		if err == nil {
 			return nil
 		}
-		p.Close() // first, so that all that it said has been read
+		p.Close() // close first, so that all of its output has been read
 		return p.explain(err)
 	case <-ctx.Done():
 		go func() {
 			<-started //nolint:errcheck // go-plugin cannot be interrupted while it starts
-			p.Close() // also after a failure: the thread waits for it
+			p.Close() // also after a failure, because the locked thread waits for Close
 		}()
 		return ctx.Err()
 	}
@@ -228,17 +230,17 @@ func (p *Plugin) connect() error {
 		return err
 	}
 	p.Client = client.New(p.name, raw.(*grpc.ClientConn), p.crashed)
-	// The connection stands, so the plugin's socket has served. Without its folder
-	// nothing is left of a plugin that is killed.
+	// The socket is not needed once the connection is established. Remove its directory
+	// now, so that a killed plugin leaves nothing behind.
 	if byDescriptor {
-		_ = p.socket.remove() // else Close does
+		_ = p.socket.remove() // Close tries again
 	}
 	return nil
 }
 
 var otherVersion = regexp.MustCompile(`(?i)incompatible (?:core )?API version with plugin\. Plugin version: (\d+)`)
 
-// explain makes one sentence of go-plugin's reasons why a plugin did not start.
+// explain turns go-plugin's start error into a one-sentence message.
 func (p *Plugin) explain(err error) error {
 	path := p.Path()
 	if match := otherVersion.FindStringSubmatch(err.Error()); match != nil {
@@ -257,7 +259,7 @@ func (p *Plugin) explain(err error) error {
 		return client.Failf(err, "plugin %s may not be executed: %v", path, err)
 	case strings.Contains(err.Error(), "exec format error"):
 		return client.Failf(err, "%s is no program for this machine: build the plugin with `go build`", path)
-	case p.process.pid() == 0: // the system did not start it
+	case p.process.pid() == 0: // the process never started
 		return client.Failf(err, "plugin %s cannot be started: %v", path, err)
 	case strings.HasPrefix(firstLine(p.stderr.String()), protocol.CannotServe):
 		return client.Failf(err, "plugin %s %s", path, firstLine(p.stderr.String()))
@@ -269,7 +271,8 @@ func (p *Plugin) explain(err error) error {
 	return client.Failf(err, "%s did not begin to speak as a plugin does%s: it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving", path, p.said(err))
 }
 
-// said is what a process that is not understood has said, or else how it ended.
+// said returns, for an error message, the first output of a process that failed the
+// handshake, or else its exit status.
 func (p *Plugin) said(err error) string {
 	if line := firstLine(p.stderr.String()); line != "" {
 		return fmt.Sprintf(" (it said: %q)", line)
@@ -291,13 +294,13 @@ func firstLine(text string) string {
 	return strings.TrimSpace(line)
 }
 
-// Path returns where the plugin's binary was found that runs.
+// Path returns the path at which the plugin's binary was found.
 func (p *Plugin) Path() string { return p.binary().path }
 
-// SHA256 returns the hash of that binary, in hexadecimal.
+// SHA256 returns the hexadecimal hash of the plugin's binary.
 func (p *Plugin) SHA256() string { return p.binary().sha256 }
 
-// binary is the plugin's, though an engine may have taken its place.
+// binary returns the plugin's own binary, even if p is its engine.
 func (p *Plugin) binary() *binary {
 	if p.driver != nil {
 		return p.driver.process.binary
@@ -305,10 +308,10 @@ func (p *Plugin) binary() *binary {
 	return p.process.binary
 }
 
-// PID returns the number of the process that executes loads.
+// PID returns the ID of the process that runs loads.
 func (p *Plugin) PID() int { return p.process.pid() }
 
-// PIDs returns those of all processes of the plugin, that one first.
+// PIDs returns the IDs of all of the plugin's processes, starting with PID.
 func (p *Plugin) PIDs() []int {
 	if p.driver != nil {
 		return []int{p.PID(), p.driver.PID()}
@@ -316,17 +319,17 @@ func (p *Plugin) PIDs() []int {
 	return []int{p.PID()}
 }
 
-// Close ends the process: in order if it obeys within a few seconds, else by
-// force. It may be called twice.
+// Close shuts the process down gracefully, and kills it if that takes more than a few
+// seconds. It may be called more than once.
 func (p *Plugin) Close() error {
 	p.closed.Do(func() {
 		ended := make(chan struct{})
 		go func() {
 			defer close(ended)
 			if p.frames != "" {
-				p.awaitEnd(endTimeout) // go-plugin does not know how to ask for it
+				p.awaitEnd(endTimeout) // go-plugin cannot request a shutdown over this protocol
 			}
-			if p.stranger { // go-plugin would ask at its address for an end in order
+			if p.stranger { // go-plugin would send the shutdown request to the rejected address
 				p.process.kill()
 				<-p.process.ended
 				return
@@ -342,7 +345,7 @@ func (p *Plugin) Close() error {
 		if p.driver != nil {
 			_ = p.driver.Close()
 		}
-		_ = p.socket.remove() // what is left is removed by the next
+		_ = p.socket.remove() // a later sweep removes any leftovers
 		if p.process.away != nil {
 			p.process.away.leave()
 		}
@@ -351,32 +354,33 @@ func (p *Plugin) Close() error {
 	return nil
 }
 
-// end ends the process at once for a fault of its own.
+// end kills a misbehaving plugin and records the reason.
 func (p *Plugin) end(fault string) {
 	p.fault.CompareAndSwap(nil, fault)
 	p.process.kill()
 }
 
-// crashed returns what is known of a process that ended by itself, or nil if
-// it lives. It waits a moment, as a broken connection is often seen first.
+// crashed returns an error that describes an unexpected exit, or nil if the process is
+// alive. It waits briefly, because the broken connection is often noticed before the exit.
 func (p *Plugin) crashed(when string) error {
 	ended := p.awaitEnd(crashTimeout)
-	// That nothing was heard of its end says little, unless its host still answers.
+	// On a lost host the exit is reported late, so wait again.
 	if on := p.process.away; ended == nil && on != nil && host.Lost(context.Background(), on.host) {
 		ended = p.awaitEnd(closeTimeout)
 	}
 	if ended == nil {
 		return nil
 	}
-	// The stack traces of many threads can exceed the log's allowance.
+	// A crash with many stack traces can exceed the log rate limit. Report the crash in
+	// that case.
 	if fault, killed := ended.fault.Load().(string); killed && ended.trace.summary(p.name) == "" {
 		return client.Failf(nil, "plugin %s was ended %s: %s", p.name, when, fault)
 	}
 	return client.Failf(nil, "plugin %s ended %s (%s)%s", p.name, when, ended.process.how(), ended.lastOutput())
 }
 
-// awaitEnd waits for the process to end, or the plugin that it is beside, and returns
-// which of them has, nil for none.
+// awaitEnd waits for this process or the plugin that it drives to exit. It returns the one
+// that exited, or nil on timeout.
 func (p *Plugin) awaitEnd(within time.Duration) *Plugin {
 	var beside chan struct{}
 	if p.driver != nil {
@@ -392,7 +396,7 @@ func (p *Plugin) awaitEnd(within time.Duration) *Plugin {
 	}
 }
 
-// grpcPlugin has go-plugin hand out the connection.
+// grpcPlugin makes go-plugin's Dispense return the raw gRPC connection.
 type grpcPlugin struct{ plugin.NetRPCUnsupportedPlugin }
 
 func (grpcPlugin) GRPCServer(*plugin.GRPCBroker, *grpc.Server) error {

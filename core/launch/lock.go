@@ -18,19 +18,19 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// LockFile is the name of the file that a project keeps the sums of its plugins in.
+// LockFile is the name of the file in which a project pins the checksums of its plugins.
 const LockFile = "benchctl-plugins.lock"
 
-// Lock has the SHA-256 of plugins' binaries, in hexadecimal, by store. Its file is
-// what sha256sum writes, and checks in the plugins' folder.
+// Lock maps store names to the hexadecimal SHA-256 of their plugins. The file uses the
+// format of sha256sum, so `sha256sum -c` can check it in the plugin directory.
 type Lock map[string]string
 
-// ErrNoLock is the error of a lock file that is not there.
+// ErrNoLock is returned if the lock file does not exist.
 var ErrNoLock = errors.New("there is no " + LockFile)
 
 var lockLine = regexp.MustCompile(`^([0-9a-f]{64}) [ *]` + protocol.BinaryPrefix + `(\S+)$`)
 
-// ReadLock reads the lock file of a folder.
+// ReadLock reads the lock file at path.
 func ReadLock(path string) (Lock, error) {
 	file, err := os.Open(path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -65,7 +65,7 @@ func ReadLock(path string) (Lock, error) {
 	return lock, nil
 }
 
-// Bytes returns the content of the lock's file.
+// Bytes returns the contents of the lock file.
 func (l Lock) Bytes() []byte {
 	text := []byte("# plugins that `benchctl run --locked` lets run; made by `benchctl plugin lock`\n")
 	for _, store := range slices.Sorted(maps.Keys(l)) {
@@ -74,7 +74,7 @@ func (l Lock) Bytes() []byte {
 	return text
 }
 
-// Check refuses the binary of a store's plugin that is not the locked one.
+// Check returns an error unless the lock pins the store's plugin to the given hash.
 func (l Lock) Check(store, sha256 string) error {
 	switch locked, known := l[store]; {
 	case !known:

@@ -13,8 +13,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// quiet takes go-plugin's log, which speaks of its own workings as warnings and
-// errors, at debug: what matters of it comes back as an error.
+// quiet demotes go-plugin's log messages to debug level. go-plugin logs internal details
+// as warnings and errors, and returns the important ones as errors anyway.
 type quiet struct{ hclog.Logger }
 
 func (q quiet) Info(text string, args ...any)  { q.Debug(text, args...) }
@@ -28,29 +28,29 @@ func (q quiet) Log(level hclog.Level, text string, args ...any) {
 func (q quiet) Named(name string) hclog.Logger { return quiet{q.Logger.Named(name)} }
 
 const (
-	lastLines  = 50   // of a plugin's output, for the report of a crash
-	lineLength = 4096 // a longer line is cut in pieces, so that memory stays bounded
+	lastLines  = 50   // lines of plugin output kept for a crash report
+	lineLength = 4096 // longer lines are split, to bound memory use
 )
 
-// logBurst is how many bytes a plugin may log at once, and logSecond how many more in each
-// second: reading them takes processor time that the load may need. Tests make them less.
+// A plugin may log a burst of logBurst bytes, plus logSecond bytes per second. The limit
+// exists because reading logs takes CPU time from the benchmark. Tests lower it.
 var (
 	logBurst  = 16 << 20
 	logSecond = 1 << 20
 )
 
-// allowance is how much a plugin may still log.
+// allowance is a token bucket that limits a plugin's log rate.
 type allowance struct {
 	burst  int    // bytes
-	second int    // more of them in each second
-	spent  func() // is called when nothing is left
+	second int    // bytes per second
+	spent  func() // called when the limit is exceeded
 
 	mu    sync.Mutex
 	used  float64
 	since time.Time
 }
 
-// take reports whether so many bytes are allowed.
+// take reports whether n more bytes are within the limit.
 func (a *allowance) take(n int) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -64,13 +64,13 @@ func (a *allowance) take(n int) bool {
 	return false
 }
 
-// lines splits what is written to it.
+// lines is a writer that splits its input into lines.
 type lines struct {
 	take    func(line []byte)
 	allowed *allowance
 
 	mu   sync.Mutex
-	rest []byte // the line that has not ended yet
+	rest []byte // incomplete last line
 }
 
 func (l *lines) Write(b []byte) (int, error) {
@@ -94,8 +94,7 @@ func (l *lines) Write(b []byte) (int, error) {
 	}
 }
 
-// tail keeps the last lines that a plugin wrote, as a person reads them. What
-// is there for debugging only is left out.
+// tail keeps a plugin's last lines of output in readable form, omitting debug messages.
 type tail struct {
 	mu    sync.Mutex
 	lines []string
@@ -154,8 +153,8 @@ var levels = map[string]hclog.Level{
 	"[TRACE]": hclog.Trace, "[DEBUG]": hclog.Debug, "[INFO]": hclog.Info, "[WARN]": hclog.Warn, "[ERROR]": hclog.Error,
 }
 
-// parse reads a line in hclog's JSON form, or in its text form, where the level
-// stands first or after the time. Any other line is at debug.
+// parse parses a line in hclog's JSON format, or in its text format with the level as the
+// first or second field. Any other line gets debug level.
 func parse(line []byte) entry {
 	var object map[string]any
 	if len(line) > 0 && line[0] == '{' && json.Unmarshal(line, &object) == nil {

@@ -12,22 +12,21 @@ import (
 	"time"
 )
 
-// lastWords is how long what a plugin has started, and not ended, can keep its
-// output open once it has ended itself.
+// lastWords is how long a plugin's children may keep its output open after it exits.
 const lastWords = time.Second
 
-// process is a plugin's process, in the form in which go-plugin has one. It ends
-// with all that it has started.
+// process implements go-plugin's runner.Runner for a plugin process. When it exits, its
+// children are killed.
 type process struct {
 	binary *binary
-	cmd    *exec.Cmd // its environment and standard error are set
-	mark   string    // a variable that no other process has
-	away   *away     // nil: it runs on this machine
+	cmd    *exec.Cmd // with Env and Stderr set
+	mark   string    // environment variable unique to this process and its children
+	away   *away     // nil for a local process
 	stdout io.ReadCloser
 	ended  chan struct{} // closed when the process has been reaped
 }
 
-// Start starts the process.
+// Start implements runner.Runner.
 func (p *process) Start(ctx context.Context) error {
 	if p.away != nil {
 		return p.away.start(ctx, p)
@@ -45,7 +44,7 @@ func (p *process) Start(ctx context.Context) error {
 	}
 	p.stdout = read
 	go func() {
-		_ = p.cmd.Wait() // how it ended stands in ProcessState
+		_ = p.cmd.Wait() // the exit status is in ProcessState
 		kill(p.cmd.Process.Pid)
 		killMarked(p.mark)
 		close(p.ended)
@@ -54,7 +53,7 @@ func (p *process) Start(ctx context.Context) error {
 	return nil
 }
 
-// Wait waits until the process has ended.
+// Wait waits for the process to exit.
 func (p *process) Wait(context.Context) error {
 	<-p.ended
 	if how := p.how(); how != "exit status 0" {
@@ -63,7 +62,7 @@ func (p *process) Wait(context.Context) error {
 	return nil
 }
 
-// how says how the process has ended.
+// how returns the exit status.
 func (p *process) how() string {
 	if p.away != nil && p.away.Process != nil {
 		return p.away.How()
@@ -71,7 +70,7 @@ func (p *process) how() string {
 	return p.cmd.ProcessState.String()
 }
 
-// pid is the number of the process on its host, 0 if it has not been started.
+// pid returns the process ID on its host, or 0 if the process has not started.
 func (p *process) pid() int {
 	switch {
 	case p.away != nil && p.away.Process != nil:
@@ -82,7 +81,7 @@ func (p *process) pid() int {
 	return 0
 }
 
-// Kill ends the process and its group at once.
+// Kill kills the process and its group.
 func (p *process) Kill(context.Context) error {
 	p.kill()
 	return nil
@@ -90,7 +89,7 @@ func (p *process) Kill(context.Context) error {
 
 func (p *process) kill() {
 	select {
-	case <-p.ended: // its number may be another's
+	case <-p.ended: // the process ID may have been reused
 	default:
 		if p.away != nil && p.away.Process != nil {
 			p.away.Signal(syscall.SIGKILL)
@@ -100,16 +99,16 @@ func (p *process) kill() {
 	}
 }
 
-// Stdout is where the process says how it can be reached.
+// Stdout returns the stream on which the plugin prints its handshake.
 func (p *process) Stdout() io.ReadCloser { return p.stdout }
 
-// Stderr has nothing more: what the process writes there is its log already.
+// Stderr returns an empty reader, because stderr already goes to the log.
 func (p *process) Stderr() io.ReadCloser { return io.NopCloser(strings.NewReader("")) }
 
-// Name is the path of the binary.
+// Name returns the path of the binary.
 func (p *process) Name() string { return p.binary.path }
 
-// ID is the number of the process.
+// ID returns the process ID, or "" if the process has not started.
 func (p *process) ID() string {
 	if p.pid() == 0 {
 		return ""
@@ -117,18 +116,18 @@ func (p *process) ID() string {
 	return strconv.Itoa(p.pid())
 }
 
-// Diagnose says nothing: explain does.
+// Diagnose returns "", because Plugin.explain diagnoses start failures.
 func (p *process) Diagnose(context.Context) string { return "" }
 
-// PluginToHost returns an address of the plugin as it is.
+// PluginToHost returns the address unchanged.
 func (p *process) PluginToHost(network, address string) (string, string, error) {
 	return network, address, nil
 }
 
-// HostToPlugin does the same for one of benchctl's.
+// HostToPlugin returns the address unchanged.
 func (p *process) HostToPlugin(network, address string) (string, string, error) {
 	return network, address, nil
 }
 
-// kill ends a process and its group at once.
-func kill(pid int) { _ = syscall.Kill(-pid, syscall.SIGKILL) } // it may have ended by itself
+// kill kills a process and its group.
+func kill(pid int) { _ = syscall.Kill(-pid, syscall.SIGKILL) } // the process may have exited already

@@ -9,14 +9,14 @@ import (
 	"syscall"
 )
 
-// detach gives the process a group of its own, so that Ctrl-C at the terminal
-// reaches benchctl alone, and lets the kernel kill it when benchctl is killed.
+// detach gives the process its own process group, so that Ctrl-C reaches only benchctl,
+// and makes the kernel kill it if benchctl dies.
 func detach(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 }
 
-// killMarked ends what a plugin has started outside of its own group, by the
-// variable that all of it has.
+// killMarked kills a plugin's descendants that left its process group. It finds them by an
+// inherited environment variable.
 func killMarked(variable string) {
 	entries, err := os.ReadDir("/proc")
 	if err != nil {
@@ -31,9 +31,9 @@ func killMarked(variable string) {
 		if err != nil || !marked() {
 			continue
 		}
-		// Its number may have become another's, unless it still is once it is held.
+		// Check again after getting a handle, in case the process ID was reused.
 		if process, err := os.FindProcess(pid); err == nil && marked() {
-			_ = process.Kill() // it may have ended by itself
+			_ = process.Kill() // the process may have exited already
 		}
 	}
 }

@@ -7,11 +7,10 @@ import (
 	"syscall"
 )
 
-// detach gives the process a group of its own, so that Ctrl-C at the terminal
-// reaches benchctl alone.
+// detach gives the process its own process group, so that Ctrl-C reaches only benchctl.
 func detach(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 }
 
-// killMarked ends nothing: here only the group of a plugin is known to be its own.
+// killMarked does nothing. On this system only a plugin's process group can be identified.
 func killMarked(string) {}

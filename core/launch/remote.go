@@ -14,17 +14,17 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// away is a plugin's process on another host.
+// away is a plugin process on a remote host.
 type away struct {
-	host.Process // nil until it is started
+	host.Process // nil until started
 	host         host.Host
-	folder       string // of its own there, for its socket
-	program      string // in that folder
+	folder       string // private directory on the host, for the socket
+	program      string // path of the plugin binary in that directory
 }
 
-// newAway makes the folder, where the path of its socket is not too long, and sends the
-// host the bytes that were hashed, unless it has them. That takes as long as the link needs,
-// and nothing of the time that a plugin has to start.
+// newAway creates a directory on the host with a path short enough for a socket, and
+// uploads the hashed binary unless the host has it cached. The upload does not count
+// towards the plugin's start timeout.
 func newAway(ctx context.Context, on host.Host, runs *binary) (*away, error) {
 	folder, err := on.MakeFolder(ctx, host.Folder{Name: "plugin"})
 	if err == nil && len(filepath.Join(folder, socketName)) > longestSocket {
@@ -59,15 +59,15 @@ func (a *away) start(ctx context.Context, p *process) error {
 	return nil
 }
 
-// dialer reaches the plugin's socket from its own host.
+// dialer connects to the plugin's socket through its host.
 func (a *away) dialer(at func() string) grpc.DialOption {
 	return grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return a.host.Dial(ctx, "unix", at()) })
 }
 
-// leave removes the folder, once the process has ended.
-func (a *away) leave() { _ = a.host.RemoveFolder(context.Background(), a.folder) } // what is left goes with the host
+// leave removes the directory. Call it after the process has exited.
+func (a *away) leave() { _ = a.host.RemoveFolder(context.Background(), a.folder) } // closing the host removes any leftovers
 
-// check refuses the address of a socket elsewhere.
+// check rejects a socket address outside the plugin's directory.
 func (a *away) check(addr net.Addr) error {
 	if addr.Network() == "unix" && filepath.Dir(filepath.Clean(addr.String())) == a.folder {
 		return nil

@@ -13,18 +13,18 @@ import (
 )
 
 const (
-	// longestSocket is how long the path of a socket may be, in bytes, on the
-	// systems that allow least.
+	// longestSocket is the maximum length of a socket path, in bytes, on the most
+	// restrictive systems.
 	longestSocket = 103
-	// socketName is as long as what go-plugin calls a socket in its folder.
+	// socketName is the longest socket name that go-plugin generates.
 	socketName = "plugin4294967295"
-	// everywhere is the folder of temporary files where $TMPDIR names no other.
+	// everywhere is the fallback temporary directory.
 	everywhere = "/tmp"
 )
 
-// socket is the folder in which a plugin makes its socket. A plugin can only be reached
-// there, so that none makes benchctl touch another file. It is gone with this process, however
-// that ends.
+// socket is the directory for a plugin's socket. benchctl connects only to sockets in this
+// directory, so a plugin cannot make it touch other files. The directory is removed
+// however this process exits.
 type socket struct{ folder string }
 
 func newSocket(ctx context.Context) (s socket, err error) {
@@ -52,7 +52,7 @@ func newSocket(ctx context.Context) (s socket, err error) {
 
 func (s socket) remove() error { return host.This.RemoveFolder(context.Background(), s.folder) }
 
-// checkAddress refuses the address of a socket elsewhere.
+// checkAddress rejects a Unix address that is not a socket in folder.
 func checkAddress(folder string, addr net.Addr) error {
 	if addr.Network() != "unix" {
 		return nil

@@ -14,12 +14,12 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// checkTrust refuses a plugin that another user can change, or put another in the
-// place of. Others are all but root, the user, and whoever benchctl's own binary
-// belongs to, who needs no plugin to make it do anything.
+// checkTrust rejects a plugin that an untrusted user can modify or replace. The trusted
+// users are root, the current user and the owner of benchctl's binary, who could change
+// benchctl itself.
 //
-// In a sticky folder, such as /tmp, others can add files, and neither change nor
-// replace yours; what they add is theirs, and refused as that.
+// A sticky directory such as /tmp is safe: other users cannot change or replace files that
+// they do not own, and the files that they add are rejected because of their owner.
 func checkTrust(path string, file fs.FileInfo) error {
 	if who := writer(file); who != "" {
 		return distrust(path, who, path)
@@ -34,7 +34,8 @@ func checkTrust(path string, file fs.FileInfo) error {
 			if err != nil {
 				return client.Failf(err, "read plugin %s: %v", path, err)
 			}
-			// Whose a folder further above is says little: to a container without root, / is nobody's.
+			// Check the owner of the immediate parent only. In a rootless container, /
+			// belongs to the user "nobody".
 			who := admitted(info)
 			if above == "" && who == "" && info.Mode()&fs.ModeSticky == 0 {
 				who = owner(info)
@@ -51,7 +52,7 @@ func distrust(path, who, where string) error {
 	return client.Failf(nil, "plugin %s is not used, as %s can write to %s: take that right away, or make a copy of your own with `benchctl plugin install %s`", path, who, where, escape.Shell(path))
 }
 
-// writer says who else can write to a file; empty: nobody.
+// writer describes an untrusted user or group that can write to a file, or returns "".
 func writer(info fs.FileInfo) string {
 	if who := admitted(info); who != "" {
 		return who
@@ -59,7 +60,7 @@ func writer(info fs.FileInfo) string {
 	return owner(info)
 }
 
-// admitted says whom the mode of a file or folder lets write who is not its owner.
+// admitted describes who other than the owner has write permission, or returns "".
 func admitted(info fs.FileInfo) string {
 	mode := info.Mode()
 	group := info.Sys().(*syscall.Stat_t).Gid
@@ -74,7 +75,7 @@ func admitted(info fs.FileInfo) string {
 	return ""
 }
 
-// owner says whose a file or folder is, if that is another user.
+// owner describes a file's owner if that user is untrusted, or returns "".
 func owner(info fs.FileInfo) string {
 	uid := info.Sys().(*syscall.Stat_t).Uid
 	if uid == 0 || int(uid) == os.Geteuid() || uid == ofBenchctl() {
@@ -83,7 +84,7 @@ func owner(info fs.FileInfo) string {
 	return "the user " + nameOf(user.LookupId, uid, func(u *user.User) string { return u.Username })
 }
 
-// ofBenchctl is the user whom benchctl's own binary belongs to.
+// ofBenchctl returns the user ID that owns benchctl's binary.
 func ofBenchctl() uint32 {
 	if self, err := os.Executable(); err == nil {
 		if info, err := os.Stat(self); err == nil {
@@ -101,8 +102,8 @@ func nameOf[Entry any](look func(string) (*Entry, error), id uint32, name func(*
 	return number
 }
 
-// shared reports whether a group has other members than root and the user. Many
-// systems give every user a group of his own, and let it write to what he makes.
+// shared reports whether a group has members other than root and the current user. Many
+// systems give each user a private group and make new files group-writable.
 func shared(group uint32) bool {
 	me, err := user.Current()
 	if err != nil {
@@ -130,9 +131,9 @@ func shared(group uint32) bool {
 	return !listed
 }
 
-// accounts reads a file of the system's whose fields have colons between them.
+// accounts reads a colon-separated file such as /etc/passwd.
 func accounts(path string) (lines [][]string) {
-	text, _ := os.ReadFile(path) // without it nobody is known
+	text, _ := os.ReadFile(path) // treat an unreadable file as empty
 	for _, line := range strings.Split(string(text), "\n") {
 		lines = append(lines, strings.Split(line, ":"))
 	}

@@ -9,20 +9,20 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// The kernel's tick, in which it gives processor time to programs.
+// tick is the unit of the CPU times in /proc.
 const tick = 0.01 // seconds
 
-// Activity is what a machine had done until a moment, in seconds of processor
-// time unless something else is said. It is told of another machine, too.
+// Activity is a snapshot of a machine's cumulative CPU counters, in CPU seconds unless
+// stated otherwise. Remote hosts report it too.
 type Activity struct {
-	At         time.Duration `json:"at_ns"` // from any moment
+	At         time.Duration `json:"at_ns"` // relative to an arbitrary origin
 	Processors int           `json:"processors"`
-	All        float64       `json:"all"`    // that the kernel gives account of
-	Unused     float64       `json:"unused"` // idle, or serving interrupts, which are nobody's
+	All        float64       `json:"all"`    // total accounted for by the kernel
+	Unused     float64       `json:"unused"` // idle time, and interrupts, which belong to no process
 	Stolen     float64       `json:"stolen"`
-	Own        float64       `json:"own"` // of the process that asks, and all that it started
-	// Of the kernel's own threads, each by its number: they come and go, and nobody
-	// keeps what those that ended have used.
+	Own        float64       `json:"own"` // used by the calling process and its descendants
+	// Kernel holds the CPU time of each kernel thread by process ID. A sum would not work,
+	// because the time of exited threads is not recorded anywhere.
 	Kernel    map[int]float64 `json:"kernel"`
 	Throttled time.Duration   `json:"throttled_ns"`
 	Pressure  time.Duration   `json:"pressure_ns"`
@@ -30,8 +30,8 @@ type Activity struct {
 
 var began = time.Now()
 
-// Look returns what the machine has done so far. This process, those that it has started
-// and those of some control groups count as its own.
+// Look returns the machine's current Activity. This process, its descendants and the given
+// cgroups count as Own.
 func Look(groups ...string) Activity {
 	a := here.activity(os.Getpid(), time.Since(began))
 	for _, group := range groups {
@@ -41,22 +41,23 @@ func Look(groups ...string) Activity {
 	return a
 }
 
-// Watch looks at what the machine has done so far. What it returns says what it
-// did since, as Until does.
+// Watch takes a snapshot and returns a function that reports the host interference since
+// then (see Activity.Until).
 func Watch(groups ...string) func() *record.Surroundings {
 	before := Look(groups...)
 	return func() *record.Surroundings { return before.Until(Look(groups...)) }
 }
 
-// Until says what the machine did between two moments beside its own, and nil where the
-// system does not tell.
+// Until returns the host interference between snapshots a and b: background load, CPU
+// steal, throttling and pressure. It returns nil if the system does not provide the data.
 func (a Activity) Until(b Activity) *record.Surroundings {
 	whole := (b.At - a.At).Seconds() * float64(a.Processors)
-	// A system that only pretends to have this file counts nothing there.
+	// Sandboxes that fake /proc/stat do not advance its counters.
 	if a.Processors == 0 || a.Processors != b.Processors || b.All-a.All < whole/2 {
 		return nil
 	}
-	// Time that was not used is known to the microsecond, what was used by ticks.
+	// Idle time is exact to the microsecond but busy time is sampled by ticks, so derive
+	// busy time from idle time.
 	stolen := b.Stolen - a.Stolen
 	used := whole - (b.Unused - a.Unused) - stolen
 	for id, threads := range b.Kernel {
@@ -91,7 +92,7 @@ func (s system) activity(self int, at time.Duration) Activity {
 	return a
 }
 
-// addProcessors adds what the processors have done that this process may run on.
+// addProcessors adds the counters of the CPUs that this process may run on.
 func (s system) addProcessors(a *Activity) {
 	allowed := s.allowed()
 	for line := range strings.Lines(s.read("proc/stat")) {
@@ -104,7 +105,7 @@ func (s system) addProcessors(a *Activity) {
 		if !numbered || err != nil || !allowed(id) {
 			continue
 		}
-		var times [8]float64 // user, nice, system, idle, waiting for a disk, interrupts, soft ones, stolen
+		var times [8]float64 // user, nice, system, idle, iowait, irq, softirq, steal
 		for i := range times {
 			times[i], _ = number(fields[1+i])
 			times[i] *= tick
@@ -116,7 +117,7 @@ func (s system) addProcessors(a *Activity) {
 	}
 }
 
-// allowed tells of a processor whether this process may run on it.
+// allowed returns a function that reports whether this process may run on a CPU.
 func (s system) allowed() func(id int) bool {
 	_, list, found := strings.Cut(s.read("proc/self/status"), "\nCpus_allowed_list:")
 	if !found {
@@ -139,7 +140,7 @@ func (s system) allowed() func(id int) bool {
 	}
 }
 
-// addProcesses adds what the processes have used that are ours, and the kernel's.
+// addProcesses adds the CPU time of this process's tree and of kernel threads.
 func (s system) addProcesses(a *Activity, self int) {
 	all := s.processes(func(int) bool { return true })
 	ours := families(all, []int{self}, self)

@@ -2,12 +2,12 @@ package machine
 
 import "strings"
 
-// groupsRoot is where control groups are found: those of version 2, or a folder for
-// each controller of version 1.
+// groupsRoot is the root of the cgroup v2 hierarchy. With cgroup v1 it has one directory
+// per controller.
 const groupsRoot = "sys/fs/cgroup"
 
-// GroupUsage returns what is used by the processes of a control group and the groups
-// below it. ok is false if there is none.
+// GroupUsage returns the resource usage of a cgroup and its descendants. ok is false if
+// the cgroup does not exist.
 func GroupUsage(path string) (u Usage, ok bool) { return here.groupUsage(path) }
 
 func (s system) groupUsage(path string) (u Usage, ok bool) {
@@ -28,7 +28,7 @@ func (s system) groupUsage(path string) (u Usage, ok bool) {
 	}
 	memory := read("memory.stat", "", "memory")
 	for _, name := range []string{"anon", "file_mapped", "total_rss", "total_mapped_file"} {
-		bytes, _ := entry(memory, name) // those of one version are there
+		bytes, _ := entry(memory, name) // only the entries of one cgroup version exist
 		u.RSSBytes += int64(bytes)
 	}
 	traffic, written := read("io.stat", ""), int64(0)

@@ -8,9 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// filesystem returns the type of the filesystem that a folder lies in: of the
-// mount with the folder's own device, as this process sees it, or else what the
-// folder itself says.
+// filesystem returns the type of the filesystem that holds dir. It uses the mount with the
+// same device in this process's mount namespace, and falls back to statfs.
 func filesystem(dir string) (string, error) {
 	var stat unix.Stat_t
 	if err := unix.Stat(dir, &stat); err != nil {
@@ -24,13 +23,13 @@ func filesystem(dir string) (string, error) {
 	mounts := here.mounts()
 	i := slices.IndexFunc(mounts, func(m mount) bool { return m.device == device })
 	if i < 0 {
-		return magic(itself), nil // as of a part of a btrfs, or without /proc
+		return magic(itself), nil // for example on a btrfs subvolume, or without /proc
 	}
 	return layered(mounts[i]), nil
 }
 
-// layered is the type of a mount. Of one that lays folders over each other it
-// says too, where it can be seen, what is written to.
+// layered returns a mount's filesystem type. For an overlay it adds the type of the upper
+// layer, if that is visible.
 func layered(m mount) string {
 	if m.kind != "overlay" {
 		return m.kind
@@ -45,9 +44,9 @@ func layered(m mount) string {
 	return m.kind
 }
 
-// magic is what a filesystem calls itself.
+// magic returns the filesystem name for a statfs magic number.
 func magic(s unix.Statfs_t) string {
-	// The field has another width on each architecture, and a sign on some.
+	// The field's width and signedness depend on the architecture.
 	number := int64(uint32(s.Type))
 	if name := magics[number]; name != "" {
 		return name
@@ -56,7 +55,7 @@ func magic(s unix.Statfs_t) string {
 }
 
 var magics = map[int64]string{
-	unix.EXT4_SUPER_MAGIC:      "ext4", // and those before it
+	unix.EXT4_SUPER_MAGIC:      "ext4", // also ext2 and ext3
 	unix.XFS_SUPER_MAGIC:       "xfs",
 	unix.BTRFS_SUPER_MAGIC:     "btrfs",
 	unix.TMPFS_MAGIC:           "tmpfs",

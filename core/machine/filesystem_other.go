@@ -8,8 +8,7 @@ import (
 	"github.com/shirou/gopsutil/v4/disk"
 )
 
-// filesystem returns the type of the filesystem that a folder lies in: that of
-// the mount point nearest above it.
+// filesystem returns the filesystem type of the nearest mount point above dir.
 func filesystem(dir string) (string, error) {
 	dir, err := filepath.EvalSymlinks(dir)
 	if err != nil {

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// limits returns how many processors and how much memory the control groups of
-// this process allow it, of both versions and with all groups above them; 0: no
-// limit. A limit of memory above what the machine has is none.
+// limits returns the tightest CPU and memory limits of this process's cgroups (v1 and v2)
+// and their ancestors. 0 means no limit. A memory limit above the machine's memory is
+// ignored.
 func (s system) limits(memory int64) (cores float64, bytes int64) {
 	least := 0.0
 	for _, dir := range s.groups("cpu") {
@@ -27,7 +27,7 @@ func (s system) limits(memory int64) (cores float64, bytes int64) {
 	return least, bytes
 }
 
-// quota returns how many processors a group allows.
+// quota returns a cgroup's CPU quota in cores.
 func (s system) quota(dir string) (cores float64, ok bool) {
 	quota, period := s.read(dir, "cpu.cfs_quota_us"), s.read(dir, "cpu.cfs_period_us")
 	if both := strings.Fields(s.read(dir, "cpu.max")); len(both) == 2 {
@@ -41,8 +41,8 @@ func (s system) quota(dir string) (cores float64, ok bool) {
 	return q / p, true
 }
 
-// groups returns the folders of the control groups that this process belongs to
-// for a controller, with those above them as far as they can be seen.
+// groups returns the directories of this process's cgroups for a controller, and of their
+// visible ancestors.
 func (s system) groups(controller string) (dirs []string) {
 	mounts := s.mounts()
 	for line := range strings.Lines(s.read("proc/self/cgroup")) {
@@ -67,9 +67,8 @@ func (s system) groups(controller string) (dirs []string) {
 	return dirs
 }
 
-// upTo returns the folder of a group below a mount, and all above it. One that
-// the mount does not show, as where it was made in another namespace, is taken
-// to be what is mounted.
+// upTo returns the directories of a cgroup and its ancestors under a mount. If the cgroup
+// is outside the mount, as happens across cgroup namespaces, it returns the mount point.
 func upTo(m mount, group string) (dirs []string) {
 	below, err := filepath.Rel(m.root, group)
 	if err != nil || !filepath.IsLocal(below) || strings.HasPrefix(m.root, "/..") {

@@ -1,5 +1,5 @@
-// Package machine reads what of a machine bears on what is measured on it: its
-// processors, memory and system, and the folder in which nodes keep their data.
+// Package machine reads the properties of a machine that affect benchmark results: its
+// CPUs, memory and operating system, and the nodes' data directory.
 package machine
 
 import (
@@ -24,7 +24,7 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrDataFolder is the kind of error of a data folder that cannot be used.
+// ErrDataFolder matches errors about an unusable data directory.
 var ErrDataFolder = errors.New("data folder")
 
 const (
@@ -32,8 +32,8 @@ const (
 	fsyncSize  = 512 // bytes
 )
 
-// Memory returns how many bytes of memory this process may use, with a limit of its
-// control groups; 0 if that is not known.
+// Memory returns the bytes of memory available to this process, taking cgroup limits into
+// account. It returns 0 if that is unknown.
 func Memory() int64 {
 	memory, err := mem.VirtualMemory()
 	if err != nil {
@@ -45,11 +45,11 @@ func Memory() int64 {
 	return int64(memory.Total)
 }
 
-// Read looks at the data folder, and at the machine as far as this process may
-// use it: the processors that it may run on, and the limits of its control groups.
+// Read describes the data directory and the machine, taking this process's CPU affinity
+// and cgroup limits into account.
 func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 	e := record.Environment{Cores: runtime.NumCPU(), OS: runtime.GOOS + "/" + runtime.GOARCH}
-	// What the system does not tell stays empty: it is a remark, not a result.
+	// These fields are informational, so they stay empty if they are unavailable.
 	if infos, err := cpu.InfoWithContext(ctx); err == nil && len(infos) > 0 {
 		e.CPU = infos[0].ModelName
 	}
@@ -84,7 +84,7 @@ func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 	return e, nil
 }
 
-// CheckName refuses a folder whose name a document cannot hold, or a server's
+// CheckName rejects a directory name that cannot be written to a document or a server's
 // command line.
 func CheckName(dir string) error {
 	switch {
@@ -112,8 +112,8 @@ func KeptInMemory(filesystem string) bool {
 
 var inMemory = []string{"tmpfs", "ramfs", "devtmpfs", "rootfs", "hugetlbfs"}
 
-// Fsync returns the median time of a small write made durable in a folder. The file that it
-// writes lies in probe, a folder below it or the folder itself, and stays there.
+// Fsync returns the median latency of a small write and fsync in dir. It writes its file
+// to probe, which is dir or a subdirectory, and does not remove it.
 func Fsync(dir, probe string) (time.Duration, error) {
 	file, err := os.Create(filepath.Join(probe, "probe"))
 	if err != nil {
@@ -136,7 +136,7 @@ func Fsync(dir, probe string) (time.Duration, error) {
 	return times[len(times)/2], nil
 }
 
-// Unwritable is the error of a data folder in which nothing can be made.
+// Unwritable returns the error for a data directory that is not writable.
 func Unwritable(dir string, err error) error {
 	return hint.With(hint.OtherDataDir, errkind.Errorf(ErrDataFolder, "write to data directory %s: %w", filepath.Clean(dir), err))
 }

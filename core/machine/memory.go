@@ -7,17 +7,17 @@ import (
 	"time"
 )
 
-// ErrMemory is the cause of a context that has ended since memory went above its limit.
+// ErrMemory is the cause of a context cancelled for exceeding its memory limit.
 var ErrMemory = errors.New("too much memory")
 
-// Used returns how many bytes of memory this process has, with what it has started.
+// Used returns the resident memory of this process and its descendants, in bytes.
 func Used() int64 {
 	self := os.Getpid()
 	return NewProcesses().Usage(self)[self].RSSBytes
 }
 
-// WithMemory returns a context that ends when this process has more than so many bytes
-// of memory, whether SQLite or a function of benchctl took them. 0: no limit.
+// WithMemory returns a context that is cancelled when this process's resident memory,
+// including SQLite's, exceeds most bytes. 0 means no limit.
 func WithMemory(ctx context.Context, most int64) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	stop := func() { cancel(nil) }

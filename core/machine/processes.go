@@ -9,39 +9,39 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// kernelThread is the flag of a process that is a part of the kernel.
+// kernelThread is the PF_KTHREAD process flag.
 const kernelThread = 0x00200000
 
-// process is a line of the table of processes.
+// process is an entry in the process table.
 type process struct {
 	id, parent, group int
 	kernel            bool
-	used              float64 // seconds of processor time, of its ended children too
+	used              float64 // CPU seconds, including those of reaped children
 }
 
-// processes reads the table of processes, of those alone whose numbers are wanted.
-// It is read while a run is measured: nothing is opened that need not be.
+// processes reads the process table entries whose IDs are wanted. It runs during
+// measurement, so it opens as few files as possible.
 func (s system) processes(wanted func(id int) bool) (all []process) {
 	dir, err := os.Open(filepath.Join(string(s), "proc"))
 	if err != nil {
 		return nil
 	}
 	defer dir.Close()
-	names, _ := dir.Readdirnames(-1) // what could be read
+	names, _ := dir.Readdirnames(-1) // use whatever could be read
 	buffer := make([]byte, 4096)
 	for _, name := range names {
 		if id, err := strconv.Atoi(name); err != nil || !wanted(id) {
 			continue
 		}
 		n, err := readInto(buffer, dir, name+"/stat")
-		if p, ok := parseProcess(string(buffer[:n])); err == nil && ok { // else it has ended
+		if p, ok := parseProcess(string(buffer[:n])); err == nil && ok { // otherwise the process has exited
 			all = append(all, p)
 		}
 	}
 	return all
 }
 
-// readInto reads the beginning of a file below a folder.
+// readInto reads the start of a file at a path relative to dir.
 func readInto(buffer []byte, dir *os.File, path string) (int, error) {
 	fd, err := unix.Openat(int(dir.Fd()), path, unix.O_RDONLY|unix.O_CLOEXEC, 0)
 	if err != nil {
@@ -52,14 +52,14 @@ func readInto(buffer []byte, dir *os.File, path string) (int, error) {
 	return max(n, 0), err
 }
 
-// families tells to which of some roots a process belongs: to the nearest that has
-// started it, directly or not. Not all of the group that self is in are its own.
+// families maps each process to its nearest ancestor among roots, also following process
+// groups. It ignores the process group of self, which may contain unrelated processes.
 func families(all []process, roots []int, self int) map[int]int {
 	of := map[int]int{}
 	for _, root := range roots {
 		of[root] = root
 	}
-	// A child may stand before its parent: look until none is found any more.
+	// A child may be listed before its parent, so repeat until nothing changes.
 	for found := true; found; {
 		found = false
 		for _, p := range all {
@@ -67,7 +67,7 @@ func families(all []process, roots []int, self int) map[int]int {
 				continue
 			}
 			root, is := of[p.parent]
-			if !is && p.group != self { // what a node has started stays in its group when its parent ends
+			if !is && p.group != self { // an orphaned child of a node stays in the node's process group
 				root, is = of[p.group]
 			}
 			if is {
@@ -78,7 +78,7 @@ func families(all []process, roots []int, self int) map[int]int {
 	return of
 }
 
-// parseProcess reads /proc/PID/stat. A name may have anything in it.
+// parseProcess parses /proc/PID/stat, in which the process name may contain any character.
 func parseProcess(text string) (p process, ok bool) {
 	front, name, _ := strings.Cut(text, " ")
 	end := strings.LastIndex(name, ") ")
@@ -97,7 +97,7 @@ func parseProcess(text string) (p process, ok bool) {
 	p.group, _ = strconv.Atoi(fields[2])
 	flags, _ := strconv.Atoi(fields[6])
 	p.kernel = flags&kernelThread != 0
-	for _, field := range fields[11:15] { // user and system, its own and of its ended children
+	for _, field := range fields[11:15] { // utime, stime, cutime, cstime
 		ticks, _ := number(field)
 		p.used += ticks * tick
 	}

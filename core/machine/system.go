@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// system is where the kernel's files are: the root folder, or one that a test has
-// made. What is not there reads as empty.
+// system is the directory that contains proc and sys: "/", or a fixture in tests. Missing
+// files read as empty.
 type system string
 
 const here system = "/"
@@ -21,13 +21,13 @@ func (s system) read(path ...string) string {
 	return string(text)
 }
 
-// mount is one of the mounts that this process sees.
+// mount is an entry of /proc/self/mountinfo.
 type mount struct {
 	device  string // major:minor
-	root    string // what of the filesystem is mounted
+	root    string // path within the filesystem that is mounted
 	point   string
 	kind    string
-	options string // of the filesystem
+	options string // superblock options
 }
 
 func (s system) mounts() (mounts []mount) {
@@ -45,12 +45,12 @@ func (s system) mounts() (mounts []mount) {
 	return mounts
 }
 
-// plain undoes how mountinfo writes spaces and what else would end a field.
+// plain undoes mountinfo's octal escapes.
 func plain(field string) string {
 	return strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`).Replace(field)
 }
 
-// number reads the first number of a text; ok is false of a text without one.
+// number parses the first field of text as a number.
 func number(text string) (n float64, ok bool) {
 	fields := strings.Fields(text)
 	if len(fields) == 0 {
@@ -60,7 +60,7 @@ func number(text string) (n float64, ok bool) {
 	return n, err == nil
 }
 
-// entry returns the number behind a name in a file of lines of name and number.
+// entry returns the value for name in a text made of "name value" lines.
 func entry(text, name string) (n float64, ok bool) {
 	for line := range strings.Lines(text) {
 		if value, found := strings.CutPrefix(line, name+" "); found {

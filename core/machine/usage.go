@@ -1,16 +1,15 @@
 package machine
 
-// Usage is what a process has used since it was started, together with all that it
-// has started.
+// Usage is the resource usage of a process and its descendants since it started.
 type Usage struct {
 	CPUSeconds   float64 // user and system
-	RSSBytes     int64   // of memory, now; what several have in common counts once
+	RSSBytes     int64   // current resident memory; shared pages count once
 	ReadBytes    int64
-	WrittenBytes *int64 // that reached storage, as far as the system knows; nil: it does not tell
-	HandedBytes  *int64 // that were handed to the system, for files and sockets; nil: it does not tell
+	WrittenBytes *int64 // bytes written to storage according to the kernel; nil if unknown
+	HandedBytes  *int64 // bytes passed to write calls on files and sockets; nil if unknown
 }
 
-// Add adds what others have used. What is not known of one is not known of both.
+// Add adds other to u. A value that is unknown in either is unknown in the sum.
 func (u *Usage) Add(other Usage) {
 	u.CPUSeconds += other.CPUSeconds
 	u.RSSBytes += other.RSSBytes

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// Processes looks at the processes of this machine again and again. It remembers
-// which are of no interest, so that a look every second costs little.
+// Processes samples the resource usage of local processes. It remembers which processes
+// are unrelated, so that sampling every second is cheap.
 type Processes struct {
 	system    system
 	self      int
@@ -18,19 +18,19 @@ type Processes struct {
 // NewProcesses returns a view of this machine's processes.
 func NewProcesses() *Processes { return &Processes{system: here, self: os.Getpid()} }
 
-// Usage returns what some processes have used, by their numbers, each with all that
-// it has started: by parent, and where that has ended by process group. One of them
-// that another has started counts for itself alone. One that has ended is left out.
+// Usage returns the usage of each root process and its descendants, by process ID.
+// Descendants are found by parent, or by process group if they are orphaned. A root that
+// descends from another root is counted only under its own ID. Roots that have exited are
+// omitted.
 //
-// A process that ends takes along what it has used, unless another of its family
-// has waited for it.
+// The usage of an exited process is lost unless another process in its tree reaped it.
 func (p *Processes) Usage(roots ...int) map[int]Usage {
-	living := map[int]bool{} // whether it is a stranger
+	living := map[int]bool{} // true for unrelated processes
 	all := p.system.processes(func(id int) bool {
 		living[id] = p.strangers[id]
 		return !living[id]
 	})
-	// What this process has started may be asked for later.
+	// Include this process's children, because a later call may ask for them.
 	of := families(all, append([]int{p.self}, roots...), p.self)
 	found := map[int]*family{}
 	for _, process := range all {
@@ -54,19 +54,19 @@ func (p *Processes) Usage(roots ...int) map[int]Usage {
 	return usages
 }
 
-// family adds up what is found of a root and those that it has started.
+// family sums the usage of a root process and its descendants.
 type family struct {
 	seconds               float64
 	private, shared       int64 // pages of memory
 	read, written, handed int64
-	silent                bool // the system does not tell what all of them read and write
+	silent                bool // I/O counters are unavailable for at least one process
 }
 
 func (f *family) add(s system, p process) {
 	dir := filepath.Join("proc", strconv.Itoa(p.id))
 	memory := strings.Fields(s.read(dir, "statm"))
 	if len(memory) < 3 {
-		return // it has just ended
+		return // the process has just exited
 	}
 	resident, _ := strconv.ParseInt(memory[1], 10, 64)
 	shared, _ := strconv.ParseInt(memory[2], 10, 64)

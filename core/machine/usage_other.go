@@ -4,14 +4,14 @@ package machine
 
 import psutil "github.com/shirou/gopsutil/v4/process"
 
-// Processes looks at the processes of this machine again and again.
+// Processes samples the resource usage of local processes.
 type Processes struct{}
 
 // NewProcesses returns a view of this machine's processes.
 func NewProcesses() *Processes { return &Processes{} }
 
-// Usage returns what some processes have used, by their numbers, each with all that
-// it has started and that still lives. One that has ended is left out.
+// Usage returns the usage of each root process and its living descendants, by process ID.
+// Roots that have exited are omitted.
 func (*Processes) Usage(roots ...int) map[int]Usage {
 	usages := map[int]Usage{}
 	for _, root := range roots {
@@ -23,7 +23,8 @@ func (*Processes) Usage(roots ...int) map[int]Usage {
 	return usages
 }
 
-// add adds a process and its children. It returns false of one that has ended.
+// add adds the usage of a process and its children. It returns false if the process has
+// exited.
 func (u *Usage) add(p *psutil.Process) bool {
 	times, err := p.Times()
 	if err != nil {
@@ -33,7 +34,7 @@ func (u *Usage) add(p *psutil.Process) bool {
 	if memory, err := p.MemoryInfo(); err == nil {
 		u.RSSBytes += int64(memory.RSS)
 	}
-	children, _ := p.Children() // none, where the system does not tell
+	children, _ := p.Children() // on error, assume no children
 	for _, child := range children {
 		u.add(child)
 	}

@@ -8,17 +8,17 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// What is written to see whether the system counts it truly.
+// Parameters of the CountsWrites probe.
 const (
-	probeRoom   = 4 << 20 // bytes of a file that is there before
+	probeRoom   = 4 << 20 // initial file size in bytes
 	probeWrites = 8
 	probeSize   = 200 // bytes
-	probePages  = 4   // that one of them may count for
+	probePages  = 4   // maximum pages that one write may be charged
 )
 
-// CountsWrites reports whether the system counts truly, in a folder, what a
-// process writes to storage. Where it keeps files in memory in large pieces, it
-// counts all of a piece for each small write that is made durable.
+// CountsWrites reports whether the kernel accurately counts the bytes that a process
+// writes to storage in dir. With large folios in the page cache, it charges a whole folio
+// for each small synced write.
 func CountsWrites(dir string) bool {
 	file, err := os.CreateTemp(dir, "benchctl-written-*")
 	if err != nil {
@@ -31,7 +31,7 @@ func CountsWrites(dir string) bool {
 	if _, err := file.Write(make([]byte, probeRoom)); err != nil || file.Sync() != nil {
 		return false
 	}
-	runtime.LockOSThread() // what is counted is what this thread writes
+	runtime.LockOSThread() // the counter is per thread
 	defer runtime.UnlockOSThread()
 	before, ok := written()
 	if !ok {

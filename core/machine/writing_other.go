@@ -2,6 +2,6 @@
 
 package machine
 
-// CountsWrites reports whether the system counts truly, in a folder, what a
-// process writes to storage.
+// CountsWrites reports whether the kernel accurately counts the bytes that a process
+// writes to storage in a directory.
 func CountsWrites(string) bool { return true }

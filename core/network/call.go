@@ -17,46 +17,45 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
-// What the hub is asked for goes over a socket pair that belongs to the question. Its
-// other end travels to the hub with the question itself, over a socket pair that lives as
-// long as the network. So questions do not wait for each other, and one that nobody waits
-// for any more is closed.
+// Each request to the hub has its own socket pair. One end is sent with the request over
+// the control socket, which lives as long as the network. Requests therefore do not block
+// each other, and the caller cancels one by closing its socket.
 
-// request is a question: one of its fields is set.
+// request is a request to the hub. Exactly one field is set.
 type request struct {
-	Build   int     `json:",omitempty"` // the number of hosts
+	Build   int     `json:",omitempty"` // number of hosts
 	Change  *change `json:",omitempty"`
 	Traffic bool    `json:",omitempty"`
-	Carried *int    `json:",omitempty"` // the number of a host
+	Carried *int    `json:",omitempty"` // host index
 	Dial    *socket `json:",omitempty"`
 	Listen  *socket `json:",omitempty"`
 	Run     *run    `json:",omitempty"`
 }
 
-// socket is one that is made on a host.
+// socket describes a socket to create on a host.
 type socket struct {
 	Host             int
 	Network, Address string
 }
 
-// answer is what the hub says.
+// answer is the hub's reply.
 type answer struct {
 	Error     string        `json:",omitempty"`
-	Errno     syscall.Errno `json:",omitempty"` // what the kernel said
+	Errno     syscall.Errno `json:",omitempty"` // system error code, if any
 	Traffic   []passage     `json:",omitempty"`
 	Carried   Carried       `json:",omitzero"`
-	Processor time.Duration `json:",omitempty"` // time that the hub has used
-	How       string        `json:",omitempty"` // a process has ended
+	Processor time.Duration `json:",omitempty"` // CPU time used by the hub
+	How       string        `json:",omitempty"` // exit status of a process
 }
 
-// refusal is the answer that tells of an error.
+// refusal converts an error to a reply.
 func refusal(err error) answer {
 	a := answer{Error: err.Error()}
-	_ = errors.As(err, &a.Errno) // or it stays 0
+	_ = errors.As(err, &a.Errno) // otherwise Errno stays 0
 	return a
 }
 
-// err is what refusal was made of.
+// err converts a reply back to an error.
 func (a answer) err() error {
 	if a.Errno != 0 {
 		return errkind.Errorf(a.Errno, "%s", a.Error)
@@ -67,15 +66,17 @@ func (a answer) err() error {
 	return nil
 }
 
-// conversation passes messages and open files between processes.
+// conversation is a Unix socket that passes messages and file descriptors between
+// processes.
 type conversation struct {
 	*net.UnixConn
 	sending sync.Mutex // held for a whole message
 }
 
-// newConversation makes one, and the file by which another process takes part in it.
+// newConversation creates a socket pair. It returns the local end and the file to pass to
+// the other process.
 func newConversation() (*conversation, *os.File, error) {
-	syscall.ForkLock.RLock() // no process that is started meanwhile has them
+	syscall.ForkLock.RLock() // keep concurrent forks from inheriting the descriptors
 	ends, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM, 0)
 	if err == nil {
 		syscall.CloseOnExec(ends[0])
@@ -93,7 +94,7 @@ func newConversation() (*conversation, *os.File, error) {
 	return mine, theirs, err
 }
 
-// converse takes part in a conversation by a file, which it closes.
+// converse wraps a socket file as a conversation and closes the file.
 func converse(f *os.File) (*conversation, error) {
 	defer f.Close()
 	c, err := net.FileConn(f)
@@ -103,7 +104,7 @@ func converse(f *os.File) (*conversation, error) {
 	return &conversation{UnixConn: c.(*net.UnixConn)}, nil
 }
 
-// send sends a message: its length in four bytes, then JSON. Files go with the first byte.
+// send sends a four-byte length followed by JSON. Files are attached to the first byte.
 func (c *conversation) send(message any, files ...*os.File) error {
 	text, err := json.Marshal(message)
 	if err != nil {
@@ -128,7 +129,8 @@ func (c *conversation) send(message any, files ...*os.File) error {
 	return err
 }
 
-// receive returns io.EOF when no other process takes part any more.
+// receive reads a message and its files. It returns io.EOF once all peers have closed the
+// socket.
 func (c *conversation) receive(message any) (files []*os.File, err error) {
 	length, rights := make([]byte, 4), make([]byte, syscall.CmsgSpace(4*mostFiles))
 	n, of, _, _, err := c.ReadMsgUnix(length, rights)
@@ -168,7 +170,7 @@ func filesOf(rights []byte) (files []*os.File, err error) {
 	return files, nil
 }
 
-// mostFiles is how many files the kernel passes with a message.
+// mostFiles is the kernel's limit on descriptors per message (SCM_MAX_FD).
 const mostFiles = 253
 
 func closeAll(files []*os.File) {
@@ -177,15 +179,15 @@ func closeAll(files []*os.File) {
 	}
 }
 
-// hubProcess is the hub, as whoever started it sees it.
+// hubProcess is the parent's handle to the hub.
 type hubProcess struct {
 	control *conversation
-	end     func()        // kills it, and waits until nothing is left
-	ended   chan struct{} // closed when it is
-	said    func() string // how it ended, and what it wrote last
+	end     func()        // kills the hub and waits for it to exit
+	ended   chan struct{} // closed once the hub has exited
+	said    func() string // returns the exit status and the tail of stderr
 }
 
-// begin asks the hub for something.
+// begin sends a request to the hub.
 func (h *hubProcess) begin(r request, files ...*os.File) (*conversation, error) {
 	c, theirs, err := newConversation()
 	if err != nil {
@@ -199,7 +201,7 @@ func (h *hubProcess) begin(r request, files ...*os.File) (*conversation, error) 
 	return c, nil
 }
 
-// finish waits for an answer.
+// finish waits for a reply.
 func (h *hubProcess) finish(ctx context.Context, c *conversation) (a answer, files []*os.File, err error) {
 	stop := context.AfterFunc(ctx, func() { _ = c.SetReadDeadline(time.Unix(1, 0)) })
 	defer stop()
@@ -212,7 +214,7 @@ func (h *hubProcess) finish(ctx context.Context, c *conversation) (a answer, fil
 	return a, files, a.err()
 }
 
-// ask waits for an answer without files.
+// ask sends a request and waits for a reply that carries no files.
 func (h *hubProcess) ask(ctx context.Context, r request) (answer, error) {
 	c, err := h.begin(r)
 	if err != nil {
@@ -231,7 +233,7 @@ func (h *hubProcess) lost(err error) error {
 	select {
 	case <-h.ended:
 		return fmt.Errorf("the network has ended: %s", h.said())
-	case <-time.After(time.Second): // it takes the kernel a moment
+	case <-time.After(time.Second): // the kernel needs some time to tear the hub down
 		return fmt.Errorf("the network does not answer: %w", err)
 	}
 }

@@ -8,14 +8,14 @@ import (
 	"github.com/google/nftables/expr"
 )
 
-// filter counts the frames that the bridge passes on, by their way, and drops those of
-// ways that are stopped. It is a chain of nftables on the bridge:
+// filter counts the frames that the bridge forwards in each link direction, and drops
+// those in stopped directions. It is an nftables chain on the bridge:
 //
 //	iif . oif @sent
 //	iif . oif @stopped drop
 //	iif . oif @passed
 //
-// whose sets have a counter for each way that is in them.
+// The sets sent and passed have one counter per direction.
 type filter struct {
 	kernel                *nftables.Conn
 	ports                 []int
@@ -68,10 +68,11 @@ func newFilter(ports []int) (*filter, error) {
 	return f, kernel.Flush()
 }
 
-// first32 is NFT_REG32_00, the first of the registers of four bytes.
+// first32 is NFT_REG32_00, the first 32-bit register.
 const first32 = 8
 
-// elements are those of sets: the interface that a frame comes from, and that it goes to.
+// elements returns the set elements for link directions, each a pair of input and output
+// interface.
 func (f *filter) elements(ways []Way) (all []nftables.SetElement) {
 	for _, w := range ways {
 		key := binary.NativeEndian.AppendUint32(nil, uint32(f.ports[w.From]))
@@ -80,7 +81,7 @@ func (f *filter) elements(ways []Way) (all []nftables.SetElement) {
 	return all
 }
 
-// stop lets the bridge drop the frames of some ways, or pass them on again: all at once.
+// stop atomically sets whether the bridge drops frames in each of the given directions.
 func (f *filter) stop(stopped map[Way]bool) error {
 	var begin, end []Way
 	for w, stop := range stopped {
@@ -110,7 +111,7 @@ func (f *filter) stop(stopped map[Way]bool) error {
 	return nil
 }
 
-// count returns what one of the sets has counted.
+// count returns the counters of a set.
 func (f *filter) count(set *nftables.Set) (map[Way]Count, error) {
 	elements, err := f.kernel.GetSetElements(set)
 	if err != nil {

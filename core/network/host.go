@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// Host is a host of a network. Its processes see this machine's files and no other
-// network than this one.
+// Host is a host of a virtual network. Its processes share the local filesystem but can
+// reach only this network.
 type Host struct {
 	Address netip.Addr
 	number  int
@@ -22,17 +22,17 @@ type Host struct {
 	hub     *hubProcess
 }
 
-// Carried is how many bytes have passed the interface of a host, headers included.
+// Carried holds the bytes sent and received on a host's interface, including headers.
 type Carried struct{ Sent, Received int64 }
 
-// Carried returns what has so far. Unlike Network.Traffic it costs the same however many hosts
-// there are.
+// Carried returns the host's byte counters. Unlike Network.Traffic, its cost does not grow
+// with the number of hosts.
 func (h *Host) Carried(ctx context.Context) (Carried, error) {
 	a, err := h.hub.ask(ctx, request{Carried: &h.number})
 	return a.Carried, err
 }
 
-// Dial connects as a program on the host does: over tcp, udp or unix.
+// Dial connects from the host over tcp, udp or unix.
 func (h *Host) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	f, err := h.open(ctx, request{Dial: &socket{h.number, network, address}})
 	if err != nil {
@@ -42,7 +42,7 @@ func (h *Host) Dial(ctx context.Context, network, address string) (net.Conn, err
 	return net.FileConn(f)
 }
 
-// Listen listens as a program on the host does, so that the hosts can reach this process.
+// Listen listens on the host, so that hosts can connect to this process.
 func (h *Host) Listen(ctx context.Context, network, address string) (net.Listener, error) {
 	f, err := h.open(ctx, request{Listen: &socket{h.number, network, address}})
 	if err != nil {
@@ -52,7 +52,7 @@ func (h *Host) Listen(ctx context.Context, network, address string) (net.Listene
 	return net.FileListener(f)
 }
 
-// open asks for a socket.
+// open requests a socket from the hub.
 func (h *Host) open(ctx context.Context, r request) (*os.File, error) {
 	c, err := h.hub.begin(r)
 	if err != nil {
@@ -62,7 +62,7 @@ func (h *Host) open(ctx context.Context, r request) (*os.File, error) {
 	return h.given(ctx, c)
 }
 
-// given waits for an answer with one file.
+// given waits for a reply that carries exactly one file.
 func (h *Host) given(ctx context.Context, c *conversation) (*os.File, error) {
 	_, files, err := h.hub.finish(ctx, c)
 	if err == nil && len(files) != 1 {
@@ -75,33 +75,34 @@ func (h *Host) given(ctx context.Context, c *conversation) (*os.File, error) {
 	return files[0], nil
 }
 
-// Command says how to start a process.
+// Command describes how to start a process.
 type Command struct {
-	Args []string // the program, by its path or its name on PATH, and its arguments
-	Env  []string // KEY=value; nil: as this process's
-	Dir  string   // in which it runs; empty: as this process
-	// Files are its standard input, output and error, and what it has open as 3, 4 and on.
-	// What is missing of the first three, or nil, is /dev/null. The caller's own stay open.
+	Args []string // program (a path, or a name on PATH) and arguments
+	Env  []string // KEY=value; nil inherits this process's environment
+	Dir  string   // working directory; empty inherits this process's
+	// Files are the process's descriptors, starting with stdin, stdout and stderr. Nil
+	// entries and missing standard streams become /dev/null. The caller's copies stay
+	// open.
 	Files []*os.File `json:"-"`
 }
 
-// run is a command as it travels.
+// run is the wire form of a command.
 type run struct {
 	Host  int
 	Clock time.Duration
 	Command
 }
 
-// Process is a process on a host. It ends with all that it has started.
+// Process is a process on a host. When it exits, its descendants are killed.
 type Process struct {
-	ID           int // its number among this process's own: on the host it has another
+	ID           int // process ID in the caller's PID namespace, not the host's
 	conversation *conversation
 	ended        chan struct{}
 	how          string
 }
 
-// Start starts a process on the host. What runs there sees the processes that it has
-// started itself and no others, and ends when the first of them does.
+// Start starts a process on the host in a new PID namespace. The process sees only its own
+// descendants, and they are killed when it exits.
 func (h *Host) Start(ctx context.Context, c Command) (*Process, error) {
 	if len(c.Args) == 0 {
 		return nil, errors.New("start a process: no program is named")
@@ -139,8 +140,8 @@ func (h *Host) Start(ctx context.Context, c Command) (*Process, error) {
 	return p, nil
 }
 
-// begun waits until a process has been started and returns its number, which the kernel
-// says of the handle that it is passed.
+// begun waits for a process to start and returns its ID, which it reads from the pidfd in
+// the reply.
 func (h *Host) begun(ctx context.Context, c *conversation) (id int, err error) {
 	handle, err := h.given(ctx, c)
 	if err != nil {
@@ -156,12 +157,12 @@ func (h *Host) begun(ctx context.Context, c *conversation) (id int, err error) {
 	return id, err
 }
 
-// wait reads how the process has ended, and waits until nothing is left of it: then no
-// other process takes part in the conversation.
+// wait reads the exit status and then waits for EOF, which means that the process and its
+// descendants are gone.
 func (p *Process) wait() {
 	defer close(p.ended)
 	defer p.conversation.Close()
-	p.how = "signal: killed" // unless it can say otherwise
+	p.how = "signal: killed" // unless a status arrives
 	for {
 		var a answer
 		if _, err := p.conversation.receive(&a); err != nil {
@@ -171,20 +172,21 @@ func (p *Process) wait() {
 	}
 }
 
-// Signal sends a signal to the process and its group, unless it has ended. SIGKILL ends
-// all that it has started, too.
+// Signal sends a signal to the process group, unless the process has exited. SIGKILL kills
+// all descendants too.
 func (p *Process) Signal(s syscall.Signal) {
 	if s == syscall.SIGKILL {
-		_ = p.conversation.CloseWrite() // it may have ended by itself
+		_ = p.conversation.CloseWrite() // the process may have exited already
 		return
 	}
 	_ = p.conversation.send(s)
 }
 
-// Ended is closed when nothing is left of the process and of what it has started.
+// Ended returns a channel that is closed once the process and its descendants are gone.
 func (p *Process) Ended() <-chan struct{} { return p.ended }
 
-// How says how it has ended, as os.ProcessState does: exit status 3.
+// How waits for the process and returns its exit status in the format of os.ProcessState,
+// such as "exit status 3".
 func (p *Process) How() string {
 	<-p.ended
 	return p.how

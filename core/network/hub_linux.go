@@ -14,9 +14,9 @@ import (
 	"time"
 )
 
-// Main is the whole program of a process that this package has started, and does not
-// return from it. In every other process it returns at once. A program that can become a
-// hub calls it before anything else.
+// Main runs the hub or a host's init process and exits, if this package started the
+// current process. Otherwise it returns immediately. A program that can act as a hub must
+// call it first in main.
 func Main() {
 	var err error
 	switch os.Args[0] {
@@ -34,29 +34,30 @@ func Main() {
 	os.Exit(0)
 }
 
-// passed are the files that processes of this package are given after the first three.
+// passed is the descriptor of the first extra file given to this package's helper
+// processes.
 const passed = 3
 
-// hub holds a network.
+// hub owns the namespaces and links of a network.
 type hub struct {
-	mu    sync.Mutex // held while the network is changed
+	mu    sync.Mutex // held while changing the network
 	hosts []*namespace
 	links *links
 }
 
-// serve is the hub. It ends when whoever started it has closed the conversation.
+// serve is the hub's main loop. It returns when the parent closes the control socket.
 func serve() error {
 	control, err := converse(os.NewFile(passed, "control"))
 	if err != nil {
 		return err
 	}
-	runtime.GOMAXPROCS(max(2, runtime.GOMAXPROCS(0))) // the shaper keeps one
+	runtime.GOMAXPROCS(max(2, runtime.GOMAXPROCS(0))) // the shaper occupies one P
 	h := &hub{}
 	for {
 		var r request
 		files, err := control.receive(&r)
 		if err != nil {
-			return nil // also when it was killed
+			return nil // the parent closed the socket or was killed
 		}
 		c, err := converse(files[0])
 		if err != nil {
@@ -66,7 +67,7 @@ func serve() error {
 	}
 }
 
-// serve does what was asked for and answers.
+// serve handles one request and sends the reply.
 func (h *hub) serve(c *conversation, r request, files []*os.File) {
 	defer c.Close()
 	if r.Run != nil {
@@ -77,11 +78,11 @@ func (h *hub) serve(c *conversation, r request, files []*os.File) {
 	if err != nil {
 		a = refusal(err)
 	}
-	_ = c.send(a, opened...) // nobody may wait for it any more
+	_ = c.send(a, opened...) // the caller may have gone
 	closeAll(opened)
 }
 
-// do does what was asked for, and returns what was opened for it.
+// do executes a request and returns the reply and any files opened for it.
 func (h *hub) do(c *conversation, r request) (a answer, opened []*os.File, err error) {
 	if s := r.Dial; s != nil {
 		ctx, cancel := c.context()
@@ -115,17 +116,17 @@ func (h *hub) host(number int) *namespace {
 	return h.hosts[number]
 }
 
-// context ends when nobody waits for an answer any more.
+// context returns a context that is cancelled when the caller closes the conversation.
 func (c *conversation) context() (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
-		_, _ = c.receive(nil) // nothing comes but the end
+		_, _ = c.receive(nil) // returns only at EOF
 		cancel()
 	}()
 	return ctx, cancel
 }
 
-// build makes the hosts and the links between them.
+// build creates the hosts and the links between them.
 func (h *hub) build(hosts int) error {
 	for range hosts {
 		n, err := newNamespace()
@@ -139,16 +140,16 @@ func (h *hub) build(hosts int) error {
 	return err
 }
 
-// run starts the first process of a command, which carries on the conversation, and
-// returns when nothing is left of it.
+// run starts a command's init process, which takes over the conversation, and waits for it
+// to exit.
 func (h *hub) run(c *conversation, r run, files []*os.File) {
 	cmd, err := h.start(c, r, files)
 	closeAll(files)
 	if err != nil {
-		_ = c.send(refusal(err)) // nobody may wait for it any more
+		_ = c.send(refusal(err)) // the caller may have gone
 		return
 	}
-	_ = cmd.Wait() // how the command has ended it has said
+	_ = cmd.Wait() // the init process has reported the exit status
 }
 
 func (h *hub) start(c *conversation, r run, files []*os.File) (*exec.Cmd, error) {
@@ -181,8 +182,8 @@ func (n *namespace) dial(ctx context.Context, network, address string) (files []
 	return files, err
 }
 
-// dial connects to one address after the other that a name has: the Dialer would do so
-// from several threads, of which only this one is on the host.
+// dial tries each of a name's addresses in turn. net.Dialer would try them from several
+// threads, but only this thread is in the host's namespace.
 func dial(ctx context.Context, network, address string) (c net.Conn, err error) {
 	var dialer net.Dialer
 	if network == "unix" {
@@ -221,7 +222,7 @@ func (n *namespace) listen(network, address string) (files []*os.File, err error
 	return files, err
 }
 
-// processorTime is what the hub has used until now.
+// processorTime returns the CPU time that the hub has used.
 func processorTime() time.Duration {
 	var u syscall.Rusage
 	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // cannot fail for this process

@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-// Way is one direction of a link: from one host to another, by their places in Hosts.
+// Way is one direction of a link. From and To are indexes into Network.Hosts.
 type Way struct{ From, To int }
 
-// Ways returns the ways from each of some hosts to each of others.
+// Ways returns the link directions from every host in from to every host in to.
 func Ways(from, to []int) (ways []Way) {
 	for _, a := range from {
 		for _, b := range to {
@@ -21,21 +21,21 @@ func Ways(from, to []int) (ways []Way) {
 	return ways
 }
 
-// Between returns the ways between two groups of hosts, in both directions.
+// Between returns both directions of all links between two groups of hosts.
 func Between(a, b []int) []Way { return append(Ways(a, b), Ways(b, a)...) }
 
-// Shape is what a way does to frames beyond passing them on. They stay in order. The
-// zero value does nothing.
+// Shape configures traffic shaping for a link direction. Frames are never reordered. The
+// zero value disables shaping.
 type Shape struct {
-	Delay  time.Duration // of each frame
-	Jitter time.Duration // at most: a frame is held back this much more or less than Delay, evenly spread
-	Loss   float64       // the share of frames that are lost by chance, 0 to 1
-	// Rate is in bits of IP packets a second; 0: as fast as the machine is.
-	// What would wait more than 100 ms for its turn is lost.
+	Delay  time.Duration // added to each frame
+	Jitter time.Duration // maximum deviation from Delay, uniformly distributed
+	Loss   float64       // fraction of frames dropped at random, from 0 to 1
+	// Rate is the bandwidth in bits of IP packets per second; 0 means unlimited. Frames
+	// that would queue for more than 100 ms are dropped.
 	Rate float64
 }
 
-// Refuse says what is wrong with a shape.
+// refuse returns an error if the shape is invalid.
 func (s Shape) refuse() error {
 	switch {
 	case s.Delay < 0 || s.Jitter < 0 || s.Jitter > s.Delay:
@@ -48,27 +48,27 @@ func (s Shape) refuse() error {
 	return nil
 }
 
-// change is what becomes of some ways. What is nil stays as it is.
+// change is an update to link directions. Nil fields are left unchanged.
 type change struct {
 	Ways  []Way
 	Cut   *bool  `json:",omitempty"`
 	Shape *Shape `json:",omitempty"`
 }
 
-// Cut lets nothing through on some ways, from the moment at which it returns: not what is
-// underway either. Senders are not told.
+// Cut silently drops all traffic in the given directions from the time it returns,
+// including frames in flight.
 func (n *Network) Cut(ctx context.Context, ways ...Way) error {
 	cut := true
 	return n.change(ctx, change{Ways: ways, Cut: &cut})
 }
 
-// Heal ends the cuts of some ways.
+// Heal undoes Cut for the given directions.
 func (n *Network) Heal(ctx context.Context, ways ...Way) error {
 	cut := false
 	return n.change(ctx, change{Ways: ways, Cut: &cut})
 }
 
-// Shape sets what some ways do to frames.
+// Shape sets the traffic shaping of the given directions.
 func (n *Network) Shape(ctx context.Context, s Shape, ways ...Way) error {
 	if err := s.refuse(); err != nil {
 		return err
@@ -86,26 +86,26 @@ func (n *Network) change(ctx context.Context, c change) error {
 	return err
 }
 
-// Count is how much has passed: frames, and the bytes of the IP packets in them. The kernel
-// passes on several frames of one TCP connection as one, which counts once.
+// Count counts frames and the bytes of the IP packets in them. TCP segments that the
+// kernel forwards as one GSO frame count as one frame.
 type Count struct{ Frames, Bytes uint64 }
 
 func (c Count) plus(d Count) Count  { return Count{c.Frames + d.Frames, c.Bytes + d.Bytes} }
 func (c Count) minus(d Count) Count { return Count{c.Frames - d.Frames, c.Bytes - d.Bytes} }
 
-// Traffic is what became of the frames that one host has sent to another.
+// Traffic counts the frames from one host to another.
 type Traffic struct {
 	Sent      Count
 	Delivered Count
-	Underway  Count // held back by the shape of the way
+	Underway  Count // queued in the shaper
 }
 
-// Lost is what was cut off, lost by chance, or came when too much was waiting. Of frames
-// that are sent at the moment at which they are counted, some may be in it.
+// Lost returns the frames dropped by a cut, random loss or a full queue. It may include
+// frames that were being sent while the counters were read.
 func (t Traffic) Lost() Count { return t.Sent.minus(t.Delivered).minus(t.Underway) }
 
-// Traffic returns the traffic of all ways since the network was made. What was sent the
-// kernel has counted, and what was delivered on ways that are not shaped.
+// Traffic returns the traffic of every link direction since the network was created. The
+// kernel counts the sent frames, and the delivered frames of unshaped directions.
 func (n *Network) Traffic(ctx context.Context) (map[Way]Traffic, error) {
 	a, err := n.hub.ask(ctx, request{Traffic: true})
 	if err != nil {
@@ -118,7 +118,7 @@ func (n *Network) Traffic(ctx context.Context) (map[Way]Traffic, error) {
 	return all, nil
 }
 
-// passage is a way with its traffic.
+// passage is a link direction with its traffic.
 type passage struct {
 	Way
 	Traffic

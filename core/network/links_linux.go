@@ -8,18 +8,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// links are the links between hosts: a bridge in the hub's own namespace, with a port for
-// each host. The bridge passes frames on, the filter counts and drops them. Frames of ways
-// that are shaped go around the bridge, by the shaper.
+// links connects the hosts through a bridge in the hub's namespace, with one port per
+// host. The bridge forwards frames, and the filter counts and drops them. Shaped traffic
+// bypasses the bridge through the shaper.
 type links struct {
 	hosts  []*namespace
-	ports  []int // interface numbers of the bridge's ports
+	ports  []int // interface indexes of the bridge ports
 	state  map[Way]state
 	filter *filter
 	shaper *shaper
 }
 
-// state is what was asked of a way.
+// state is the configuration of a link direction.
 type state struct {
 	cut   bool
 	shape Shape
@@ -28,13 +28,13 @@ type state struct {
 // shaped reports whether frames go through the shaper.
 func (s state) shaped() bool { return !s.cut && s.shape != Shape{} }
 
-// inner is what the interface of a host is called.
+// inner is the name of each host's interface.
 const inner = "eth0"
 
-// hardware is the address of a host's interface.
+// hardware returns a host's MAC address.
 func hardware(host int) net.HardwareAddr { return net.HardwareAddr{2, 0, 0, 0, 0, byte(host + 1)} }
 
-// connect makes the links between hosts.
+// connect creates the links between hosts.
 func connect(hosts []*namespace) (*links, error) {
 	off := false
 	attributes := netlink.NewLinkAttrs()
@@ -59,7 +59,7 @@ func connect(hosts []*namespace) (*links, error) {
 	return l, err
 }
 
-// add makes an interface of the hub, without addresses of its own.
+// add creates an interface with no addresses in the hub's namespace.
 func add(link netlink.Link) error {
 	if err := netlink.LinkAdd(link); err != nil {
 		return err
@@ -70,13 +70,13 @@ func add(link netlink.Link) error {
 	return netlink.LinkSetUp(link)
 }
 
-// addressless is IN6_ADDR_GEN_MODE_NONE: without it interfaces look for IPv6 neighbours and
-// routers, which would be counted.
+// addressless is IN6_ADDR_GEN_MODE_NONE. It prevents IPv6 neighbour and router discovery,
+// which would be counted as traffic.
 const addressless = 1
 
-// attach connects a host with the bridge, and returns the port's interface number. Hosts
-// know each other's hardware addresses, and the bridge all ports: so nobody has to ask, and
-// a cut cannot make them forget.
+// attach connects a host to the bridge and returns the port's interface index. It installs
+// static ARP and forwarding entries, so there is no ARP traffic and the entries cannot
+// expire during a cut.
 func attach(bridge netlink.Link, host *namespace, number, hosts int) (int, error) {
 	attributes := netlink.NewLinkAttrs()
 	attributes.Name, attributes.MasterIndex = fmt.Sprintf("host%d", number), bridge.Attrs().Index
@@ -122,8 +122,8 @@ func attach(bridge netlink.Link, host *namespace, number, hosts int) (int, error
 	return port.Index, nil
 }
 
-// change does what was asked of some ways, of all at once. When a way becomes shaped, or is
-// no more, no frame is lost by that, but some may arrive twice or overtake others.
+// change applies an update to all of its link directions together. Turning shaping on or
+// off loses no frames, but may duplicate or reorder some.
 func (l *links) change(c change) error {
 	next := map[Way]state{}
 	for _, w := range c.Ways {
@@ -166,11 +166,12 @@ func (l *links) change(c change) error {
 	return nil
 }
 
-// asMany is GSO_MAX_SEGS: frames of a connection that a host can send as one.
+// asMany is GSO_MAX_SEGS, the maximum number of segments that a host can send as one
+// frame.
 const asMany = 65535
 
-// cutIntoFrames lets a host send frames one by one, instead of many of a connection as one,
-// when a way from it loses some of them or sends them one after the other.
+// cutIntoFrames disables segmentation offload on a host while any link from it has loss or
+// a rate limit, so that these apply to individual frames.
 func (l *links) cutIntoFrames(host int) error {
 	segments := asMany
 	for w, s := range l.state {
@@ -188,8 +189,8 @@ func (l *links) cutIntoFrames(host int) error {
 	return l.hosts[host].interfaces.LinkSetGSOMaxSegs(own, segments)
 }
 
-// traffic tells what became of all frames. What was sent is counted last, so that it is
-// never less than what became of it.
+// traffic returns the counters of all link directions. It reads the sent counters last, so
+// that they are never below delivered plus in-flight.
 func (l *links) traffic() ([]passage, error) {
 	passed, err := l.filter.count(l.filter.passed)
 	if err != nil {

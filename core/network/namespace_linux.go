@@ -10,7 +10,7 @@ import (
 // namespace is the network namespace of a host. It lives as long as its descriptor.
 type namespace struct {
 	descriptor int
-	interfaces *netlink.Handle // its interfaces, addresses and neighbours
+	interfaces *netlink.Handle // netlink handle inside the namespace
 }
 
 func newNamespace() (*namespace, error) {
@@ -27,8 +27,8 @@ func newNamespace() (*namespace, error) {
 	})
 }
 
-// inside does something on a thread that is on the host: a socket belongs to the
-// namespace that it was made in, and so does a process.
+// inside calls do on a thread in the host's namespace. Sockets and processes created there
+// belong to that namespace.
 func (n *namespace) inside(do func() error) error {
 	return aside(func() error {
 		if err := unix.Setns(n.descriptor, unix.CLONE_NEWNET); err != nil {
@@ -38,12 +38,12 @@ func (n *namespace) inside(do func() error) error {
 	})
 }
 
-// aside does something on a thread that ends then.
+// aside calls do on a thread that is discarded afterwards.
 func aside(do func() error) error {
 	done := make(chan error)
 	go func() {
-		runtime.LockOSThread()              // never unlocked: the thread ends with the goroutine
-		if unix.Gettid() == unix.Getpid() { // but the first would not
+		runtime.LockOSThread()              // never unlocked, so the thread exits with the goroutine
+		if unix.Gettid() == unix.Getpid() { // the main thread would not exit, so use another
 			defer runtime.UnlockOSThread()
 			done <- aside(do)
 			return

@@ -1,13 +1,14 @@
-// Package network makes hosts of one Linux machine: each has a network namespace of its
-// own, with a real address, and a link to every other. Links can be cut, delayed, made
-// lossy and narrow, each direction by itself, and the kernel counts what passes.
+// Package network creates a virtual network on one Linux machine. Each host has its own
+// network namespace, an IP address and a link to every other host. Each direction of a
+// link can be cut or given delay, loss and a bandwidth limit, and the kernel counts its
+// traffic.
 //
-// A process of its own, the hub, holds all of it. Nothing is named or bound to a file, so
-// that the kernel removes namespaces, links and processes with the hub, and the hub with
-// whoever started it, also after SIGKILL.
+// A separate process, the hub, owns the whole network. Nothing is named or bound to a
+// file, so the kernel removes the namespaces, links and processes when the hub exits. The
+// hub exits with its parent, even after SIGKILL.
 //
-// The caller stays where it is. It connects to hosts, listens on them and starts processes
-// on them by asking the hub, which passes the sockets on.
+// The caller stays in its own namespace. It asks the hub to dial, listen and start
+// processes on hosts, and the hub passes the sockets back.
 package network
 
 import (
@@ -18,34 +19,35 @@ import (
 	"time"
 )
 
-// Most is how many hosts a network can have.
+// Most is the maximum number of hosts in a network.
 const Most = 32
 
-// ErrImpossible is the kind of error of a machine on which this user can make no network.
+// ErrImpossible matches errors that mean the current user cannot create a network on this
+// machine.
 var ErrImpossible = errors.New("no network can be made here")
 
-// Options say what a network is made of.
+// Options configures a network.
 type Options struct {
-	// Hub is the program that becomes the hub: its main calls Main. If it is empty it is
-	// the program that this process runs.
+	// Hub is the program to run as the hub. Its main function must call Main. Empty means
+	// the current executable.
 	Hub   string
 	Hosts []HostOptions
 }
 
-// HostOptions say what is particular about a host.
+// HostOptions configures one host.
 type HostOptions struct {
-	// Clock is by how much the monotonic clock of its processes is ahead of this machine's.
+	// Clock is the offset of the host's monotonic clock from the local one.
 	Clock time.Duration
 }
 
-// Network is hosts with the links between them. Its methods may be called at once.
+// Network is a set of hosts and the links between them. It is safe for concurrent use.
 type Network struct {
 	Hosts []*Host
 	hub   *hubProcess
 }
 
-// Start makes a network. If a right is missing, or a part of the kernel, the error is of
-// the kind ErrImpossible and says which and what to do.
+// Start creates a network. If a privilege or kernel feature is missing, the error matches
+// ErrImpossible, names the cause and suggests a fix.
 func Start(ctx context.Context, o Options) (*Network, error) {
 	if len(o.Hosts) < 1 || len(o.Hosts) > Most {
 		return nil, fmt.Errorf("a network has 1 to %d hosts, not %d", Most, len(o.Hosts))
@@ -65,8 +67,8 @@ func Start(ctx context.Context, o Options) (*Network, error) {
 	return n, nil
 }
 
-// Check tries whether this process can make a network, shape a way and start a process on a
-// host. Its error is that of Start.
+// Check tests whether this process can create a network, shape a link and start a process
+// on a host. It returns the same errors as Start.
 func Check(ctx context.Context, hub string) error {
 	n, err := Start(ctx, Options{Hub: hub, Hosts: make([]HostOptions, 2)})
 	if err != nil {
@@ -80,8 +82,9 @@ func Check(ctx context.Context, hub string) error {
 	return explain(err)
 }
 
-// Close ends all processes on the hosts and removes the network. It may be called twice.
+// Close kills all processes on the hosts and removes the network. It may be called more
+// than once.
 func (n *Network) Close() { n.hub.end() }
 
-// address is that of a host.
+// address returns a host's IP address.
 func address(number int) netip.Addr { return netip.AddrFrom4([4]byte{10, 0, 0, byte(number + 1)}) }

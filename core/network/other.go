@@ -4,7 +4,7 @@ package network
 
 import "errors"
 
-// Main returns at once: there is no hub.
+// Main does nothing, because virtual networks require Linux.
 func Main() {}
 
 func startHub(string) (*hubProcess, error) {

@@ -10,18 +10,19 @@ import (
 	"time"
 )
 
-// Cost is what a network costs by itself: the same TCP connection within a host, over a
-// link, and over one that is shaped. A way that is not shaped pays nothing for those that are.
+// Cost is the overhead of a virtual network. It compares a TCP connection over loopback,
+// over a plain link and over a shaped link. Shaping one link adds no overhead to the
+// others.
 type Cost struct {
 	Loopback, Link, Shaped Passage
-	Delay                  time.Duration // of the shaped way, each direction, which is part of its round trip
-	Processor              time.Duration // that the hub takes for a frame of a shaped way, the kernel's work for it included
+	Delay                  time.Duration // one-way delay of the shaped link, included in its round trip
+	Processor              time.Duration // hub CPU time per shaped frame, including kernel time
 }
 
-// Passage is what one connection gives.
+// Passage is the performance of one connection.
 type Passage struct {
-	RoundTrip  time.Duration // of one byte, the median
-	Throughput float64       // bytes a second
+	RoundTrip  time.Duration // median for one byte
+	Throughput float64       // bytes per second
 }
 
 func (c Cost) String() string {
@@ -36,14 +37,14 @@ func (c Cost) String() string {
 }
 
 const (
-	rounds  = 10  // of each connection, by turns, so that what else the machine does falls on all
-	trips   = 100 // in a round
+	rounds  = 10  // per connection, interleaved so that background load affects all equally
+	trips   = 100 // per round
 	stream  = 20 * time.Millisecond
 	delayed = 200 * time.Microsecond
 )
 
-// MeasureCost makes a network and measures what it costs, which takes about a second. hub is
-// as in Options.
+// MeasureCost creates a network and measures its overhead, which takes about a second. hub
+// has the same meaning as Options.Hub.
 func MeasureCost(ctx context.Context, hub string) (cost Cost, err error) {
 	n, err := Start(ctx, Options{Hub: hub, Hosts: make([]HostOptions, 3)})
 	if err != nil {
@@ -73,12 +74,12 @@ func MeasureCost(ctx context.Context, hub string) (cost Cost, err error) {
 	return Cost{all[0].passage(), all[1].passage(), shaped.passage(), delayed, shaped.processor / time.Duration(shaped.frames)}, nil
 }
 
-// measured is a connection and what it did.
+// measured is a connection and its measurements.
 type measured struct {
 	near, far net.Conn
 	trips     []time.Duration
-	processor time.Duration // that the hub used for the trips
-	frames    uint64        // of the trips, in both directions
+	processor time.Duration // hub CPU time during the round trips
+	frames    uint64        // frames sent during the round trips, in both directions
 	bytes     int64
 	took      time.Duration
 }
@@ -103,7 +104,7 @@ func (m *measured) passage() Passage {
 	return Passage{m.trips[len(m.trips)/2], float64(m.bytes) / m.took.Seconds()}
 }
 
-// round measures round trips, and then a stream.
+// round measures round-trip times and then throughput.
 func (m *measured) round(ctx context.Context, n *Network) error {
 	before, err := n.hub.ask(ctx, request{Traffic: true})
 	if err != nil {
@@ -121,7 +122,7 @@ func (m *measured) round(ctx context.Context, n *Network) error {
 	return m.stream()
 }
 
-// sent returns how many frames were sent on all ways.
+// sent returns the number of frames sent on all links.
 func sent(a answer) (frames uint64) {
 	for _, p := range a.Traffic {
 		frames += p.Sent.Frames
@@ -146,9 +147,9 @@ func (m *measured) exchange() error {
 	return <-answered
 }
 
-// stream sends for some time as much as the way takes.
+// stream sends data as fast as possible for a fixed time.
 func (m *measured) stream() error {
-	const last = 1 // byte, after zeros
+	const last = 1 // end marker; all other bytes are zero
 	done := make(chan error, 1)
 	at := time.Now()
 	go func() {

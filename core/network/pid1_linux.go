@@ -13,11 +13,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// first is the first process of a command's own namespace of processes. It starts the
-// command and takes in what that leaves behind. When it ends, the kernel kills the rest.
+// first runs as PID 1 of a command's PID namespace. It starts the command and reaps
+// orphans. When it exits, the kernel kills all other processes in the namespace.
 //
-// Its arguments are the offset of the clock, how many files the command has after the first
-// three, and the command. Before those files it has the conversation.
+// Its arguments are the clock offset, the number of extra files for the command, and the
+// command line. Descriptor 3 is the conversation, and the extra files follow.
 func first() error {
 	c, err := converse(os.NewFile(passed, "conversation"))
 	if err != nil {
@@ -33,7 +33,7 @@ func first() error {
 	}
 	handle := os.NewFile(uintptr(descriptor), "process")
 	if err := c.send(answer{}, handle); err != nil {
-		return nil // whoever wanted it has gone
+		return nil // the caller has gone
 	}
 	handle.Close()
 	go obey(c, command)
@@ -49,18 +49,18 @@ func first() error {
 	}
 }
 
-// obey sends the command the signals that it is to have, until the conversation ends.
+// obey forwards signals to the command, and exits when the conversation is closed.
 func obey(c *conversation, command int) {
 	for {
 		var s syscall.Signal
 		if _, err := c.receive(&s); err != nil {
 			os.Exit(0)
 		}
-		_ = syscall.Kill(-command, s) // it may have ended by itself
+		_ = syscall.Kill(-command, s) // the command may have exited already
 	}
 }
 
-// begin starts the command, with the files of its own processes in /proc.
+// begin mounts /proc for the new PID namespace and starts the command.
 func begin(clock, files string, args []string) (pid int, err error) {
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
 		return 0, fmt.Errorf("keep mounts to the host: %w", err)
@@ -68,7 +68,7 @@ func begin(clock, files string, args []string) (pid int, err error) {
 	if err := unix.Mount("proc", "/proc", "proc", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC, ""); err != nil {
 		return 0, fmt.Errorf("mount /proc for the host: %w", err)
 	}
-	runtime.LockOSThread() // which the clock of what is started is of
+	runtime.LockOSThread() // the time namespace applies to this thread's children
 	defer runtime.UnlockOSThread()
 	if err := shiftClock(clock); err != nil {
 		return 0, err
@@ -86,11 +86,11 @@ func begin(clock, files string, args []string) (pid int, err error) {
 	if err := cmd.Start(); err != nil {
 		return 0, err
 	}
-	closeAll(append(cmd.ExtraFiles, os.Stdin, os.Stdout, os.Stderr)) // who waits for their end waits for the command's
+	closeAll(append(cmd.ExtraFiles, os.Stdin, os.Stdout, os.Stderr)) // so that readers get EOF when the command closes them
 	return cmd.Process.Pid, nil
 }
 
-// shiftClock lets the monotonic clock of what this thread starts be ahead.
+// shiftClock offsets the monotonic clock of the processes that this thread starts.
 func shiftClock(by string) error {
 	ahead, err := time.ParseDuration(by)
 	if err != nil || ahead == 0 {
@@ -107,7 +107,7 @@ func shiftClock(by string) error {
 	return nil
 }
 
-// how says how a process has ended, as os.ProcessState does.
+// how formats an exit status like os.ProcessState.
 func how(s syscall.WaitStatus) string {
 	if s.Signaled() {
 		return "signal: " + s.Signal().String()

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// explain says what to do about an error of making a network, if a right is missing or a
-// part of the kernel.
+// explain adds a suggested fix to an error caused by a missing privilege or kernel
+// feature.
 func explain(err error) error {
 	if cause := cmp.Or(prereq.Cause(err), prereq.Proc()); err != nil && cause != nil {
 		return errkind.Errorf(ErrImpossible, "%w", cause)
@@ -32,7 +32,7 @@ func explain(err error) error {
 		"have root load the modules veth, bridge, af_packet and nf_tables", err)
 }
 
-// settings are those of kernels that refuse namespaces to ordinary users.
+// settings lists the sysctls that can deny namespaces to unprivileged users.
 var settings = []struct{ name, refuses, permits string }{
 	{"kernel.unprivileged_userns_clone", "0", "1"},
 	{"kernel.apparmor_restrict_unprivileged_userns", "1", "0"},
@@ -40,7 +40,7 @@ var settings = []struct{ name, refuses, permits string }{
 	{"user.max_net_namespaces", "0", "10000"},
 }
 
-// permit says how to be allowed to make namespaces.
+// permit returns advice on getting permission to create namespaces.
 func permit() string {
 	if mayMakeNamespaces() {
 		return "what this process runs in refuses namespaces also to root: start the container with --privileged"

@@ -15,33 +15,32 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// shaper holds back, loses and slows down the frames of ways that are shaped. A packet
-// socket at the port of the sending host has a copy of each, before the bridge drops it,
-// and another sends it to the receiving host when it is due. One thread does all of it.
-// Hosts without a shaped way from them have no such socket, and their frames pay nothing.
+// shaper applies delay, loss and rate limits to shaped link directions, all on one thread.
+// A packet socket on the sender's port copies each frame before the bridge drops it, and
+// another socket delivers the frame when it is due. Hosts with no shaped outgoing link
+// have no such socket and no overhead.
 //
-// Frames come with what the kernel has not computed yet, checksums and the division into
-// segments (virtio_net_hdr), and go with it.
+// Frames keep their virtio_net_hdr, so checksums and segmentation stay offloaded.
 type shaper struct {
 	ports []int // by host
-	out   int   // the socket that sends
-	woken int   // an eventfd: something has changed
+	out   int   // socket for sending
+	woken int   // eventfd that signals a configuration change
 
 	mu     sync.Mutex
 	taps   []*tap
-	polled []unix.PollFd // woken, then the sockets of taps; made anew with every change of them
+	polled []unix.PollFd // woken, then the taps' sockets; rebuilt whenever the taps change
 	pipes  map[Way]*pipe
 
-	frame, control []byte // into which the thread reads
+	frame, control []byte // read buffers
 }
 
-// pipe is a shaped way.
+// pipe is the queue of a shaped link direction.
 type pipe struct {
 	way       Way
 	port      *unix.SockaddrLinklayer
 	shape     Shape
-	free      time.Time // when it has sent what it was given
-	last      time.Time // when what it was given last is due
+	free      time.Time // when the rate limit allows the next frame
+	last      time.Time // due time of the last queued frame
 	held      []held
 	delivered Count
 	underway  Count
@@ -49,17 +48,17 @@ type pipe struct {
 
 type held struct {
 	due   time.Time
-	frame []byte // with its virtio_net_hdr
+	frame []byte // including its virtio_net_hdr
 }
 
 const (
-	virtual    = 10                     // bytes of a virtio_net_hdr
-	header     = virtual + 14           // and of Ethernet's: what follows is counted, as the bridge does
-	large      = 68 << 10               // bytes that many segments can have as one frame
-	mostHeld   = 32 << 20               // bytes of a way
-	patience   = 100 * time.Millisecond // of frames that wait for their turn on a narrow way
-	atOnce     = 64                     // frames that are read before those that are due are sent
-	socketRoom = 16 << 20               // bytes that wait in a socket
+	virtual    = 10                     // size of a virtio_net_hdr
+	header     = virtual + 14           // plus the Ethernet header; like the bridge, count only the payload
+	large      = 68 << 10               // maximum size of a GSO frame
+	mostHeld   = 32 << 20               // maximum queued bytes per direction
+	patience   = 100 * time.Millisecond // maximum queueing delay under a rate limit
+	atOnce     = 64                     // frames to read before delivering those that are due
+	socketRoom = 16 << 20               // socket buffer size
 )
 
 func newShaper(ports []int) (s *shaper, err error) {
@@ -75,7 +74,7 @@ func newShaper(ports []int) (s *shaper, err error) {
 	return s, nil
 }
 
-// take shapes a way from here on.
+// take starts or updates the shaping of a link direction.
 func (s *shaper) take(w Way, shape Shape) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -104,7 +103,8 @@ func (s *shaper) take(w Way, shape Shape) error {
 	return nil
 }
 
-// leave ends the shaping of a way. What it holds is dropped, or sent at once.
+// leave stops shaping a link direction. Queued frames are dropped, or else sent
+// immediately.
 func (s *shaper) leave(w Way, drop bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -124,23 +124,23 @@ func (s *shaper) leave(w Way, drop bool) error {
 	}
 	s.taps = slices.Delete(s.taps, i, i+1)
 	s.poll()
-	go unix.Close(t.socket) // which takes the kernel some time
+	go unix.Close(t.socket) // closing a packet socket is slow
 	return nil
 }
 
-// poll lets the thread wait for the taps that there are.
+// poll rebuilds the poll set from the current taps and wakes the thread.
 func (s *shaper) poll() {
 	s.polled = []unix.PollFd{{Fd: int32(s.woken), Events: unix.POLLIN}}
 	for _, t := range s.taps {
 		s.polled = append(s.polled, unix.PollFd{Fd: int32(t.socket), Events: unix.POLLIN})
 	}
-	_, _ = unix.Write(s.woken, []byte{1, 0, 0, 0, 0, 0, 0, 0}) // full: it is awake already
+	_, _ = unix.Write(s.woken, []byte{1, 0, 0, 0, 0, 0, 0, 0}) // if the counter is full, the thread is already awake
 }
 
-// run passes frames on. Its timer rings within microseconds.
+// run is the forwarding loop. Its timer is accurate to microseconds.
 func (s *shaper) run() {
 	runtime.LockOSThread()
-	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, 1, 0, 0, 0) // 50 µs otherwise
+	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, 1, 0, 0, 0) // the default is 50 µs
 	for {
 		polled, wait := s.next()
 		if err := await(polled, wait); err != 0 && err != syscall.EINTR {
@@ -149,9 +149,9 @@ func (s *shaper) run() {
 		}
 		s.mu.Lock()
 		if polled[0].Revents != 0 {
-			_, _ = unix.Read(s.woken, s.control[:8]) // what it says is that it was set
+			_, _ = unix.Read(s.woken, s.control[:8]) // only resets the eventfd
 		}
-		if &polled[0] == &s.polled[0] { // or the taps are others
+		if &polled[0] == &s.polled[0] { // otherwise the taps have changed
 			for i, t := range s.taps {
 				if polled[i+1].Revents != 0 {
 					s.read(t)
@@ -163,7 +163,7 @@ func (s *shaper) run() {
 	}
 }
 
-// next returns what to wait for, and how long at most.
+// next returns the poll set and the time until the next frame is due.
 func (s *shaper) next() ([]unix.PollFd, time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -178,14 +178,14 @@ func (s *shaper) next() ([]unix.PollFd, time.Duration) {
 	return s.polled, max(0, wait)
 }
 
-// await waits until one of some files can be read, or some time has passed. It does so
-// without telling Go's scheduler, which would look after the thread every 20 µs and lend its
-// place to others: that was a quarter of what a frame costs. The scheduler gets the thread by
-// a signal when it needs to, or after a moment where GODEBUG forbids that. While nothing is
-// shaped, it is told.
+// await waits until a file is readable or atMost has passed. It uses a raw system call
+// because the Go scheduler would otherwise check the thread every 20 µs and hand off its
+// P, which accounts for a quarter of the cost per frame. The scheduler can still preempt
+// the thread with a signal; if GODEBUG disables that, the wait is capped at moment. While
+// nothing is shaped, await uses an ordinary system call.
 func await(files []unix.PollFd, atMost time.Duration) syscall.Errno {
 	if atMost == forever && len(files) == 1 {
-		_, _ = unix.Ppoll(files, nil, nil) // fails by signals only
+		_, _ = unix.Ppoll(files, nil, nil) // fails only with EINTR
 		return 0
 	}
 	wait := unix.NsecToTimespec(int64(min(atMost, moment)))
@@ -198,7 +198,7 @@ const (
 	moment  = 100 * time.Millisecond
 )
 
-// read takes some of the frames that have come to a tap, and reports whether there are more.
+// read queues a batch of frames from a tap, and reports whether there may be more.
 func (s *shaper) read(t *tap) bool {
 	for range atOnce {
 		n, of, _, _, err := unix.Recvmsg(t.socket, s.frame, s.control, 0)
@@ -218,13 +218,13 @@ func (s *shaper) read(t *tap) bool {
 	return true
 }
 
-// drain takes all of them.
+// drain queues all frames that are waiting at a tap.
 func (s *shaper) drain(t *tap) {
 	for s.read(t) {
 	}
 }
 
-// hold gives a pipe a frame, or loses it.
+// hold queues a frame on a pipe, or drops it.
 func (s *shaper) hold(p *pipe, frame []byte, sent time.Time) {
 	size := sizeOf(frame)
 	begin := sent
@@ -240,20 +240,20 @@ func (s *shaper) hold(p *pipe, frame []byte, sent time.Time) {
 	}
 	due := begin.Add(p.shape.Delay + time.Duration((2*rand.Float64()-1)*float64(p.shape.Jitter)))
 	if due.Before(p.last) {
-		due = p.last // frames do not overtake
+		due = p.last // preserve the order
 	}
 	p.last = due
 	p.underway = p.underway.plus(size)
 	p.held = append(p.held, held{due, slices.Clone(frame)})
 }
 
-// deliver sends what is due.
+// deliver sends the frames that are due.
 func (s *shaper) deliver(now time.Time) {
 	for _, t := range s.taps {
 		for _, p := range t.pipes {
 			for len(p.held) > 0 && !p.held[0].due.After(now) {
 				frame := p.held[0].frame
-				p.held[0].frame = nil // or the slice would keep it
+				p.held[0].frame = nil // let the frame be garbage collected
 				p.held = p.held[1:]
 				p.underway = p.underway.minus(sizeOf(frame))
 				s.send(p, frame)
@@ -262,16 +262,16 @@ func (s *shaper) deliver(now time.Time) {
 	}
 }
 
-// send sends a frame to the host that it is for.
+// send sends a frame to its destination host.
 func (s *shaper) send(p *pipe, frame []byte) {
-	if unix.Sendto(s.out, frame, 0, p.port) == nil { // or it is lost, as by a switch that has no room
+	if unix.Sendto(s.out, frame, 0, p.port) == nil { // otherwise it is dropped, as by a switch with a full buffer
 		p.delivered = p.delivered.plus(sizeOf(frame))
 	}
 }
 
 func sizeOf(frame []byte) Count { return Count{1, uint64(len(frame) - header)} }
 
-// traffic tells what became of the frames of ways that are or were shaped.
+// traffic returns the counters of the link directions that are or were shaped.
 func (s *shaper) traffic() map[Way]Traffic {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,16 +9,16 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// What processes of this package are called.
+// The process names (argv[0]) of this package's helper processes.
 const (
 	hubName  = "benchctl-network"
 	hostName = "benchctl-host"
 )
 
-// startHub starts the hub in namespaces of its own: of processes, so that all that it
-// starts ends with it, and of users where this process may not make the others. It is
-// started from a thread that lives as long as it does, because the kernel kills it together
-// with that thread.
+// startHub starts the hub in new network and PID namespaces, so that its descendants die
+// with it. Without the necessary privileges it adds a user namespace. The starting thread
+// stays alive as long as the hub, because Linux sends the parent-death signal when that
+// thread exits.
 func startHub(program string) (*hubProcess, error) {
 	if program == "" {
 		program = "/proc/self/exe"
@@ -41,13 +41,13 @@ func startHub(program string) (*hubProcess, error) {
 	}
 	started, ended := make(chan error), make(chan struct{})
 	go func() {
-		runtime.LockOSThread() // never unlocked: the thread ends with the goroutine
+		runtime.LockOSThread() // never unlocked, so the thread exits with the goroutine
 		err := cmd.Start()
 		started <- err
 		if err != nil {
 			return
 		}
-		_ = cmd.Wait() // how it ended stands in ProcessState
+		_ = cmd.Wait() // the exit status is in ProcessState
 		close(ended)
 	}()
 	if err := <-started; err != nil {
@@ -58,7 +58,7 @@ func startHub(program string) (*hubProcess, error) {
 		control: control,
 		ended:   ended,
 		end: func() {
-			_ = cmd.Process.Kill() // it may have ended by itself
+			_ = cmd.Process.Kill() // the hub may have exited already
 			<-ended
 			control.Close()
 		},
@@ -66,8 +66,8 @@ func startHub(program string) (*hubProcess, error) {
 	}, nil
 }
 
-// mayMakeNamespaces reports whether this process has the capabilities that namespaces,
-// links and the switch need.
+// mayMakeNamespaces reports whether this process has the capabilities needed for
+// namespaces, links and packet sockets.
 func mayMakeNamespaces() bool {
 	header := unix.CapUserHeader{Version: unix.LINUX_CAPABILITY_VERSION_3}
 	var data [2]unix.CapUserData
@@ -75,7 +75,7 @@ func mayMakeNamespaces() bool {
 	return unix.Capget(&header, &data[0]) == nil && data[0].Effective&needed == needed
 }
 
-// lastWords keeps the end of what a process writes.
+// lastWords is a writer that keeps the tail of a process's output.
 type lastWords struct {
 	mu   sync.Mutex
 	text []byte

@@ -10,13 +10,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tap is where frames of a host come from.
+// tap is a packet socket that captures a host's outgoing frames.
 type tap struct {
 	host, socket int
 	pipes        []*pipe
 }
 
-// open makes the socket of a tap.
+// open creates the tap's socket.
 func (t *tap) open(port int) (err error) {
 	if t.socket, err = packetSocket(); err != nil {
 		return err
@@ -29,7 +29,7 @@ func (t *tap) open(port int) (err error) {
 		err = t.choose()
 	}
 	if err == nil {
-		all := binary.NativeEndian.Uint16([]byte{0, unix.ETH_P_ALL}) // in the order of the network
+		all := binary.NativeEndian.Uint16([]byte{0, unix.ETH_P_ALL}) // in network byte order
 		err = unix.Bind(t.socket, &unix.SockaddrLinklayer{Protocol: all, Ifindex: port})
 	}
 	if err != nil {
@@ -39,8 +39,8 @@ func (t *tap) open(port int) (err error) {
 	return nil
 }
 
-// choose lets the kernel give the tap frames of its pipes only: by the last byte of the
-// address that they go to, and those that go to all.
+// choose attaches a BPF filter that passes only frames for the tap's pipes, matched by the
+// last byte of the destination MAC address, and multicast frames.
 func (t *tap) choose() error {
 	program := []bpf.Instruction{
 		bpf.LoadAbsolute{Off: 0, Size: 1},
@@ -62,7 +62,7 @@ func (t *tap) choose() error {
 	return unix.SetsockoptSockFprog(t.socket, unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, &unix.SockFprog{Len: uint16(len(instructions)), Filter: &instructions[0]})
 }
 
-// packetSocket makes a socket that has not been given frames yet.
+// packetSocket creates an unbound packet socket, which receives no frames yet.
 func packetSocket() (int, error) {
 	socket, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
 	if err != nil {
@@ -74,14 +74,14 @@ func packetSocket() (int, error) {
 	}
 	for _, room := range [][2]int{{unix.SO_RCVBUFFORCE, unix.SO_RCVBUF}, {unix.SO_SNDBUFFORCE, unix.SO_SNDBUF}} {
 		if unix.SetsockoptInt(socket, unix.SOL_SOCKET, room[0], socketRoom) != nil {
-			_ = unix.SetsockoptInt(socket, unix.SOL_SOCKET, room[1], socketRoom) // as much as the user may have
+			_ = unix.SetsockoptInt(socket, unix.SOL_SOCKET, room[1], socketRoom) // capped at the unprivileged maximum
 		}
 	}
 	return socket, nil
 }
 
-// sentAt returns when the kernel was given a frame, so that the time in which this thread
-// had no processor counts as part of the delay.
+// sentAt returns the kernel's timestamp of a frame, so that this thread's scheduling
+// latency counts towards the configured delay.
 func sentAt(control []byte) time.Time {
 	now := time.Now()
 	h, data, _, err := unix.ParseOneSocketControlMessage(control)
@@ -90,5 +90,5 @@ func sentAt(control []byte) time.Time {
 	}
 	stamp := (*unix.Timespec)(unsafe.Pointer(&data[0]))
 	ago := time.Duration(now.UnixNano() - stamp.Nano())
-	return now.Add(-min(max(0, ago), time.Second)) // the clock of stamps may be set
+	return now.Add(-min(max(0, ago), time.Second)) // the timestamps use the wall clock, which may jump
 }

@@ -1,6 +1,6 @@
-// Package node starts, watches, stops and kills the server processes of a
-// store that is deployed for a run, and samples what they use. It knows nothing
-// of stores: the plugin says what to start and how to see that it serves.
+// Package node starts, monitors, stops and kills the server processes of a store deployed
+// for a run, and samples their resource usage. It is independent of any store: the plugin
+// specifies the commands and the readiness probes.
 package node
 
 import (
@@ -21,10 +21,10 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// stopGrace is the time between asking a process to end and killing it.
+// stopGrace is the time between SIGTERM and SIGKILL.
 const stopGrace = 5 * time.Second
 
-// Event is something that happened to a node.
+// Event is an event in a node's lifecycle.
 type Event struct {
 	At     time.Time
 	Kind   EventKind
@@ -41,37 +41,37 @@ const (
 	Serving   EventKind = "node-ready"
 	Stopped   EventKind = "node-stopped"
 	Killed    EventKind = "node-killed"
-	Exited    EventKind = "node-exited"    // by itself
-	Restarted EventKind = "node-restarted" // is to be: it did not serve again by itself
+	Exited    EventKind = "node-exited"    // exited unexpectedly
+	Restarted EventKind = "node-restarted" // about to be restarted because it did not recover
 	Paused    EventKind = "node-paused"
 	Resumed   EventKind = "node-resumed"
-	PowerLost EventKind = "node-power-lost" // after it was killed
-	DataLost  EventKind = "node-data-lost"  // the same
+	PowerLost EventKind = "node-power-lost" // follows Killed
+	DataLost  EventKind = "node-data-lost"  // follows Killed
 )
 
-// Cluster is the nodes of one deployed store.
+// Cluster is the set of nodes of one deployed store.
 type Cluster struct {
-	inside Controller // for the nodes inside the plugin
+	inside Controller // controls nodes that run in the plugin's process
 	report func(Event)
-	secret string // see driver.Setup; empty: there is none
+	secret string // see driver.Setup; may be empty
 	nodes  []*member
 	ground *ground
-	disks  map[host.Host]*disk.Server // over the folders of the nodes; empty: there are none
+	disks  map[host.Host]*disk.Server // serve the nodes' directories; empty without disk faults
 
 	closing sync.Once
 	logs    map[string]string
 }
 
-// Controller starts, stops and kills nodes that live inside the plugin.
+// Controller starts, stops and kills nodes that run in the plugin's process.
 type Controller interface {
-	StartNode(ctx context.Context, node string) error // returns when it runs, ready or not
-	StopNode(ctx context.Context, node string) error  // flushes and ends in order
-	KillNode(ctx context.Context, node string) error  // ends as SIGKILL would
+	StartNode(ctx context.Context, node string) error // returns once the node runs, even if it is not ready
+	StopNode(ctx context.Context, node string) error  // flushes and shuts down gracefully
+	KillNode(ctx context.Context, node string) error  // stops abruptly, like SIGKILL
 }
 
-// NewCluster describes a cluster on this machine whose folders lie in dir. inside
-// controls the nodes that have no command of their own; report is called for every event,
-// from any goroutine.
+// NewCluster returns a local cluster, not yet started, whose directories are in dir.
+// inside controls the nodes that have no command. report is called for every event, from
+// any goroutine.
 func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(Event)) (*Cluster, error) {
 	return newCluster(here(dir, places), nodes, inside, report)
 }
@@ -90,7 +90,7 @@ func newCluster(g *ground, nodes []driver.Node, inside Controller, report func(E
 	return c, nil
 }
 
-// add takes one more node, unless it is described wrongly.
+// add validates a node and adds it to the cluster.
 func (c *Cluster) add(m *member) error {
 	if len(m.Command) == 0 && (c.inside == nil || len(m.Helpers) > 0) {
 		return errors.New("has no command, and nothing controls nodes inside the plugin")
@@ -119,7 +119,7 @@ func (c *Cluster) add(m *member) error {
 	return nil
 }
 
-// Endpoints returns where clients reach the nodes.
+// Endpoints returns the nodes' client endpoints.
 func (c *Cluster) Endpoints() []string {
 	var endpoints []string
 	for _, m := range c.nodes {
@@ -128,12 +128,11 @@ func (c *Cluster) Endpoints() []string {
 	return endpoints
 }
 
-// Secret returns what was made for the passwords and keys of the nodes: see
-// driver.Setup.
+// Secret returns the random secret for the nodes' passwords and keys (see driver.Setup).
 func (c *Cluster) Secret() string { return c.secret }
 
-// Cgroups returns the control groups on this machine of nodes that have others start
-// processes for them: see driver.Node.
+// Cgroups returns the local cgroups of nodes whose processes are started by another
+// program (see driver.Node).
 func (c *Cluster) Cgroups() []string {
 	var groups []string
 	for _, m := range c.nodes {
@@ -153,8 +152,8 @@ func (c *Cluster) Names() []string {
 	return names
 }
 
-// Start starts all nodes, each once those that it comes after serve, and returns
-// when every one does, or ctx ends.
+// Start starts all nodes, each after its dependencies are ready. It returns when all nodes
+// are ready or ctx is done.
 func (c *Cluster) Start(ctx context.Context) error {
 	var written errgroup.Group
 	for _, m := range c.nodes {
@@ -164,7 +163,7 @@ func (c *Cluster) Start(ctx context.Context) error {
 		return err
 	}
 	type outcome struct {
-		known  chan struct{} // closed when the next is
+		known  chan struct{} // closed once serves is set
 		serves bool
 	}
 	outcomes := map[*member]*outcome{}
@@ -178,7 +177,7 @@ func (c *Cluster) Start(ctx context.Context) error {
 			defer close(mine.known)
 			for _, before := range m.after {
 				if <-outcomes[before].known; !outcomes[before].serves {
-					return nil // the error is that one's
+					return nil // the dependency reports the error
 				}
 			}
 			err := c.start(ctx, m)
@@ -189,7 +188,8 @@ func (c *Cluster) Start(ctx context.Context) error {
 	return group.Wait()
 }
 
-// StartNode starts a node again, in the same place, and waits until it serves.
+// StartNode restarts a node with the same directory and ports, and waits until it is
+// ready.
 func (c *Cluster) StartNode(ctx context.Context, name string) error {
 	m, err := c.member(name)
 	if err != nil {
@@ -210,12 +210,12 @@ func (c *Cluster) start(ctx context.Context, m *member) error {
 	return nil
 }
 
-// StopNode ends a node in order, or by force when it does not obey.
+// StopNode shuts a node down gracefully, and kills it if it does not exit in time.
 func (c *Cluster) StopNode(ctx context.Context, name string) error {
 	return c.end(ctx, name, Stopped)
 }
 
-// KillNode ends a node as SIGKILL does.
+// KillNode kills a node as with SIGKILL.
 func (c *Cluster) KillNode(ctx context.Context, name string) error {
 	return c.end(ctx, name, Killed)
 }
@@ -252,7 +252,7 @@ func (c *Cluster) end(ctx context.Context, name string, kind EventKind) error {
 	return nil
 }
 
-// LoseNode kills a node and removes its data. When it is started again it is a new one.
+// LoseNode kills a node and removes its data. When restarted, it joins as a new node.
 func (c *Cluster) LoseNode(ctx context.Context, name string) error {
 	m, err := c.member(name)
 	if err != nil {
@@ -271,8 +271,8 @@ func (c *Cluster) LoseNode(ctx context.Context, name string) error {
 	return nil
 }
 
-// PauseNode stops the processes of a node as SIGSTOP does: its connections stay open, and
-// nobody answers. It takes one with processes of its own.
+// PauseNode suspends a node with SIGSTOP, so its connections stay open but get no
+// response. The node must have its own processes.
 func (c *Cluster) PauseNode(name string) error {
 	m, err := c.member(name)
 	if err != nil {
@@ -292,7 +292,7 @@ func (c *Cluster) PauseNode(name string) error {
 	return nil
 }
 
-// ResumeNode lets a paused node go on, and waits until it serves.
+// ResumeNode resumes a paused node and waits until it is ready.
 func (c *Cluster) ResumeNode(ctx context.Context, name string) error {
 	m, err := c.member(name)
 	if err != nil {
@@ -314,7 +314,7 @@ func (c *Cluster) ResumeNode(ctx context.Context, name string) error {
 	return c.awaitReady(ctx, m, processes[len(processes)-1], m.Ready)
 }
 
-// AwaitNode waits until a node with a process of its own serves.
+// AwaitNode waits until a node is ready. The node must have its own process.
 func (c *Cluster) AwaitNode(ctx context.Context, name string) error {
 	m, err := c.member(name)
 	if err != nil {
@@ -327,7 +327,7 @@ func (c *Cluster) AwaitNode(ctx context.Context, name string) error {
 	return c.awaitReady(ctx, m, processes[len(processes)-1], m.Ready)
 }
 
-// Running returns the names of the nodes that run.
+// Running returns the names of the running nodes.
 func (c *Cluster) Running() []string {
 	var names []string
 	for _, m := range c.nodes {
@@ -338,9 +338,9 @@ func (c *Cluster) Running() []string {
 	return names
 }
 
-// Close ends every node by force, as its data is of no more use, and removes
-// the cluster's folder unless keep is set. It may be called at any time, also
-// while nodes are being started.
+// Close kills every node, since its data is no longer needed, and removes the cluster's
+// directory unless keep is set. It may be called at any time, even while nodes are
+// starting.
 func (c *Cluster) Close(keep bool) error {
 	var err error
 	c.closing.Do(func() {
@@ -351,7 +351,7 @@ func (c *Cluster) Close(keep bool) error {
 			processes, running := m.close()
 			all = append(all, processes...)
 			if running && len(m.Command) == 0 {
-				_ = c.inside.KillNode(ctx, m.Name) // fails if it has gone with the plugin
+				_ = c.inside.KillNode(ctx, m.Name) // fails if the plugin has already exited
 			}
 		}
 		kill(all)
@@ -362,8 +362,8 @@ func (c *Cluster) Close(keep bool) error {
 	return err
 }
 
-// Logs returns the end of the log of every node that has one, by name, once the
-// cluster is closed. It is empty where a node has said nothing.
+// Logs returns the tail of each node's log, by node name. It is valid after Close. A node
+// that printed nothing has an empty entry.
 func (c *Cluster) Logs() map[string]string { return c.logs }
 
 func (c *Cluster) readLogs() map[string]string {
@@ -376,7 +376,7 @@ func (c *Cluster) readLogs() map[string]string {
 	return logs
 }
 
-// hide takes the secret out of what nodes have printed, which is archived.
+// hide redacts the secret from node output, because the output is archived.
 func (c *Cluster) hide(text string) string {
 	if c.secret == "" {
 		return text

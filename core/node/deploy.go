@@ -20,33 +20,33 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ReadyWithin is how long nodes may take until they serve, if nothing else is
-// asked for.
+// ReadyWithin is the default timeout for nodes to become ready.
 const ReadyWithin = 60 * time.Second
 
-// Deployment is a cluster to be deployed.
+// Deployment describes a cluster to deploy.
 type Deployment struct {
-	Hosts []host.Host // that the nodes live on, in turn; none: this machine
-	Dir   string      // in which the cluster gets a folder of its own on each; empty: that of temporary files
-	Name  string      // that the folder's name begins with, after benchctl-
+	Hosts []host.Host // assigned to nodes round-robin; empty means the local machine
+	Dir   string      // parent of the cluster's directory on each host; empty means the temporary directory
+	Name  string      // the directory's name starts with "benchctl-" and Name
 	Setup driver.Setup
-	Ports int // of each node
-	// Provision says how to start each node.
+	Ports int // per node
+	// Provision returns how to start each node.
 	Provision func(context.Context, driver.Setup, []driver.Place) ([]driver.Node, error)
-	// Own is the plugin's binary, which hosts are given where nodes are processes of it;
-	// nil: it lies where commands say.
+	// Own is the plugin's binary, which is placed on the hosts of nodes that run it. If
+	// Own is nil, commands use their paths unchanged.
 	Own *host.Program
-	// Initiate makes a store of the nodes, once all serve; nil: they are one.
+	// Initiate forms the cluster once all nodes are ready. It is nil if that is not
+	// needed.
 	Initiate func(context.Context, driver.Setup, []driver.Place) error
 	Inside   Controller // see NewCluster
 	Report   func(Event)
-	Within   time.Duration // every node has to serve; 0: ReadyWithin
-	Keep     bool          // the folders, whatever happens
-	Disks    bool          // nodes have their data on disks that can lose power and fail
+	Within   time.Duration // timeout for all nodes to become ready; 0 means ReadyWithin
+	Keep     bool          // never remove the directories
+	Disks    bool          // put the nodes' data on disks that support fault injection
 }
 
-// Deploy starts a fresh cluster and returns once every node serves. If one
-// does not, the cluster is closed and returned all the same, for its logs.
+// Deploy starts a new cluster and returns once every node is ready. If a node fails to
+// start, the cluster is closed but still returned, so that the caller can read its logs.
 func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 	c, err := d.describe(ctx)
 	if err != nil {
@@ -65,9 +65,9 @@ func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 	return c, nil
 }
 
-// Describe returns what the nodes of a deployment would be, none of which is started.
+// Describe returns the nodes that a deployment would have, without starting them.
 func Describe(ctx context.Context, d Deployment) (nodes []driver.Node, err error) {
-	d.Own, d.Keep = nil, false // none is started
+	d.Own, d.Keep = nil, false // not needed, since no node is started
 	c, err := d.describe(ctx)
 	if err != nil {
 		return nil, err
@@ -78,7 +78,8 @@ func Describe(ctx context.Context, d Deployment) (nodes []driver.Node, err error
 	return nodes, errors.Join(c.closeDisks(), c.ground.leave(false))
 }
 
-// describe finds the nodes folders and ports, and asks how to start them.
+// describe allocates directories and ports for the nodes, and asks Provision how to start
+// them.
 func (d Deployment) describe(ctx context.Context) (*Cluster, error) {
 	hosts := d.Hosts
 	if len(hosts) == 0 {
@@ -138,9 +139,8 @@ func (d Deployment) provision(ctx context.Context, g *ground) (*Cluster, error) 
 	return c, c.layDisks(ctx)
 }
 
-// placeOwn gives the hosts of a cluster the plugin's binary, by a link in the folder of
-// each node that runs it: what runs are the bytes of the plugin, whatever has become of
-// its path.
+// placeOwn links the plugin's binary into the directory of each node that runs it. The
+// nodes then run the same bytes as the plugin, even if the original file is replaced.
 func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 	var placed errgroup.Group
 	for _, m := range c.nodes {

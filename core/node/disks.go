@@ -16,15 +16,15 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
-// ErrNoDisks is the kind of error of a machine on which nodes cannot have disks that lose power
-// and fail.
+// ErrNoDisks matches errors that mean disk fault injection is not available on a machine.
 var ErrNoDisks = errors.New("no disks that fail")
 
-// maxReason is how much is said at most of why there are none, in bytes.
+// maxReason is the maximum number of bytes of the disk server's log to show in an error.
 const maxReason = 1000
 
-// layDisks lays a disk over the folder of each node, and has the nodes started where it is to
-// be seen. Nodes inside the plugin have none.
+// layDisks mounts a fault-injecting disk over each node's directory, and wraps the node's
+// commands to run in the disk's mount namespace. Nodes in the plugin's process get no
+// disk.
 func (c *Cluster) layDisks(ctx context.Context) error {
 	disks := map[host.Host][]disk.Options{}
 	for _, m := range c.nodes {
@@ -58,7 +58,7 @@ func (c *Cluster) layDisks(ctx context.Context) error {
 	return nil
 }
 
-// closeDisks ends the disks, whose nodes have ended.
+// closeDisks stops the disk servers. The nodes must have exited.
 func (c *Cluster) closeDisks() error {
 	var errs []error
 	for on, served := range c.disks {
@@ -68,13 +68,13 @@ func (c *Cluster) closeDisks() error {
 	return errors.Join(errs...)
 }
 
-// serveDisks starts what serves the disks of a host's nodes, beside these: nobody else could
-// show them to them.
+// serveDisks starts a disk server for a host's nodes. It must run on that host, so that
+// the nodes can enter its mount namespace.
 func serveDisks(ctx context.Context, on host.Host, disks []disk.Options) (*disk.Server, error) {
 	if on == host.This {
 		return disk.Start("", disks...)
 	}
-	folder := filepath.Dir(disks[0].Folder) // of the cluster
+	folder := filepath.Dir(disks[0].Folder) // the cluster's directory
 	program, address := filepath.Join(folder, disk.ProcessName), "@"+disk.ProcessName+"-"+rand.Text()
 	if err := on.PlaceProgram(ctx, &host.Program{Name: disk.ProcessName, Path: "/proc/self/exe"}, program); err != nil {
 		return nil, err
@@ -100,8 +100,7 @@ func serveDisks(ctx context.Context, on host.Host, disks []disk.Options) (*disk.
 	}
 }
 
-// Disk returns the disk that a node has its data on. There is one if the deployment asked
-// for disks.
+// Disk returns the disk that holds a node's data. It requires Deployment.Disks.
 func (c *Cluster) Disk(name string) (*disk.Disk, error) {
 	m, err := c.member(name)
 	if err != nil {
@@ -114,8 +113,8 @@ func (c *Cluster) Disk(name string) (*disk.Disk, error) {
 	return served.Disk(m.place.Dir), nil
 }
 
-// SyncDisks brings everything to the disks that they have, as the system does by itself in half a
-// minute.
+// SyncDisks makes all changes on the nodes' disks durable, as the kernel's writeback does
+// after about 30 seconds.
 func (c *Cluster) SyncDisks() error {
 	for _, m := range c.nodes {
 		d, err := c.Disk(m.Name)
@@ -129,7 +128,7 @@ func (c *Cluster) SyncDisks() error {
 	return nil
 }
 
-// DiskCost measures what the disk of a node costs, while nobody uses the nodes.
+// DiskCost measures the overhead of the first node's disk. The nodes should be idle.
 func (c *Cluster) DiskCost() (cost disk.Cost, err error) {
 	d, err := c.Disk(c.nodes[0].Name)
 	if err != nil {
@@ -138,7 +137,7 @@ func (c *Cluster) DiskCost() (cost disk.Cost, err error) {
 	return d.Cost()
 }
 
-// LosePower kills a node and takes from its disk what no fsync has asked for.
+// LosePower kills a node and discards its unsynced writes.
 func (c *Cluster) LosePower(ctx context.Context, name string) error {
 	d, err := c.Disk(name)
 	if err != nil {
@@ -155,7 +154,7 @@ func (c *Cluster) LosePower(ctx context.Context, name string) error {
 	return nil
 }
 
-// HarmDisk adds a fault to the disk of a node.
+// HarmDisk injects a fault into a node's disk.
 func (c *Cluster) HarmDisk(name string, f disk.Fault) error {
 	d, err := c.Disk(name)
 	if err != nil {
@@ -164,7 +163,7 @@ func (c *Cluster) HarmDisk(name string, f disk.Fault) error {
 	return d.Inject(f)
 }
 
-// FillDisk leaves a node no room on its disk.
+// FillDisk sets the free space of a node's disk to zero.
 func (c *Cluster) FillDisk(_ context.Context, name string) error {
 	d, err := c.Disk(name)
 	if err != nil {
@@ -173,11 +172,11 @@ func (c *Cluster) FillDisk(_ context.Context, name string) error {
 	return d.Fill(0)
 }
 
-// unaided is how long a node whose disk is well again has to serve by itself.
+// unaided is how long a node has to recover without a restart after its disk is healed.
 const unaided = 10 * time.Second
 
-// HealDisk ends all faults of a node's disk, and waits until the node serves. One that has
-// ended is started again, and so is one that goes on refusing to serve, as an operator would.
+// HealDisk removes all faults from a node's disk and waits until the node is ready. Like
+// an operator, it restarts a node that has exited or does not recover.
 func (c *Cluster) HealDisk(ctx context.Context, name string) error {
 	d, err := c.Disk(name)
 	if err != nil {
@@ -200,7 +199,7 @@ func (c *Cluster) HealDisk(ctx context.Context, name string) error {
 		}
 		select {
 		case <-p.Ended():
-			c.watch(m, p) // which may not have noted it
+			c.watch(m, p) // the watching goroutine may not have recorded the exit yet
 		default:
 			c.event(Restarted, name, fmt.Sprintf("it was not ready within %v after its disk had recovered", unaided))
 			if err := c.StopNode(ctx, name); err != nil {

@@ -13,25 +13,25 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// member is one node, with the processes that it has of its own.
+// member is one node and its processes.
 type member struct {
 	driver.Node
 	host  host.Host
 	place driver.Place
-	after []*member // that have to serve before it is started
+	after []*member // must be ready before this node starts
 
-	control sync.Mutex // held while the node is being started or ended
+	control sync.Mutex // held while starting or stopping the node
 
-	mu        sync.Mutex // guards what follows, for moments only
-	processes []*process // in the order in which they were started, the main one last
+	mu        sync.Mutex // guards the fields below; held only briefly
+	processes []*process // in start order, so the main process is last
 	running   bool
 	paused    bool
-	lost      *process // that ended by itself, and took the others along
-	closed    bool     // it is not to be started any more
-	joins     bool     // it has lost its data
+	lost      *process // the process that exited unexpectedly, after which the others were killed
+	closed    bool     // the node must not be started again
+	joins     bool     // the node lost its data and must rejoin
 }
 
-// mainProcess is the name of the process that a node's Command is.
+// mainProcess is the name of the process that runs a node's Command.
 const mainProcess = "node"
 
 func (m *member) state() (processes []*process, running bool) {
@@ -42,7 +42,7 @@ func (m *member) state() (processes []*process, running bool) {
 
 var errClosed = errors.New("the cluster is closed")
 
-// begin prepares another start.
+// begin resets the node's state for a new start.
 func (m *member) begin() error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -56,8 +56,8 @@ func (m *member) begin() error {
 	return nil
 }
 
-// add notes that one more process runs, or the node inside the plugin (nil),
-// unless the node has ended meanwhile.
+// add records a started process, or a node in the plugin's process if p is nil. It fails
+// if the node has ended in the meantime.
 func (m *member) add(p *process) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -74,8 +74,8 @@ func (m *member) add(p *process) error {
 	return nil
 }
 
-// lose notes that a process has ended by itself, and returns those that are left
-// of the node. first is false if the node had ended before.
+// lose records that a process exited unexpectedly and returns the node's remaining
+// processes. first is false if the node had already ended.
 func (m *member) lose(p *process) (left []*process, first bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -86,35 +86,35 @@ func (m *member) lose(p *process) (left []*process, first bool) {
 	return slices.DeleteFunc(slices.Clone(m.processes), func(other *process) bool { return other == p }), true
 }
 
-// first returns the process that ended by itself, nil if none has.
+// first returns the process that exited unexpectedly, or nil.
 func (m *member) first() *process {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.lost
 }
 
-// pause notes whether the node is stopped for a while.
+// pause records whether the node is paused.
 func (m *member) pause(is bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.paused = is
 }
 
-// answers reports whether the node can be expected to answer.
+// answers reports whether the node is running and not paused.
 func (m *member) answers() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.running && !m.paused
 }
 
-// rest notes that the node has ended.
+// rest records that the node has stopped.
 func (m *member) rest() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.running = false
 }
 
-// close lets the node not be started again, and returns what is to be ended.
+// close prevents further starts and returns the processes to kill.
 func (m *member) close() (processes []*process, running bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -123,7 +123,8 @@ func (m *member) close() (processes []*process, running bool) {
 	return m.processes, running
 }
 
-// launch starts a node and returns its main process, nil for one inside the plugin.
+// launch starts a node and returns its main process, or nil for a node in the plugin's
+// process.
 func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
 	m.control.Lock()
 	defer m.control.Unlock()
@@ -152,7 +153,7 @@ func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
 	return p, err
 }
 
-// launchProcesses starts one process after the other, each once the one before is
+// launchProcesses starts a node's processes in order, each after the previous one is
 // ready.
 func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, err error) {
 	start := func(what driver.Process, finally []string) error {
@@ -186,8 +187,8 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 	return p, nil
 }
 
-// watch reports a node of which a process ends without having been told to, and
-// ends the others.
+// watch waits for a process to exit. If the exit was unexpected, it kills the node's other
+// processes and reports an event.
 func (c *Cluster) watch(m *member, p *process) {
 	<-p.Ended()
 	if p.told.Load() {
@@ -205,7 +206,7 @@ func (c *Cluster) watch(m *member, p *process) {
 	c.event(Exited, m.Name, detail)
 }
 
-// loseData removes all that the node, which has ended, has kept.
+// loseData removes the data of a stopped node.
 func (m *member) loseData(ctx context.Context) error {
 	if err := m.host.RemoveFolder(ctx, filepath.Join(m.place.Dir, m.Data)); err != nil {
 		return err
@@ -216,7 +217,7 @@ func (m *member) loseData(ctx context.Context) error {
 	return m.writeFiles(ctx)
 }
 
-// command is what starts the node, which may have to join the others.
+// command returns the node's command line, with the join arguments if it lost its data.
 func (m *member) command() []string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -238,16 +239,16 @@ func (m *member) writeFiles(ctx context.Context) error {
 	return nil
 }
 
-// started is what runs of a node, and since when.
+// started describes a running node's processes and start time.
 type started struct {
 	host      host.Host
-	pid       int   // of the main process
-	processes []int // with the helpers
+	pid       int   // main process
+	processes []int // main process and helpers
 	cgroup    string
 	at        time.Time
 }
 
-// processes returns what runs of every node that has processes of its own.
+// processes returns the running nodes that have their own processes, by name.
 func (c *Cluster) processes() map[string]started {
 	all := map[string]started{}
 	for _, m := range c.nodes {

@@ -18,25 +18,25 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Host is the address at which the nodes of this machine listen.
+// Host is the address on which local nodes listen.
 const Host = "127.0.0.1"
 
-// ground is what the nodes of a cluster have on their hosts before anything is known of
-// them.
+// ground holds the directories and ports allocated to a cluster's nodes before they are
+// provisioned.
 type ground struct {
 	places  []driver.Place
-	hosts   []host.Host // of each place
+	hosts   []host.Host // parallel to places
 	folders []folder
 }
 
-// folder is one of a cluster on one of its hosts.
+// folder is a cluster's directory on one host.
 type folder struct {
 	on   host.Host
 	path string
 }
 
-// take makes a folder on each host, and below it one for each node that is to live there,
-// and finds them ports. Nodes are dealt to the hosts in turn.
+// take assigns nodes to hosts round-robin. On each host it creates a directory with one
+// subdirectory per node, and reserves the nodes' ports.
 func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (*ground, error) {
 	if err := checkAddresses(hosts); err != nil {
 		return nil, err
@@ -80,7 +80,8 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 	return g, nil
 }
 
-// checkAddresses refuses hosts of which one cannot be reached by the others.
+// checkAddresses rejects a mix of loopback and other addresses, because such hosts cannot
+// all reach each other.
 func checkAddresses(hosts []host.Host) error {
 	var near, far []host.About
 	for _, on := range hosts {
@@ -96,7 +97,7 @@ func checkAddresses(hosts []host.Host) error {
 	return fmt.Errorf("the nodes on %s would listen at %s, where those on %s do not reach them: name the host's address in their network", near[0].Name, near[0].Address, far[0].Name)
 }
 
-// leave gives back what was taken; folders are kept if that is asked for.
+// leave releases the ports, and removes the directories unless keep is set.
 func (g *ground) leave(keep bool) error {
 	for i, on := range g.hosts {
 		if on != nil {
@@ -108,7 +109,7 @@ func (g *ground) leave(keep bool) error {
 	}
 	var errs []error
 	for _, f := range g.folders {
-		// One that is lost has removed it by itself.
+		// A lost host removes the directory itself.
 		if err := f.on.RemoveFolder(context.Background(), f.path); err != nil && !errors.Is(err, host.ErrLost) {
 			errs = append(errs, fmt.Errorf("remove the nodes' folder: %w: remove it by hand", err))
 		}
@@ -116,13 +117,13 @@ func (g *ground) leave(keep bool) error {
 	return errors.Join(errs...)
 }
 
-// here is the ground of a cluster whose folders lie in a folder of this machine.
+// here returns the ground of a local cluster in dir.
 func here(dir string, places []driver.Place) *ground {
 	return &ground{places: places, hosts: slices.Repeat([]host.Host{host.This}, len(places)), folders: []folder{{host.This, dir}}}
 }
 
-// Places makes a folder below dir on this machine for each of n nodes, and finds them
-// ports, which are the cluster's until it is closed.
+// Places creates a local directory under dir for each of n nodes and reserves their ports.
+// The ports stay reserved until the cluster is closed.
 func Places(dir string, n, ports int) ([]driver.Place, error) {
 	free, err := host.This.TakePorts(context.Background(), n*ports)
 	if err != nil {

@@ -28,12 +28,12 @@ import (
 )
 
 const (
-	probeWithin = 5 * time.Second // a busy machine's servers may take some of it to answer
-	answerMost  = 1 << 20         // bytes of an answer that are looked at
+	probeWithin = 5 * time.Second // servers on a busy machine may respond slowly
+	answerMost  = 1 << 20         // maximum bytes of a response to read
 )
 
-// asker asks a node from its own host, where also the files of the question lie: by
-// absolute path, or below a folder.
+// asker probes a node from the node's own host. It also reads the probe's TLS files there,
+// resolving relative paths against dir.
 type asker struct {
 	host host.Host
 	dir  string
@@ -43,7 +43,7 @@ func (m *member) probe(ctx context.Context, p driver.Probe) error {
 	return asker{m.host, m.place.Dir}.ask(ctx, p)
 }
 
-// ask asks once.
+// ask runs a probe once.
 func (a asker) ask(ctx context.Context, p driver.Probe) error {
 	if p.Address == "" {
 		return nil
@@ -72,7 +72,7 @@ func (a asker) ask(ctx context.Context, p driver.Probe) error {
 	return fmt.Errorf("nobody can be asked by %s: use tls, http, https, grpc, grpcs, or host:port alone", scheme)
 }
 
-// secured reads the files of a client that speaks TLS.
+// secured builds a TLS client configuration from files.
 func (a asker) secured(ctx context.Context, files driver.Files) (*tls.Config, error) {
 	read := func(path string) ([]byte, error) {
 		if !filepath.IsAbs(path) {
@@ -109,7 +109,7 @@ func (a asker) secured(ctx context.Context, files driver.Files) (*tls.Config, er
 	return config, nil
 }
 
-// dial connects to an address, and speaks TLS there if it is told how.
+// dial connects to an address, with TLS if secure is not nil.
 func (a asker) dial(ctx context.Context, address string, secure *tls.Config) (net.Conn, error) {
 	conn, err := a.host.Dial(ctx, "tcp", address)
 	if err != nil || secure == nil {
@@ -127,7 +127,7 @@ func (a asker) dial(ctx context.Context, address string, secure *tls.Config) (ne
 	return secured, nil
 }
 
-// text sends a text over a connection, and reads until it finds another.
+// text sends p.Send and reads until the response contains p.Expect.
 func (a asker) text(ctx context.Context, p driver.Probe, address string, secure *tls.Config) error {
 	conn, err := a.dial(ctx, address, secure)
 	if err != nil {
@@ -155,7 +155,8 @@ func (a asker) text(ctx context.Context, p driver.Probe, address string, secure 
 	return fmt.Errorf("it answered %.60q", answer)
 }
 
-// http asks the node itself: past proxies, and not whom it refers to.
+// http runs an HTTP probe. It bypasses proxies and does not follow redirects, so that the
+// node itself responds.
 func (a asker) http(ctx context.Context, p driver.Probe, secure *tls.Config) error {
 	method := http.MethodGet
 	if p.Send != "" {
@@ -190,8 +191,8 @@ func (a asker) http(ctx context.Context, p driver.Probe, secure *tls.Config) err
 	return nil
 }
 
-// expectField looks for a field of a document, by the names and numbers that lead
-// to it, and compares its value unless any will do.
+// expectField looks up a dot-separated path of keys and indexes in a JSON document, and
+// compares the value with want unless want is empty.
 func expectField(document []byte, path, want string) error {
 	var value any
 	decoder := json.NewDecoder(bytes.NewReader(document))
@@ -228,7 +229,7 @@ func expectField(document []byte, path, want string) error {
 	return nil
 }
 
-// health asks the health service of gRPC, at host:port/service.
+// health calls the gRPC health service at host:port/service.
 func (a asker) health(ctx context.Context, address string, secure *tls.Config) error {
 	address, service, _ := strings.Cut(address, "/")
 	transport := insecure.NewCredentials()

@@ -16,19 +16,19 @@ import (
 )
 
 const (
-	logEnding = ".log"   // of the name of a process's log, which lies in its node's folder
-	logMost   = 32 << 10 // bytes of a log that are looked at
+	logEnding = ".log"   // suffix of a process's log file in the node's directory
+	logMost   = 32 << 10 // maximum bytes of a log to read
 )
 
 // process is a process of a node.
 type process struct {
 	host.Process
-	name string      // in its node
-	at   time.Time   // when it was started
-	told atomic.Bool // to end
+	name string      // unique within the node
+	at   time.Time   // start time
+	told atomic.Bool // the process was asked to exit
 }
 
-// start starts a process in the node's folder, with its output in a log there.
+// start starts a process in the node's directory and logs its output there.
 func (m *member) start(ctx context.Context, what driver.Process, finally []string) (*process, error) {
 	started, err := m.host.Start(ctx, host.Command{
 		Args: what.Command, Env: what.Env, Dir: m.place.Dir, Log: m.logOf(what.Name), Finally: finally,
@@ -43,7 +43,7 @@ func (m *member) logOf(process string) string {
 	return filepath.Join(m.place.Dir, process+logEnding)
 }
 
-// kill ends processes and whatever they started, and waits until they are gone.
+// kill kills processes and their children, and waits until they are gone.
 func kill(processes []*process) {
 	all := make([]host.Process, len(processes))
 	for i, p := range processes {
@@ -53,13 +53,13 @@ func kill(processes []*process) {
 	host.Kill(all...)
 }
 
-// stop asks the process to end, and kills it when it does not.
+// stop shuts the process down gracefully, and kills it if it does not exit in time.
 func (p *process) stop() {
 	p.told.Store(true)
 	host.Stop(p, stopGrace)
 }
 
-// readEnd returns the end of what a process of the node has printed after an offset.
+// readEnd returns the tail of a process's log after an offset.
 func (m *member) readEnd(process string, from int64) (string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), stopGrace)
 	defer cancel()
@@ -67,14 +67,14 @@ func (m *member) readEnd(process string, from int64) (string, error) {
 	return strings.ToValidUTF8(strings.TrimSpace(string(content)), "?"), err
 }
 
-// readLog returns the end of what the node's processes have printed, each under its
-// name where there are several. started is false if there has been none.
+// readLog returns the tails of the logs of a node's processes, labelled by name if there
+// are several. started is false if no process was ever started.
 func (m *member) readLog() (text string, started bool) {
 	var parts []string
 	for _, p := range append(slices.Clone(m.Helpers), driver.Process{Name: mainProcess}) {
 		text, err := m.readEnd(p.Name, 0)
 		if errors.Is(err, fs.ErrNotExist) {
-			continue // it was never started
+			continue // the process was never started
 		}
 		if err != nil {
 			text = fmt.Sprintf("(its log cannot be read: %v)", err)

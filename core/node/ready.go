@@ -15,14 +15,14 @@ import (
 
 const (
 	readyEvery = 20 * time.Millisecond
-	logLines   = 15 // of a node's log, in the error when it fails
+	logLines   = 15 // lines of a node's log to show in an error
 )
 
-// ErrNotReady is the kind of error of a node that does not serve in time.
+// ErrNotReady matches errors about a node that did not become ready in time.
 var ErrNotReady = errors.New("not ready")
 
-// awaitReady polls until a process of a node is ready, nil for a node inside the
-// plugin.
+// awaitReady polls until a node's process is ready. p is nil for a node in the plugin's
+// process.
 func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready driver.Probe) error {
 	tick := time.NewTicker(readyEvery)
 	defer tick.Stop()
@@ -33,7 +33,7 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready d
 			who = "its process " + p.name
 		}
 	}
-	var last error // of the tries that were not cut short
+	var last error // error of the last attempt that ctx did not interrupt
 	for {
 		err := m.probe(ctx, ready)
 		if err == nil {
@@ -55,19 +55,17 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready d
 	}
 }
 
-// cutShort reports whether what was just done under ctx may have ended with it:
-// a connection has a timer of its own for ctx's deadline, which may fire first.
+// cutShort reports whether ctx may have interrupted the last operation. It also checks the
+// deadline, because a connection's own timer may fire before ctx is done.
 func cutShort(ctx context.Context) bool {
 	until, bounded := ctx.Deadline()
 	return ctx.Err() != nil || bounded && !time.Now().Before(until)
 }
 
-// answerWithin is how long a node that runs has to answer, when it is asked
-// whether it still serves.
+// answerWithin is the timeout for a health check of a running node.
 const answerWithin = 5 * time.Second
 
-// Lost returns the names of the nodes that do not run, or do not answer. A
-// cluster on which every node was once ready may have lost some since.
+// Lost returns the names of the nodes that are not running or do not respond.
 func (c *Cluster) Lost(ctx context.Context) []string {
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
@@ -86,8 +84,8 @@ func (c *Cluster) Lost(ctx context.Context) []string {
 	return names
 }
 
-// awaitAnswer asks a node until it answers, and returns an error if it ends or
-// ctx does before.
+// awaitAnswer probes a node until it responds. It fails if the node exits or ctx is done
+// first.
 func (c *Cluster) awaitAnswer(ctx context.Context, m *member) error {
 	tick := time.NewTicker(readyEvery)
 	defer tick.Stop()
@@ -107,8 +105,8 @@ func (c *Cluster) awaitAnswer(ctx context.Context, m *member) error {
 	}
 }
 
-// Leader returns the name of the node that leads the others. It asks those that run,
-// until one does or ctx ends.
+// Leader returns the name of the leader. It polls the running nodes until one reports
+// leadership or ctx is done.
 func (c *Cluster) Leader(ctx context.Context) (string, error) {
 	for _, m := range c.nodes {
 		if m.Leads.Address == "" {
@@ -129,8 +127,8 @@ func (c *Cluster) Leader(ctx context.Context) (string, error) {
 	}
 }
 
-// leads asks all nodes at once whether they lead, and returns the first that says so: one
-// that hangs does not keep the others.
+// leads returns the first node that reports leadership, or "". It probes all nodes
+// concurrently, so that a hung node does not delay the result.
 func (c *Cluster) leads(ctx context.Context) string {
 	ctx, enough := context.WithCancel(ctx)
 	defer enough()
@@ -152,8 +150,8 @@ func (c *Cluster) leads(ctx context.Context) string {
 	return ""
 }
 
-// logEnd returns the last lines that a process of a node has printed since it was started,
-// as the end of an error.
+// logEnd returns the last lines that a process logged since it started, formatted as the
+// end of an error message.
 func (c *Cluster) logEnd(m *member, p *process) string {
 	if p == nil {
 		return ""

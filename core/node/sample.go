@@ -10,23 +10,23 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// usage is what a node has used since it was started.
+// usage is a node's resource usage since it started.
 type usage struct {
 	machine.Usage
-	group machine.Usage // of it, that of its control group, which outlives it
+	group machine.Usage // the cgroup's part, which persists across restarts
 	pid   int
-	at    time.Duration // when it was looked at, from the run's zero
+	at    time.Duration // sample time, relative to run start
 
-	sent, received *int64 // by its host, which outlives it
+	sent, received *int64 // the host's counters, which persist across restarts
 }
 
-// Sample reports every second what the processes of a cluster (nil: none) and
-// the client's, which are on some host, have used in it, with all that they have started, until ctx ends; zero
-// is the run's. What was used in the last, shorter second is reported too. Each
-// report says how much time it covers: less than a second where the process or the
-// run began or ended in it, more where the machine was too busy to look in time.
+// Sample reports, once per second until ctx is done, the resource usage of a cluster
+// (which may be nil) and of the client processes on a host, including their descendants.
+// zero is the run start. The final partial second is reported too. Each report states the
+// time that it covers: less than a second if a process or the run started or ended in it,
+// and more if the machine was too busy to sample on time.
 func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
-	// The wall clock may be set while the run lasts; it is looked at once.
+	// Read the wall clock only once, because it may be set during the run.
 	late, began := time.Since(zero), time.Now()
 	SampleBy(ctx, func() time.Duration { return late + time.Since(began) }, cluster, on, client, report)
 }
@@ -34,8 +34,8 @@ func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host,
 // stoppedClockPoll is how often SampleBy checks a clock that has stopped just before a full second.
 const stoppedClockPoll = 10 * time.Millisecond
 
-// SampleBy is Sample with the run's clock, which may stop, as that of a paired run does.
-// Usage while the clock is stopped counts towards the second in which it stopped.
+// SampleBy is like Sample but uses the run's clock, which may stop, as it does in a paired
+// run. Usage while the clock is stopped counts towards the second in which it stopped.
 func SampleBy(ctx context.Context, elapsed func() time.Duration, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	last := map[string]usage{}
 	look := func(second int) {
@@ -55,7 +55,7 @@ func SampleBy(ctx context.Context, elapsed func() time.Duration, cluster *Cluste
 			if !seen {
 				before.group = nothing()
 			}
-			if before.pid != n.pid { // it was started in this second
+			if before.pid != n.pid { // the process started during this second
 				before = usage{at: now.at - time.Since(n.at), Usage: before.group, sent: before.sent, received: before.received}
 			}
 			report(record.NodeSecond{
@@ -77,7 +77,7 @@ func SampleBy(ctx context.Context, elapsed func() time.Duration, cluster *Cluste
 	}
 }
 
-// sleepUntil waits until a clock shows a time. It returns false if ctx ends first.
+// sleepUntil waits until elapsed reaches at. It returns false if ctx is done first.
 func sleepUntil(ctx context.Context, elapsed func() time.Duration, at time.Duration) bool {
 	timer := time.NewTimer(at - elapsed())
 	defer timer.Stop()
@@ -95,7 +95,7 @@ func sleepUntil(ctx context.Context, elapsed func() time.Duration, at time.Durat
 	}
 }
 
-// withClient returns the processes of a cluster (nil: none) and those of the client.
+// withClient returns the processes of a cluster, which may be nil, and of the client.
 func withClient(cluster *Cluster, on host.Host, client []int) map[string]started {
 	nodes := map[string]started{}
 	if cluster != nil {
@@ -107,8 +107,8 @@ func withClient(cluster *Cluster, on host.Host, client []int) map[string]started
 	return nodes
 }
 
-// CPUSeconds returns the CPU time that a cluster (nil: none) and the client have used so far.
-// It reports false if that of any process cannot be read.
+// CPUSeconds returns the CPU time that a cluster (which may be nil) and the client have
+// used so far. known is false if the CPU time of any process cannot be read.
 func CPUSeconds(ctx context.Context, cluster *Cluster, on host.Host, client []int) (seconds float64, known bool) {
 	nodes := withClient(cluster, on, client)
 	used := ask(ctx, nodes)
@@ -122,11 +122,11 @@ func CPUSeconds(ctx context.Context, cluster *Cluster, on host.Host, client []in
 	return seconds, len(nodes) > 0
 }
 
-// askWithin bounds how long a host may take to say what processes use.
+// askWithin is the timeout for fetching resource usage from a host.
 const askWithin = 2 * time.Second
 
-// ask asks every host once, all at the same time, what the processes of nodes use there.
-// One that does not answer is left out.
+// ask fetches the nodes' resource usage from all hosts concurrently, with one request per
+// host. It omits hosts that do not respond.
 func ask(ctx context.Context, nodes map[string]started) map[host.Host]host.Usage {
 	type question struct {
 		processes []int
@@ -144,7 +144,7 @@ func ask(ctx context.Context, nodes map[string]started) map[host.Host]host.Usage
 			q.groups = append(q.groups, n.cgroup)
 		}
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), askWithin) // the last look comes when ctx has ended
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), askWithin) // the final sample is taken after ctx is done
 	defer cancel()
 	var asked sync.WaitGroup
 	var mu sync.Mutex
@@ -163,11 +163,10 @@ func ask(ctx context.Context, nodes map[string]started) map[host.Host]host.Usage
 	return answers
 }
 
-// nothing is what a process has used that is being started.
+// nothing returns the usage of a process that has just started.
 func nothing() machine.Usage { return machine.Usage{WrittenBytes: new(int64), HandedBytes: new(int64)} }
 
-// usage adds up what the processes of a node have used. lives is false if one of
-// them has ended.
+// usage sums the usage of a node's processes. lives is false if any of them has exited.
 func (s started) usage(used host.Usage) (u usage, lives bool) {
 	u = usage{Usage: nothing(), group: nothing(), pid: s.pid, sent: used.SentBytes, received: used.ReceivedBytes}
 	for _, pid := range s.processes {
@@ -184,8 +183,8 @@ func (s started) usage(used host.Usage) (u usage, lives bool) {
 	return u, true
 }
 
-// since is how much a counter has grown, nil if that is not known. It falls when a
-// process ends that nobody has waited for.
+// since returns a counter's increase, or nil if it is unknown. The result is clamped at 0,
+// because the counter drops when a process exits without being reaped in its tree.
 func since(now, before *int64) *int64 {
 	if now == nil || before == nil {
 		return nil

@@ -18,17 +18,18 @@ import (
 	"github.com/benchctl/benchctl/core/machine"
 )
 
-// remote is a host whose agent is at the other end of a stream.
+// remote is a host.Host backed by an agent at the other end of a stream.
 type remote struct {
 	about   about
 	session *yamux.Session
-	reason  func() string // why the stream has ended, if that is known
+	reason  func() string // returns why the stream ended, if known
 	closing sync.Once
 	closed  error
 }
 
-// Connect returns the host whose agent serves a stream, under a name. If the stream has a
-// method Reason() string, that says why it has ended. Closing the host closes the stream.
+// Connect returns a host with the given name, backed by the agent on stream. If the stream
+// has a Reason() string method, it is used to explain a lost connection. Closing the host
+// closes the stream.
 func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.Host, error) {
 	session, err := yamux.Client(stream, settings())
 	if err != nil {
@@ -36,7 +37,7 @@ func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.
 	}
 	r := &remote{session: session, reason: func() string { return "" }}
 	if s, ok := stream.(interface{ Reason() string }); ok {
-		r.reason = sync.OnceValue(s.Reason) // it can take seconds, and every call fails with it
+		r.reason = sync.OnceValue(s.Reason) // cached because it can take seconds and every failing call needs it
 	}
 	r.about.Name = name
 	err = r.ask(ctx, callAbout, struct{}{}, &r.about)
@@ -50,7 +51,7 @@ func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.
 
 func (r *remote) About() host.About { return r.about.About }
 
-// failed names the host in an error of one of its calls.
+// failed adds the host's name to the error of a call.
 func (r *remote) failed(ctx context.Context, err error) error {
 	var refused *refusal
 	switch {
@@ -75,7 +76,7 @@ func (l *lost) Error() string {
 	return fmt.Sprintf("host %s cannot be reached any more: %s", l.name, l.reason)
 }
 
-// open begins a call. What is waited for on its stream ends with ctx, until settle is
+// open starts a call. Cancelling ctx interrupts I/O on the call's stream until settle is
 // called.
 func (r *remote) open(ctx context.Context, call string, of any) (stream *yamux.Stream, settle func() bool, err error) {
 	text, err := json.Marshal(of)
@@ -94,7 +95,7 @@ func (r *remote) open(ctx context.Context, call string, of any) (stream *yamux.S
 	return stream, settle, nil
 }
 
-// begin begins a call that goes on when it is answered.
+// begin starts a call whose stream stays open after the reply.
 func (r *remote) begin(ctx context.Context, call string, of, value any) (*yamux.Stream, error) {
 	stream, settle, err := r.open(ctx, call, of)
 	if err != nil {
@@ -111,7 +112,7 @@ func (r *remote) begin(ctx context.Context, call string, of, value any) (*yamux.
 	return stream, nil
 }
 
-// ask carries out a call that ends with its answer.
+// ask makes a simple request-reply call.
 func (r *remote) ask(ctx context.Context, call string, of, value any) error {
 	stream, err := r.begin(ctx, call, of, value)
 	if err != nil {
@@ -152,7 +153,7 @@ func (r *remote) CheckPorts(ctx context.Context, ports ...int) error {
 	return r.ask(ctx, callCheckPorts, ports, nil)
 }
 
-// ReleasePorts may fail: a host that is lost has none that are taken.
+// ReleasePorts ignores errors, because a lost host holds no ports.
 func (r *remote) ReleasePorts(ports ...int) {
 	_ = r.ask(context.Background(), callReleasePorts, ports, nil)
 }
@@ -180,7 +181,7 @@ func (r *remote) RoundTrip(ctx context.Context, address string) (took time.Durat
 	return took, err
 }
 
-// PlaceProgram sends the program unless the host has it.
+// PlaceProgram uploads the program unless the host has it cached.
 func (r *remote) PlaceProgram(ctx context.Context, p *host.Program, path string) error {
 	if is := machineOf(p.Path); is != 0 && r.about.Machine != 0 && is != r.about.Machine {
 		return fmt.Errorf("host %s: the program %s is for %v, and the host is %v: build the plugin for it, or take hosts of one kind",
@@ -210,7 +211,7 @@ func (r *remote) PlaceProgram(ctx context.Context, p *host.Program, path string)
 	return nil
 }
 
-// Close ends what runs on the host, and then the agent.
+// Close stops all processes on the host, and then the agent.
 func (r *remote) Close() error {
 	r.closing.Do(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), Silence)
@@ -221,7 +222,7 @@ func (r *remote) Close() error {
 	return r.closed
 }
 
-// process is a process on a host.
+// process is a process on a remote host.
 type process struct {
 	started
 	stream *yamux.Stream
@@ -252,7 +253,7 @@ func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error
 	return p, nil
 }
 
-// write passes on what a process has printed, if anybody listens.
+// write forwards a process's output, unless to is nil.
 func write(to io.Writer, text []byte) {
 	if to != nil && len(text) > 0 {
 		_, _ = to.Write(text)
@@ -264,5 +265,5 @@ func (p *process) Logged() int64          { return p.started.Logged }
 func (p *process) Ended() <-chan struct{} { return p.ended }
 func (p *process) How() string            { return p.how }
 
-// Signal may come too late: then the process has ended, or its host is lost.
+// Signal ignores errors, which mean that the process has exited or the host is lost.
 func (p *process) Signal(s syscall.Signal) { _ = send(p.stream, s) }

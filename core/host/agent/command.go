@@ -11,12 +11,12 @@ import (
 )
 
 const (
-	endWithin = 5 * time.Second // between the end of its input and that of a command
-	saidMost  = 4 << 10         // bytes of a command's last words that are kept
+	endWithin = 5 * time.Second // time allowed for a command to exit after its stdin is closed
+	saidMost  = 4 << 10         // bytes of stderr to keep
 )
 
-// Command is a command on this machine whose standard input and output are the stream of
-// an agent: the agent itself, or what leads to it, such as ssh.
+// Command is a local command whose stdin and stdout form the stream to an agent. It is
+// either the agent itself or a transport such as ssh.
 type Command struct {
 	io.WriteCloser
 	output *os.File
@@ -25,34 +25,34 @@ type Command struct {
 	ended  chan struct{}
 }
 
-// StartCommand starts a command for its stream.
+// StartCommand starts cmd and returns it as a stream.
 func StartCommand(cmd *exec.Cmd) (*Command, error) {
 	c := &Command{cmd: cmd, ended: make(chan struct{})}
 	var err error
 	if c.WriteCloser, err = cmd.StdinPipe(); err != nil {
 		return nil, err
 	}
-	output, written, err := os.Pipe() // what came last can be read when the command has ended
+	output, written, err := os.Pipe() // unlike StdoutPipe, stays readable after the command exits
 	if err != nil {
 		return nil, err
 	}
 	defer written.Close()
 	c.output, cmd.Stdout = output, written
-	cmd.Stderr, cmd.WaitDelay = &c.said, time.Second // others may keep it open
+	cmd.Stderr, cmd.WaitDelay = &c.said, time.Second // child processes may keep stderr open
 	if err := cmd.Start(); err != nil {
 		output.Close()
 		return nil, err
 	}
 	go func() {
 		defer close(c.ended)
-		_ = cmd.Wait() // how it ended stands in ProcessState
+		_ = cmd.Wait() // the exit status is in ProcessState
 	}()
 	return c, nil
 }
 
-// Close ends the command by the end of its input, or by force if it does not obey.
+// Close closes the command's stdin, and kills the command if it does not exit in time.
 func (c *Command) Close() error {
-	_ = c.WriteCloser.Close() // it may have ended
+	_ = c.WriteCloser.Close() // the command may have exited
 	select {
 	case <-c.ended:
 	case <-time.After(endWithin):
@@ -64,11 +64,11 @@ func (c *Command) Close() error {
 
 func (c *Command) Read(p []byte) (int, error) { return c.output.Read(p) }
 
-// Kill ends the command at once.
+// Kill kills the command immediately.
 func (c *Command) Kill() { _ = c.cmd.Process.Kill() }
 
-// Reason is what the command has said last, or how it has ended. It is empty while the
-// command runs.
+// Reason returns the last line of the command's stderr, or else its exit status. It
+// returns "" if the command is still running.
 func (c *Command) Reason() string {
 	select {
 	case <-c.ended:
@@ -81,7 +81,7 @@ func (c *Command) Reason() string {
 	return c.cmd.ProcessState.String()
 }
 
-// lastWords keeps the end of what is written.
+// lastWords is a writer that keeps the tail of its input.
 type lastWords struct {
 	mu   sync.Mutex
 	text []byte

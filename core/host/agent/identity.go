@@ -13,18 +13,18 @@ import (
 	"time"
 )
 
-// Identity is a key that was made for one run, by which one side of a connection knows the
-// other where anybody may connect. It never leaves the process that has made it; the other
-// side is told its hash.
+// Identity is a key pair generated for one run. It authenticates one side of a connection
+// on a port that anyone can reach. The private key never leaves the process; the peer is
+// given the hash of the public key.
 type Identity struct{ certificate tls.Certificate }
 
-// NewIdentity makes a key.
+// NewIdentity generates a key pair.
 func NewIdentity() (*Identity, error) {
 	public, private, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
 		return nil, err
 	}
-	// Nobody looks at what else is in the certificate.
+	// Only the key is verified, so the other certificate fields do not matter.
 	form := &x509.Certificate{SerialNumber: big.NewInt(1), NotAfter: time.Now().AddDate(10, 0, 0)}
 	der, err := x509.CreateCertificate(rand.Reader, form, form, public, private)
 	if err != nil {
@@ -37,7 +37,7 @@ func NewIdentity() (*Identity, error) {
 	return &Identity{tls.Certificate{Certificate: [][]byte{der}, PrivateKey: private, Leaf: certificate}}, nil
 }
 
-// Hash is by which the other side knows the key.
+// Hash returns the hash of the public key, which the peer pins.
 func (i *Identity) Hash() string { return hashOf(i.certificate.Leaf) }
 
 func hashOf(certificate *x509.Certificate) string {
@@ -45,13 +45,14 @@ func hashOf(certificate *x509.Certificate) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Only returns how to speak TLS with the one whose key has a hash, and nobody else.
+// Only returns a TLS configuration that accepts only the peer whose public key has the
+// given hash.
 func (i *Identity) Only(hash string) *tls.Config {
 	return &tls.Config{
 		MinVersion:             tls.VersionTLS13,
 		Certificates:           []tls.Certificate{i.certificate},
 		ClientAuth:             tls.RequireAnyClientCert,
-		InsecureSkipVerify:     true, // no authority knows these keys: VerifyConnection does
+		InsecureSkipVerify:     true, // there is no CA; VerifyConnection checks the pinned key
 		SessionTicketsDisabled: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
 			if len(s.PeerCertificates) == 0 {

@@ -11,15 +11,16 @@ import (
 )
 
 const (
-	comeWithin  = 5 * time.Minute  // for the controller to come, until when other hosts may have to be waited for
-	greetWithin = 10 * time.Second // for a connection to say who it is
+	comeWithin  = 5 * time.Minute  // timeout for the controller to connect; it may first wait for other hosts
+	greetWithin = 10 * time.Second // TLS handshake timeout
 )
 
-// Listening begins the line by which an agent says that it listens; its key's hash follows.
+// Listening is the prefix of the line that an agent prints once it listens. The hash of
+// its key follows.
 const Listening = "benchctl-agent listens, with the key "
 
-// await waits at an address for the controller, who has the key with a hash. Everybody else
-// who connects is refused. What it tells is a line for whoever may read the agent's output.
+// await listens on address until the controller with the given key hash connects, and
+// rejects all other clients. It writes the Listening line to tell.
 func await(ctx context.Context, address, controller string, tell io.Writer) (net.Conn, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, comeWithin, fmt.Errorf("nobody has come with the key %s for %v", controller, comeWithin))
 	defer cancel()
@@ -56,7 +57,8 @@ func await(ctx context.Context, address, controller string, tell io.Writer) (net
 	}
 }
 
-// greet passes a connection on if it is the controller's, and the first.
+// greet delivers a connection to came if it is the first to authenticate as the
+// controller.
 func greet(ctx context.Context, conn *tls.Conn, came chan<- net.Conn) {
 	late, cancel := context.WithTimeout(ctx, greetWithin)
 	defer cancel()
@@ -64,7 +66,7 @@ func greet(ctx context.Context, conn *tls.Conn, came chan<- net.Conn) {
 		select {
 		case came <- conn:
 			return
-		case <-ctx.Done(): // another was first
+		case <-ctx.Done(): // another connection won
 		}
 	}
 	conn.Close()

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// Main is the program: it serves this machine over its standard input and output, or over
-// the first connection of a controller, and returns the status to exit with.
+// Main runs the agent and returns its exit code. It serves this machine over stdin and
+// stdout, or over the first connection from a controller.
 func Main(args []string, stderr io.Writer) int {
 	flags := flag.NewFlagSet("benchctl-agent", flag.ContinueOnError)
 	flags.SetOutput(stderr)
@@ -41,8 +41,8 @@ func Main(args []string, stderr io.Writer) int {
 }
 
 func serve(reach func(context.Context) (io.ReadWriteCloser, error), address, programs string) error {
-	// A signal ends the agent in order. SIGPIPE does not: the other end may have gone, and
-	// what was started for it is to be ended.
+	// These signals shut the agent down gracefully. SIGPIPE must not kill it: if the
+	// controller has gone, the agent still has to stop the processes that it started.
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGHUP, syscall.SIGINT, syscall.SIGTERM)
 	defer stop()
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
@@ -60,8 +60,8 @@ func serve(reach func(context.Context) (io.ReadWriteCloser, error), address, pro
 	return Serve(ctx, stream, host.About{Address: address}, programs)
 }
 
-// cameIn is the address of this machine at which an ssh connection has arrived, as sshd
-// tells it: the client's address and port, and this machine's.
+// cameIn returns the server-side address from $SSH_CONNECTION, which holds the client's
+// address and port followed by the server's.
 func cameIn(connection string) string {
 	if fields := strings.Fields(connection); len(fields) == 4 {
 		return fields[2]

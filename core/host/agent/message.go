@@ -15,10 +15,10 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// Every call has a stream of its own: a question, an answer, and what the call goes on
-// with. A message is a document in JSON behind its length in four bytes.
+// Each call uses its own stream, which carries a request, a reply and any further data. A
+// message is a four-byte length followed by a JSON document.
 
-// The calls.
+// The call names.
 const (
 	callAbout        = "about"
 	callMachine      = "machine"
@@ -45,15 +45,15 @@ type question struct {
 
 type answer struct {
 	Error string          `json:"error,omitempty"`
-	Errno syscall.Errno   `json:"errno,omitempty"` // what the system said
+	Errno syscall.Errno   `json:"errno,omitempty"` // system error code, if any
 	Value json.RawMessage `json:"value,omitempty"`
 }
 
-// What is asked, and answered, where a call takes or gives several things.
+// Request and reply types of calls with several arguments or results.
 type (
 	about struct {
 		host.About
-		Machine uint16 `json:"machine"` // that programs are for, as their ELF header has it
+		Machine uint16 `json:"machine"` // CPU architecture, as an ELF machine code
 	}
 	written struct {
 		Path    string `json:"path"`
@@ -64,15 +64,15 @@ type (
 		From int64  `json:"from"`
 		Most int    `json:"most"`
 	}
-	// program is followed by the file, if the answer is that it is not there, and by
-	// another answer.
+	// If the reply to program reports a cache miss, the client sends the file. A second
+	// reply follows.
 	program struct {
 		Name   string `json:"name"`
 		SHA256 string `json:"sha256"`
 		Size   int64  `json:"size"`
-		Path   string `json:"path"` // that is to be the program
+		Path   string `json:"path"` // where to make the program available
 	}
-	// command is followed by signals, and its answer by news.
+	// After command, the client sends signals. After its reply, the agent sends news.
 	command struct {
 		Args    []string `json:"args"`
 		Env     []string `json:"env,omitempty"`
@@ -87,20 +87,20 @@ type (
 	news struct {
 		Stdout []byte `json:"stdout,omitempty"`
 		Stderr []byte `json:"stderr,omitempty"`
-		How    string `json:"how,omitempty"` // it has ended
+		How    string `json:"how,omitempty"` // exit status; set once the process has exited
 	}
 	used struct {
 		Processes []int    `json:"processes"`
 		Groups    []string `json:"groups,omitempty"`
 	}
-	// dialled is followed by what goes over the connection.
+	// After dialled, the stream carries the connection's data.
 	dialled struct {
 		Network string `json:"network"`
 		Address string `json:"address"`
 	}
 )
 
-// longest is how long a message may be.
+// longest is the maximum message size in bytes.
 const longest = 64 << 20
 
 func send(w io.Writer, message any) error {
@@ -111,7 +111,7 @@ func send(w io.Writer, message any) error {
 	if len(text) > longest {
 		return fmt.Errorf("a message of %d bytes is too long", len(text))
 	}
-	// One write, so that messages do not mix.
+	// Use a single write so that concurrent messages do not interleave.
 	_, err = w.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(text))), text...))
 	return err
 }
@@ -132,19 +132,19 @@ func receive(r io.Reader, message any) error {
 	return json.Unmarshal(text, message)
 }
 
-// reply sends the answer to a call.
+// reply sends the reply to a call.
 func reply(w io.Writer, value any, err error) error {
 	a := answer{}
 	if err != nil {
 		a.Error = err.Error()
-		_ = errors.As(err, &a.Errno) // or it stays 0
+		_ = errors.As(err, &a.Errno) // otherwise Errno stays 0
 	} else if a.Value, err = json.Marshal(value); err != nil {
 		return err
 	}
 	return send(w, a)
 }
 
-// refusal is the error that an answer tells of.
+// refusal is an error returned by the agent.
 type refusal struct {
 	text  string
 	errno syscall.Errno
@@ -159,7 +159,7 @@ func (r *refusal) Unwrap() error {
 	return r.errno
 }
 
-// awaitReply receives the answer to a call.
+// awaitReply receives the reply to a call.
 func awaitReply(r io.Reader, value any) error {
 	var a answer
 	if err := receive(r, &a); err != nil {
@@ -174,26 +174,27 @@ func awaitReply(r io.Reader, value any) error {
 	return json.Unmarshal(a.Value, value)
 }
 
-// Silence is how long one side may hear nothing of the other until it takes it for dead.
+// Silence is how long either side waits without traffic before it considers the peer dead.
 const Silence = 20 * time.Second
 
-var silence = Silence // tests wait for less
+var silence = Silence // tests shorten it
 
-const window = 4 << 20 // bytes that are under way on a stream
+const window = 4 << 20 // maximum bytes in flight per stream
 
-// settings ask the other whether it lives a quarter of the silence after its last answer,
-// and give it the rest for the next. A piece of a file has as long to be sent.
+// settings returns the yamux configuration. It sends a keepalive after a quarter of the
+// silence timeout and allows the remainder for the response. Writes have the same
+// deadline.
 func settings() *yamux.Config {
 	c := yamux.DefaultConfig()
 	c.KeepAliveInterval, c.ConnectionWriteTimeout, c.MaxStreamWindowSize = silence/4, silence*3/4, window
-	c.LogOutput = io.Discard // what goes wrong is an error of a call
+	c.LogOutput = io.Discard // failures surface as call errors
 	return c
 }
 
-// connection is a stream that goes on as a socket.
+// connection is a stream that tunnels a socket.
 type connection struct{ *yamux.Stream }
 
-// Close ends both directions, as that of a socket does.
+// Close closes both directions, as closing a socket does.
 func (c connection) Close() error {
 	err := c.Stream.Close()
 	_ = c.SetReadDeadline(time.Unix(1, 0)) // cannot fail

@@ -20,15 +20,14 @@ import (
 	"github.com/benchctl/benchctl/core/internal/owned"
 )
 
-// cache is a folder of the programs that this machine was sent. Each lies in a folder that
-// has its SHA-256 for a name, and has its own name there.
+// cache is a directory of uploaded programs, each stored as <SHA-256>/<name>.
 type cache struct {
 	folder string
-	mu     sync.Mutex        // held while a program is sent: who wants the same waits for it
-	whole  map[string]string // where those are that were read since the agent began, by their hash
+	mu     sync.Mutex        // held during an upload, so that a program is uploaded only once
+	whole  map[string]string // paths of the programs verified since the agent started, by hash
 }
 
-// program lets a path be a program, which is sent unless it is there.
+// program links a path to a cached program, receiving the program first on a cache miss.
 func (s *server) program(_ context.Context, call *yamux.Stream, of json.RawMessage) error {
 	var p program
 	if err := json.Unmarshal(of, &p); err != nil {
@@ -44,7 +43,7 @@ func (s *server) program(_ context.Context, call *yamux.Stream, of json.RawMessa
 	if !there {
 		if err := c.take(p, io.LimitReader(call, p.Size)); err != nil {
 			_ = reply(call, nil, fmt.Errorf("keep the program %s: %w", p.Name, err))
-			_, _ = io.Copy(io.Discard, call) // the answer is read when all is sent
+			_, _ = io.Copy(io.Discard, call) // the client reads the reply only after sending everything
 			return err
 		}
 	}
@@ -55,7 +54,7 @@ func (s *server) program(_ context.Context, call *yamux.Stream, of json.RawMessa
 	return reply(call, struct{}{}, err)
 }
 
-// has reports whether a program is there, and what it was.
+// has reports whether the cache holds an intact program with the given hash.
 func (c *cache) has(sum string) bool {
 	if c.whole[sum] != "" {
 		return true
@@ -85,7 +84,8 @@ func sumOf(path string) (string, error) {
 	return hex.EncodeToString(hash.Sum(nil)), err
 }
 
-// take keeps a program. It has its name only once it is whole.
+// take stores a program in the cache. The file gets its final name only after it is
+// verified.
 func (c *cache) take(p program, from io.Reader) error {
 	if err := os.MkdirAll(c.folder, 0o700); err != nil {
 		return err
@@ -121,8 +121,8 @@ func (c *cache) take(p program, from io.Reader) error {
 	return nil
 }
 
-// ownMachine is the machine that this program is for, as its ELF header has it; 0 where
-// programs have none.
+// ownMachine returns the ELF machine code of this executable, or 0 if it is not an ELF
+// file.
 func ownMachine() uint16 {
 	self, err := os.Executable()
 	if err != nil {
@@ -131,7 +131,7 @@ func ownMachine() uint16 {
 	return machineOf(self)
 }
 
-// nameOf is what people call a machine: x86_64.
+// nameOf returns the common name of an ELF machine code, such as x86_64.
 func nameOf(machine uint16) string {
 	return strings.ToLower(strings.TrimPrefix(elf.Machine(machine).String(), "EM_"))
 }
@@ -139,7 +139,7 @@ func nameOf(machine uint16) string {
 func machineOf(path string) uint16 {
 	file, err := elf.Open(path)
 	if err != nil {
-		return 0 // a script perhaps
+		return 0 // may be a script
 	}
 	defer file.Close()
 	return uint16(file.Machine)

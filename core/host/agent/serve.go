@@ -1,11 +1,10 @@
-// Package agent lets another machine be a host. A small program there serves it over one
-// stream in both directions, whatever carries that: standard input and output under ssh, a
-// socket of a network namespace, a connection into a pod. The client of the other end is a
-// host.Host.
+// Package agent makes a remote machine available as a host.Host. A small program on that
+// machine serves requests over one bidirectional stream, such as the stdin and stdout of
+// ssh, a pipe into a network namespace, or a connection to a pod.
 //
-// The agent lives as long as the stream. When that ends, or has been silent for [Silence],
-// the agent kills all that it has started, removes the folders that it has made and ends.
-// Programs that it was sent stay, by their hashes.
+// The agent lives as long as the stream. When the stream closes or stays silent for
+// [Silence], the agent kills the processes that it started, removes the directories that
+// it created, and exits. Uploaded programs stay in a cache, keyed by hash.
 package agent
 
 import (
@@ -28,14 +27,15 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// server serves this machine.
+// server handles calls for this machine.
 type server struct {
 	host.Host
 	programs *cache
 }
 
-// Serve serves this machine over a stream until that ends. programs is the folder in which
-// those stay that it is sent. What has been started and made is gone when it returns.
+// Serve serves this machine over a stream until the stream ends. programs is the cache
+// directory for uploaded programs. Before returning, Serve kills the processes that it
+// started and removes the directories that it created.
 func Serve(ctx context.Context, stream io.ReadWriteCloser, me host.About, programs string) error {
 	session, err := yamux.Server(stream, settings())
 	if err != nil {
@@ -63,7 +63,7 @@ func Serve(ctx context.Context, stream io.ReadWriteCloser, me host.About, progra
 	return err
 }
 
-// answer reads the question of a stream and answers it.
+// answer reads one request from a stream and handles it.
 func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	var q question
 	if err := receive(call, &q); err != nil {
@@ -91,10 +91,10 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		_ = reply(call, nil, fmt.Errorf("the agent does not know the call %q: it is of another version than benchctl", q.Call))
 		return
 	}
-	_ = does(ctx, call, q.Of) // the stream has ended, and with it who would like to know
+	_ = does(ctx, call, q.Of) // an error means that the stream has ended, so it cannot be reported
 }
 
-// asked is a call that returns something.
+// asked adapts a function that returns a value to a call handler.
 func asked[Q, A any](f func(context.Context, Q) (A, error)) func(context.Context, *yamux.Stream, json.RawMessage) error {
 	return func(ctx context.Context, call *yamux.Stream, of json.RawMessage) error {
 		var q Q
@@ -106,18 +106,19 @@ func asked[Q, A any](f func(context.Context, Q) (A, error)) func(context.Context
 	}
 }
 
-// told is a call that returns nothing.
+// told adapts a function that returns only an error to a call handler.
 func told[Q any](f func(context.Context, Q) error) func(context.Context, *yamux.Stream, json.RawMessage) error {
 	return asked(func(ctx context.Context, q Q) (struct{}, error) { return struct{}{}, f(ctx, q) })
 }
 
-// start starts a process, takes signals for it, and tells what it prints and how it ends.
+// start starts a process, forwards signals to it, and streams back its output and exit
+// status.
 func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessage) error {
 	var c command
 	if err := json.Unmarshal(of, &c); err != nil {
 		return reply(call, nil, err)
 	}
-	spoken := &sync.Mutex{} // held until the answer is sent: what is printed comes after it
+	spoken := &sync.Mutex{} // held until the reply is sent, so that output follows it
 	spoken.Lock()
 	told := host.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Log: c.Log, Finally: c.Finally}
 	if c.Log == "" {
@@ -129,13 +130,13 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 		spoken.Unlock()
 		return reply(call, nil, missing(c.Args[0], err))
 	}
-	_ = reply(call, started{p.ID(), p.Logged()}, nil) // if it fails the stream has ended
+	_ = reply(call, started{p.ID(), p.Logged()}, nil) // fails only if the stream has ended
 	spoken.Unlock()
 	go func() {
 		for {
 			var signal syscall.Signal
 			if err := receive(call, &signal); err != nil {
-				p.Signal(syscall.SIGKILL) // nobody knows of it any more, unless it has ended
+				p.Signal(syscall.SIGKILL) // the client is gone, so do not leave the process running
 				return
 			}
 			p.Signal(signal)
@@ -145,7 +146,7 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 	return send(call, news{How: p.How()})
 }
 
-// printer passes on what a process prints.
+// printer forwards a process's output.
 type printer struct {
 	*sync.Mutex
 	tell func([]byte) error
@@ -157,7 +158,7 @@ func (p printer) Write(text []byte) (int, error) {
 	return len(text), p.tell(text)
 }
 
-// missing explains why a program could not be started that is not here, or not whole.
+// missing explains a start failure caused by a missing program or prerequisite.
 func missing(program string, err error) error {
 	if prereq.Cause(err) != nil {
 		return fmt.Errorf("start %s: %w", program, err)
@@ -175,7 +176,7 @@ func missing(program string, err error) error {
 	return fmt.Errorf("there is no %s: install what it belongs to there, %s", program, where)
 }
 
-// dial connects a stream with a socket.
+// dial tunnels a socket over the call's stream.
 func (s *server) dial(ctx context.Context, call *yamux.Stream, of json.RawMessage) error {
 	var d dialled
 	if err := json.Unmarshal(of, &d); err != nil {
@@ -189,13 +190,12 @@ func (s *server) dial(ctx context.Context, call *yamux.Stream, of json.RawMessag
 	return nil
 }
 
-// join passes on what comes until the client has closed the stream, or the server the
-// connection.
+// join copies data in both directions until either side closes.
 func join(call *yamux.Stream, conn net.Conn) {
 	sent := make(chan struct{})
 	go func() {
 		defer close(sent)
-		_, _ = io.Copy(conn, call) // what fails here, the other direction sees
+		_, _ = io.Copy(conn, call) // the copy in the other direction sees the same failure
 		conn.Close()
 	}()
 	_, _ = io.Copy(call, conn)

@@ -9,8 +9,8 @@ import (
 // stdio is the standard input and output of this process as a stream.
 type stdio struct{ in, out *os.File }
 
-// newStdio makes files of them whose operations end when they are closed, as the system
-// lets only those that do not block.
+// newStdio makes stdin and stdout non-blocking, so that Close interrupts pending reads and
+// writes.
 func newStdio() (stdio, error) {
 	for fd := range 2 {
 		if err := syscall.SetNonblock(fd, true); err != nil {

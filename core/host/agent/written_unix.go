@@ -2,5 +2,5 @@
 
 package agent
 
-// awaitWritten does nothing: there is no way to know.
+// awaitWritten does nothing, because only Linux can detect open writers.
 func awaitWritten(string) {}

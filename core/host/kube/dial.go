@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 )
 
-// stream is a connection with the agent of a pod, through the cluster's API.
+// stream is a connection to a pod's agent through the Kubernetes API server.
 type stream struct {
 	io.ReadWriteCloser
 	forward *service
@@ -27,7 +27,8 @@ var (
 	forwards = regexp.MustCompile(`^Forwarding from (127\.0\.0\.1:\d+) `)
 )
 
-// dial connects with the agent of a pod. Its log alone tells which key it has.
+// dial connects to a pod's agent. It trusts only the key hash that appears in the pod's
+// log.
 func (j *job) dial(ctx context.Context, pod string) (*stream, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, settling, fmt.Errorf("not within %v", settling))
 	defer cancel()
@@ -55,10 +56,10 @@ func (s *stream) Close() error {
 	return err
 }
 
-// askWithin is for the cluster to say what has become of a pod.
+// askWithin is the timeout for fetching a pod's status.
 const askWithin = 5 * time.Second
 
-// Reason says why the connection has ended, if the cluster knows.
+// Reason returns why the connection ended, based on the pod's status.
 func (s *stream) Reason() string {
 	ctx, cancel := context.WithTimeoutCause(context.Background(), askWithin, errors.New("the cluster does not answer"))
 	defer cancel()

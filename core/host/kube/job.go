@@ -9,17 +9,17 @@ import (
 )
 
 const (
-	port     = 7070               // at which an agent waits in its pod
-	kept     = 10                 // seconds that a Job stays when all of its pods have ended
-	longest  = 7 * 24 * time.Hour // that a Job may last, unless a patch says so
-	settling = time.Minute        // for agents to be reached when all pods run
+	port     = 7070               // the agent listens on it in its pod
+	kept     = 10                 // seconds that a finished Job is kept
+	longest  = 7 * 24 * time.Hour // Job deadline, unless a patch overrides it
+	settling = time.Minute        // timeout for connecting to the agents once all pods run
 )
 
-// object is a part of what Kubernetes is given.
+// object is part of a Kubernetes manifest.
 type object = map[string]any
 
-// manifest is a Job of pods with an agent in each. What it asks for is allowed also where
-// pods are restricted most.
+// manifest returns a Job whose pods each run an agent. It complies with the "restricted"
+// Pod Security Standard.
 func manifest(name, image, controller string, pods int) object {
 	labels := object{"app.kubernetes.io/name": "benchctl"}
 	agent := object{
@@ -42,7 +42,7 @@ func manifest(name, image, controller string, pods int) object {
 			"completions":             pods,
 			"parallelism":             pods,
 			"completionMode":          "Indexed",
-			"backoffLimitPerIndex":    0, // a pod that is lost stays so, and the others go on
+			"backoffLimitPerIndex":    0, // do not replace a lost pod, and keep the others running
 			"ttlSecondsAfterFinished": kept,
 			"activeDeadlineSeconds":   int(longest.Seconds()),
 			"template": object{
@@ -52,7 +52,7 @@ func manifest(name, image, controller string, pods int) object {
 					"terminationGracePeriodSeconds": 5,
 					"automountServiceAccountToken":  false,
 					"enableServiceLinks":            false,
-					"shareProcessNamespace":         true, // its first process reaps what nodes leave behind
+					"shareProcessNamespace":         true, // the pod's PID 1 then reaps orphaned processes
 					"securityContext": object{
 						"runAsNonRoot": true, "runAsUser": 65532, "runAsGroup": 65532, "fsGroup": 65532,
 						"seccompProfile": object{"type": "RuntimeDefault"},
@@ -72,8 +72,8 @@ func manifest(name, image, controller string, pods int) object {
 	}
 }
 
-// create makes the Job, with a deadline by which agents must have been reached: if nobody
-// is left who could, nothing stays. It returns the one that is to follow.
+// create creates the Job with a short deadline, so that it is cleaned up if benchctl dies
+// before connecting to the agents. It returns the real deadline, for extend.
 func (j *job) create(ctx context.Context, o Options, pods int) (deadline any, err error) {
 	text, err := json.Marshal(manifest(j.name, o.Image, j.me.Hash(), pods))
 	if err != nil {
@@ -104,7 +104,7 @@ func (j *job) create(ctx context.Context, o Options, pods int) (deadline any, er
 	return deadline, err
 }
 
-// extend gives the Job the deadline that it is to have while its agents are in use.
+// extend sets the Job's real deadline once the agents are connected.
 func (j *job) extend(ctx context.Context, deadline any) error {
 	patch, err := json.Marshal(object{"spec": object{"activeDeadlineSeconds": deadline}})
 	if err != nil {
@@ -114,7 +114,7 @@ func (j *job) extend(ctx context.Context, deadline any) error {
 	return err
 }
 
-// remove removes the Job with its pods.
+// remove deletes the Job and its pods.
 func (j *job) remove() error {
 	ctx, cancel := context.WithTimeout(context.Background(), settling)
 	defer cancel()

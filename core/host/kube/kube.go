@@ -1,14 +1,14 @@
-// Package kube makes hosts of the pods of a Kubernetes cluster that the user's own kubectl
-// reaches, with her contexts, credential plugins and proxies. No credential passes through
+// Package kube provides Kubernetes pods as hosts. It runs the user's kubectl, with the
+// user's contexts, credential plugins and proxies, so no credentials pass through
 // benchctl.
 //
-// The pods belong to one Job, which is there before anything is placed on them. In each
-// runs an agent (core/host/agent) that speaks to nobody but the process that has made the
-// Job: this knows the agent by a key's hash that stands in the pod's log, and the agent is
-// told the hash of this process's key. No secret is ever in the cluster.
+// All pods belong to one Job, which is created first. Each pod runs an agent
+// (core/host/agent) that accepts only the process that created the Job. That process reads
+// the agent's key hash from the pod's log, and the agent gets the process's key hash as an
+// argument. No secret is stored in the cluster.
 //
-// An agent ends with its connection, the Job with its agents, and Kubernetes removes it
-// then. A Job whose agents nobody has come to ends by its deadline.
+// An agent exits when its connection closes. The Job then finishes and Kubernetes deletes
+// it. If nothing connects to the agents, the Job ends at its deadline.
 package kube
 
 import (
@@ -25,31 +25,32 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 )
 
-// Options say where pods are made, and of what.
+// Options configures the pods.
 type Options struct {
-	Context   string // of the user's kubeconfig; empty: her current one
-	Namespace string // empty: that of the context
-	Image     string // with benchctl-agent on its PATH
-	// Patch is a file with what is to be different in the Job, as `kubectl patch` takes it:
-	// limits, tolerations, volumes. Empty: nothing.
+	Context   string // kubeconfig context; empty means the current context
+	Namespace string // empty means the context's namespace
+	Image     string // must have benchctl-agent on its PATH
+	// Patch is an optional file of changes to the Job, such as limits, tolerations or
+	// volumes, in the format of `kubectl patch`.
 	Patch string
-	// Patience is how long pods may wait for a node and their image; 0: [Patience].
+	// Patience is the timeout for scheduling the pods and pulling their image. 0 means
+	// [Patience].
 	Patience time.Duration
 }
 
-// Patience is how long pods may wait for a node and their image unless it is said: a
-// cluster that grows when it has to does so within some minutes.
+// Patience is the default timeout for scheduling the pods and pulling their image. It
+// allows a cluster autoscaler a few minutes to add nodes.
 const Patience = 5 * time.Minute
 
-// job is the pods that were made together.
+// job is a set of pods created together.
 type job struct {
 	*kubectl
 	name string
 	me   *agent.Identity
-	left atomic.Int32 // hosts that are not closed
+	left atomic.Int32 // hosts not yet closed
 }
 
-// Start makes pods and returns them as hosts. The last one that is closed removes them all.
+// Start creates pods and returns them as hosts. Closing the last host deletes all pods.
 func Start(ctx context.Context, o Options, pods int) ([]host.Host, error) {
 	if o.Patience == 0 {
 		o.Patience = Patience
@@ -66,7 +67,7 @@ func Start(ctx context.Context, o Options, pods int) ([]host.Host, error) {
 	j.left.Store(int32(pods))
 	deadline, err := j.create(ctx, o, pods)
 	if err != nil && ctx.Err() == nil {
-		return nil, err // there is no Job
+		return nil, err // no Job was created
 	}
 	var hosts []host.Host
 	if err == nil {
@@ -83,7 +84,7 @@ func Start(ctx context.Context, o Options, pods int) ([]host.Host, error) {
 	return nil, errors.Join(err, j.remove())
 }
 
-// reach returns the pods of the Job as hosts, when all of them run.
+// reach waits until all pods of the Job run, and returns them as hosts.
 func (j *job) reach(ctx context.Context, deadline any, patience time.Duration, pods int) ([]host.Host, error) {
 	found, err := j.await(ctx, pods, patience)
 	if err != nil {
@@ -101,7 +102,7 @@ func (j *job) reach(ctx context.Context, deadline any, patience time.Duration, p
 	return hosts, j.extend(ctx, deadline)
 }
 
-// connect returns a pod as a host.
+// connect connects to a pod's agent and returns it as a host.
 func (j *job) connect(ctx context.Context, pod string) (host.Host, error) {
 	stream, err := j.dial(ctx, pod)
 	if err != nil {
@@ -115,7 +116,7 @@ func (j *job) connect(ctx context.Context, pod string) (host.Host, error) {
 	return &member{Host: h, job: j}, nil
 }
 
-// member is a pod as a host.
+// member is a host backed by a pod.
 type member struct {
 	host.Host
 	job  *job

@@ -12,10 +12,10 @@ import (
 	"time"
 )
 
-// kubectl is the user's own.
+// kubectl runs the user's kubectl binary.
 type kubectl struct {
 	path string
-	args []string // that say which cluster
+	args []string // select the context and namespace
 }
 
 func newKubectl(o Options) (*kubectl, error) {
@@ -33,7 +33,8 @@ func newKubectl(o Options) (*kubectl, error) {
 	return k, nil
 }
 
-// command is kubectl in a group of its own: Ctrl-C is benchctl's, which ends it in order.
+// command returns a kubectl command in its own process group, so that Ctrl-C reaches only
+// benchctl, which then shuts down gracefully.
 func (k *kubectl) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, k.path, append(k.args[:len(k.args):len(k.args)], args...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -41,7 +42,7 @@ func (k *kubectl) command(ctx context.Context, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// run returns what kubectl prints.
+// run runs kubectl and returns its stdout.
 func (k *kubectl) run(ctx context.Context, stdin []byte, args ...string) ([]byte, error) {
 	cmd := k.command(ctx, args...)
 	cmd.Stdin = bytes.NewReader(stdin)
@@ -54,7 +55,7 @@ func (k *kubectl) run(ctx context.Context, stdin []byte, args ...string) ([]byte
 	return nil, refused(complaint.String(), err)
 }
 
-// advice is what to do about what kubectl says.
+// advice maps kubectl errors to suggested fixes.
 var advice = []struct {
 	said *regexp.Regexp
 	do   string
@@ -66,10 +67,10 @@ var advice = []struct {
 	{regexp.MustCompile(`connection refused|Unable to connect|no such host|i/o timeout`), "see that `kubectl get pods` works"},
 }
 
-// besides is what kubectl says before and after what is wrong.
+// besides matches the boilerplate around a kubectl error.
 var besides = regexp.MustCompile(`^(error: |Error from server( \(\w+\))?: )+(error (when creating|validating) "STDIN": )?(error validating data: )?|; if you choose to ignore these errors.*`)
 
-// refused makes one sentence of what kubectl says.
+// refused turns kubectl's stderr into a one-line error.
 func refused(complaint string, err error) error {
 	lines := strings.Split(strings.TrimSpace(complaint), "\n")
 	said := strings.TrimSuffix(strings.TrimSpace(lines[len(lines)-1]), ".")

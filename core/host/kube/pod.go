@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// pod is what is looked at of one.
+// pod holds the fields of a Pod object that this package uses.
 type pod struct {
 	Metadata struct {
 		Name        string            `json:"name"`
@@ -45,11 +45,11 @@ type state struct {
 	ExitCode int    `json:"exitCode"`
 }
 
-// hopeless are reasons for a container to wait that do not pass by themselves.
+// hopeless lists the container waiting reasons that are not transient.
 var hopeless = []string{"ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "CreateContainerConfigError", "CreateContainerError", "RunContainerError"}
 
-// runs reports whether the agent runs. An error says why it never will; waits, why it does
-// not yet.
+// runs reports whether the agent is running. If not, waits explains a temporary delay and
+// err a permanent failure.
 func (p *pod) runs() (runs bool, waits string, err error) {
 	if why := p.ended(); why != "" {
 		return false, "", errors.New(why)
@@ -67,14 +67,14 @@ func (p *pod) runs() (runs bool, waits string, err error) {
 	}
 	for _, c := range p.Status.Conditions {
 		if c.Type == "PodScheduled" && c.Status == "False" {
-			why, _, _ := strings.Cut(c.Message, ". ") // else it tells of other pods that could go
+			why, _, _ := strings.Cut(c.Message, ". ") // the rest of the message is about preemption
 			waits = "no node takes it: " + why
 		}
 	}
 	return false, cmp.Or(waits, "it has not been started"), nil
 }
 
-// ended says why a pod has ended, or is about to. It is empty while the pod lives.
+// ended returns why a pod has ended or is terminating, or "" if it is alive.
 func (p *pod) ended() string {
 	if p.Metadata.Deleted != "" {
 		return "the pod was deleted"
@@ -85,7 +85,7 @@ func (p *pod) ended() string {
 		}
 	}
 	switch {
-	case p.Status.Reason != "" && p.Status.Phase == "Failed": // evicted, say
+	case p.Status.Reason != "" && p.Status.Phase == "Failed": // for example, evicted
 		return strings.TrimSuffix(p.Status.Reason+": "+p.Status.Message, ": ")
 	case p.Status.Phase == "Failed" || p.Status.Phase == "Succeeded":
 		return "the pod has ended"
@@ -97,7 +97,7 @@ func (s *state) String() string {
 	return strings.TrimSuffix(cmp.Or(s.Reason, "no reason")+": "+strings.TrimSpace(s.Message), ": ")
 }
 
-// await returns the names of the Job's pods, by their numbers, when all of them run.
+// await waits until all pods of the Job run, and returns their names in index order.
 func (j *job) await(ctx context.Context, pods int, patience time.Duration) ([]string, error) {
 	late := fmt.Errorf("not within %v", patience)
 	waiting, cancel := context.WithTimeoutCause(ctx, patience, late)
@@ -125,7 +125,8 @@ func (j *job) await(ctx context.Context, pods int, patience time.Duration) ([]st
 	return nil, fmt.Errorf("the Job %s has not got its %d pods within %v: %s", j.name, pods, patience, j.complaint(ctx))
 }
 
-// watch tells of the Job's pods, as they are and whenever one changes, until it is done.
+// watch calls changed with each pod's current state and every update, until changed
+// reports done or fails.
 func (j *job) watch(ctx context.Context, changed func(*pod) (done bool, err error)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -144,13 +145,13 @@ func (j *job) watch(ctx context.Context, changed func(*pod) (done bool, err erro
 		for from := json.NewDecoder(output); !done && err == nil; {
 			var p pod
 			if from.Decode(&p) != nil {
-				break // servers end what is watched for long: it is begun again
+				break // the API server closes long watches, so start a new one
 			}
 			done, err = changed(&p)
 		}
 		if done || err != nil {
 			cancel()
-			_ = cmd.Wait() // it was killed
+			_ = cmd.Wait() // cancel killed it
 			return err
 		}
 		if err := cmd.Wait(); ctx.Err() != nil {
@@ -161,7 +162,7 @@ func (j *job) watch(ctx context.Context, changed func(*pod) (done bool, err erro
 	}
 }
 
-// complaint is what the cluster says about the Job itself, such as a quota that is used up.
+// complaint returns the Job's latest event message, such as an exceeded quota.
 func (j *job) complaint(ctx context.Context) string {
 	said, err := j.run(ctx, nil, "get", "events", "--field-selector", "involvedObject.name="+j.name+",reason!=SuccessfulCreate", "-o", `jsonpath={range .items[*]}{"\n"}{.message}{end}`)
 	if err != nil {

@@ -12,14 +12,14 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// service is a kubectl that goes on until it is ended, or this process is killed.
+// service is a long-running kubectl. It exits when it is stopped or this process dies.
 type service struct {
 	input io.Closer
 	ended chan struct{}
-	how   error // once it has ended
+	how   error // valid once ended is closed
 }
 
-// attached executes a command that is ended when the standard input ends.
+// attached is a script that runs a command and kills it when stdin is closed.
 const attached = `exec 3<&0
 "$@" </dev/null & command=$!
 { read -r _ <&3; kill "$command"; } >/dev/null 2>&1 & watch=$!
@@ -27,8 +27,8 @@ wait "$command"; status=$?
 kill "$watch" 2>/dev/null
 exit "$status"`
 
-// serve starts a service, and returns the part of its output that a pattern encloses, as
-// soon as that comes.
+// serve starts a service and returns the first submatch of pattern in its output, as soon
+// as it appears.
 func (k *kubectl) serve(ctx context.Context, pattern *regexp.Regexp, args ...string) (*service, string, error) {
 	kubectl := k.command(ctx, args...)
 	cmd := exec.Command("/bin/sh", append([]string{"-c", attached, "sh"}, kubectl.Args...)...)
@@ -68,7 +68,7 @@ func (k *kubectl) serve(ctx context.Context, pattern *regexp.Regexp, args ...str
 		return nil, "", context.Cause(ctx)
 	case <-s.ended:
 		select {
-		case part := <-found: // which came just before the end
+		case part := <-found: // matched just before the exit
 			return s, part, nil
 		default:
 			return nil, "", s.how
@@ -77,6 +77,6 @@ func (k *kubectl) serve(ctx context.Context, pattern *regexp.Regexp, args ...str
 }
 
 func (s *service) end() {
-	_ = s.input.Close() // it may have ended
+	_ = s.input.Close() // the service may have exited
 	<-s.ended
 }

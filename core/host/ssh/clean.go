@@ -17,7 +17,7 @@ const clean = `need wc rm; cd "$cache" 2>/dev/null || { say removed; exit; }; ` 
 	`for file in */*; do [ -f "$file" ] && say file "$(wc -c <"$file")" "$file"; done; ` +
 	`cd / && why=$(rm -rf "$cache" 2>&1) || fail "remove its programs:" $why; say removed`
 
-// Clean removes the programs that a machine was sent, and returns them.
+// Clean removes the programs cached on a machine and returns a list of them.
 func Clean(ctx context.Context, t Target) ([]Program, error) {
 	s, reply, err := open(ctx, t.Destination, clean, "")
 	if err != nil {
@@ -29,7 +29,7 @@ func Clean(ctx context.Context, t Target) ([]Program, error) {
 		if _, err := fmt.Sscanf(reply, "file %d %s", &p.Bytes, &p.Name); err != nil {
 			return nil, s.abort(ctx, fmt.Errorf("host %s: unexpected reply %q", t.Destination, reply))
 		}
-		p.Name = path.Base(p.Name) // its directory is its hash
+		p.Name = path.Base(p.Name) // the directory name is the hash
 		programs = append(programs, p)
 		if reply, err = s.reply(); err != nil {
 			return nil, s.abort(ctx, err)

@@ -49,7 +49,7 @@ type session struct {
 	name     string
 	cmd      *exec.Cmd
 	from     *bufio.Reader
-	printed  []byte // the end of the output that was not a reply
+	printed  []byte // tail of the output that was not a reply
 	replied  bool
 	timer    *time.Timer
 	timedOut atomic.Bool
@@ -69,8 +69,8 @@ func open(ctx context.Context, destination, script, arguments string) (*session,
 			return s, reply, nil
 		}
 		err = s.abort(ctx, err)
-		// An older OpenSSH rejects an option that it lacks, and then needs no override for it.
-		// IgnoreUnknown would replace the user's own list.
+		// An older OpenSSH rejects options that it does not know. Such an override is not
+		// needed, so retry without it. IgnoreUnknown would replace the user's own list.
 		_, unknown, _ := strings.Cut(s.Reason(), "command-line: line 0: Bad configuration option: ")
 		i := slices.IndexFunc(options, func(o string) bool { return strings.HasPrefix(strings.ToLower(o), unknown+"=") })
 		if i < 0 {
@@ -104,13 +104,14 @@ func start(ctx context.Context, destination string, options []string, command st
 	return s, nil
 }
 
-// kill ends ssh, and a pending read even if a control master keeps the pipe open.
+// kill kills ssh and interrupts a pending read, even if a control master keeps the pipe
+// open.
 func (s *session) kill() {
 	s.Kill()
 	_ = s.Close() // the caller reports why the session ended
 }
 
-// established ends the supervision by the timeout and the context.
+// established stops the silence timer and detaches the session from its context.
 func (s *session) established() {
 	s.timer.Stop()
 	s.unwatch()

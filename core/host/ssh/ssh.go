@@ -1,10 +1,10 @@
-// Package ssh makes hosts of machines that the user's own ssh command reaches, with her
-// configuration, agent, jump hosts, known hosts and keys. No credential passes through
-// benchctl.
+// Package ssh provides remote machines as hosts. It runs the user's ssh command, with the
+// user's configuration, SSH agent, jump hosts, known hosts and keys, so no credentials
+// pass through benchctl.
 //
-// What is needed on such a machine is a shell, the usual tools of a Linux system and a home
-// that can be written to. The agent's binary is put there once, by its SHA-256, and then
-// serves the machine over the standard input and output of ssh: see core/host/agent.
+// The machine needs a shell, the standard Linux tools and a writable home directory. The
+// benchctl agent is uploaded once and cached by SHA-256. It then serves the machine over
+// ssh's stdin and stdout (see core/host/agent).
 package ssh
 
 import (
@@ -18,13 +18,13 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 )
 
-// Target is a machine to be reached.
+// Target is a machine to connect to.
 type Target struct {
-	Destination string // as ssh takes it: a host of its configuration, user@host or ssh://user@host:port
-	Address     string // the machine's IP for the other hosts; empty: that at which ssh comes in
+	Destination string // ssh destination: a configured host, user@host or ssh://user@host:port
+	Address     string // IP address for other hosts to use; empty means the SSH connection's server address
 }
 
-// Parse reads DESTINATION or DESTINATION=ADDRESS.
+// Parse parses DESTINATION or DESTINATION=ADDRESS.
 func Parse(text string) (Target, error) {
 	destination, address, given := strings.Cut(text, "=")
 	if destination == "" || strings.HasPrefix(destination, "-") {
@@ -36,7 +36,8 @@ func Parse(text string) (Target, error) {
 	return Target{destination, address}, nil
 }
 
-// Agents returns the agent for a system and a machine, as uname names them.
+// Agents returns the agent binary for an operating system and architecture, as reported by
+// uname.
 type Agents func(system, machine string) (*host.Program, error)
 
 // begin reports the host's platform, reads which agent to run, receives that agent unless
@@ -51,7 +52,7 @@ const begin = `need uname sha256sum head mkdir chmod mv rm; say platform "$(unam
 	`[ -x "$agent" ] || fail "its cache directory $cache is mounted noexec: set XDG_CACHE_HOME there to another directory"; ` +
 	`say serve; exec "$agent" -programs "$cache" "$@"`
 
-// Connect returns the machine as a host, whose name is its destination.
+// Connect connects to a machine and returns it as a host named after its destination.
 func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
 	arguments := ""
 	if t.Address != "" {
@@ -68,7 +69,8 @@ func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
 	return agent.Connect(ctx, t.Destination, s)
 }
 
-// startAgent answers the script begin, whose first reply was platform.
+// startAgent runs the client side of the begin script. platform is the script's first
+// reply.
 func (s *session) startAgent(platform string, agents Agents) error {
 	var system, machine string
 	if _, err := fmt.Sscanf(platform, "platform %s %s", &system, &machine); err != nil {
@@ -99,7 +101,7 @@ func (s *session) startAgent(platform string, agents Agents) error {
 	return err
 }
 
-// advice is what to do about what ssh says.
+// advice maps ssh errors to suggested fixes.
 var advice = []struct{ said, do string }{
 	{"host key verification failed", "its key is not known here, or has changed: connect once with `ssh NAME`, and see that the key is right"},
 	{"permission denied", "it takes none of the keys that ssh offers: see that `ssh NAME` works without a question"},
@@ -107,7 +109,8 @@ var advice = []struct{ said, do string }{
 	{"", "see that `ssh NAME` works"},
 }
 
-// unreachable says why a machine cannot be reached, and what to do.
+// unreachable returns an error with the reason for a connection failure and a suggested
+// fix.
 func unreachable(name, reason string) error {
 	do := ""
 	for _, a := range advice {

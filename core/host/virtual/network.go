@@ -10,14 +10,15 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 )
 
-// Network is hosts of this machine, each served by an agent, with the links between them.
+// Network is a set of virtual hosts on this machine, each served by an agent, and the
+// links between them.
 type Network struct {
 	*network.Network
 	hosts []host.Host
 }
 
-// Start makes a network whose hosts have these names. program is the path of
-// benchctl-agent, which serves them and holds the links.
+// Start creates a network of hosts with the given names. program is the path of
+// benchctl-agent, which serves the hosts and acts as the network's hub.
 func Start(ctx context.Context, names []string, program string) (*Network, error) {
 	links, err := network.Start(ctx, network.Options{Hub: program, Hosts: make([]network.HostOptions, len(names))})
 	if err != nil {
@@ -37,10 +38,10 @@ func Start(ctx context.Context, names []string, program string) (*Network, error
 	return n, nil
 }
 
-// Hosts returns the hosts, by whose places links are named.
+// Hosts returns the hosts. Links refer to hosts by their index in this slice.
 func (n *Network) Hosts() []host.Host { return n.hosts }
 
-// Close ends all that runs on the hosts and removes the network.
+// Close kills all processes on the hosts and removes the network.
 func (n *Network) Close() error {
 	var closing errgroup.Group
 	for _, h := range n.hosts {

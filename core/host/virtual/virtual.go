@@ -1,5 +1,5 @@
-// Package virtual makes hosts of this machine itself: each lives in a network namespace, and
-// an agent serves it as it would serve another machine. core/network has the links between
+// Package virtual provides virtual hosts on the local machine. Each is a network namespace
+// that an agent serves like a remote machine. core/network provides the links between
 // them.
 package virtual
 
@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 )
 
-// Connect starts an agent on a host of a network and returns the host that it serves, under
-// a name. program is the agent's path. The host is lost when the network ends.
+// Connect starts the agent at path program on a network host, and returns it as a host
+// with the given name. The host is lost when the network shuts down.
 func Connect(ctx context.Context, name string, on *network.Host, program string) (host.Host, error) {
 	s, err := start(ctx, on, program)
 	if err != nil {
@@ -35,8 +35,9 @@ func Connect(ctx context.Context, name string, on *network.Host, program string)
 	return &virtual{served, host.NewLocal(host.About{}), on}, nil
 }
 
-// virtual is a host whose folders and files are this machine's, and so are made and removed
-// from here: the kernel ends a network with all who could remove them there.
+// virtual is a host that shares the local filesystem. This process manages its directories
+// and files, because the kernel kills the agent together with the network, before it could
+// clean up.
 type virtual struct {
 	host.Host
 	here host.Host
@@ -49,12 +50,13 @@ func (v *virtual) About() host.About {
 	return about
 }
 
-// Dial is given the socket by the network, so that nothing stands between the two ends.
+// Dial gets a socket directly from the network, so that the agent does not relay the
+// traffic.
 func (v *virtual) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	return v.on.Dial(ctx, network, address)
 }
 
-// Usage has the traffic of the host too.
+// Usage adds the host's network traffic to the agent's report.
 func (v *virtual) Usage(ctx context.Context, processes []int, groups []string) (host.Usage, error) {
 	used, err := v.Host.Usage(ctx, processes, groups)
 	if err != nil {
@@ -81,8 +83,8 @@ func (v *virtual) ReadFile(ctx context.Context, path string, from int64, most in
 	return v.here.ReadFile(ctx, path, from, most)
 }
 
-// PlaceProgram gives the file another name. Where that cannot be, such as on another disk, the
-// host is sent the program.
+// PlaceProgram creates a hard link. If that fails, for example across filesystems, it
+// uploads the program.
 func (v *virtual) PlaceProgram(ctx context.Context, p *host.Program, path string) error {
 	if unix.Linkat(unix.AT_FDCWD, p.Path, unix.AT_FDCWD, path, unix.AT_SYMLINK_FOLLOW) == nil {
 		return nil
@@ -90,7 +92,7 @@ func (v *virtual) PlaceProgram(ctx context.Context, p *host.Program, path string
 	return v.Host.PlaceProgram(ctx, p, path)
 }
 
-// Close ends the processes before it removes what they use.
+// Close kills the processes before it removes their directories.
 func (v *virtual) Close() error { return errors.Join(v.Host.Close(), v.here.Close()) }
 
 // stream is the standard input and output of an agent.
@@ -104,7 +106,7 @@ func start(ctx context.Context, on *network.Host, program string) (s *stream, er
 	c := network.Command{Args: []string{program, "-address", on.Address.String()}, Files: make([]*os.File, 3)}
 	defer func() {
 		for _, f := range c.Files {
-			f.Close() // the agent has them, or nobody
+			f.Close() // the agent has its own copies if it started
 		}
 		if err != nil {
 			s.close()
@@ -126,10 +128,10 @@ func start(ctx context.Context, on *network.Host, program string) (s *stream, er
 func (s *stream) Read(p []byte) (int, error)  { return s.output.Read(p) }
 func (s *stream) Write(p []byte) (int, error) { return s.input.Write(p) }
 
-// endWithin is the time between the end of its input and that of an agent.
+// endWithin is the time allowed for an agent to exit after its stdin is closed.
 const endWithin = 5 * time.Second
 
-// Close ends the agent by the end of its input, or by force if it does not obey.
+// Close closes the agent's stdin, and kills the agent if it does not exit in time.
 func (s *stream) Close() error {
 	s.input.Close()
 	select {
@@ -144,18 +146,18 @@ func (s *stream) Close() error {
 
 func (s *stream) close() {
 	for _, f := range []*os.File{s.input, s.output, s.said} {
-		f.Close() // a second time it does nothing, nor does it where there is none
+		f.Close() // safe on nil and already closed files
 	}
 }
 
-// Reason is what the agent has said last, or how it has ended.
+// Reason returns the last line of the agent's stderr, or else its exit status.
 func (s *stream) Reason() string {
 	select {
 	case <-s.process.Ended():
 	case <-time.After(endWithin):
 		return "its agent is silent"
 	}
-	text, _ := io.ReadAll(s.said) // it may be closed
+	text, _ := io.ReadAll(s.said) // the pipe may be closed
 	lines := strings.Split(strings.TrimSpace(string(text)), "\n")
 	if last := lines[len(lines)-1]; last != "" {
 		return last

@@ -1,5 +1,5 @@
-// Package errkind builds errors that have a message for people and a kind, a
-// sentinel error, that programs test with errors.Is.
+// Package errkind builds errors that have a readable message and also match a sentinel
+// error, their kind, with errors.Is.
 package errkind
 
 import "fmt"

@@ -18,9 +18,9 @@ import (
 type Metric struct {
 	Name    string
 	Aliases []string // accepted as input, never printed
-	Label   string   // of a chart axis
-	Short   string   // in sentences; defaults to Name
-	Heading string   // of a table column; defaults to Short
+	Label   string   // chart axis label
+	Short   string   // name used in sentences; defaults to Name
+	Heading string   // table column heading; defaults to Short
 	Help    string
 	Group   Group
 	Unit    Unit
@@ -28,18 +28,19 @@ type Metric struct {
 	Scope   Scope
 
 	Additive   bool // the values of a phase's operations add up, and `answers` show their sum
-	Default    bool // it is compared without being requested
-	AnswerOnly bool // it can be one of a workload's `answers`, but has no comparison of its own
+	Default    bool // compared by default
+	AnswerOnly bool // can be a workload's primary metric (`answers`), but is not compared on its own
 
 	Benchfmt string // its unit in Go's benchmark format; defaults to Name-Unit
-	Exported bool   // it is written in that format without being requested
+	Exported bool   // exported in that format by default
 
 	// Columns are the columns of the archive's summaries table that Value needs. Only Counts
 	// are read unconditionally. Metrics of the group Resources get Input.Costs as well.
 	Columns []string
 	// Value computes the metric for one run, and reports whether the run has a value.
 	Value func(Input) (float64, bool)
-	// OfFault replaces Value if the scope is Fault. It reports whether the time had an end.
+	// OfFault replaces Value if the scope is Fault. It also reports whether the measured
+	// period, such as an outage, ended.
 	OfFault func(record.Fault) (float64, bool)
 }
 
@@ -57,7 +58,7 @@ const (
 	Lower  = "lower"
 )
 
-// Scope says for what a run has one value of a metric.
+// Scope is the granularity of a metric: a run has one value per operation, phase or fault.
 type Scope string
 
 // The scopes.
@@ -108,8 +109,8 @@ func (u Unit) Format(value float64) string {
 	return format.Number(value)
 }
 
-// Legend explains the metric under a table or chart whose usual caption, which covers
-// throughput, latency and faults, does not. Otherwise it is empty.
+// Legend returns a caption that explains the metric. It returns "" for throughput, latency
+// and fault metrics, which the standard caption covers.
 func (m Metric) Legend() string {
 	switch m.Group {
 	case Search, Arrivals, Throughput, PerThread, Latency, Faults:
@@ -121,7 +122,7 @@ func (m Metric) Legend() string {
 // All returns the metrics in the order in which they are shown.
 func All() []Metric { return slices.Clone(all) }
 
-// Find finds a metric by its name or an alias.
+// Find looks up a metric by name or alias.
 func Find(name string) (Metric, bool) {
 	for i := range all {
 		if m := &all[i]; m.Name == name || slices.Contains(m.Aliases, name) {
@@ -131,7 +132,7 @@ func Find(name string) (Metric, bool) {
 	return Metric{}, false
 }
 
-// Of returns the metric with a name, or the zero Metric.
+// Of returns the named metric, or the zero Metric if there is none.
 func Of[Name ~string](name Name) Metric {
 	m, _ := Find(string(name))
 	return m

@@ -67,15 +67,16 @@ var registry = []Metric{
 // columnOf returns the column of summaries that holds a duration: service_p99_ns for service-p99.
 func columnOf(name string) string { return strings.ReplaceAll(name, "-", "_") + "_ns" }
 
-// latency completes a statistic of the latency of successful operations. percent is 0 unless
-// the statistic is a percentile, which needs a sample beyond it.
+// latency fills in a latency metric for successful operations. percent is 0 unless the
+// statistic is a percentile, which needs at least one sample above it.
 func latency(m Metric, statistic string, percent float64, ns func(Input) int64) Metric {
 	if m.Label == "" {
 		m.Label = m.Name + " latency"
 	}
 	m.Help = statistic + " latency of successful operations"
 	m.Group, m.Unit, m.Better, m.Scope, m.Columns = Latency, Nanoseconds, Lower, Operation, []string{"ops", columnOf(m.Name)}
-	// A 0 stands for a value that an imported run lacks, or for an optional column that was not read.
+	// 0 means that an imported run has no such value, or that an optional column was not
+	// read.
 	standard := slices.Contains(Percentiles, columnOf(m.Name))
 	m.Value = func(in Input) (float64, bool) {
 		known := ns(in) > 0 || standard && in.Run.Origin == nil

@@ -1,10 +1,10 @@
-// Package owned makes folders that are a process's while it lives, and removes
-// those of processes that have ended without doing so, as after SIGKILL.
+// Package owned creates directories that belong to a running process, and removes those
+// whose owner died without cleaning up, for example after SIGKILL.
 //
-// In a folder lies a file that its owner holds locked. The system gives the lock
-// up with the process, whatever ends it, and no other process can be taken for
-// it. Folders without that file, such as those that somebody wants to keep, are
-// nobody's and stay.
+// The owner holds a lock on a marker file in the directory. The kernel releases the lock
+// however the process exits, and unlike a process ID a lock cannot be reused by accident.
+// Directories without a marker, such as those that the user wants to keep, are never
+// removed.
 package owned
 
 import (
@@ -19,22 +19,22 @@ import (
 )
 
 const (
-	prefix     = "benchctl-"     // of the names of all folders
-	mark       = ".owner"        // the file that is locked
-	unfinished = ".owner.new"    // before it is
-	elsewhere  = ".elsewhere"    // the file of a note: where the folder is that it is about
-	making     = 1 * time.Minute // is more than making a folder takes
+	prefix     = "benchctl-"     // prefix of all directory names
+	mark       = ".owner"        // the locked marker file
+	unfinished = ".owner.new"    // the marker's name until it is locked
+	elsewhere  = ".elsewhere"    // file in a note that holds the path of the real directory
+	making     = 1 * time.Minute // upper bound on the time to create a directory
 )
 
-// Folder is a folder that is this process's.
+// Folder is a directory owned by this process.
 type Folder struct {
 	Path string
-	lock int     // descriptor of the mark; 0: there is none. A file would be closed, and the lock given up, when nobody refers to it
-	note *Folder // in the folder of temporary files, of a folder that is not there
+	lock int     // descriptor of the marker, or 0; not an os.File, whose finalizer would release the lock
+	note *Folder // pointer in the temporary directory, if Path is outside it
 }
 
-// Plan names a folder in dir, beginning with benchctl- and a name, that is not there before
-// Make. Who removes it should this process be killed can so be told of it in time.
+// Plan chooses a path in dir that starts with "benchctl-" and name, without creating it.
+// This lets the caller arrange cleanup before calling Make.
 func Plan(dir, name string) (*Folder, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
@@ -51,12 +51,12 @@ func Plan(dir, name string) (*Folder, error) {
 	return f, nil
 }
 
-// unused returns a path that nothing has.
+// unused returns a new random path.
 func unused(dir, name string) string {
 	return filepath.Join(dir, prefix+name+"-"+rand.Text()[:10])
 }
 
-// Make makes a folder in dir, whose name begins with benchctl- and a name.
+// Make creates an owned directory in dir whose name starts with "benchctl-" and name.
 func Make(dir, name string) (*Folder, error) {
 	f, err := Plan(dir, name)
 	if err != nil {
@@ -72,13 +72,14 @@ func MakeWithoutNote(dir, name string) (*Folder, error) {
 	return f, f.Make()
 }
 
-// Make makes a folder that was planned. Nothing is left of one that could not be made.
+// Make creates a planned directory. It leaves nothing behind on failure.
 func (f *Folder) Make() error {
 	if err := f.own(); err != nil || f.note == nil {
 		return err
 	}
-	// A process that is started with another folder of temporary files finds this one by the
-	// note. Where there is no room for one, only one that is started with the same finds it.
+	// The note lets a later process find this directory by sweeping the temporary
+	// directory. Without a note, only a process that sweeps the same parent directory
+	// finds it.
 	if err := f.note.own(); err != nil {
 		f.note = nil
 		return nil
@@ -89,7 +90,7 @@ func (f *Folder) Make() error {
 	return nil
 }
 
-// Keepable makes a folder that nobody owns, and nobody removes.
+// Keepable creates a directory that has no owner and is never swept.
 func Keepable(dir, name string) (*Folder, error) {
 	path, err := os.MkdirTemp(dir, prefix+name+"-*")
 	return &Folder{Path: path}, err
@@ -101,8 +102,8 @@ func same(a, b string) bool {
 	return errX == nil && errY == nil && os.SameFile(x, y)
 }
 
-// own makes the folder. Its mark has its name only when it is locked, so that no
-// other process finds it without an owner.
+// own creates the directory. The marker gets its final name only after it is locked, so
+// that a sweep never sees it unlocked.
 func (f *Folder) own() error {
 	if err := os.Mkdir(f.Path, 0o700); err != nil {
 		return err
@@ -112,7 +113,7 @@ func (f *Folder) own() error {
 	if err == nil {
 		f.lock = lock
 		if err = unix.Flock(lock, unix.LOCK_EX|unix.LOCK_NB); errors.Is(err, unix.ENOTSUP) || errors.Is(err, unix.ENOLCK) || errors.Is(err, unix.ENOSYS) {
-			return os.Remove(beginning) // a filesystem without locks: nobody else removes the folder
+			return os.Remove(beginning) // the filesystem has no locks, so leave the directory unmarked
 		}
 		if err == nil {
 			err = os.Rename(beginning, filepath.Join(f.Path, mark))
@@ -124,7 +125,7 @@ func (f *Folder) own() error {
 	return nil
 }
 
-// Paths returns the folders that Remove removes.
+// Paths returns the directories that Remove removes.
 func (f *Folder) Paths() []string {
 	if f.note == nil {
 		return []string{f.Path}
@@ -132,11 +133,11 @@ func (f *Folder) Paths() []string {
 	return []string{f.Path, f.note.Path}
 }
 
-// Remove removes the folder with all that is in it.
+// Remove removes the directory and its contents.
 func (f *Folder) Remove() error {
 	err := os.RemoveAll(f.Path)
 	if f.lock > 0 {
-		_ = unix.Close(f.lock) // through which nothing was written
+		_ = unix.Close(f.lock) // nothing was written to it
 		f.lock = 0
 	}
 	if f.note != nil {
@@ -145,8 +146,8 @@ func (f *Folder) Remove() error {
 	return err
 }
 
-// Sweep removes from dir the folders whose owners have ended, and those that they
-// have left notes of. What cannot be removed stays for the next.
+// Sweep removes the directories in dir whose owners have exited, and the directories that
+// their notes point to. Failures are left for the next sweep.
 func Sweep(dir string) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -159,25 +160,26 @@ func Sweep(dir string) {
 	}
 }
 
-// sweep removes a folder if its owner has ended.
+// sweep removes a directory if its owner has exited.
 func sweep(folder string) {
-	// Nothing is followed and nothing waited for: others may write to dir too.
+	// Do not follow symbolic links or block, because other users may write to the parent
+	// directory.
 	fd, err := unix.Open(filepath.Join(folder, mark), unix.O_RDONLY|unix.O_NOFOLLOW|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
 	if errors.Is(err, unix.ENOENT) {
 		removeUnfinished(folder)
 		return
 	}
 	if err != nil {
-		return // another user's
+		return // belongs to another user
 	}
 	defer unix.Close(fd)
 	if err := unix.Flock(fd, unix.LOCK_EX|unix.LOCK_NB); err != nil {
-		return // its owner lives
+		return // the owner is alive
 	}
 	var locked, there unix.Stat_t
 	if unix.Fstat(fd, &locked) != nil || unix.Lstat(filepath.Join(folder, mark), &there) != nil ||
 		locked.Ino != there.Ino || locked.Dev != there.Dev || locked.Mode&unix.S_IFMT != unix.S_IFREG {
-		return // it has been removed meanwhile
+		return // removed in the meantime
 	}
 	if about, err := os.ReadFile(filepath.Join(folder, elsewhere)); err == nil && strings.HasPrefix(filepath.Base(string(about)), prefix) {
 		sweep(string(about))
@@ -185,8 +187,8 @@ func sweep(folder string) {
 	_ = os.RemoveAll(folder)
 }
 
-// removeUnfinished removes a folder whose owner ended while making it: nothing is
-// in it but perhaps the beginning of its mark, and it is old.
+// removeUnfinished removes a directory whose owner died while creating it. Such a
+// directory is old and contains at most the unfinished marker.
 func removeUnfinished(folder string) {
 	info, err := os.Lstat(folder)
 	if err != nil || !info.IsDir() || time.Since(info.ModTime()) < making {
@@ -196,6 +198,6 @@ func removeUnfinished(folder string) {
 	if err != nil || len(entries) > 1 || len(entries) == 1 && entries[0].Name() != unfinished {
 		return
 	}
-	_ = os.Remove(filepath.Join(folder, unfinished)) // if it is there
+	_ = os.Remove(filepath.Join(folder, unfinished)) // may not exist
 	_ = os.Remove(folder)
 }

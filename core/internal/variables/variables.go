@@ -1,6 +1,6 @@
-// Package variables makes the environment variables of plugins and servers: a
-// few of benchctl's own, and what was added on purpose. All else that happens to
-// be set where benchctl is started could change what is measured without a word.
+// Package variables builds the environment of plugins and servers from a few inherited
+// variables and those added explicitly. Any other variable in benchctl's environment could
+// silently change the results.
 package variables
 
 import (
@@ -13,20 +13,19 @@ import (
 	"strings"
 )
 
-// Inherited are the variables that plugins and servers have from benchctl, if it
-// has them.
+// Inherited lists the variables that plugins and servers inherit from benchctl.
 var Inherited = []string{"HOME", "JAVA_HOME", "PATH", "TMPDIR", "TZ"}
 
-// locale is what all have, so that file names and texts are UTF-8 wherever
-// benchctl is started.
+// locale is always set, so that file names and text are UTF-8 regardless of the user's
+// locale.
 const locale = "LC_ALL=C.UTF-8"
 
-// paths are the variables, beside those that end in _HOME, whose relative paths
-// mean the folder that benchctl was started in.
+// paths lists the variables whose relative paths are resolved against benchctl's working
+// directory. Variables that end in _HOME are treated the same way.
 var paths = []string{"HOME", "PATH", "TMPDIR"}
 
-// Make returns the variables that are inherited, also those of more names, and
-// what is added, which comes last. Paths among them are absolute.
+// Make returns an environment with the Inherited variables and those named in more,
+// followed by added. Inherited paths are made absolute.
 func Make(added map[string]string, more ...string) []string {
 	made := []string{locale}
 	for _, name := range slices.Concat(Inherited, more) {
@@ -37,7 +36,7 @@ func Make(added map[string]string, more ...string) []string {
 	return append(made, List(added)...)
 }
 
-// List returns variables as NAME=VALUE, by name.
+// List returns variables as NAME=VALUE, sorted by name.
 func List(added map[string]string) []string {
 	var list []string
 	for _, name := range slices.Sorted(maps.Keys(added)) {
@@ -53,7 +52,7 @@ func absolute(name, value string) string {
 	var folders []string
 	for _, folder := range filepath.SplitList(value) {
 		if folder == "" {
-			continue // whichever folder a program runs in
+			continue // an empty entry would mean the child's working directory
 		}
 		if abs, err := filepath.Abs(folder); err == nil {
 			folder = abs
@@ -65,7 +64,7 @@ func absolute(name, value string) string {
 
 var name = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
 
-// Check refuses a variable that cannot be added.
+// Check returns an error if a variable is invalid or reserved.
 func Check(variable, value string) error {
 	switch {
 	case !name.MatchString(variable):

@@ -49,8 +49,8 @@ func scan(text string) token.Tokens {
 	}
 }
 
-// checkTokens rejects what the parser would spend too much time or memory on. It stores
-// the full path in every node, and shifts all later tokens for every empty value.
+// checkTokens rejects input that would cost the parser too much time or memory. The parser
+// stores the full path in every node, and shifts all later tokens for every empty value.
 func (f *File) checkTokens(tokens token.Tokens) {
 	var depth nesting
 	var fields, items int64

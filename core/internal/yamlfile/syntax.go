@@ -16,8 +16,8 @@ import (
 )
 
 // failSyntax reports a parser error in terms of the text that the author typed. The
-// parser's errors have no codes, so they are told apart by their wording; an unknown one
-// gets the general message.
+// parser's errors have no codes, so they are matched by wording. Unknown errors get a
+// generic message.
 func (f *File) failSyntax(err error, tokens token.Tokens) {
 	at, reason, value := Place{1, 1}, "", ""
 	if problem, ok := errors.AsType[yaml.Error](err); ok && problem.GetToken() != nil {
@@ -95,7 +95,7 @@ func (f *File) checkSpaces(number int, line string) {
 	}
 }
 
-// checkBrackets fails at the first bracket that has no partner.
+// checkBrackets fails at the first unmatched bracket.
 func (f *File) checkBrackets(tokens token.Tokens) {
 	partner := map[string]string{"[": "]", "{": "}", "]": "[", "}": "{"}
 	var open []*token.Token

@@ -22,7 +22,7 @@ func (f *File) Scalar(e Entry) (text string, at Place) {
 	return "", at
 }
 
-// TextOf reads a value that is text, without space around it.
+// TextOf reads a string value and trims surrounding white space.
 func (f *File) TextOf(e Entry) string {
 	switch e.Value.(type) {
 	case *ast.StringNode, *ast.LiteralNode:
@@ -42,7 +42,7 @@ func (f *File) Boolean(e Entry) bool {
 	return node.Value
 }
 
-// Whole reads a whole number within bounds.
+// Whole reads an integer between least and most.
 func (f *File) Whole(e Entry, least, most uint64) uint64 {
 	text, at := f.Scalar(e)
 	n, err := strconv.ParseUint(WithoutZeroFraction(text), 10, 64)
@@ -64,7 +64,7 @@ func WithoutZeroFraction(text string) string {
 	return text
 }
 
-// NameOf reads a value that is a name.
+// NameOf reads a string value and validates it as a name.
 func (f *File) NameOf(e Entry) string { return f.checkName(f.At(e.Value), e.Name, f.TextOf(e)) }
 
 // Items returns the items of a list, each as an entry with the list's name.
@@ -80,7 +80,7 @@ func (f *File) Items(e Entry) []Entry {
 	return items
 }
 
-// Describe says what a node is, for errors.
+// Describe returns a node's type for error messages, such as "a number".
 func Describe(node ast.Node) string {
 	switch node.(type) {
 	case *ast.IntegerNode, *ast.FloatNode:

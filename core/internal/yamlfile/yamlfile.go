@@ -1,6 +1,6 @@
-// Package yamlfile reads the files that people write, such as workload
-// definitions, from their syntax trees, so that every mistake has a place. It
-// knows the shape of a file and not what its fields mean.
+// Package yamlfile reads hand-written YAML files, such as workload definitions. It works
+// on the syntax tree so that every error has a line and column. It checks a file's
+// structure, not the meaning of its fields.
 package yamlfile
 
 import (
@@ -18,26 +18,26 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// Place is where something stands in a file, counted from 1.
+// Place is a position in a file. Lines and columns start at 1.
 type Place struct{ Line, Column int }
 
-// Error is a mistake in a file.
+// Error is an error at a position in a file.
 type Error struct {
 	File         string
-	Line, Column int // from 1
+	Line, Column int // starting at 1
 	Msg          string
 	Cause        string // for an invalid parameter value: Msg without the name and the value
 }
 
 func (e *Error) Error() string { return fmt.Sprintf("%s:%d:%d: %s", e.File, e.Line, e.Column, e.Msg) }
 
-// Errorf returns a mistake at a place.
+// Errorf returns an Error at a position.
 func Errorf(file string, at Place, format string, args ...any) *Error {
 	return &Error{File: file, Line: at.Line, Column: at.Column, Msg: oneLine(fmt.Sprintf(format, args...))}
 }
 
-// within moves a place that the YAML library puts beyond the text to its end,
-// or to the end of its line.
+// within clamps the error's position to the text, because the YAML library may report a
+// position past the end of the line or file.
 func (e *Error) within(text string) *Error {
 	lines := strings.Split(text, "\n")
 	if e.Line > len(lines) {
@@ -48,8 +48,8 @@ func (e *Error) within(text string) *Error {
 	return e
 }
 
-// oneLine replaces what would break a message into lines, and omits the middle of a
-// message that quotes a huge value.
+// oneLine replaces line breaks and control characters with spaces, and omits the middle of
+// a message that quotes a huge value.
 func oneLine(message string) string {
 	const longest, kept = 1000, 120
 	if len(message) > longest {
@@ -58,24 +58,24 @@ func oneLine(message string) string {
 	return strings.Join(strings.FieldsFunc(message, func(r rune) bool { return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' }), " ")
 }
 
-// File is a file that is being read. The first mistake ends the reading by a
-// panic with an *Error, which Read returns.
+// File is a file being read. Its methods panic with an *Error at the first error, and Read
+// recovers and returns it.
 type File struct {
-	Path   string // in errors
-	Holds  string // what a file holds, such as "a definition"
-	Begins string // how such a file begins, for the person whose file is empty
+	Path   string // shown in errors
+	Holds  string // what the file contains, such as "a definition"
+	Begins string // how such a file starts; shown if the file is empty
 	Text   string // set by Read: the source as UTF-8, with LF and no byte order mark
 }
 
-// Read parses a source and hands the root of its tree to read, which may fail
-// by Fail and by the other methods. Every error is an *Error.
+// Read parses source and calls read with the root node. read may call Fail and the other
+// methods of File. The returned error is always an *Error.
 func (f *File) Read(source []byte, read func(root ast.Node)) (err error) {
 	defer func() {
 		switch problem := recover().(type) {
 		case nil:
 		case *Error:
 			err = problem
-			if problem.File == f.Path && f.Text != "" { // an included file's error has its own place
+			if problem.File == f.Path && f.Text != "" { // an error in an included file refers to that file's text
 				err = problem.within(f.Text)
 			}
 		default:
@@ -87,7 +87,7 @@ func (f *File) Read(source []byte, read func(root ast.Node)) (err error) {
 	return nil
 }
 
-// Fail ends the reading with a mistake.
+// Fail aborts Read with an error at a position.
 func (f *File) Fail(at Place, format string, args ...any) {
 	panic(Errorf(f.Path, at, format, args...))
 }
@@ -122,7 +122,7 @@ func placeOf(t *token.Token) Place {
 	return Place{max(t.Position.Line, 1), max(t.Position.Column, 1)}
 }
 
-// At returns where a node stands.
+// At returns the position of a node.
 func (f *File) At(node ast.Node) Place {
 	if node == nil {
 		return Place{1, 1}
@@ -141,7 +141,7 @@ type Entry struct {
 	Value ast.Node
 }
 
-// Entries returns a mapping's fields in their order. what names the mapping.
+// Entries returns a mapping's fields in order. what names the mapping in errors.
 func (f *File) Entries(node ast.Node, what string) []Entry {
 	mapping, ok := node.(ast.MapNode)
 	if !ok {
@@ -164,7 +164,7 @@ func (f *File) Entries(node ast.Node, what string) []Entry {
 	return entries
 }
 
-// Fields returns a mapping's fields by name, and refuses those it cannot have.
+// Fields returns a mapping's fields by name, and rejects any that are not allowed.
 func (f *File) Fields(node ast.Node, what string, allowed ...string) map[string]Entry {
 	fields := map[string]Entry{}
 	for _, e := range f.Entries(node, what) {

@@ -1,5 +1,5 @@
-// Package sshtest runs OpenSSH's server for tests, with keys of its own: on loopback, or on the
-// hosts of a network.
+// Package sshtest runs OpenSSH servers with generated keys for tests, on loopback or on
+// the hosts of a virtual network.
 package sshtest
 
 import (
@@ -19,26 +19,27 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// Server is a machine, as far as ssh can tell: it has an address and folders of its own.
+// Server is an sshd that acts as a separate machine, with its own address and directories.
 type Server struct {
-	Name    string // by which the test's ssh reaches it
+	Name    string // host name in the test's ssh configuration
 	Address string
-	Temp    string // its folder of temporary files
-	Cache   string // its user's folder of caches, which servers of one test share
-	Path    string // a PATH whose ssh knows the servers of the test, and nothing else
+	Temp    string // temporary directory
+	Cache   string // cache directory, shared by the servers of one test
+	Path    string // a PATH whose ssh knows only the test's servers
 	kill    func()
 	ended   <-chan struct{}
 }
 
-// place is where a server runs: a process there is started with a file for what it says, and
-// can be killed.
+// place is where a server runs. start starts a process there with its stderr going to a
+// file.
 type place struct {
 	address string
 	port    int
 	start   func(args []string, says *os.File) (kill func(), ended <-chan struct{}, err error)
 }
 
-// Servers starts some servers on loopback, n1 to n and their number. They end with the test.
+// Servers starts n servers on loopback, named n1, n2 and so on. They stop when the test
+// ends.
 func Servers(t testing.TB, n int) []*Server {
 	t.Helper()
 	places := make([]place, n)
@@ -49,8 +50,8 @@ func Servers(t testing.TB, n int) []*Server {
 	return servers(t, places, "")
 }
 
-// On starts a server on each host of a network but the last, which is the user's: her ssh runs
-// there. Only root can do it.
+// On starts a server on every host except the last, where the ssh client runs. It requires
+// root.
 func On(t testing.TB, hosts []*network.Host) []*Server {
 	t.Helper()
 	last := len(hosts) - 1
@@ -85,7 +86,7 @@ func here(args []string, says *os.File) (kill func(), ended <-chan struct{}, err
 	return func() { _ = cmd.Process.Kill() }, done, nil
 }
 
-// servers starts a server at each place. from is a command that ssh is executed by.
+// servers starts a server at each place. from is a command prefix for running ssh.
 func servers(t testing.TB, places []place, from string) []*Server {
 	t.Helper()
 	sshd := testenv.NeedProgram(t, testenv.SSH, "/usr/sbin/sshd")
@@ -93,7 +94,7 @@ func servers(t testing.TB, places []place, from string) []*Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if os.Getuid() == 0 { // the system makes it when it starts the service
+	if os.Getuid() == 0 { // normally created when the sshd service starts
 		if err := os.MkdirAll("/run/sshd", 0o755); err != nil {
 			t.Fatal(err)
 		}
@@ -179,14 +180,14 @@ func (s *Server) start(t testing.TB, at place, sshd, config string) {
 	}
 }
 
-// End ends the server that takes connections. Those that stand go on, but on a host of a
-// network, where all that it has started ends too.
+// End kills the listening sshd. Established connections survive, except on a virtual
+// network host, where its child processes are killed too.
 func (s *Server) End() {
 	s.kill()
 	<-s.ended
 }
 
-// Left returns what is in the server's folder of temporary files.
+// Left returns the names in the server's temporary directory.
 func (s *Server) Left(t testing.TB) (names []string) {
 	t.Helper()
 	entries, err := os.ReadDir(s.Temp)
