@@ -15,8 +15,8 @@ func TestSetAxes(t *testing.T) {
 	cases := map[string]struct {
 		figure    string
 		axes      Axes
-		low, high float64 // of the first panel's y axis
-		want      string  // of the error
+		low, high float64 // the first panel's y range
+		want      string  // the expected error
 	}{
 		"a range":            {"six-bars", Axes{Y: "0..5000"}, 0, 5000, ""},
 		"an upper end":       {"six-bars", Axes{Y: "..20000"}, 0, 20000, ""},
@@ -147,7 +147,7 @@ func TestManySeriesBecomeSmallMultiples(t *testing.T) {
 	}
 }
 
-// TestALowLogarithmicAxisHasATickNearItsValues is about panels with room for few ticks.
+// TestALowLogarithmicAxisHasATickNearItsValues covers panels that fit only a few ticks.
 func TestALowLogarithmicAxisHasATickNearItsValues(t *testing.T) {
 	for want, ends := range map[string][2]float64{
 		"[2 10 50]": {2.5, 40}, "[5 10 20]": {6, 19}, "[1 10 100]": {1, 90}, "[10 100]": {3, 400},

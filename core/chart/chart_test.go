@@ -37,14 +37,14 @@ func TestMarksOfOnePanelShareItsAxes(t *testing.T) {
 	panels := []Panel{{Marks: []Mark{Bars{Estimates: e(10)}, Lines{Estimates: e(400)}}}, {Marks: []Mark{Lines{Estimates: e(3)}}}}
 	Align(panels)
 	for i, p := range panels {
-		if p.Y.Low != 1.5 || p.Y.High != 600 { // an interval goes on to 800
+		if p.Y.Low != 1.5 || p.Y.High != 600 { // one interval extends to 800
 			t.Errorf("panel %d: from %v to %v", i, p.Y.Low, p.Y.High)
 		}
 	}
 }
 
-// pointsOf are how many points each line on a canvas joins. Lines are broader than
-// the outlines of points.
+// pointsOf returns the number of points in each line on a canvas. It recognizes lines by their
+// width, which exceeds that of marker outlines.
 func pointsOf(c *recorder.Canvas) []int {
 	var points []int
 	width := vg.Length(0)
@@ -63,7 +63,7 @@ func pointsOf(c *recorder.Canvas) []int {
 
 func TestMissingValueBreaksLine(t *testing.T) {
 	cases := map[string]struct {
-		known string // of the places, x is one with a value
+		known string // one character per position; x has a value
 		want  []int
 	}{
 		"whole":         {"xxxxx", []int{5}},
@@ -162,7 +162,7 @@ func TestNumericAxisIsToScale(t *testing.T) {
 	cases := []struct {
 		axis  Axis
 		names string
-		share float64 // of the second place, between the first and the last
+		share float64 // the second position, as a fraction of the range
 	}{
 		{Axis{Places: []float64{0, 20, 100}}, "0 20 100", 0.2},
 		{Axis{Places: []float64{1, 10, 10000}, Log: true}, "1 10 10,000", 0.25},

@@ -11,8 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// reach are the lowest and the highest place of what was drawn, and how many triangles
-// were filled.
+// reach returns the vertical extent of the drawing and the number of filled triangles.
 func reach(c *recorder.Canvas) (low, high vg.Length, triangles int) {
 	low, high = vg.Length(math.Inf(1)), vg.Length(math.Inf(-1))
 	look := func(path vg.Path) {
@@ -58,7 +57,7 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 		"points":      {Points{Series: [][]Point{points}, Joined: true}, 2},
 		"curves":      {Curves{Series: [][]Point{points}}, 2},
 		"steps":       {Curves{Series: [][]Point{points}, Stepped: true}, 2},
-		"boxes":       {Boxes{[][]Box{boxed}}, 4}, // of each both whiskers
+		"boxes":       {Boxes{[][]Box{boxed}}, 4}, // both whiskers of each clipped box
 		"differences": {Differences{Estimates: Estimates{wide}}, 2},
 		"cells":       {Cells{X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
 		"rules":       {Rules{Y: []Rule{{At: 500}, {At: 50}}}, 1},
@@ -71,7 +70,7 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 			Canvas: draw.Canvas{Canvas: canvas, Rectangle: frame}, theme: Slide, looks: Slide.palette.looks([]Series{{}}),
 			y: scale{low: 0, high: 100}, x: x, at: func(i int) vg.Length { return x(float64(i)) }, across: scale{low: 0, high: 4}, slot: 100, room: 10, of: Panel{X: &Axis{}},
 		})
-		const arrow = 8 // high
+		const arrow = 8 // an arrow's height
 		if low, high, triangles := reach(canvas); triangles != c.arrows || low < frame.Min.Y-arrow || high > frame.Max.Y+arrow {
 			t.Errorf("%s: from %v to %v with %d arrows, want %d", name, low, high, triangles, c.arrows)
 		}
@@ -102,8 +101,8 @@ func TestSimplifiedLineKeepsItsShape(t *testing.T) {
 	}
 }
 
-// TestTopLabelsDoNotCrossLines places moments that lie closer together than
-// their names are long.
+// TestTopLabelsDoNotCrossLines includes events that are closer together than their labels are
+// wide.
 func TestTopLabelsDoNotCrossLines(t *testing.T) {
 	for name, moments := range map[string][]float64{"apart": {10, 50, 90}, "near": {10, 12, 14}, "at the end": {20, 95, 99}, "many": {1, 2, 3, 4, 5, 6, 7, 8}} {
 		var rules Rules

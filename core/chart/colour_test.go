@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// vision is what becomes of linear RGB for an eye: the matrices of Machado, Oliveira
-// and Fernandes, "A Physiologically-based Model for Simulation of Color Vision
+// vision is a linear RGB transform that simulates a type of colour vision. The matrices are from
+// Machado, Oliveira and Fernandes, "A Physiologically-based Model for Simulation of Color Vision
 // Deficiency" (IEEE TVCG 15, 2009), at severity 1.
 type vision [3][3]float64
 
@@ -20,7 +20,7 @@ var visions = map[string]vision{
 	"tritanopia":   {{1.255528, -0.076749, -0.178779}, {-0.078411, 0.930809, 0.147602}, {0.004733, 0.691367, 0.303900}},
 }
 
-// linear are the shares of light of a colour in sRGB (IEC 61966-2-1).
+// linear converts an sRGB colour (IEC 61966-2-1) to linear RGB.
 func linear(c color.Color) [3]float64 {
 	r, g, b, _ := c.RGBA()
 	var shares [3]float64
@@ -34,7 +34,7 @@ func linear(c color.Color) [3]float64 {
 	return shares
 }
 
-// contrast is that of WCAG 2.1.
+// contrast returns the WCAG 2.1 contrast ratio.
 func contrast(a, b color.Color) float64 {
 	luminance := func(c color.Color) float64 {
 		l := linear(c)
@@ -46,7 +46,7 @@ func contrast(a, b color.Color) float64 {
 
 type lab struct{ l, a, b float64 }
 
-// seen is a colour in CIELAB under D65, as an eye sees it.
+// seen returns a colour as perceived with this vision, in CIELAB under D65.
 func (v vision) seen(c color.Color) lab {
 	in := linear(c)
 	var rgb [3]float64
@@ -65,7 +65,7 @@ func (v vision) seen(c color.Color) lab {
 	return lab{116*y - 16, 500 * (x - y), 200 * (y - z)}
 }
 
-// difference is CIEDE2000, as Sharma, Wu and Dalal write it ("The CIEDE2000
+// difference computes CIEDE2000 as given by Sharma, Wu and Dalal ("The CIEDE2000
 // Color-Difference Formula", Color Research and Application 30, 2005).
 func difference(p, q lab) float64 {
 	const radian = math.Pi / 180
@@ -119,7 +119,8 @@ func TestColourDifference(t *testing.T) {
 	}
 }
 
-// apartFor is the least difference of two colours for any vision, and for which.
+// apartFor returns the smallest difference between two colours over all types of vision, and the
+// name of that type.
 func apartFor(a, b color.Color) (least float64, of string) {
 	least = math.Inf(1)
 	for name, v := range visions {
@@ -135,18 +136,18 @@ var grounds = map[string]struct {
 	palette palette
 }{"light": {Slide, onLight}, "dark": {Slide.Dark(), onDark}}
 
-// What colours hold for every vision: a difference of 2.3 is just seen where two
-// surfaces touch, and thin lines apart need several times as much.
+// Minimum contrasts and colour differences for every type of vision. A difference of 2.3 is just
+// noticeable between adjacent surfaces. Separate thin lines need several times that.
 const (
-	leastContrast = 3 // of colours of series, as WCAG asks of graphics
+	leastContrast = 3 // for series colours, as WCAG requires for graphics
 	leastOfText   = 4.5
-	leastShades   = 13 // between the shades of a store that follow each other
-	leastStores   = 12 // between the stores that have colours of their own, each alone in a chart
+	leastShades   = 13 // between consecutive shades of one store
+	leastStores   = 12 // between stores with dedicated hues, at one series per store
 	leastHues     = 10 // between all hues
 
-	leastNeighbours = 10 // between series that follow each other
-	leastAlike      = 8  // between those with the same marker and pattern, of which there are more than eight
-	leastAny        = 4  // between any two, which have other markers or patterns than each other besides
+	leastNeighbours = 10 // between consecutive series
+	leastAlike      = 8  // between series with the same marker and pattern, in crowded charts
+	leastAny        = 4  // between any two series, which then also differ in marker or pattern
 )
 
 func TestColoursContrastWithBackground(t *testing.T) {
@@ -238,9 +239,8 @@ func TestUnknownStoresGetUnusedHues(t *testing.T) {
 	}
 }
 
-// TestSeriesAreDistinguishable holds, for the series of charts as they occur, that those
-// that stand beside each other differ in colour or pattern, and that any two differ
-// in something else than colour as well.
+// TestSeriesAreDistinguishable checks, for typical charts, that adjacent series differ in colour
+// or pattern, and that any two series differ in more than colour.
 func TestSeriesAreDistinguishable(t *testing.T) {
 	stores := []string{"etcd", "memory", "raftembed", "zookeeper"}
 	for name, g := range grounds {

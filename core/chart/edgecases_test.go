@@ -20,19 +20,19 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// estimate has an interval of a share of its value to each side.
+// estimate returns an estimate whose interval is ± a fraction of its value.
 func estimate(value, share float64) stats.Estimate {
 	return stats.Estimate{Value: value, Low: value * (1 - share), High: value * (1 + share), N: 6}
 }
 
-// draw draws a figure even if it has no room, and returns where the marks stand.
+// draw draws a figure even if it does not fit, and returns the plot areas.
 func (f Figure) draw(c draw.Canvas, theme Theme) []vg.Rectangle {
 	fill(c, c.Rectangle, theme.Background)
 	a := f.arranged(c, theme)
 	return a.draw()
 }
 
-// seriesOf are the series of every combination of words.
+// seriesOf returns a series for every combination of words.
 func seriesOf(stores []string, words ...[]string) []Series {
 	all := []Series{}
 	for _, store := range stores {
@@ -50,7 +50,7 @@ func seriesOf(stores []string, words ...[]string) []Series {
 	return all
 }
 
-// valued are estimates for series at places, spread over a ratio.
+// valued returns estimates for every series and position, with values that span the given ratio.
 func valued(series []Series, places int, ratio, share float64) Estimates {
 	es := make(Estimates, len(series))
 	n := float64(max(len(series)*places-1, 1))
@@ -66,7 +66,7 @@ func valued(series []Series, places int, ratio, share float64) Estimates {
 
 var three = []string{"etcd", "raftembed", "zookeeper"}
 
-// hardCases are figures that are hard to draw.
+// hardCases returns figures that are hard to lay out.
 func hardCases() map[string]Figure {
 	ops := []string{"create", "set", "delete"}
 	caption := []string{"create-set-delete@1 · 108 runs · 2026-01-02 to 2026-01-07 (UTC)", "etcd: a write is on the disk of a majority when it is acknowledged; reads are linearizable; one connection for each thread"}
@@ -138,7 +138,7 @@ func scaled(es Estimates, by float64) Estimates {
 	return es
 }
 
-// box is where a text stands.
+// box is the bounding box of a text.
 type box struct {
 	text string
 	vg.Rectangle
@@ -149,19 +149,19 @@ func (b box) overlaps(o box) bool {
 	return min(b.Max.X, o.Max.X)-max(b.Min.X, o.Min.X) > touch && min(b.Max.Y, o.Max.Y)-max(b.Min.Y, o.Min.Y) > touch
 }
 
-// boxes is a canvas that keeps where texts stand.
+// boxes is a canvas that records the bounding boxes of texts.
 type boxes struct {
 	recorder.Canvas
 	all []box
 }
 
-// FillString keeps the box of capitals and descenders.
+// FillString records a box that spans from capitals to descenders.
 func (c *boxes) FillString(face font.Face, at vg.Point, text string) {
 	size := face.Font.Size
 	c.all = append(c.all, box{text, vg.Rectangle{Min: vg.Point{X: at.X, Y: at.Y - 0.21*size}, Max: vg.Point{X: at.X + face.Width(text), Y: at.Y + 0.73*size}}})
 }
 
-// check holds that every text is in the picture, and none stands on another.
+// check verifies that every text is inside the chart and that no two overlap.
 func (c *boxes) check(t *testing.T, name string, theme Theme) {
 	t.Helper()
 	for i, b := range c.all {
@@ -176,14 +176,14 @@ func (c *boxes) check(t *testing.T, name string, theme Theme) {
 	}
 }
 
-// The themes that figures are laid out in, and those that pictures are kept of.
+// The themes for layout checks, and those for saved images.
 var (
 	themesOfTests    = map[string]Theme{"slide": Slide, "page": Page, "small": Page.Sized(420, 300)}
 	themesOfPictures = map[string]Theme{"slide": Slide, "page": Page, "slide-dark": Slide.Dark(), "page-dark": Page.Dark()}
 )
 
-// leastData is the part of a picture that data has at least, less where there are
-// many panels, each with names and labels, or where 70 lines are to be said.
+// leastData is the minimum fraction of a chart that the plot areas must cover. It is halved for
+// charts with many panels or 70 warnings.
 const leastData = 0.25
 
 func TestLayoutEdgeCases(t *testing.T) {
@@ -206,7 +206,7 @@ func TestLayoutEdgeCases(t *testing.T) {
 			least := vg.Length(leastData)
 			switch {
 			case size == "small":
-				least = 0 // that it is legible is all
+				least = 0 // it only has to be legible
 			case len(data) >= 5 || name == "seventy-warnings":
 				least /= 2
 			case len(data) >= 3:
@@ -219,8 +219,8 @@ func TestLayoutEdgeCases(t *testing.T) {
 	}
 }
 
-// TestRendersEdgeCasesInAllFormats renders hard cases in each format. With CHART_PICTURES=DIR the pictures of
-// all of them are kept, in more themes, to be looked at.
+// TestRendersEdgeCasesInAllFormats renders edge cases in each format. With CHART_PICTURES=DIR,
+// it saves all of them, in more themes, for visual inspection.
 func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 	all := hardCases()
 	maps.Copy(all, markCases())
@@ -254,7 +254,7 @@ func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 	}
 }
 
-// mostKiB are what a chart takes at most.
+// mostKiB is the maximum size of a chart file.
 const mostKiB = 600
 
 func canvasOf(c vg.Canvas, theme Theme) draw.Canvas {

@@ -13,7 +13,7 @@ func TestManySeriesGetGridLegend(t *testing.T) {
 	for name, c := range map[string]struct {
 		series      []Series
 		width       vg.Length
-		rows, heads string // empty: there is none
+		rows, heads string // empty if no grid is expected
 	}{
 		"in one line":    {seriesOf(three, nodes, threads), 900, "etcd, raftembed, zookeeper", "1 node, 1 thread|1 node, 10 threads|3 nodes, 1 thread|3 nodes, 10 threads"},
 		"in two":         {seriesOf(three, nodes, threads), 420, "etcd, raftembed, zookeeper", "1 node||3 nodes|/1 thread|10 threads|1 thread|10 threads"},
@@ -35,8 +35,8 @@ func TestManySeriesGetGridLegend(t *testing.T) {
 	}
 }
 
-// TestSameSettingHasSameStyleInAllStores holds that what one word says is one shade in all
-// stores, and what the other says one pattern.
+// TestSameSettingHasSameStyleInAllStores checks that one word determines the shade and the other
+// the pattern, in every store.
 func TestSameSettingHasSameStyleInAllStores(t *testing.T) {
 	series := seriesOf(three, []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads", "50 threads"})
 	for i, l := range onLight.looks(series) {
@@ -66,8 +66,7 @@ func TestPageThemeGrowsToFitPanels(t *testing.T) {
 	}
 }
 
-// TestSlideGrowsIfPanelsAreTooShort also holds that a size that somebody chose
-// is kept.
+// TestSlideGrowsIfPanelsAreTooShort also checks that an explicit size is kept.
 func TestSlideGrowsIfPanelsAreTooShort(t *testing.T) {
 	f := hardCases()["six-bars"]
 	f.Panels, f.Columns = slices.Repeat(f.Panels[:1], 6), 1
@@ -82,8 +81,8 @@ func TestSlideGrowsIfPanelsAreTooShort(t *testing.T) {
 	}
 }
 
-// TestSmallMultiplesAreLabelled holds it of series that have no word where others have one, and
-// that no name of a group is broken beneath it.
+// TestSmallMultiplesAreLabelled covers series with an empty word, and checks that category
+// labels are not broken.
 func TestSmallMultiplesAreLabelled(t *testing.T) {
 	f := Figure{Series: seriesOf(three, []string{"", "nightly", "weekly", "yearly"})}
 	f.Panels = []Panel{{YLabel: "ops/s", Groups: []string{"create", "set", "delete", "list-directory"}, Marks: []Mark{Bars{Estimates: make(Estimates, len(f.Series))}}}}

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// drawnLive draws a figure as a part of a page.
+// drawnLive renders a figure as an interactive SVG.
 func drawnLive(t *testing.T, f Figure, theme Theme) string {
 	t.Helper()
 	theme.Live = true
@@ -36,7 +36,7 @@ func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
 	for name, c := range map[string]struct {
 		panel  Panel
 		values []string
-		parts  []string // series that have any
+		parts  []string // the series that have drawn elements
 	}{
 		"bars":   {Panel{YLabel: "ops/s", Groups: groups, Marks: []Mark{Bars{Estimates: values}}}, []string{"ops/s · etcd, 1 node · create: 10.0 [9.00, 11.0]", "ops/s · zookeeper &lt;b&gt;, 3 nodes · create: 20.0 [18.0, 22.0]", "ops/s · zookeeper &lt;b&gt;, 3 nodes · set: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
 		"lines":  {Panel{Title: "all", YLabel: "ops/s", X: axis, Marks: []Mark{Lines{Estimates: values}}}, []string{"all, ops/s · etcd, 1 node · 1: 10.0 [9.00, 11.0]", "all, ops/s · zookeeper &lt;b&gt;, 3 nodes · 1: 20.0 [18.0, 22.0]", "all, ops/s · zookeeper &lt;b&gt;, 3 nodes · 10: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},

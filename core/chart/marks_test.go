@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// markCases are figures of the marks that no hard case is of.
+// markCases returns figures for the marks that hardCases does not cover.
 func markCases() map[string]Figure {
 	series := seriesOf(three, []string{"3 nodes"})
 	along := func(n int, of func(series, i int) Point) (all [][]Point) {
@@ -98,8 +98,6 @@ func markCases() map[string]Figure {
 	}
 }
 
-// TestMarkLabelsDoNotOverlap draws what is said of marks where nothing else
-// stands.
 func TestMarkLabelsDoNotOverlap(t *testing.T) {
 	for name, f := range markCases() {
 		for size, theme := range themesOfTests {
@@ -163,8 +161,8 @@ func TestHeatColoursAreMonotonic(t *testing.T) {
 	}
 }
 
-// TestDifferenceLabelStaysNearMarker is about a difference whose interval reaches down to the
-// axis and up far from it, and a line with a marker at its left end.
+// TestDifferenceLabelStaysNearMarker covers a difference whose interval extends from the bottom
+// of the axis to far above it, and a line with a marker at its left end.
 func TestDifferenceLabelStaysNearMarker(t *testing.T) {
 	canvas := &boxes{}
 	a := area{Canvas: draw.NewCanvas(canvas, 200, 200), y: scale{low: -0.8, high: 0}, unit: Percent, theme: Slide}

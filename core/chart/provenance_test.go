@@ -75,13 +75,13 @@ func TestRejectsFileWithoutProvenance(t *testing.T) {
 	}
 }
 
-// zeros never ends.
+// zeros is an endless reader.
 type zeros struct{}
 
 func (zeros) Read(b []byte) (int, error) { return len(b), nil }
 
-// FuzzReadProvenance tries what no chart is: nothing makes it panic, and what it
-// takes can be taken again.
+// FuzzReadProvenance checks that no input causes a panic, and that an accepted provenance can be
+// read again.
 func FuzzReadProvenance(f *testing.F) {
 	for _, file := range pictures(f, made) {
 		f.Add(file)
@@ -104,8 +104,8 @@ func FuzzReadProvenance(f *testing.F) {
 	})
 }
 
-// TestSVGIsAccessible checks its title, its description and that
-// every text on it is there as text.
+// TestSVGIsAccessible checks the title and description, and that all drawn text is also present
+// as SVG text.
 func TestSVGIsAccessible(t *testing.T) {
 	f := hardCases()["six-bars"]
 	for _, asText := range []bool{false, true} {

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// TestUnpairedResultsMatchBenchstat gives the same runs to benchstat, of the version
-// of golang.org/x/perf that is used here.
+// TestUnpairedResultsMatchBenchstat feeds the same runs to benchstat, built from the
+// golang.org/x/perf version in go.mod.
 func TestUnpairedResultsMatchBenchstat(t *testing.T) {
 	benchstat := filepath.Join(t.TempDir(), "benchstat")
 	if out, err := exec.Command("go", "build", "-o", benchstat, "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
@@ -95,10 +95,10 @@ func runBenchstat(t *testing.T, benchstat string, files ...string) []string {
 	return nil
 }
 
-// printed leaves out what differs by the order in which floats were added.
+// printed rounds a value to hide differences caused by the order of floating-point additions.
 func printed(value float64) string { return strconv.FormatFloat(value, 'g', 12, 64) }
 
-// share is written as benchstat does.
+// share formats a spread as benchstat does.
 func share(spread float64) string {
 	if math.IsInf(spread, 0) {
 		return "∞"

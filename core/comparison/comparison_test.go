@@ -17,7 +17,7 @@ import (
 
 type made = comparisontest.Record
 
-// of is a record of a run of its own.
+// of returns a record with a new run ID.
 func of(store string, nodes, threads int, op string, throughput float64) made {
 	lastRun++
 	return made{
@@ -79,7 +79,7 @@ func TestTheWorstFailureHasItsMostFrequentReason(t *testing.T) {
 	}
 	large := "other: etcdserver: request is too large"
 	cases := map[string]struct {
-		failures [2][]record.Failure // of two runs of the worst
+		failures [2][]record.Failure // for the two runs of the worst series
 		want     string
 	}{
 		"not known":            {[2][]record.Failure{}, ""},
@@ -155,7 +155,7 @@ func TestReportsWorkloadWithoutComparedRuns(t *testing.T) {
 		t.Error(diff)
 	}
 	more := of("a", 3, 1, "set", 2)
-	more.Workload = "x" // of which only the other side is left out
+	more.Workload = "x" // only this workload's other side is excluded
 	c = comparisontest.Compare(t, []made{whole, other, more, failed})
 	if len(c.Absent) > 0 {
 		t.Errorf("%q", c.Absent)

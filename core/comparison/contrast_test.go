@@ -35,7 +35,7 @@ func TestDefaultComparisonKey(t *testing.T) {
 	}
 }
 
-// Differences of too few repeats are not among those that are corrected for.
+// Differences with too few repeats do not count towards the multiple-comparison correction.
 func TestUnjudgedCellsDoNotHideDifferences(t *testing.T) {
 	var records []comparisontest.Record
 	for repeat := range 8 {

@@ -19,8 +19,8 @@ import (
 
 var planned = sync.OnceValues(func() (stats.Looks, error) { return stats.PlanLooks(20) })
 
-// looked compares the two stores of blocks, whose runs are at positions in their
-// order, as an experiment of up to 20 blocks does.
+// looked runs the sequential test of a 20-block experiment on two stores. The runs are
+// positioned in the order of the records.
 func looked(t *testing.T, records []made, margin float64) comparison.Decided {
 	t.Helper()
 	m := comparisontest.Measured(t, records)
@@ -45,7 +45,7 @@ func looked(t *testing.T, records []made, margin float64) comparison.Decided {
 	return d.Of(c)[0]
 }
 
-// without leaves out the runs of a store in one repeat.
+// without removes a store's runs from one repeat.
 func without(records []made, store string, repeat int) []made {
 	return slices.DeleteFunc(records, func(r made) bool { return r.Store == store && r.Repeat == repeat })
 }
@@ -56,7 +56,7 @@ func TestPairsAreDecided(t *testing.T) {
 		records []made
 		margin  float64
 		want    comparison.Decision
-		at      int // the look; 0: none
+		at      int // the block count of the analysis; 0 if there was none
 		blocks  int
 	}{
 		"before the first look":   {blocks(7, 2), 0.05, open, 0, 7},
@@ -84,7 +84,7 @@ func TestPairsAreDecided(t *testing.T) {
 	}
 }
 
-// A run that is executed again later does not change what was decided without it.
+// A run that is retried later does not change a decision that was made without it.
 func TestBlocksCountInCompletionOrder(t *testing.T) {
 	all := blocks(9, 2)
 	lacking := without(slices.Clone(all), "etcd", 3)
@@ -118,7 +118,7 @@ func TestErrorRateHoldsWithMissingBlocks(t *testing.T) {
 		noise, wrong, looks := rand.New(rand.NewPCG(20, 26)), 0, 0
 		for range trials {
 			records := blocks(20, c.factor, func(r *made) { r.Throughput *= math.Exp(0.03 * noise.NormFloat64()) })
-			records = slices.DeleteFunc(records, func(made) bool { return noise.Float64() < 0.05 }) // runs that have failed
+			records = slices.DeleteFunc(records, func(made) bool { return noise.Float64() < 0.05 }) // simulate failed runs
 			part := looked(t, records, margin).Parts[0]
 			if part.Difference != nil {
 				looks++
@@ -141,7 +141,7 @@ func TestEachOperationIsDecided(t *testing.T) {
 		r.Run, r.Op, r.Phase = records[i].Run, "delete", "delete"
 		r.Throughput = 200
 		if r.Store == "zookeeper" {
-			r.Throughput = []float64{100, 400}[r.Repeat%2] // of which nothing can be said
+			r.Throughput = []float64{100, 400}[r.Repeat%2] // too noisy to decide
 		}
 	}
 	got := looked(t, records, 0.05)

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// detailed are two runs of two threads with a warm-up and a phase of two seconds; of
-// the second run, which begins later, a thread fails.
+// detailed returns two runs with two threads, a warm-up and a two-second phase. The second run
+// starts later, and one of its threads fails.
 func detailed() (*comparisontest.Detailed, []comparisontest.Record) {
 	var d comparisontest.Detailed
 	var records []comparisontest.Record
@@ -59,7 +59,7 @@ func detail(t *testing.T, d *comparisontest.Detailed, l *comparison.Workload, of
 	return l.Details
 }
 
-// shape is what a course has, in columns that have anything.
+// shape returns the counts in a timeline's non-empty columns.
 func shape(c *comparison.Course) map[string]int64 {
 	counts := map[string]int64{}
 	for _, p := range c.Parts {
@@ -92,8 +92,7 @@ func TestTimelineCoversOneRun(t *testing.T) {
 	}
 }
 
-// TestTimelineColumnWidth holds how wide the columns of a timeline are for runs of several
-// lengths and rates.
+// TestTimelineColumnWidth covers runs of several lengths and rates.
 func TestTimelineColumnWidth(t *testing.T) {
 	for name, c := range map[string]struct {
 		length     time.Duration
@@ -133,7 +132,7 @@ func TestThreadsAreCounted(t *testing.T) {
 	l := comparisontest.Workload(t, records)
 	threads := detail(t, d, l, comparison.Wanted{Threads: true}).Threads
 	for _, r := range l.Rows {
-		want := []comparison.ThreadTotal{{Ops: 2}, {Ops: 2}} // too few to carry p99
+		want := []comparison.ThreadTotal{{Ops: 2}, {Ops: 2}} // too few samples for a p99
 		if r.RunID == 2 {
 			want[1].Ops = 0
 		}

@@ -17,9 +17,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// blocks are runs of both stores in repeats of one experiment, on a machine that
-// gets slower from each to the next. The second store reaches factor times what
-// the first one does.
+// blocks returns repeats of one experiment with two stores, on a machine that slows down with
+// each repeat. The second store's throughput is factor times the first's.
 func blocks(repeats int, factor float64, change ...func(*made)) []made {
 	var records []made
 	for repeat := range repeats {
@@ -54,7 +53,7 @@ func by(t *testing.T, records []made, keys ...string) []*comparison.Differences 
 	return all
 }
 
-// verdicts are what is said of the second side, by metric.
+// verdicts returns the second side's verdicts, by metric.
 func verdicts(all []*comparison.Differences) map[string]comparison.Verdict {
 	said := map[string]comparison.Verdict{}
 	for _, d := range all {
@@ -269,8 +268,8 @@ func TestDifferencesAsJSON(t *testing.T) {
 	}
 }
 
-// Slow runs have too few operations for a percentile: those that have it are not what a
-// side did.
+// Slow runs have too few samples for a percentile, and the remaining runs do not represent the
+// side.
 func TestOmitsMetricMissingFromSomeRuns(t *testing.T) {
 	records := blocks(8, 0.5, func(r *made) {
 		if r.Store == "zookeeper" && r.Repeat == 3 {
@@ -301,7 +300,7 @@ func TestOmitsSeriesThatOnlyOneSideHas(t *testing.T) {
 	}
 }
 
-// What else stands in the tables makes a threshold no harder to miss.
+// Unrelated results in the tables do not make a threshold less sensitive.
 func TestThresholdCorrectionCountsOnlyMatchingResults(t *testing.T) {
 	var records []made
 	for threads := range 20 {
@@ -321,7 +320,7 @@ func TestThresholdCorrectionCountsOnlyMatchingResults(t *testing.T) {
 	if cell.Verdict != comparison.TooFew || cell.Difference.Needed <= 5 {
 		t.Errorf("one of many: %+v, %+v", cell, cell.Difference)
 	}
-	all[0].Tables[0].Rows = all[0].Tables[0].Rows[one : one+1] // as if it were named alone
+	all[0].Tables[0].Rows = all[0].Tables[0].Rows[one : one+1] // as if the threshold matched only this row
 	threshold, err := comparison.ParseThreshold("throughput<-5%")
 	if err != nil {
 		t.Fatal(err)

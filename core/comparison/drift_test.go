@@ -11,7 +11,7 @@ func TestWarnsOfPerformanceDrift(t *testing.T) {
 	all := func(int, int) bool { return true }
 	cases := map[string]struct {
 		series  int
-		faster  func(series, repeat int) bool // by a half
+		faster  func(series, repeat int) bool // faster by 50 %
 		missing func(series, repeat int) bool
 		want    bool
 	}{

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// outages are runs of two stores in which the leader is killed three times and a follower
-// once. An outage below 0 does not end.
+// outages returns runs of two stores in which the leader is killed three times and a follower
+// once. A negative outage never ends.
 func outages(of map[string][]time.Duration) []comparisontest.Record {
 	var records []comparisontest.Record
 	for i, store := range []string{"a", "b"} {
@@ -29,7 +29,7 @@ func outages(of map[string][]time.Duration) []comparisontest.Record {
 				}
 				r.Faults = append(r.Faults, record.Fault{Phase: "mix", Action: "kill", Target: target, Recovery: cost})
 			}
-			r.Faults = append(r.Faults, record.Fault{Phase: "mix", Action: "pause", Target: "any"}) // of which the samples tell nothing
+			r.Faults = append(r.Faults, record.Fault{Phase: "mix", Action: "pause", Target: "any"}) // a fault with no measured impact
 			records = append(records, r)
 		}
 	}
@@ -96,7 +96,8 @@ func TestOutagesAreCompared(t *testing.T) {
 	}
 }
 
-// suffered are runs of one load under two kinds of faults, of a definition each.
+// suffered returns runs of the same load under two kinds of faults, each with its own workload
+// definition.
 func suffered(t *testing.T) comparison.Measured {
 	const definition = `{name: %s, version: 1, summary: s, source: t, params: {%s: {default: 1s, help: h}}, keys: {space: thread}, values: {size: 10},
 		phases: [{name: mix, mix: {set: 1}, for: 20s, faults: [{do: %s, to: leader, at: 5s, for: $%s}]}]}`
@@ -115,7 +116,8 @@ func suffered(t *testing.T) comparison.Measured {
 	return comparisontest.Measured(t, records)
 }
 
-// TestComparesFaultKinds: under one load, whatever its definitions are called.
+// TestComparesFaultKinds compares faults under the same load, even if the workloads have
+// different names.
 func TestComparesFaultKinds(t *testing.T) {
 	m := suffered(t)
 	apart, err := comparison.Of(m)
@@ -152,7 +154,8 @@ func TestComparesFaultKinds(t *testing.T) {
 	}
 }
 
-// TestInterruptedVerificationDoesNotPass: an interrupted run has verdicts of its first phases.
+// TestInterruptedVerificationDoesNotPass covers runs that have verification results for only
+// their first phases.
 func TestInterruptedVerificationDoesNotPass(t *testing.T) {
 	for state, want := range map[record.State]record.Result{record.Complete: record.Held, record.Interrupted: "", record.Failed: "", record.Running: ""} {
 		if got := record.Held.InAll(state); got != want {

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// lenient is an archive that has found some of its runs corrupt.
+// lenient is a fake archive that reports some of its runs as corrupt.
 type lenient struct {
 	*source
 	corrupt []int64
@@ -23,8 +23,8 @@ type lenient struct {
 func (lenient) Costs(context.Context, ...int64) ([]record.Cost, error) { return nil, nil }
 func (l lenient) LeftOut() []int64                                     { return l.corrupt }
 
-// release is eight repeats on one node and on three. change edits the three-node runs,
-// and drops those for which it returns false.
+// release returns eight repeats on one node and on three. change edits the three-node runs, and
+// drops those for which it returns false.
 func release(change func(*made) bool) []made {
 	var records []made
 	for repeat := range 8 {

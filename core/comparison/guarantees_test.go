@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// promising is a record of a setup that promises what is said.
+// promising returns a record for a setup with the given guarantees.
 func promising(store string, nodes int, durability driver.Durability, reads driver.Consistency, options map[string]string, notes ...string) made {
 	r := of(store, nodes, 1, "read-modify-write", 1)
 	r.Durability, r.Promised, r.Options, r.Notes = durability, reads, options, notes
@@ -62,7 +62,7 @@ func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 	}
 }
 
-// unequal returns the warning of guarantees that are not equal.
+// unequal returns the warnings about unequal guarantees.
 func unequal(t *testing.T, records []made) []string {
 	t.Helper()
 	var messages []string

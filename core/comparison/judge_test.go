@@ -156,7 +156,7 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 				exceeded++
 			}
 		}
-		// Too few repeats are an error, and do not hide what is exceeded.
+		// Check fails on too few repeats, but still reports the exceeded results.
 		if checked, _ := comparison.Check(all, k.Thresholds); len(checked[0].Exceeded) != exceeded {
 			t.Errorf("trial %d: %d intervals are beyond the threshold: %+v", trial, exceeded, checked)
 		}

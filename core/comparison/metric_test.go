@@ -14,7 +14,7 @@ import (
 )
 
 func TestErrorRateThresholds(t *testing.T) {
-	// Failed operations of 10,000, by repeat.
+	// Failures per 10,000 operations, by repeat.
 	none, some, more := []int64{0, 0, 0, 0, 0, 0}, []int64{50, 52, 48, 51, 49, 50}, []int64{100, 104, 96, 102, 98, 100}
 	for name, c := range map[string]struct {
 		baseline, next  []int64

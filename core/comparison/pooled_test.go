@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// What decides a figure tells series apart: no median is of runs that differ in
+// Any setting that affects a result splits the series, so no median pools runs that differ in
 // it.
 func TestDifferentSetupsGetSeparateRows(t *testing.T) {
 	cases := map[string]struct {
@@ -71,7 +71,7 @@ func TestWarnsOfMixedExperiments(t *testing.T) {
 	}
 }
 
-// The same operation in two phases is two things.
+// An operation that occurs in two phases has a separate result for each.
 func TestPhasesAreNotPooled(t *testing.T) {
 	var records []made
 	for range 6 {
@@ -118,7 +118,7 @@ func TestRateIsMedianOfSearchResults(t *testing.T) {
 		for _, rate := range rates {
 			r := of("etcd", 1, 10, "set", rate)
 			r.Params, r.Workload, r.Definition, r.Phase, r.Offered = nil, "w", definition, "search", record.Offered{Rate: rate, Bound: record.BoundKept}
-			if rate == 100 { // the lowest
+			if rate == 100 { // the lowest rate of the search
 				r.Offered.Bound = record.BoundBroken
 			}
 			records = append(records, r)

@@ -17,12 +17,12 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// source is an archive that a test makes up.
+// source is a fake archive.
 type source struct {
 	comparison.Source
 	measured  comparison.Measured
 	workloads []record.Workload
-	latency   bool // was asked for
+	latency   bool // whether latency was requested
 }
 
 func (s *source) Values(_ context.Context, keys []string, take func(int64, []string)) error {
@@ -137,8 +137,8 @@ func TestSelectionFiltersRunsAndOperations(t *testing.T) {
 	}
 }
 
-// Where latency is asked for, so is whether it counts from an intended start,
-// whatever the workload's answers are.
+// Reading latency also reads the offered rate, whatever the primary metrics are, because it
+// shows whether latency is measured from the intended start.
 func TestReadsOfferedRateWithLatency(t *testing.T) {
 	r := of("a", 1, 1, "set", 1)
 	r.Phase, r.Offered = "load", record.Offered{Rate: 50}

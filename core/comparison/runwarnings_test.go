@@ -46,7 +46,8 @@ func TestRunWarningsAreGroupedAndRankedByValue(t *testing.T) {
 	stall := func(phase string, took, at time.Duration) record.Warning {
 		return warning.StoreStalled.New(warning.Phase(phase), warning.Duration("duration_ns", took), warning.Duration("at_ns", at))
 	}
-	// The shorter stall has the greater numbers in its phase name and its start.
+	// The shorter stall has larger numbers in its phase name and start time, which must not affect
+	// the ranking.
 	short, long := stall("p99", 1100*time.Millisecond, 50*time.Second), stall("p", 9*time.Second, 2*time.Second)
 	const longest = "phase p: no operation finished for 9.00 s at t=2.00 s: the store or the network stalled (the worst, in 2 of 2 runs) [caution: store-stalled]"
 	rising, assumed := warning.ThroughputRising.New(warning.Phase("p")), warning.ThreadsAssumed.New()

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// Pictures of a run with many samples are drawn once; those of others are not kept.
+// Only the charts of runs with many samples are cached.
 func TestCachesExpensiveCharts(t *testing.T) {
 	dir := t.TempDir()
 	of, err := archive.Open(t.Context(), filepath.Join(dir, "a.db"))
@@ -28,7 +28,7 @@ func TestCachesExpensiveCharts(t *testing.T) {
 	for _, c := range []struct {
 		samples int64
 		id      int64
-		want    int // how often something was drawn until then
+		want    int // the total number of draws so far
 	}{{many, 1, 1}, {many, 1, 1}, {many, 2, 2}, {many - 1, 3, 3}, {many - 1, 3, 4}} {
 		found, err := s.kept(record.Account{Run: record.Run{ID: c.id}, Phases: []record.Phase{{Samples: c.samples}}}, "heatmap", draw)
 		if err != nil || !reflect.DeepEqual(found, one) {

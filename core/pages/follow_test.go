@@ -10,10 +10,10 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// A long run has no more columns than a picture has room for, and all of its operations.
+// A long run's view stays within the column limit and still counts all operations.
 func TestColumnsOfALongRun(t *testing.T) {
 	f := &follower{run: record.Run{ID: 1, Store: "s", Nodes: 1, Threads: 1, Workload: "w"}, place: "Run 1", width: 1, nodes: map[string][]record.NodeSecond{"n": {{Node: "n", Second: 999, Seconds: 1, CPUSeconds: 0.5, RSSBytes: 3 << 20}}}}
-	const long = 1001 // s, of which the last is not whole
+	const long = 1001 // seconds; the last is incomplete
 	for second := range int64(long) {
 		f.ops, f.errors = append(f.ops, second), append(f.errors, 1)
 		f.take([]sample.Sample{{Intended: second * 1e9, Start: second*1e9 + 1e6, Latency: 2e6}})
@@ -36,7 +36,7 @@ func TestColumnsOfALongRun(t *testing.T) {
 	}
 }
 
-// Only a phase that ends by time says how long it still takes.
+// Only a timed phase shows its remaining time.
 func TestRemainingPhaseTime(t *testing.T) {
 	zero := time.Unix(1000, 0)
 	shipped, err := workloads.Find("leader-kill")
@@ -50,7 +50,7 @@ func TestRemainingPhaseTime(t *testing.T) {
 		name   string
 		phases []record.Phase
 		after  time.Duration
-		want   string // empty: nobody knows
+		want   string // empty if the remaining time is unknown
 	}{
 		{"every key is created", []record.Phase{fill, warmup, load}, time.Second, ""},
 		{"others follow", []record.Phase{warmup, load}, 5500 * time.Millisecond, "Phase warm-up has lasted 3 s of 10 s: 7 s left, and 1m37s until all phases end."},

@@ -58,7 +58,7 @@ func linksOf(t *testing.T, page *url.URL, body string) []*url.URL {
 	return links
 }
 
-// kindOf is the same for links that differ only in what they select or in a picture's format.
+// kindOf returns the same key for links that differ only in their selection or image format.
 // Following one link of each kind keeps the crawl cheap.
 func kindOf(link *url.URL) string {
 	query := link.Query()

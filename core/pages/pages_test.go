@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/pages"
 )
 
-// commands writes what is done as words.
+// commands is a stub implementation of Commands.
 type commands struct{}
 
 func (commands) Runs(selection string) string { return "runs " + selection }
@@ -34,13 +34,13 @@ func (commands) Report(selection, versus string) string { return "report " + sel
 func (commands) Query(query string) string              { return "sql " + query }
 func (commands) Check(store string) string              { return "check " + store }
 
-// served answers as a server does of an archive that an older benchctl has written.
+// served returns a handler for an archive written by an older benchctl.
 func served(t testing.TB, token string) http.Handler {
 	t.Helper()
 	return shown(t, copied(t, "schema7.db"), token)
 }
 
-// copied returns a copy of an archive of core/archive's tests.
+// copied returns a copy of one of core/archive's test archives.
 func copied(t testing.TB, name string) string {
 	t.Helper()
 	content, err := os.ReadFile("../archive/testdata/" + name)
@@ -54,7 +54,7 @@ func copied(t testing.TB, name string) string {
 	return file
 }
 
-// shown answers as a server does of an archive.
+// shown returns a handler for an archive file.
 func shown(t testing.TB, file, token string) http.Handler {
 	t.Helper()
 	from, err := archive.OpenReadOnly(t.Context(), file)
@@ -70,7 +70,7 @@ func shown(t testing.TB, file, token string) http.Handler {
 	return s.Handler(t.Context())
 }
 
-// get asks for a page.
+// get requests a page.
 func get(h http.Handler, address string, headers ...string) *httptest.ResponseRecorder {
 	r := httptest.NewRequest(http.MethodGet, address, nil)
 	for i := 0; i < len(headers); i += 2 {
@@ -147,7 +147,7 @@ func TestTokenAuthentication(t *testing.T) {
 	}
 }
 
-// Every page of an archive that has nothing yet says so.
+// Every page reports that the archive is empty.
 func TestAnEmptyArchive(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "a.db")
 	made, err := archive.Open(t.Context(), file)
@@ -170,7 +170,7 @@ func TestAnEmptyArchive(t *testing.T) {
 
 var failure = regexp.MustCompile(`(?s)<p class="(?:failed|nothing)"[^>]*>(.*?)</p>`)
 
-// text is what a page says that is wrong, or its beginning.
+// text returns a page's error message, or else its beginning.
 func text(page io.Reader) string {
 	content, _ := io.ReadAll(page)
 	if found := failure.FindSubmatch(content); found != nil {
@@ -200,15 +200,15 @@ func TestErrorPages(t *testing.T) {
 			t.Errorf("%.60s: %d %s, want %s", at, w.Code, said, want)
 		}
 	}
-	// Another site may write a query and not ask it.
+	// A link from another site fills in the query but does not run it.
 	w := get(h, "http://localhost/sql?query=select+7*6", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate", "Sec-Fetch-Dest", "document")
 	if said := text(w.Body); !strings.Contains(said, "came from another site") || strings.Contains(said, "42") {
 		t.Error(said)
 	}
 }
 
-// FuzzQuery asks every page with any query: none is answered with a fault of the
-// server, and what was asked for stands on no page as HTML.
+// FuzzQuery requests every page with arbitrary query strings. None may cause a server error or
+// be reflected as unescaped HTML.
 func FuzzQuery(f *testing.F) {
 	h := served(f, "")
 	paths := []string{"/", "/experiments", "/compare", "/charts/throughput", "/charts/history", "/charts/sweep", "/charts/verdict", "/files/latency.svg", "/files/runs.csv", "/sql", "/complete"}
@@ -230,7 +230,7 @@ func FuzzQuery(f *testing.F) {
 	})
 }
 
-// TestUPlotChecksums compares the files with their hashes.
+// TestUPlotChecksums compares the vendored files with the hashes in their README.
 func TestUPlotChecksums(t *testing.T) {
 	readme, err := os.ReadFile("static/uplot/README.md")
 	if err != nil {

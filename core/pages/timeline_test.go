@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// The course of a run that has ended has a rate over the time that phases covered, the
-// seconds of processes in each column of theirs, and null where nothing is known.
+// A finished run's timeline computes rates over the time that phases covered, repeats per-second
+// resource usage in sub-second columns, and has null for unknown values.
 func TestRunTimeline(t *testing.T) {
 	columns := func(ops ...int) []comparison.Tally {
 		tallies := make([]comparison.Tally, len(ops))
@@ -37,7 +37,7 @@ func TestRunTimeline(t *testing.T) {
 	}
 	var h stats.Histogram
 	h.Add(int64(2 * time.Millisecond))
-	ms, _ := json.Marshal(curve{float64(h.Percentile(50)) / 1e6}) // of a histogram's row
+	ms, _ := json.Marshal(curve{float64(h.Percentile(50)) / 1e6}) // rounded to a histogram bucket
 	at := string(ms[1 : len(ms)-1])
 	want := `{"width":0.5,"load":[{"op":"get","ops":[100,40,400,null],"p50":[` + at + `,` + at + `,` + at + `,null],"p99":[null,null,` + at + `,null]}],"errors":[10,4,40,null],` +
 		`"nodes":[{"name":"node-1","cpu":[null,null,1,1],"memory":[null,null,5,5],"written":[null,null,2,2]},{"name":"client","cpu":[0.25,0.25,null,null],"memory":[0,0,null,null],"written":[null,null,null,null]}],` +

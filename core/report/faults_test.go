@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// killed are repeats of two stores whose leader is killed twice in each, and of which one
-// gets slower from repeat to repeat; in the last one of the other nothing is written any more.
+// killed returns repeats of two stores whose leader is killed twice per run. One store slows
+// down with each repeat. The other stops acknowledging writes in its last repeat.
 func killed() []comparisontest.Record {
 	var records []comparisontest.Record
 	for i, store := range []string{"etcd", "zookeeper"} {
@@ -113,7 +113,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 		}
 		if r.Store == "etcd" { // ZooKeeper's threads wait as long, but none times out
 			r.Errors, r.Failures = 2, []record.Failure{{Status: "timeout", Count: 2}}
-			if r.Repeat > 0 { // the first run is of a release that did not record it
+			if r.Repeat > 0 { // the first run is from a release that did not record the setting
 				r.FailureDetection = "election timeout 1s"
 			}
 		}

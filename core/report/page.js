@@ -1,10 +1,10 @@
-// Charts show the value that is nearest to the pointer, or that the arrow keys have
-// come to, and series are hidden and shown again. Without this the page has all of
-// it: the values stand beneath each chart, and the browser shows a value's title.
+// Adds tooltips for the value nearest the pointer or selected with the arrow keys, and buttons
+// that toggle series. The page is complete without this script: each chart has a table of
+// values, and the browser shows SVG titles as tooltips.
 "use strict";
 document.querySelectorAll("figure").forEach((figure) => {
   const chart = figure.querySelector(".chart");
-  const near = 40; // units of the picture
+  const near = 40; // in SVG units
   const pictures = [...chart.querySelectorAll("svg")];
   const hidden = new Set();
   const values = new Map(pictures.map((svg) => [svg, [...svg.querySelectorAll("circle[data-value]")].map((circle) => {

@@ -300,7 +300,7 @@ func TestRunListShowsVaryingKeys(t *testing.T) {
 	}
 }
 
-// What answers the question of a workload stands in its table.
+// A workload's table shows its primary metrics.
 func TestAnswers(t *testing.T) {
 	const head = "{name: w, version: 1, summary: s, source: t, keys: {space: shared, count: 10, choose: uniform}, values: {size: 10}, phases: ["
 	cases := map[string]struct {
@@ -362,7 +362,7 @@ etcd       3       10  2,000  ± 0 %  5.00 ms  ± 0 %     6
 	}
 }
 
-// pretty is the table as the library has it.
+// pretty converts a table to its go-pretty equivalent.
 func pretty(t Table) prettytable.Writer {
 	w := prettytable.NewWriter()
 	style := prettytable.StyleLight

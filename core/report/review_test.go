@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// side is what a store does in the repeats of a test.
+// side describes a store's synthetic results.
 type side struct {
 	store      string
 	factor     float64
@@ -25,8 +25,8 @@ type side struct {
 	nodes      []int
 }
 
-// measured are repeats of some sides, each in a block of its own. What they differ
-// in besides is a noise that all tests have the same of.
+// measured returns repeats of the given sides, with one block per repeat. The added noise is the
+// same in every test.
 func measured(repeats int, sides ...side) []comparisontest.Record {
 	var records []comparisontest.Record
 	for repeat := range repeats {
@@ -45,7 +45,7 @@ func measured(repeats int, sides ...side) []comparisontest.Record {
 	return records
 }
 
-// pageOf makes the page of records as Markdown.
+// pageOf renders the report for records as Markdown.
 func pageOf(t *testing.T, records []comparisontest.Record) string {
 	t.Helper()
 	c := comparisontest.Compare(t, records)
@@ -66,7 +66,7 @@ func pageOf(t *testing.T, records []comparisontest.Record) string {
 	return b.String()
 }
 
-// section is the text of a section of a page.
+// section returns the text of one section of a page.
 func section(page, title string) string {
 	_, text, _ := strings.Cut(page, "\n## "+title+"\n")
 	text, _, _ = strings.Cut(text, "\n## ")
@@ -153,7 +153,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	}
 }
 
-// What commands name stands beside them, in fences that it cannot end.
+// Files that the commands refer to are included, in code fences that their content cannot close.
 func TestReportIncludesInputFiles(t *testing.T) {
 	page := Page{}
 	page.add(Section{Title: "Make it again", Code: []string{"benchctl run a.yaml"}, Files: []File{{"The experiment file a", "name: a\n# ```\nstores: <b>\n"}}})
@@ -169,7 +169,7 @@ func TestReportIncludesInputFiles(t *testing.T) {
 	}
 }
 
-// The page may run its own script and show its own style, and nothing else.
+// The page allows only its own script and style.
 func TestReportIsSelfContained(t *testing.T) {
 	const hostile = "<script>alert(1)</script>`<img src=x onerror=alert(2)>`"
 	page := Page{Title: hostile, Lead: hostile}

@@ -14,10 +14,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// answer is rows that a test makes up.
+// answer is a fake query result.
 type answer struct {
 	names []string
-	row   func(n int) []any // nil: no more
+	row   func(n int) []any // returns nil after the last row
 	at    int
 	err   error
 }
@@ -123,7 +123,7 @@ func TestRowsWithQueryError(t *testing.T) {
 	}
 }
 
-// full takes some bytes and then no more.
+// full is a writer that fails after a number of bytes.
 type full struct{ left int }
 
 var errFull = errors.New("full")
@@ -158,7 +158,7 @@ func TestRowsAreStreamed(t *testing.T) {
 		if err := WriteRows(&full{math.MaxInt}, rows, format); err != nil {
 			t.Fatal(err)
 		}
-		if most > before+8<<20 { // all rows are 30 MB
+		if most > before+8<<20 { // the whole result is 30 MB
 			t.Errorf("%s: %d bytes were held", format, most-before)
 		}
 		rows.at = 0

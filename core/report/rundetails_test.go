@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// The page of a run has what the terminal has, section by section.
+// A run's page has the same sections as the terminal output.
 func TestRunDetailsPage(t *testing.T) {
 	a := record.Account{
 		Run: record.Run{

@@ -62,7 +62,7 @@ func TestVerdictsOfAnExperiment(t *testing.T) {
 
 func TestVerdictMentionsUnsteadyRuns(t *testing.T) {
 	m := comparisontest.Measured(t, measured(6, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, []int{1, 3}}))
-	m.Unsettled = map[int64]bool{m.Runs[0].ID: true} // of a, on one node
+	m.Unsettled = map[int64]bool{m.Runs[0].ID: true} // store a on one node
 	c, err := comparison.Of(m)
 	if err != nil {
 		t.Fatal(err)

@@ -9,8 +9,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// TestASaturatedOpenLoopIsMarked offers more than is achieved at the last rate of one
-// store.
+// TestASaturatedOpenLoopIsMarked has one store fall behind at the highest offered rate.
 func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 	saturating := func(records []record) []record {
 		for i, r := range records {
@@ -76,7 +75,7 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 		series  int
 	}{
 		"latency":    {each, 9},
-		"throughput": {each, 12}, // which is 0
+		"throughput": {each, 12}, // a throughput of 0 is still a value
 		"threads":    {"no operation succeeded in any run of zookeeper, 3 nodes", 4},
 	} {
 		f := figureOf(t, kind, failing)
@@ -84,7 +83,7 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 			t.Errorf("%s: %d series, missing %q", kind, len(f.Series), f.Missing)
 		}
 	}
-	// Of one store the operations are too few for the only percentile of a sweep.
+	// One store has too few samples for the sweep's only percentile.
 	rare := recordsOf("closed", 0, 2000, "set")
 	for i, r := range rare {
 		if r.Store == "etcd" {

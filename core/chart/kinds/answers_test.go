@@ -14,12 +14,12 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// defined is a definition with the given phases and what follows them.
+// defined returns a workload definition that ends with the given phases and further fields.
 func defined(phases string) string {
 	return `{name: load, version: 1, summary: s, source: t, keys: {space: shared, count: 10, choose: uniform}, values: {size: 10}, phases: [` + phases + "}"
 }
 
-// loads are definitions with different questions.
+// loads are workload definitions with different primary metrics.
 var loads = map[string]string{
 	"closed":     defined("{name: load, mix: {get: 1, set: 1}, for: 1s}]"),
 	"open":       defined("{name: load, mix: {get: 1, set: 1}, rate: 100, for: 1s}]"),
@@ -30,8 +30,8 @@ var loads = map[string]string{
 	"per thread": defined("{name: load, mix: {set: 1}, rate: 100, for: 1s, watchers: 5}], answers: {figures: [throughput-per-thread, max]}"),
 }
 
-// recordsOf are six runs of a load of two stores, at each of three rates. The ops
-// are how many operations each executes.
+// recordsOf returns six runs of a workload for each of two stores and three rates. ops is the
+// operation count of each run.
 func recordsOf(load string, rate float64, ops int64, of ...string) []record {
 	var out []record
 	for s, store := range []string{"etcd", "zookeeper"} {
@@ -63,8 +63,8 @@ func recordsOf(load string, rate float64, ops int64, of ...string) []record {
 	return out
 }
 
-// sweepOfRates is an open loop whose rate was swept; one operation is too rare to
-// carry a p99 at the lowest rate.
+// sweepOfRates returns a rate sweep in which one operation has too few samples for a p99 at the
+// lowest rate.
 func sweepOfRates(t *testing.T) chart.Figure {
 	t.Helper()
 	records := recordsOf("open", 500, 2000, "get", "set")
@@ -126,7 +126,7 @@ func TestFailedRateSearchIsNotPlotted(t *testing.T) {
 	}
 }
 
-// Whatever a chart cannot show for want of operations, it says.
+// A chart must list the metrics that it omits because of too few samples.
 func TestMissingMetricsAreListedInCaption(t *testing.T) {
 	rare := func(load string, ops int64, of ...string) []record {
 		records := recordsOf(load, 500, 2000, of...)

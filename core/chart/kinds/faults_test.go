@@ -13,8 +13,8 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// faulted are ten repeats of three stores, whose leader is killed and then a follower. Of
-// one store a leader that was killed is not replaced in the last repeat.
+// faulted returns ten repeats of three stores, in which the leader and then a follower are
+// killed. In the last repeat, one store does not replace its leader.
 func faulted() []record {
 	rng := rand.New(rand.NewPCG(1, 2))
 	var records []record
@@ -39,8 +39,8 @@ func faulted() []record {
 	return records
 }
 
-// heldApart are the same, with a run for each kind of fault, and ZooKeeper never recovers from
-// the death of its leader.
+// heldApart is like faulted, but has a separate run for each kind of fault, and ZooKeeper never
+// recovers from losing its leader.
 func heldApart() []record {
 	var records []record
 	for _, r := range faulted() {
@@ -74,7 +74,7 @@ func TestFaultChartsRequireFaults(t *testing.T) {
 	}
 }
 
-// TestUnendedOutagesAreReported draws no panel without a line, and says why there is none.
+// TestUnendedOutagesAreReported checks that empty panels are omitted with an explanation.
 func TestUnendedOutagesAreReported(t *testing.T) {
 	for _, c := range []struct {
 		acknowledged bool

@@ -26,8 +26,8 @@ type record = comparisontest.Record
 
 var update = flag.Bool("update", false, "write the golden files")
 
-// records are six runs of two stores with two node counts and three thread
-// counts each, with throughputs that lie far apart.
+// records returns six runs for each of two stores, two node counts and three thread counts, with
+// a wide range of throughputs.
 func records() []record {
 	var out []record
 	run := int64(0)
@@ -54,7 +54,7 @@ func records() []record {
 	return out
 }
 
-// searched is what searches for a rate came to; one store has found none.
+// searched returns rate search results in which one store found no rate.
 func searched() []record {
 	var out []record
 	for s, store := range []string{"etcd", "zookeeper", "memory"} {
@@ -93,7 +93,7 @@ func figureOf(t *testing.T, kind string, records []record) chart.Figure {
 	return f
 }
 
-// TestGolden holds what figures of each kind show, and of a few how they look.
+// TestGolden compares each kind's data, and a few rendered charts, with golden files.
 func TestGolden(t *testing.T) {
 	figures := map[string]chart.Figure{"sweep": sweepOfReads(t), "sweep-answers": sweepOfRates(t), "answers": figureOf(t, "answers", searched())}
 	for _, kind := range []string{"throughput", "threads", "latency"} {
@@ -127,7 +127,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// keepPictures draws a figure into CHART_PICTURES, if that is set, to be looked at.
+// keepPictures saves a figure in the directory CHART_PICTURES, if set, for visual inspection.
 func keepPictures(t *testing.T, name string, f chart.Figure) {
 	t.Helper()
 	dir := os.Getenv("CHART_PICTURES")
@@ -164,7 +164,7 @@ func golden(t *testing.T, name string, got []byte) {
 	}
 }
 
-// shownBy is what a figure shows, as text.
+// shownBy returns a figure's content as text.
 func shownBy(f chart.Figure) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "title: %s\nsubtitle: %s\nx: %s\n", f.Title, f.Subtitle, f.XLabel)

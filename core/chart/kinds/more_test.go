@@ -35,12 +35,12 @@ func mustMake(t *testing.T, kind string, records []record, o Options) chart.Figu
 	return f
 }
 
-// only are the records that are kept.
+// only returns the records that satisfy keep.
 func only(records []record, keep func(record) bool) []record {
 	return slices.DeleteFunc(slices.Clone(records), func(r record) bool { return !keep(r) })
 }
 
-// costed are records of one experiment whose servers were watched.
+// costed returns the records of one experiment with resource usage.
 func costed() []record {
 	all := only(records(), func(r record) bool { return r.Threads == 10 })
 	random := rand.New(rand.NewPCG(3, 4))
@@ -59,8 +59,8 @@ func costed() []record {
 	return all
 }
 
-// nightly are experiments of six repeats, one a day, in which etcd's sets become slower
-// from one day on, and all of zookeeper faster from another.
+// nightly returns daily experiments of six repeats. etcd's sets slow down from day slower, and
+// all of zookeeper's operations speed up from day faster.
 func nightly(days, slower, faster int) []record {
 	var all []record
 	random := rand.New(rand.NewPCG(1, 2))
@@ -93,7 +93,7 @@ func nightly(days, slower, faster int) []record {
 	return all
 }
 
-// moreFigures are those of kinds that are made of a comparison's values.
+// moreFigures returns figures of the kinds that need only a comparison's summaries.
 func moreFigures(t *testing.T) map[string]chart.Figure {
 	t.Helper()
 	ten := only(records(), func(r record) bool { return r.Threads == 10 })
@@ -112,7 +112,7 @@ func moreFigures(t *testing.T) map[string]chart.Figure {
 	}
 }
 
-// saidOf is what a mark has beside estimates, as text.
+// saidOf returns a mark's content other than its estimates, as text.
 func saidOf(m chart.Mark) string {
 	var b strings.Builder
 	switch m := m.(type) {
@@ -157,7 +157,7 @@ func saidOf(m chart.Mark) string {
 	return b.String()
 }
 
-// hardRecords are runs that are hard to draw.
+// hardRecords returns runs that are hard to draw.
 func hardRecords() map[string][]record {
 	ten := only(records(), func(r record) bool { return r.Threads == 10 })
 	eachOf := func(records []record, change func(*record)) []record {
@@ -198,8 +198,8 @@ func hardRecords() map[string][]record {
 	}
 }
 
-// TestEdgeCaseRunsAreDrawnOrRejected holds that each kind draws, or says why not, of runs
-// that are hard to draw.
+// TestEdgeCaseRunsAreDrawnOrRejected checks that each kind either draws a chart or explains why
+// it cannot.
 func TestEdgeCaseRunsAreDrawnOrRejected(t *testing.T) {
 	for name, records := range hardRecords() {
 		for _, kind := range []string{"replication", "tradeoff", "boxplot", "cost", "history", "verdict"} {
@@ -299,7 +299,8 @@ func TestHistoryOverLabelIsChronological(t *testing.T) {
 	}
 }
 
-// TestVerdictChartMatchesComparison holds a few differences against what their medians say.
+// TestVerdictChartMatchesComparison checks a few differences against the ratios of their
+// medians.
 func TestVerdictChartMatchesComparison(t *testing.T) {
 	f := mustMake(t, "verdict", costed(), Options{By: "nodes", Versus: "1"})
 	if f.Title != "Differences from 1 node" || len(f.Series) != 2 || f.Series[0].Name() != "3 nodes, etcd" || f.Series[0].Store != "etcd" {

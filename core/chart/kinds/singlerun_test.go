@@ -18,28 +18,28 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// load is what made-up runs are like, of which charts show more than summaries.
+// load describes synthetic runs for the charts that need more than summaries.
 type load struct {
-	setups  [][2]string // stores and names of options
-	runs    int         // of each
+	setups  [][2]string // store and option names
+	runs    int         // per setup
 	threads int
-	ops     int     // of each thread in each phase
-	spread  float64 // of latencies: the standard deviation of their logarithm
-	failing bool    // all operations
+	ops     int     // per thread and phase
+	spread  float64 // the standard deviation of log latency
+	failing bool    // all operations fail
 	phases  []string
-	bare    bool // nothing is known of the processes, and nothing happened
+	bare    bool // no resource usage and no events
 	faults  []measured.Fault
 }
 
 var ofTwo = load{setups: [][2]string{{"etcd", "a"}, {"zookeeper", "a"}}, runs: 3, threads: 4, ops: 400, spread: 0.5, phases: []string{"create", "set"}}
 
-// only is a load of one setup and one run.
+// only reduces the load to one setup and one run.
 func (d load) only() load {
 	d.setups, d.runs = d.setups[:1], 1
 	return d
 }
 
-// suffering is a run of which two nodes suffer a fault, one of them until the phase's end.
+// suffering returns a run with faults on two nodes, one of which lasts until the phase ends.
 func suffering() load {
 	d := ofTwo.only()
 	d.faults = []measured.Fault{
@@ -49,7 +49,7 @@ func suffering() load {
 	return d
 }
 
-// made makes the runs. The numbers follow from a seed.
+// made generates the runs from a fixed seed.
 func (d load) made() (*comparisontest.Detailed, []record) {
 	var all comparisontest.Detailed
 	var records []record
@@ -100,7 +100,7 @@ func (d load) made() (*comparisontest.Detailed, []record) {
 	return &all, records
 }
 
-// happen fills the seconds of a run: of three nodes, one of which ends.
+// happen adds resource usage and events for three nodes, one of which exits.
 func happen(in *comparisontest.Detailed, run int64, until time.Duration) {
 	for second := range int(until/time.Second) + 1 {
 		for node, name := range []string{measured.ClientNode, "node-1", "node-2", "node-3"} {
@@ -128,7 +128,7 @@ func (d load) figure(t *testing.T, kind string) (chart.Figure, error) {
 	return k.Make(l, Options{})
 }
 
-// drawn makes a figure that can be made.
+// drawn builds a figure and fails the test on error.
 func (d load) drawn(t *testing.T, kind string) chart.Figure {
 	t.Helper()
 	f, err := d.figure(t, kind)
@@ -138,7 +138,7 @@ func (d load) drawn(t *testing.T, kind string) chart.Figure {
 	return f
 }
 
-// singles are figures of what single runs came to, of each kind.
+// singles returns a figure of each kind that uses per-run data.
 func singles(t *testing.T) map[string]chart.Figure {
 	t.Helper()
 	return map[string]chart.Figure{
@@ -147,7 +147,7 @@ func singles(t *testing.T) map[string]chart.Figure {
 	}
 }
 
-// markedWith is what a mark that has no estimates shows, as text: of what is many, some.
+// markedWith returns the content of a mark without estimates as text, abbreviating long lists.
 func markedWith(m chart.Mark) string {
 	var b strings.Builder
 	points := func(series [][]chart.Point) {
@@ -208,7 +208,7 @@ func TestADistributionIsTheMedianOfTheRuns(t *testing.T) {
 				t.Errorf("series %d: %v and %v", i, p, tail)
 			}
 		}
-		// 1,200 operations of a run carry p99.9, and a hundredth failed.
+		// 1,200 operations per run are enough for p99.9, and 1 % of them failed.
 		if last := points[len(points)-1].Y; last < 0.998 || last > 0.9992 {
 			t.Errorf("series %d ends at %v", i, last)
 		}
@@ -253,7 +253,6 @@ func TestJainsIndex(t *testing.T) {
 	}
 }
 
-// TestSingleRunEdgeCases draws what is hard to draw.
 func TestSingleRunEdgeCases(t *testing.T) {
 	of := func(change func(*load)) load {
 		d := ofTwo
@@ -295,8 +294,8 @@ func TestSingleRunEdgeCases(t *testing.T) {
 				continue
 			}
 			f := d.drawn(t, kind)
-			none := c.empty && kind != "timeline" // whose failures are shown
-			crowded := len(f.Panels) == 18        // too many for a page, which says so
+			none := c.empty && kind != "timeline" // a timeline still shows the failures
+			crowded := len(f.Panels) == 18        // too many panels for a page, which is an error
 			keepPictures(t, strings.ReplaceAll(name, " ", "-")+"-"+kind, f)
 			for _, theme := range []chart.Theme{chart.Slide, chart.Page} {
 				var b bytes.Buffer
@@ -315,7 +314,7 @@ func TestSingleRunEdgeCases(t *testing.T) {
 	}
 }
 
-// totalsWith are threads that did so many operations.
+// totalsWith returns thread totals with the given operation counts.
 func totalsWith(ops []int64) []comparison.ThreadTotal {
 	var totals []comparison.ThreadTotal
 	for _, n := range ops {

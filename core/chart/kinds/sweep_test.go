@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// sweptRecords are six runs of three stores with two node counts and the given
-// threads, for each of six shares of reads.
+// sweptRecords returns six runs for each of three stores, two node counts, the given thread
+// counts and six read fractions.
 func sweptRecords(threads ...int) []record {
 	var out []record
 	run := int64(0)
@@ -73,7 +73,7 @@ func sweepOfReads(t *testing.T) chart.Figure {
 	return f
 }
 
-// estimatesOf returns what a panel shows.
+// estimatesOf returns the estimates of a panel's lines.
 func estimatesOf(p chart.Panel) chart.Estimates { return p.Marks[0].(chart.Lines).Estimates }
 
 func TestSweepSumsThroughputButNotPercentiles(t *testing.T) {

@@ -9,8 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 )
 
-// What a picture shows in hundreds of columns stands in a table that can be read, and
-// nothing is left out there.
+// Charts with hundreds of time columns get a short table that still covers all the data.
 func TestTimeChartsHaveDataTables(t *testing.T) {
 	for _, c := range []struct {
 		kind string

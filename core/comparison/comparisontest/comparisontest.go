@@ -1,4 +1,4 @@
-// Package comparisontest makes comparisons of made-up runs, for tests.
+// Package comparisontest builds comparisons from synthetic runs, for tests.
 package comparisontest
 
 import (
@@ -13,20 +13,20 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Record is one operation of one phase of a run. Records with the same Run are
-// of one run, which the first of them describes.
+// Record is one operation in one phase of a run. The first record with a given Run supplies the
+// run's attributes.
 type Record struct {
 	Run                      int64
 	Started                  time.Time
-	State                    record.State // "": complete
+	State                    record.State // defaults to complete
 	Store, StoreVersion      string
 	Nodes, Threads           int
-	Workload                 string // "": w
-	WorkloadSHA256           string // "": the same for all that have the same name
+	Workload                 string // defaults to "w"
+	WorkloadSHA256           string // defaults to the workload's name
 	Params, Options, Labels  map[string]string
-	Reads, Promised          driver.Consistency // Promised "": as Reads, or linearizable
-	Durability               driver.Durability  // "": fsync
-	HeldBy                   driver.Holders     // "": a majority
+	Reads, Promised          driver.Consistency // Promised defaults to Reads, or else linearizable
+	Durability               driver.Durability  // defaults to fsync
+	HeldBy                   driver.Holders     // defaults to a majority
 	Window                   time.Duration
 	Connections              int
 	Notes, Warnings          []string
@@ -34,26 +34,26 @@ type Record struct {
 	Phase, Op                string
 	Warmup                   bool
 	Ops, Errors              int64
-	Failures                 []record.Failure // of the operation: Status, Count and Error
-	LostNodes                int              // of the run
+	Failures                 []record.Failure // only Status, Count and Error need to be set
+	LostNodes                int              // per run
 	Throughput               float64
 	P50, P90, P99, P999, Max time.Duration
 
 	Experiment       int64
 	Repeat           int
-	Cost             record.Cost // of the phase
-	Plugin           string      // SHA-256 of its binary
-	Machine, Folder  string      // the processor's name, and the filesystem of the nodes' data; empty: there is none
-	Hosts, Endpoints []string    // that the load came from, and of a store that ran already
-	Definition       string      // of the workload
+	Cost             record.Cost // the phase's resource usage
+	Plugin           string      // the SHA-256 of the plugin binary
+	Machine, Folder  string      // the CPU model, and the filesystem of the nodes' data, if any
+	Hosts, Endpoints []string    // load generator hosts, and an external cluster's endpoints
+	Definition       string      // the workload's source text
 	Offered          record.Offered
-	Faults           []record.Fault // of the run
-	Timeout          time.Duration  // of an operation
+	Faults           []record.Fault // per run
+	Timeout          time.Duration  // the operation timeout
 	FailureDetection string
 	WarningDetails   []record.Warning // the structured forms of Warnings
 }
 
-// Measured returns what a comparison of records is made of.
+// Measured converts records to the input of a comparison.
 func Measured(t testing.TB, records []Record) comparison.Measured {
 	t.Helper()
 	m := comparison.Measured{
@@ -106,8 +106,7 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 	return m
 }
 
-// environment returns the number of a record's environment, which is added if it
-// is new.
+// environment returns the ID of a record's environment, adding it to known if it is new.
 func environment(known map[int64]record.Environment, r Record) int64 {
 	e := record.Environment{CPU: r.Machine, Cores: 2, Filesystem: r.Folder}
 	for id, one := range known {

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Detailed is what an archive has of single made-up runs.
+// Detailed is an in-memory implementation of comparison.Detailed.
 type Detailed struct {
 	Load     []Chunk
 	InPhases []record.Phase
@@ -16,7 +16,7 @@ type Detailed struct {
 	Happened []record.Event
 }
 
-// Chunk is samples of a thread of a run in a phase.
+// Chunk holds samples from one run, phase and thread.
 type Chunk struct {
 	Run           int64
 	Phase, Thread int
@@ -28,17 +28,17 @@ func (d *Detailed) Phases(_ context.Context, ids ...int64) ([]record.Phase, erro
 	return slices.DeleteFunc(slices.Clone(d.InPhases), func(p record.Phase) bool { return !slices.Contains(ids, p.RunID) }), nil
 }
 
-// NodeSeconds returns what the processes of a run used.
+// NodeSeconds returns the per-second resource usage of a run's processes.
 func (d *Detailed) NodeSeconds(_ context.Context, run int64) ([]record.NodeSecond, error) {
 	return slices.DeleteFunc(slices.Clone(d.Used), func(n record.NodeSecond) bool { return n.RunID != run }), nil
 }
 
-// Events returns what happened during a run.
+// Events returns a run's events.
 func (d *Detailed) Events(_ context.Context, run int64) ([]record.Event, error) {
 	return slices.DeleteFunc(slices.Clone(d.Happened), func(e record.Event) bool { return e.RunID != run }), nil
 }
 
-// Scan hands the chunks of a run to takers in turn.
+// Scan distributes a run's chunks among the takers in round-robin order.
 func (d *Detailed) Scan(_ context.Context, run int64, takers []func(sample.Header, []sample.Sample)) error {
 	next := 0
 	for _, c := range d.Load {
@@ -50,7 +50,7 @@ func (d *Detailed) Scan(_ context.Context, run int64, takers []func(sample.Heade
 	return nil
 }
 
-// Quantiles hands summaries to take, by the nearest ranks of the samples.
+// Quantiles calls take with the nearest-rank percentiles of each operation's samples.
 func (d *Detailed) Quantiles(_ context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error {
 	for _, p := range d.InPhases {
 		if p.Warmup || !slices.Contains(ids, p.RunID) {

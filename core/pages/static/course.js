@@ -1,13 +1,12 @@
-// The course of a run in charts over one time, with one cursor: the same for a run that is
-// under way and for one that has ended.
+// Draws the timeline of a run, live or finished, as charts that share a time axis and a cursor.
 import uPlot from "./uPlot.esm.js";
 
 const colours = ["#4a86d0", "#d9822b", "#3f9c74", "#b05fc0", "#c9a227", "#8a8f98", "#d0605e"];
 const red = "#d0605e";
 const height = 200;
 
-// powers are the places of a logarithmic axis: powers of ten, and twice and five times these
-// where they are few.
+// powers returns the ticks of a logarithmic axis: powers of ten, plus 2 and 5 times each if the
+// range is small.
 const powers = (_, __, least, most) => {
   const places = [];
   for (let power = Math.floor(Math.log10(least)); 10 ** power <= most; power++) {
@@ -24,8 +23,8 @@ const short = (value) => (value == null ? "" : value.toLocaleString("en", { nota
 const moment = (s) => (s == null ? "–" : Number(s.toFixed(3)) + " s");
 const ink = () => getComputedStyle(document.body).color;
 
-// names writes the names of marks in a line, those that last longest first, as far as there
-// is room.
+// names draws one row of labels, giving priority to the longest marks and skipping labels
+// that do not fit.
 const names = (u, marks, y) => {
   const { left, width } = u.bbox, gap = 4 * devicePixelRatio, taken = [];
   const place = (s) => Math.min(Math.max(u.valToPos(s, "x", true), left), left + width);
@@ -39,8 +38,8 @@ const names = (u, marks, y) => {
     });
 };
 
-// ground shades every other phase, and the time in which faults were on, paler until their
-// nodes served again.
+// ground shades every other phase and the periods with an active fault. The time until the
+// nodes are ready again gets a paler tint.
 const ground = (u, { phases, faults }) => {
   const { left, top, width, height } = u.bbox, right = left + width;
   const shade = ({ at, to }, colour) => {
@@ -55,7 +54,7 @@ const ground = (u, { phases, faults }) => {
   });
 };
 
-// marks says which phases and faults these are, and draws a line for each event.
+// marks labels the phases and faults, and draws a line for each event and fault.
 const marks = (u, { phases, faults, events }) => {
   const { ctx, bbox: { left, top, width, height } } = u, line = 13 * devicePixelRatio;
   const place = ({ at }) => u.valToPos(at, "x", true);
@@ -74,7 +73,7 @@ const marks = (u, { phases, faults, events }) => {
   ctx.globalAlpha = 0.8;
   names(u, phases, top + 2);
   names(u, faults, top + 2 + line);
-  const nodes = events.filter(({ name }) => name.startsWith("node-")); // what sessions met follows from it
+  const nodes = events.filter(({ name }) => name.startsWith("node-")); // session events are only consequences
   names(u, nodes.map((event) => ({ ...event, to: event.at })), top + 2 + 2 * line);
   ctx.strokeStyle = red;
   ctx.setLineDash([3, 3]);
@@ -84,7 +83,7 @@ const marks = (u, { phases, faults, events }) => {
   ctx.restore();
 };
 
-// charted draws courses into a box, one after the other.
+// charted returns an object that draws and updates timeline charts in a container element.
 export function charted(pictures) {
   const charts = new Map();
   const sync = uPlot.sync("course");
@@ -92,7 +91,7 @@ export function charted(pictures) {
   pictures.setAttribute("role", "group");
   pictures.setAttribute("aria-label", "Charts over the time of the run; the arrow keys move the cursor, and the values are in tables");
 
-  // The cursor goes to the next column.
+  // The arrow keys move the cursor by one column.
   pictures.addEventListener("keydown", (event) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key], first = charts.values().next().value?.chart;
     if (!step || !first || event.target !== pictures) return;
@@ -107,7 +106,7 @@ export function charted(pictures) {
     for (const { box, chart } of charts.values()) if (box === target && chart.width !== size(box).width) chart.setSize(size(box));
   }));
 
-  // plot draws series of values over the time of a course. paint draws what else there is.
+  // plot creates or updates one chart. The optional paint callback adds custom drawing.
   const plot = (name, course, series, { unit = "", logarithmic = false, range, paint, note } = {}) => {
     const key = series.map(({ label }) => label).join();
     let known = charts.get(name);
@@ -162,7 +161,7 @@ export function charted(pictures) {
       observer.disconnect();
       pictures.replaceChildren();
     },
-    // draw draws all charts; more draws others, which come behind those of the load.
+    // draw draws all charts. The optional more callback adds charts after the load charts.
     draw(course, more) {
       const { load, errors, nodes } = course;
       const failed = errors.some((rate) => rate > 0) || load.length === 1 && !load[0].op;

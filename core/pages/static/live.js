@@ -1,16 +1,16 @@
-// The run that is under way, as views of it come. A view replaces the one before: one that
-// was missed is not missed. While nobody sees the page it asks for none.
+// Shows the run in progress from a stream of snapshots. Each snapshot is complete, so a missed
+// one does no harm. The stream is closed while the page is hidden.
 import { charted } from "./course.js";
 
 export function follow(live) {
   const said = live.querySelector(".said"), of = live.querySelector(".of"), links = live.querySelector(".links");
   const pictures = live.querySelector(".pictures"), events = live.querySelector(".events"), table = live.querySelector("tbody");
-  const spoken = live.querySelector(".spoken"); // what a screen reader says by itself, which is seldom
+  const spoken = live.querySelector(".spoken"); // announced by screen readers, so updated rarely
   const ends = live.querySelector(".ends");
   const charts = charted(pictures);
   let run = null, source = null, last = 0;
 
-  // heat draws how many operations took how long: a column of digits for each of time.
+  // heat draws the latency heat map. Each time column is a string with one digit per bucket.
   const heat = (view) => {
     const { low, columns } = view.heat;
     if (!columns.length) return;
@@ -21,7 +21,7 @@ export function follow(live) {
         const x = (column) => Math.round(u.valToPos(column * view.width, "x", true)), y = (row) => Math.round(u.valToPos(low * 2 ** row, "y", true));
         const right = u.bbox.left + u.bbox.width;
         u.ctx.save();
-        u.ctx.globalCompositeOperation = "destination-over"; // the line stays above
+        u.ctx.globalCompositeOperation = "destination-over"; // paint behind the line
         columns.forEach((column, i) => [...column].forEach((digit, row) => {
           if (digit === " ") return;
           u.ctx.fillStyle = `rgba(74, 134, 208, ${parseInt(digit, 16) / 15})`;
@@ -56,7 +56,7 @@ export function follow(live) {
       link.textContent = view.run ? `Everything about run ${number}` : `The last one was run ${number}`;
       links.replaceChildren(link);
     }
-    if (!view.run) { // what was seen last stays
+    if (!view.run) { // keep the charts of the previous run
       run = view.run;
       return;
     }

@@ -1,8 +1,8 @@
-// What pages do beyond what they say: moments in the reader's zone, words that complete a
-// selection, commands to copy, and a run while it happens. Without it all is there.
+// Progressive enhancements: local times, selection autocomplete, copy buttons and live charts.
+// All pages work without this script.
 
-// Moments are written by the server in UTC. A button changes between that and the
-// reader's zone, which the browser remembers.
+// The server writes times in UTC. A button switches between UTC and local time, and the browser
+// remembers the choice.
 const times = [...document.querySelectorAll("time")];
 const zone = document.querySelector(".zone");
 const here = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
@@ -31,7 +31,7 @@ if (times.length && zone && here !== "UTC") {
   write(utc);
 }
 
-// A selection is completed by what the archive has.
+// Autocomplete selections from the keys and values in the archive.
 const select = document.querySelector("#select");
 if (select) {
   const list = document.querySelector("#completions");
@@ -57,7 +57,7 @@ if (select) {
 }
 
 document.querySelectorAll("pre.command").forEach((command) => {
-  if (!navigator.clipboard) return; // where pages come over a network without TLS
+  if (!navigator.clipboard) return; // unavailable on remote pages without TLS
   const button = document.createElement("button");
   button.type = "button";
   button.className = "copy";
@@ -72,7 +72,7 @@ document.querySelectorAll("pre.command").forEach((command) => {
 const live = document.querySelector("#live");
 if (live) import("./live.js").then(({ follow }) => follow(live));
 
-// The timeline of a run has its place beside its picture, and takes it.
+// Replace the static timeline chart with the interactive one.
 const course = document.querySelector("[data-course]");
 if (course) import("./course.js").then(({ charted }) => {
   const figure = document.querySelector("#timeline figure");
