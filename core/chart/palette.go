@@ -156,7 +156,7 @@ var markers = []draw.GlyphDrawer{
 	draw.CircleGlyph{}, draw.BoxGlyph{}, draw.PyramidGlyph{}, diamond{}, funnel{}, plus{},
 }
 
-// point draws the marker of a look.
+// point draws the series marker.
 func (l look) point(c draw.Canvas, ground color.Color, at vg.Point, radius vg.Length) {
 	c.DrawGlyphNoClip(draw.GlyphStyle{Color: l.color, Radius: radius, Shape: l.marker}, at)
 	if l.open {
@@ -245,7 +245,7 @@ func distinct(grades []grade) bool {
 	return len(grades) > 1 && len(seen) == len(grades)
 }
 
-// diamond is a filled square on its corner.
+// diamond is a filled square rotated by 45 degrees.
 type diamond struct{}
 
 func (diamond) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {

@@ -17,7 +17,7 @@ func (Proportions) layer() layer { return ground }
 func (p Proportions) only(series []int) Mark { return Proportions(chosen(p, series)) }
 
 func (p Proportions) draw(a area) {
-	const steps = 60 // the line bends where only one axis is logarithmic
+	const steps = 60 // the line is curved if only one axis is logarithmic
 	for i, look := range a.looks {
 		if p[i] == 0 {
 			continue

@@ -34,7 +34,7 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 		ids, lacking, err := Find(ctx, archive, e)
 		if err == nil {
 			both[i].Latency = true
-			err = both[i].read(ctx, archive.Source, k.Needs(), ids) // Archived would hide Lenient
+			err = both[i].read(ctx, archive.Source, k.Needs(), ids) // unwrap: Archived does not implement Lenient
 		}
 		for n := range both[i].corrupt {
 			both[i].corrupt[n].archive = archive.Name

@@ -92,7 +92,7 @@ type Cell struct {
 
 // MarshalJSON adds the adjusted p-value if it is known.
 func (c Cell) MarshalJSON() ([]byte, error) {
-	type plain Cell // without this method
+	type plain Cell // drops MarshalJSON, to avoid recursion
 	document := struct {
 		plain
 		Adjusted *float64 `json:"p_adjusted,omitempty"`

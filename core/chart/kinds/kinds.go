@@ -101,7 +101,7 @@ const (
 	// Per-run data.
 	Quantiles Input = "quantiles" // the latency distribution of every operation
 	Seconds   Input = "seconds"   // one run's timeline of load, resource usage and events
-	Moments   Input = "moments"   // latencies over the time of the measured phases
+	Moments   Input = "moments"   // latency over time in the measured phases
 	Threads   Input = "threads"   // per-thread totals
 )
 
