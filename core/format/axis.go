@@ -7,19 +7,19 @@ import (
 	"time"
 )
 
-// Exact writes a number with all the digits it has, up to ten.
+// Exact formats a number without padding. Fractions keep up to ten significant digits.
 func Exact(x float64) string {
 	if x == math.Trunc(x) && math.Abs(x) < 1e15 {
-		return grouped(strconv.FormatFloat(x+0, 'f', 0, 64)) // +0: not -0
+		return grouped(strconv.FormatFloat(x+0, 'f', 0, 64)) // adding 0 turns -0 into 0
 	}
-	short, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 10, 64), 64) // which FormatFloat wrote
+	short, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 10, 64), 64) // cannot fail on FormatFloat's output
 	return strconv.FormatFloat(short, 'f', -1, 64)                          // without an exponent
 }
 
-// TickDuration names a place of an axis of times, in nanoseconds: 50 µs, 2 s.
+// TickDuration formats nanoseconds as an axis tick label: 50 µs, 2 s.
 func TickDuration(ns float64) string { return duration(ns, trimmed) }
 
-// trimmed writes a figure without zeros at the end.
+// trimmed is like Number without trailing zeros after the decimal point.
 func trimmed(x float64) string {
 	text := Number(x)
 	if strings.Contains(text, ".") {
@@ -28,7 +28,7 @@ func trimmed(x float64) string {
 	return text
 }
 
-// ExactDuration writes a duration that somebody chose: 300 ms, 1.5 s, 1m30s, 2h.
+// ExactDuration formats a configured duration: 300 ms, 1.5 s, 1m30s, 2h.
 func ExactDuration(d time.Duration) string {
 	if d == 0 {
 		return "0 s"
@@ -45,8 +45,7 @@ func ExactDuration(d time.Duration) string {
 	return text
 }
 
-// ExactSize writes bytes that somebody chose, in the largest binary unit that
-// divides them.
+// ExactSize formats a configured size in the largest binary unit that divides it.
 func ExactSize(bytes float64) string {
 	fit := sizes[0]
 	for _, next := range sizes[1:] {

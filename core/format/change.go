@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Change writes by what share something differs: +12.3 %, -0.500 %.
+// Change formats a relative change as a signed percentage: +12.3 %, -0.500 %.
 func Change(share float64) string {
 	text := Number(100 * share)
 	if share > 0 && !strings.HasPrefix(text, "–") {
@@ -15,7 +15,7 @@ func Change(share float64) string {
 	return text + " %"
 }
 
-// Changes writes the interval of a change, or nothing where there is none.
+// Changes formats the confidence interval of a change, or returns "" if it is unbounded.
 func Changes(low, high float64) string {
 	if math.IsInf(low, 0) || math.IsInf(high, 0) || math.IsNaN(low) || math.IsNaN(high) {
 		return ""
@@ -34,7 +34,7 @@ func PointsInterval(low, high float64) string {
 	return fmt.Sprintf("[%s, %s]", Points(low), Points(high))
 }
 
-// Probability writes a probability: 0.031, and below a thousandth that it is.
+// Probability formats a probability as 0.031, or as "< 0.001" if it is smaller.
 func Probability(p float64) string {
 	if p < 0.001 {
 		return "< 0.001"
@@ -45,6 +45,6 @@ func Probability(p float64) string {
 // Confidence formats a confidence level: 95 %, 98.3 %, 99.67 %. It never rounds up to 100 %.
 func Confidence(level float64) string {
 	missing := 100 * (1 - level)
-	unit := math.Pow10(1 - int(math.Floor(math.Log10(missing)))) // two significant digits of it
+	unit := math.Pow10(1 - int(math.Floor(math.Log10(missing)))) // keep two significant digits of missing
 	return Exact(100-math.Round(missing*unit)/unit) + " %"
 }

@@ -2,12 +2,12 @@ package format
 
 import "strings"
 
-// longestName is how many characters of a text become part of a file's name.
+// longestName is the maximum length of FileName's result.
 const longestName = 60
 
-// FileName is a text as part of a file's name: letters and digits of ASCII,
-// hyphens, underscores and points that do not lead; whatever else is a hyphen.
-// Texts that differ may have the same.
+// FileName makes text safe to use in a file name. It keeps ASCII letters, digits, hyphens,
+// underscores and dots, replaces other characters with hyphens, and strips leading dots
+// and hyphens. Different texts may give the same name.
 func FileName(text string) string {
 	name := strings.Map(func(r rune) rune {
 		switch {

@@ -1,10 +1,9 @@
-// Package format writes what was measured: numbers, durations, sizes, shares
-// and counts, each in one way for every table, chart, page and line of progress.
+// Package format formats numbers, durations, sizes, percentages and counts consistently
+// for all tables, charts, pages and progress lines.
 //
-// A figure has three significant digits, and from a thousand on all its whole
-// ones. What decides how it is written is its rounded value: 99.96 is 100, and
-// 999.6 is 1,000. Places of axes, which are round, and values that somebody
-// chose are written without zeros at the end: those functions are in axis.go.
+// Measured values have three significant digits, or all their integer digits from 1,000
+// up. The rounded value determines the format: 99.96 becomes 100, and 999.6 becomes 1,000.
+// Axis ticks and configured values have no trailing zeros; their functions are in axis.go.
 package format
 
 import (
@@ -16,10 +15,10 @@ import (
 	"time"
 )
 
-// digits are the significant digits of a figure.
+// digits is the number of significant digits of a measured value.
 const digits = 3
 
-// Number writes a figure.
+// Number formats a measured value.
 func Number(x float64) string {
 	text, whole := rounded(x)
 	if whole {
@@ -28,8 +27,8 @@ func Number(x float64) string {
 	return text
 }
 
-// rounded writes x with its digits. whole is true of one that has no place
-// after the point for them.
+// rounded formats x to three significant digits or as an integer. whole reports whether
+// the result has no decimal places.
 func rounded(x float64) (text string, whole bool) {
 	switch {
 	case math.IsNaN(x):
@@ -46,19 +45,18 @@ func rounded(x float64) (text string, whole bool) {
 	return strconv.FormatFloat(x, 'f', decimals, 64), false
 }
 
-// exponent is the power of ten of the first digit of x as it is written: of
-// 99.96 it is 2.
+// exponent returns the decimal exponent of x after rounding: 2 for 99.96.
 func exponent(x float64) int {
 	text := strconv.FormatFloat(x, 'e', digits-1, 64)
 	_, power, _ := strings.Cut(text, "e")
-	n, _ := strconv.Atoi(power) // which FormatFloat wrote
+	n, _ := strconv.Atoi(power) // cannot fail on FormatFloat's output
 	return n
 }
 
-// Integer writes a whole number.
+// Integer formats an integer with thousands separators.
 func Integer[T ~int | ~int64](n T) string { return grouped(strconv.FormatInt(int64(n), 10)) }
 
-// grouped sets commas between the thousands of a whole number.
+// grouped inserts thousands separators into an integer.
 func grouped(text string) string {
 	sign := ""
 	if strings.HasPrefix(text, "-") {
@@ -70,8 +68,8 @@ func grouped(text string) string {
 	return sign + text
 }
 
-// Coverage writes how many values of a total were checked: 1,000 of 210,000 values. A total of
-// 0 is unknown and omitted.
+// Coverage formats how many values of a total were checked: 1,000 of 210,000 values. A
+// total of 0 is unknown and omitted.
 func Coverage(checked, total int64) string {
 	if total == 0 {
 		return Count(int(checked), "value")
@@ -79,7 +77,7 @@ func Coverage(checked, total int64) string {
 	return Integer(checked) + " of " + Count(int(total), "value")
 }
 
-// Count writes a number of things: 1 node, 3 nodes.
+// Count formats a count with its noun: 1 node, 3 nodes.
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
@@ -87,7 +85,7 @@ func Count(n int, noun string) string {
 	return Integer(n) + " " + noun + "s"
 }
 
-// Cores writes how many processors may be used, which need not be whole ones.
+// Cores formats a number of CPU cores, which may be fractional.
 func Cores(n float64) string {
 	if n == 1 {
 		return "1 core"
@@ -95,7 +93,7 @@ func Cores(n float64) string {
 	return Exact(n) + " cores"
 }
 
-// Machine writes what a machine is, as far as it is known.
+// Machine describes a machine's hardware, omitting unknown values.
 func Machine(cpu string, cores int, memory int64) string {
 	var parts []string
 	if cpu != "" {
@@ -110,7 +108,7 @@ func Machine(cpu string, cores int, memory int64) string {
 	return strings.Join(parts, ", ")
 }
 
-// Limits says how much of a machine may be used, if that is not all of it.
+// Limits describes CPU and memory limits, or returns "" if there are none.
 func Limits(cores float64, memory int64) string {
 	var of []string
 	if cores > 0 {
@@ -125,7 +123,7 @@ func Limits(cores float64, memory int64) string {
 	return "of which " + strings.Join(of, " and ") + " may be used"
 }
 
-// unit is a unit with its size in the one that values come in.
+// unit is a display unit and its size in the base unit.
 type unit struct {
 	size float64
 	name string
@@ -136,8 +134,8 @@ var (
 	sizes = []unit{{1, "B"}, {1 << 10, "KiB"}, {1 << 20, "MiB"}, {1 << 30, "GiB"}, {1 << 40, "TiB"}}
 )
 
-// fitting returns the largest unit in which x, as it is written, is not below 1.
-// each is how many of a unit make the next.
+// fitting returns the largest unit in which x is at least 1 after rounding. each is the
+// factor between consecutive units.
 func fitting(x float64, units []unit, each float64) unit {
 	fit := units[0]
 	for _, next := range units[1:] {
@@ -149,7 +147,7 @@ func fitting(x float64, units []unit, each float64) unit {
 	return fit
 }
 
-// written is the absolute value of x as a reader sees it.
+// written returns the absolute value of x, rounded as it is displayed.
 func written(x float64) float64 {
 	text, _ := rounded(math.Abs(x))
 	value, err := strconv.ParseFloat(text, 64)
@@ -159,7 +157,7 @@ func written(x float64) float64 {
 	return value
 }
 
-// Duration writes a time that was measured: 12.3 ms, 1.00 s.
+// Duration formats a measured duration: 12.3 ms, 1.00 s.
 func Duration(d time.Duration) string { return duration(float64(d), Number) }
 
 func duration(ns float64, number func(float64) string) string {
@@ -168,15 +166,15 @@ func duration(ns float64, number func(float64) string) string {
 	}
 	u := fitting(ns, times, 1000)
 	if u.size == 1 {
-		number = Exact // there are no parts of a nanosecond
+		number = Exact // nanoseconds need no decimal places
 	}
 	return number(ns/u.size) + " " + u.name
 }
 
-// Moment writes a time within a run, to the millisecond.
+// Moment formats an offset into a run, to the millisecond.
 func Moment(d time.Duration) string { return strconv.FormatFloat(d.Seconds(), 'f', 3, 64) + " s" }
 
-// Size writes bytes in binary units.
+// Size formats bytes in binary units.
 func Size(bytes int64) string {
 	u := fitting(float64(bytes), sizes, 1024)
 	if u.size == 1 {
@@ -185,10 +183,10 @@ func Size(bytes int64) string {
 	return Number(float64(bytes)/u.size) + " " + u.name
 }
 
-// Share writes a part of 1 in whole percents.
+// Share formats a fraction as a whole percentage.
 func Share(x float64) string { return grouped(strconv.FormatFloat(100*x, 'f', 0, 64)) + " %" }
 
-// Pairs writes a map as name=value, by name.
+// Pairs formats a map as name=value pairs, sorted by name.
 func Pairs(m map[string]string) string {
 	var parts []string
 	for _, name := range slices.Sorted(maps.Keys(m)) {

@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// Printable returns with how many bytes of printable ASCII a text begins. Each takes one
-// column of a terminal, and steers nothing.
+// Printable returns the length of text's leading printable ASCII. Each such byte takes one
+// terminal column and needs no escaping.
 func Printable[T string | []byte](text T) int {
 	for i := range len(text) {
 		if text[i] < ' ' || text[i] > '~' {
@@ -18,23 +18,22 @@ func Printable[T string | []byte](text T) int {
 	return len(text)
 }
 
-// Steers reports whether a character does something to what shows it other than
-// to show itself: controls, and those that turn or hide the text around them.
-// Line ends and tabs do not count.
+// Steers reports whether r is a control or formatting character, including those that
+// reorder or hide surrounding text. Newline and tab do not count.
 func Steers(r rune) bool {
-	if ' ' <= r && r <= '~' { // nearly all that is printed
+	if ' ' <= r && r <= '~' { // fast path for ASCII
 		return false
 	}
 	switch r {
 	case '\n', '\t':
 		return false
-	case '\u200c', '\u200d': // join letters, and are part of words
+	case '\u200c', '\u200d': // zero-width non-joiner and joiner, which occur in words
 		return false
 	}
 	return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp)
 }
 
-// Escape writes a character as an escape that can be read.
+// Escape returns a readable backslash escape for r.
 func Escape(r rune) string {
 	switch {
 	case r == '\r':
@@ -47,8 +46,8 @@ func Escape(r rune) string {
 	return fmt.Sprintf(`\u%04x`, r)
 }
 
-// Plain writes a text so that it only shows itself, on a terminal, a page or a
-// picture: whatever steers, and what is not UTF-8, as escapes.
+// Plain makes text safe to display in a terminal, page or image by escaping control
+// characters and invalid UTF-8.
 func Plain(text string) string {
 	if utf8.ValidString(text) && !strings.ContainsFunc(text, Steers) {
 		return text

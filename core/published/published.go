@@ -1,8 +1,8 @@
-// Package published has figures that others have published, each set with where it
-// stands and with what its source does not say. What is zero is not given there.
+// Package published holds benchmark results published by others, each with its source and
+// caveats. A zero value means that the source does not give it.
 //
-// A set has only what was read in its source: nothing is estimated, and nothing is
-// taken from elsewhere to fill a gap.
+// A set contains only values stated in its source. Nothing is estimated or filled in from
+// elsewhere.
 package published
 
 import (
@@ -10,22 +10,22 @@ import (
 	"time"
 )
 
-// Set is the figures of one publication.
+// Set holds the results of one publication.
 type Set struct {
-	Name   string    // by which it is asked for
-	Source string    // what it is and where it stands
-	Lacks  string    // what it does not say, or says otherwise than benchctl measures
-	Year   time.Time // when it was published, as far as it is known
-	// Load is the workload that the figures are of: name@version of a shipped one, or a
-	// definition of its own.
+	Name   string    // name for Find
+	Source string    // citation
+	Lacks  string    // missing details, and differences from benchctl's method
+	Year   time.Time // approximate publication date
+	// The workload of the results: either Load, the name@version of a shipped workload, or
+	// Definition, the text of a custom one.
 	Load, Definition string
 	Results          []Result
 }
 
-// Result is what a store came to in one setup.
+// Result holds the results of one store in one setup.
 type Result struct {
 	Store, Version string
-	Label          string // as the source calls it, in short
+	Label          string // short form of the name in the source
 	Nodes, Threads int
 	CPU            string
 	Cores          int
@@ -33,7 +33,7 @@ type Result struct {
 	Figures        []Figure
 }
 
-// Figure is what an operation came to. Throughput is of all threads together.
+// Figure holds the metrics of one operation. Throughput is the total of all threads.
 type Figure struct {
 	Phase, Op                string
 	Ops, Errors              int64
@@ -49,7 +49,7 @@ func Find(name string) (Set, bool) {
 	return Set{}, false
 }
 
-// Names are those of all sets.
+// Names returns the names of all sets.
 func Names() []string {
 	names := make([]string, len(Sets))
 	for i, s := range Sets {
@@ -58,7 +58,7 @@ func Names() []string {
 	return names
 }
 
-// Sets are all of them.
+// Sets lists all published result sets.
 var Sets = []Set{
 	{
 		Name:   "zookeeper-vs-etcd",
@@ -107,8 +107,7 @@ answers: {figures: [throughput, p50, p99, p999]}
 	},
 }
 
-// perThread is what create, set and delete came to with so many threads, of each of
-// which the figures are.
+// perThread converts per-thread create, set and delete rates to total throughput.
 func perThread(threads int, create, set, remove float64) []Figure {
 	all := float64(threads)
 	return []Figure{
@@ -118,8 +117,8 @@ func perThread(threads int, create, set, remove float64) []Figure {
 	}
 }
 
-// ofDbtester is a store on the machines of that test: three servers and one client
-// machine, all alike.
+// ofDbtester returns a result on dbtester's hardware: three servers and one client
+// machine, all identical.
 func ofDbtester(store, version string, clients int, write Figure) Result {
 	write.Phase, write.Op = "write", "put"
 	return Result{
@@ -128,15 +127,15 @@ func ofDbtester(store, version string, clients int, write Figure) Result {
 	}
 }
 
-// Election is how long others saw a store take to replace a leader that had failed.
+// Election is a published time to elect a new leader after a failure.
 type Election struct {
-	Label  string // whose it is, in short
+	Label  string // short name of the system and statistic
 	Took   time.Duration
 	Source string
-	Lacks  string // as of a set
+	Lacks  string // see Set.Lacks
 }
 
-// Elections are all of them, in ascending order.
+// Elections lists the published election times in ascending order.
 var Elections = []Election{
 	{
 		Label: "ZooKeeper, less than", Took: 200 * time.Millisecond,

@@ -9,7 +9,7 @@ import (
 // In an open loop the time between two acknowledgements includes the wait for the next
 // write to arrive. That wait says nothing about the store, so it is not an outage.
 
-// noneDue is the due time of a step after which no write ended.
+// noneDue is the due time of a step if no write ended in it or later.
 const noneDue = math.MaxInt64
 
 // write accounts for a thread's next write in an open loop. An outage starts when a write
@@ -51,7 +51,7 @@ func (s *stretch) noteDue(write *sample.Sample) {
 }
 
 // spreadDue turns the due time of each step into the earliest intended start of the writes
-// that ended in that step or in any later one. A final step stands for later stretches.
+// that ended in that step or later. An extra last step represents later windows.
 func spreadDue(stretches []*stretch) {
 	earliest := int64(noneDue)
 	for n := len(stretches) - 1; n >= 0; n-- {

@@ -1,36 +1,34 @@
-// Package recovery tells what a fault cost the clients of a store, from the samples of
-// the phase in which it was injected. It is pure, and knows nothing of what was done.
+// Package recovery computes the impact of faults on a store's clients from the samples of
+// a phase. It is pure and does not depend on the kind of fault.
 //
-// Each fault has the time from its injection until the next one or, of the last one,
-// until the last operation of the phase ended. What is said of it is of that time, and of
-// the operations that threads execute; writes are those that change the store.
+// Each fault has a window from its injection to the next injection or, for the last fault,
+// to the end of the phase's last operation. The metrics cover the operations that threads
+// execute in that window. A write is any operation that changes the store.
 //
-//   - The outage is the longest time in which no write was acknowledged. It begins with the
-//     injection, or with an acknowledgement after it, so that it is told in a closed loop
-//     too, where a store that does not answer makes few slow samples. It is exact from 10 ms
-//     on; a shorter one is said to be at most as long as it is. Each thread has an outage of
-//     its own, of which the longest is kept. In an open loop, which is a phase with an offered
-//     rate, an outage begins no earlier than the intended start of a write.
-//   - The first acknowledgement is that of a write that began after the injection: one that
-//     was under way may have been answered by what the fault has ended.
-//   - The rate before is the median, over all stretches of three seconds before the
-//     injection, of the successful operations a second. Where less than three seconds lie
-//     before it is that of all of them, and of less than one second there is none. What lies
-//     before begins with the phase, or when the rate was back after the fault ahead of it; if
-//     that did not happen, what was before that one counts.
-//   - The rate is back at the first moment from which on, for three seconds, operations
-//     succeed at 95 % of the rate before, and never fall behind three quarters of it. The
-//     first alone would be true of three seconds that begin with a short outage; the second
-//     has them begin behind it. Moments are 10 ms apart, from the injection on. It is not back if
-//     less than three seconds follow.
-//   - Operations that were lost are those that would have succeeded at the rate before until
-//     it was back, less those that did: the area of the dip.
-//   - Latencies count from when an operation should have started. Those before are of
-//     operations that ended before the injection, those after of such as should have started
-//     when the rate was back, and those during of all others: they met the fault.
-//   - Of watchers it is told what became of the changes that were acknowledged in that time: how
-//     many a watcher was never told of, how long it took at most until one was, and how many were
-//     told later than any of the calm part before the injection, which is known to 1 %.
+//   - The outage is the longest time without an acknowledged write. It starts at the
+//     injection or at a later acknowledgement, so it can also be measured in a closed loop,
+//     where an unresponsive store produces few slow samples. Outages of 10 ms or more are
+//     exact, and shorter ones may be underestimated. The longest outage of any single
+//     thread is recorded too. In an open loop (a phase with an offered rate), an outage
+//     starts no earlier than the intended start of a write.
+//   - The first acknowledgement counts only writes that started after the injection,
+//     because a write in flight may have been answered before the fault took effect.
+//   - The baseline rate is the median successful throughput over all three-second periods
+//     before the injection. With less than three seconds of data it is the mean, and with
+//     less than one second there is none. The baseline period starts with the phase, or at
+//     the recovery from the previous fault. If throughput did not recover from that fault,
+//     its baseline is reused.
+//   - Throughput has recovered at the start of the first three-second period in which it
+//     averages at least 95% of the baseline, and its running average never falls below 75%.
+//     The second condition excludes periods that begin with a short outage. Candidate
+//     periods start every 10 ms from the injection, and must fit in the window.
+//   - Lost operations are the area of the dip: the operations expected at the baseline rate
+//     until recovery, minus those that succeeded.
+//   - Latency is measured from the intended start. "Before" covers operations that ended
+//     before the injection, "after" those due to start after recovery, and "during" the rest.
+//   - Watch metrics cover the changes acknowledged in the window: the number of events that
+//     watchers missed, the longest delivery delay, and the number of events delivered later
+//     than any in the baseline period (to within 1%).
 package recovery
 
 import (
@@ -44,15 +42,14 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Samples hands all samples of a phase to take, a chunk at a time. The chunks of a thread
-// come in their order; those of several threads may come in any.
+// Samples passes all samples of a phase to take, one chunk at a time. Each thread's chunks
+// arrive in order, but threads may be interleaved.
 type Samples func(take func(thread int, chunk []sample.Sample)) error
 
-// Of returns what each of the faults cost that were injected in a phase. events are those
-// of the run. The samples are asked for twice, and memory grows with the time that they
-// cover, by 4 MB an hour (7 MB in an open loop), and not with their number. There is nil for a fault that nothing
-// tells of: threads wrote nothing in the phase, no operation ended after it, or the phase
-// lasted for more than 23 hours.
+// Of returns the impact of each fault injected in a phase. events are the run's events. It
+// reads the samples twice. Memory grows with their duration, not their number: 4 MB per
+// hour, or 7 MB in an open loop. A fault's result is nil if the phase has no writes, no
+// operation ended after the injection, or the phase lasted more than 23 hours.
 func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
 	costs := make([]*record.Recovery, len(faults))
 	if len(faults) == 0 {
@@ -75,24 +72,24 @@ func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Sa
 	return costs, nil
 }
 
-// course is a phase, cut into stretches by the moments at which faults were injected.
+// course is the timeline of a phase, divided into windows at the injection times.
 type course struct {
 	stretches []*stretch
 	threads   map[int]*thread
 	last      int64 // when the last operation ended
-	written   bool  // threads have tried to write
-	over      bool  // a stretch is too long to be counted
+	written   bool  // some thread attempted a write
+	over      bool  // a window exceeds mostSteps
 	watched   bool  // there were watchers
 	open      bool  // the phase is an open loop
 }
 
-// thread is how far the samples of one have come.
+// thread is the scan state of one thread's samples.
 type thread struct {
-	in      int     // the stretch
-	since   int64   // its last acknowledged write, or the begin of the stretch
-	last    int64   // when its last operation ended
-	written bool    // it has tried to write
-	outages []int64 // by stretch
+	in      int     // index of the current window
+	since   int64   // time of the last acknowledged write, or the start of the window
+	last    int64   // when the last operation ended
+	written bool    // the thread attempted a write
+	outages []int64 // longest outage in each window
 
 	// In an open loop: whether its last write failed, and when.
 	failing bool
@@ -117,7 +114,7 @@ func newCourse(phase record.Phase, faults []record.Fault) *course {
 	return c
 }
 
-// What is asked of the operation of every sample.
+// Lookup tables by operation, because every sample needs these properties.
 var writes, watches = func() (writes, watches [math.MaxUint8 + 1]bool) {
 	for _, op := range sample.Ops() {
 		writes[op], watches[op] = op.Writes(), op.Origin() == sample.FromWatcher
@@ -125,7 +122,8 @@ var writes, watches = func() (writes, watches [math.MaxUint8 + 1]bool) {
 	return writes, watches
 }()
 
-// count takes a chunk for all that can be told before it is known when the rate was back.
+// count is the first pass over a chunk. It collects everything that does not depend on the
+// recovery time.
 func (c *course) count(number int, chunk []sample.Sample) {
 	t := c.threads[number]
 	if t == nil {
@@ -170,7 +168,7 @@ func (c *course) count(number int, chunk []sample.Sample) {
 	c.last, c.written = max(c.last, t.last), c.written || t.written
 }
 
-// reach moves a thread on to the stretch in which a moment lies.
+// reach advances a thread to the window that contains the given time.
 func (t *thread) reach(moment int64, stretches []*stretch, open bool) {
 	for ; moment >= stretches[t.in].to; t.in++ {
 		if to := stretches[t.in].to; !open {
@@ -180,10 +178,10 @@ func (t *thread) reach(moment int64, stretches []*stretch, open bool) {
 	}
 }
 
-// silent notes that no write of the thread was acknowledged until a moment.
+// silent records that the thread had no acknowledged write until the given time.
 func (t *thread) silent(until int64) { t.outages[t.in] = max(t.outages[t.in], until-t.since) }
 
-// end computes what follows from the counts, one stretch after the other.
+// end derives each window's outage, baseline and recovery time from the first pass.
 func (c *course) end() {
 	final := c.stretches[len(c.stretches)-1]
 	final.to = max(c.last, final.from)
@@ -214,7 +212,8 @@ func (c *course) end() {
 	}
 }
 
-// time takes a chunk for what depends on when the rate was back.
+// time is the second pass over a chunk. It collects the metrics that depend on the
+// recovery time.
 func (c *course) time(_ int, chunk []sample.Sample) {
 	at := 0
 	for i := range chunk {
@@ -242,8 +241,7 @@ func (c *course) time(_ int, chunk []sample.Sample) {
 	}
 }
 
-// tell takes a change that a watcher was to be told of. It counts in the stretch in which it
-// was acknowledged.
+// tell records a watch sample in the window in which its change was acknowledged.
 func (c *course) tell(s *sample.Sample) {
 	c.watched = true
 	in := c.stretches[c.later(s.Start+1)]
@@ -257,13 +255,13 @@ func (c *course) tell(s *sample.Sample) {
 	}
 }
 
-// later is how many stretches behind the first begin before a moment.
+// later returns the number of injections before the given time.
 func (c *course) later(moment int64) int {
 	i, _ := slices.BinarySearchFunc(c.stretches[1:], moment, func(s *stretch, at int64) int { return cmp.Compare(s.from, at) })
 	return i
 }
 
-// cost is what was lost from an injection until the next one.
+// cost returns the impact of the fault injected at the given time.
 func (c *course) cost(injected int64, events []record.Event) *record.Recovery {
 	s := c.stretches[c.later(injected)+1]
 	if c.last < s.from {

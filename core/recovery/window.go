@@ -8,55 +8,57 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// What it takes to tell when the rate is back after a fault, beside the time until it is.
+// The time that a phase needs before a fault and after recovery for the recovery to be
+// measured.
 const (
-	Before = time.Second     // the shortest time ahead of the fault that has a rate
-	After  = 3 * time.Second // for which the rate has to be back
+	Before = time.Second     // minimum length of the baseline period
+	After  = 3 * time.Second // how long throughput must stay recovered
 )
 
 const (
-	step      = int64(10 * time.Millisecond) // in which operations are counted
-	mostSteps = 1 << 23                      // which are 23 hours
+	step      = int64(10 * time.Millisecond) // resolution at which operations are counted
+	mostSteps = 1 << 23                      // 23 hours
 	aSecond   = int(int64(time.Second) / step)
-	lasting   = int(int64(After) / step) // steps in which the rate has to be back
+	lasting   = int(int64(After) / step) // After, in steps
 
-	enough = 0.95 // of the rate before
-	least  = 0.75 // of it, behind which no beginning of these steps may fall
+	enough = 0.95 // fraction of the baseline rate that counts as recovered
+	least  = 0.75 // fraction of the baseline rate that the running average must not fall below
 )
 
-// stretch is the time from an injection, or from the phase's begin, to the next one.
+// stretch is the window from an injection, or from the phase start, to the next injection.
+// Its calm part is the time after recovery, or all of the first window.
 type stretch struct {
 	from, to int64
 	steps    []counts
 	due      []int64 // by step, see spreadDue; nil in a closed loop
 
-	firstAck        int64 // of a write that began in it
+	firstAck        int64 // first acknowledgement of a write that started in the window
 	threadOutage    int64
 	failed, unknown int64
 
-	before *stretch // the last one before that has a calm part
+	before *stretch // the baseline: the latest earlier window with a calm part
 	outage gap
-	back   int     // the step in which the rate was back; below 0: it was not
-	rate   float64 // successful operations a second of the calm part
-	quiet  gap     // the longest without an acknowledged write in the calm part
+	back   int     // step at which throughput recovered; negative if it did not
+	rate   float64 // successful operations per second in the calm part
+	quiet  gap     // longest time without an acknowledged write in the calm part
 
-	reads         int64 // in the outage
+	reads         int64 // successful reads during the outage
 	during, after stats.Histogram
 
-	// Of changes that were acknowledged in it.
-	missed int64           // that a watcher was never told of
-	told   stats.Histogram // how long it took until one was
-	usual  int64           // the longest such time in the calm part
+	// Watch events for changes acknowledged in the window.
+	missed int64           // events never delivered
+	told   stats.Histogram // delivery delays
+	usual  int64           // longest delay in the calm part
 }
 
-// gap is between two moments.
+// gap is a time interval.
 type gap struct{ from, to int64 }
 
-// counts are what ended within a step.
+// counts summarizes the operations that ended in one step.
 type counts struct {
-	ops uint32 // that succeeded
-	// When the first and the last write were acknowledged, in nanoseconds from the
-	// step's begin and one more; 0: none was.
+	ops uint32 // successful operations
+	// Times of the first and last acknowledged write, as 1 + nanoseconds since the start
+	// of the step. 0 means there was none.
 	first, last uint32
 }
 
@@ -68,7 +70,8 @@ func (c *counts) acknowledge(at uint32) {
 	c.last = max(c.last, at)
 }
 
-// step is that in which a moment lies. What ended before the stretch is in the first.
+// step returns the counts of the step that contains a time. Times before the window map to
+// the first step.
 func (s *stretch) step(at int64) *counts {
 	i := int(max(at-s.from, 0) / step)
 	if more := i + 1 - len(s.steps); more > 0 {
@@ -77,8 +80,7 @@ func (s *stretch) step(at int64) *counts {
 	return &s.steps[i]
 }
 
-// fail counts an operation without success. Only a write may have had an effect that
-// nobody was told of.
+// fail counts a failed operation. Only a write can have an unknown outcome.
 func (s *stretch) fail(of sample.Status, write bool) {
 	switch of {
 	case sample.Timeout, sample.Unavailable, sample.Other:
@@ -90,7 +92,7 @@ func (s *stretch) fail(of sample.Status, write bool) {
 	s.failed++
 }
 
-// longest is the longest time from a step on in which no write was acknowledged.
+// longest returns the longest time without an acknowledged write, starting at step from.
 func (s *stretch) longest(from int) gap {
 	last := s.from + int64(from)*step
 	longest := gap{last, last}
@@ -111,10 +113,10 @@ func (s *stretch) longest(from int) gap {
 	return longest
 }
 
-// whole is how many steps have their whole time in the stretch.
+// whole returns the number of complete steps in the window.
 func (s *stretch) whole() int { return int(min((s.to-s.from)/step, mostSteps)) }
 
-// ops are the operations that succeeded in a step.
+// ops returns the number of successful operations in step i.
 func (s *stretch) ops(i int) int64 {
 	if i < len(s.steps) {
 		return int64(s.steps[i].ops)
@@ -122,7 +124,7 @@ func (s *stretch) ops(i int) int64 {
 	return 0
 }
 
-// succeeded are those from a step on, before another.
+// succeeded returns the number of successful operations in steps [from, to).
 func (s *stretch) succeeded(from, to int) (ops int64) {
 	for i := from; i < to; i++ {
 		ops += s.ops(i)
@@ -130,7 +132,7 @@ func (s *stretch) succeeded(from, to int) (ops int64) {
 	return ops
 }
 
-// calm computes what is usual in the stretch, from a step on.
+// calm computes the baseline rate and write gap, starting at step from.
 func (s *stretch) calm(from int) {
 	s.quiet = s.longest(from)
 	width := min(lasting, s.whole()-from)
@@ -150,12 +152,12 @@ func (s *stretch) calm(from int) {
 
 func seconds(steps int) float64 { return float64(steps) / float64(aSecond) }
 
-// whenBack is the first step from which on the rate is what it was before, or -1.
+// whenBack returns the step at which throughput recovered to the baseline rate, or -1.
 func (s *stretch) whenBack(before float64) int {
 	if before == 0 || s.whole() < lasting {
 		return -1
 	}
-	each := before / float64(aSecond) // step
+	each := before / float64(aSecond) // operations per step
 	sum := s.succeeded(0, lasting)
 	for i := 0; ; i++ {
 		if float64(sum) >= enough*each*float64(lasting) && !s.behind(i, least*each) {
@@ -168,7 +170,8 @@ func (s *stretch) whenBack(before float64) int {
 	}
 }
 
-// behind reports whether operations from a step on ever fall behind so many each step.
+// behind reports whether the running average from step from ever falls below each
+// operations per step.
 func (s *stretch) behind(from int, each float64) bool {
 	ops := int64(0)
 	for n := range lasting {
@@ -180,12 +183,13 @@ func (s *stretch) behind(from int, each float64) bool {
 	return false
 }
 
-// isBack reports whether the rate was back at a moment. In the first stretch it always is.
+// isBack reports whether throughput had recovered by the given time. It is always true in
+// the first window.
 func (s *stretch) isBack(at int64) bool {
 	return s.before == nil || s.back >= 0 && at >= s.from+int64(s.back)*step
 }
 
-// late are the changes that watchers were told of later than is usual.
+// late returns the number of watch events delivered more slowly than any in the baseline.
 func (s *stretch) late() (late int64) {
 	usual := stats.Counted(s.before.usual)
 	s.told.Each(func(low, _, n int64) {
@@ -196,7 +200,8 @@ func (s *stretch) late() (late int64) {
 	return late
 }
 
-// lost are the operations that would have succeeded until the rate was back.
+// lost returns the shortfall in successful operations, relative to the baseline rate,
+// until recovery.
 func (s *stretch) lost() float64 {
 	until, lasted := s.back, seconds(s.back)
 	if s.back < 0 {

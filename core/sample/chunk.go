@@ -11,28 +11,28 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// MaxCount is the most samples that one chunk may hold.
+// MaxCount is the maximum number of samples in a chunk.
 const MaxCount = 1 << 16
 
-// The encodings of a chunk: its first byte.
+// Chunk encodings, stored in the first byte.
 const (
-	encodingPlain = 1 // columns as they are
+	encodingPlain = 1 // uncompressed columns
 	encodingZstd  = 2 // columns in one zstd frame
 )
 
 // The flags of the columns.
 const (
-	flagIntended = 1 << iota // there is an intended column: the loop was open
-	flagOverlap              // some operation began before the one before it ended
+	flagIntended = 1 << iota // the chunk has intended start times (open loop)
+	flagOverlap              // some operation started before the previous one ended
 )
 
 const (
 	prefixSize = 5  // encoding and checksum
-	maxSample  = 33 // bytes of a sample in the columns at worst: three varints and a run of one
+	maxSample  = 33 // maximum encoded size of a sample: three varints and a run of length one
 	maxColumns = 1 + 2*binary.MaxVarintLen64 + MaxCount*maxSample
 )
 
-// ErrDamaged is what every failure to decode wraps.
+// ErrDamaged means that a chunk is corrupt. Every decoding error wraps it.
 var ErrDamaged = errors.New("damaged chunk")
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
@@ -51,7 +51,7 @@ func NewEncoder() *Encoder {
 		zstd.WithEncoderCRC(false),
 		zstd.WithSingleSegment(true))
 	if err != nil {
-		panic(err) // only for options that do not exist
+		panic(err) // fails only for invalid options
 	}
 	return &Encoder{zstd: z}
 }
@@ -74,7 +74,7 @@ func (e *Encoder) Append(dst []byte, samples []Sample) []byte {
 	return dst
 }
 
-// checksum covers a whole chunk but the checksum itself.
+// checksum covers the whole chunk except the checksum field.
 func checksum(chunk []byte) uint32 {
 	return crc32.Update(crc32.Checksum(chunk[:1], castagnoli), castagnoli, chunk[prefixSize:])
 }
@@ -136,13 +136,12 @@ func NewDecoder() *Decoder {
 		zstd.WithDecoderConcurrency(1),
 		zstd.WithDecoderMaxMemory(maxColumns))
 	if err != nil {
-		panic(err) // only for options that do not exist
+		panic(err) // fails only for invalid options
 	}
 	return &Decoder{zstd: z}
 }
 
-// Check returns an error, which wraps ErrDamaged, if a chunk is not what its checksum is
-// of. It does not decode it.
+// Check verifies a chunk's checksum without decoding it. An error wraps ErrDamaged.
 func Check(chunk []byte) error {
 	if len(chunk) < prefixSize {
 		return fmt.Errorf("%w: %d bytes are too few", ErrDamaged, len(chunk))
@@ -153,8 +152,8 @@ func Check(chunk []byte) error {
 	return nil
 }
 
-// Decode appends the chunk's samples to dst. On error, which wraps ErrDamaged,
-// it returns dst as it was.
+// Decode appends the chunk's samples to dst. On failure it returns dst unchanged and an
+// error that wraps ErrDamaged.
 func (d *Decoder) Decode(dst []Sample, chunk []byte) ([]Sample, error) {
 	columns, err := d.unpack(chunk)
 	if err != nil {
@@ -180,7 +179,7 @@ func (d *Decoder) unpack(chunk []byte) (columns []byte, err error) {
 	return nil, fmt.Errorf("%w: encoding %d is unknown; a newer benchctl may know it", ErrDamaged, chunk[0])
 }
 
-// head reads what stands before the columns.
+// head reads the header that precedes the columns.
 func (r *reader) head() (flags byte, count int, start int64, err error) {
 	flags = r.byte()
 	n := r.uvarint()
@@ -191,7 +190,8 @@ func (r *reader) head() (flags byte, count int, start int64, err error) {
 	return flags, int(n), start, nil
 }
 
-// run reads operations of one kind, of which left are still to come.
+// run reads one run-length entry of operation and status. left is the number of samples
+// remaining.
 func (r *reader) run(left int) (op Op, status Status, length int, err error) {
 	op, status = Op(r.byte()), Status(r.byte())
 	n := r.uvarint()
@@ -201,7 +201,7 @@ func (r *reader) run(left int) (op Op, status Status, length int, err error) {
 	return op, status, int(n), nil
 }
 
-// end returns an error unless all columns were there, and nothing behind them.
+// end returns an error if the columns were truncated or have trailing bytes.
 func (r *reader) end() error {
 	if r.failed || r.at != len(r.data) {
 		return fmt.Errorf("%w: columns end at byte %d of %d", ErrDamaged, r.at, len(r.data))
@@ -257,10 +257,11 @@ func decodeColumns(dst []Sample, columns []byte) ([]Sample, error) {
 	return dst, nil
 }
 
-// Latencies are what the latencies of a chunk's samples come to, in nanoseconds.
+// Latencies summarizes the latencies of a chunk's samples, in nanoseconds.
 type Latencies struct{ Count, Least, Most, Sum int64 }
 
-// Latencies adds up a chunk without decoding the rest of it. An error wraps ErrDamaged.
+// Latencies summarizes a chunk's latencies without decoding its other columns. An error
+// wraps ErrDamaged.
 func (d *Decoder) Latencies(chunk []byte) (Latencies, error) {
 	columns, err := d.unpack(chunk)
 	if err != nil {
@@ -301,7 +302,7 @@ func grow(s []Sample, n int) []Sample {
 	return s[:len(s)+n]
 }
 
-// reader reads the columns and keeps the first failure.
+// reader reads the columns and remembers whether any read failed.
 type reader struct {
 	data   []byte
 	at     int
@@ -318,8 +319,8 @@ func (r *reader) byte() byte {
 	return b
 }
 
-// uvarint has its own copies of the commonest lengths, because the library's
-// loop took half of the decoding time.
+// uvarint has fast paths for the most common lengths, because the loop in binary.Uvarint
+// took half of the decoding time.
 func (r *reader) uvarint() uint64 {
 	if r.at+4 <= len(r.data) {
 		w := binary.LittleEndian.Uint32(r.data[r.at:])

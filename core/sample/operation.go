@@ -2,59 +2,57 @@ package sample
 
 import "fmt"
 
-// Op is the kind of an operation. The numbers are part of the chunk format:
-// one that has been released is never reused.
+// Op is the kind of an operation. The numbers are part of the chunk format, so a released
+// number is never reused.
 type Op uint8
 
-// The operations, each with what its latency measures where its name does not
-// say it.
+// The operations. The comments give their semantics, or what their latency measures.
 const (
 	OpCreate           Op = iota + 1 // fails if the key is present
 	OpSet                            // fails if the key is absent
-	OpPut                            // writes either way
+	OpPut                            // creates or overwrites
 	OpGet                            // reads one key
 	OpDelete                         // fails if the key is absent
-	OpList                           // the keys below a prefix
-	OpCreateEphemeral                // create, bound to the session's life
-	OpCreateSequential               // create, under a name the store numbers
-	OpCompareAndSet                  // writes if the key still has a version
-	OpReadModifyWrite                // reads with the version, then compares and sets; again on conflict
-	OpTransaction                    // writes several keys, all or none
+	OpList                           // lists the keys below a prefix
+	OpCreateEphemeral                // creates a key that lives as long as the session
+	OpCreateSequential               // creates a key with a sequence number from the store
+	OpCompareAndSet                  // writes if the key's version is unchanged
+	OpReadModifyWrite                // reads, then compares and sets; retries on conflict
+	OpTransaction                    // writes several keys atomically
 	OpOpenSession                    // until the session can be used
-	OpCloseSession                   // ends it in order
+	OpCloseSession                   // closes the session gracefully
 	OpExpire                         // from a client's death until its ephemeral key is gone
-	OpWatch                          // from a change until a watcher has been told
+	OpWatch                          // from a change until a watcher receives the event
 	OpLock                           // until the lock is held
-	OpUnlock                         // until it is given back
-	OpElection                       // until the thread leads
+	OpUnlock                         // until the lock is released
+	OpElection                       // until the thread is the leader
 	OpBarrierEnter                   // until all have entered
 	OpBarrierLeave                   // until all have left
 )
 
-// operation is what an operation is, whoever executes it and on whichever store.
-// What code decides by an operation is a column here, so that a new one is
-// whole with its row.
+// operation holds the store-independent properties of an Op. All code that depends on the
+// kind of operation reads this table, so one row fully defines a new operation.
 type operation struct {
 	name    string
 	origin  Origin
-	instead string // why it is not chosen from a mix, unless it is
-	alone   string // why it has to be alone in its mix, if it has
-	shares  string // what it does that needs a shared key space, if it does
+	instead string // if set, why it cannot be part of a mix
+	alone   string // if set, why it must be the only operation in its mix
+	shares  string // if set, why it needs a shared key space
 
 	target   Target
 	requires Presence
 	effect   Effect
-	value    bool // it takes one for each of its keys
-	reads    bool // it finds the value of its key
-	recipe   bool // it is made of several requests, each with a sample
-	passing  bool // it writes, though all is as before in the end
+	value    bool // takes a value for each key
+	reads    bool // reads the value of its key
+	recipe   bool // consists of several requests, each with a sample
+	passing  bool // writes, but leaves no lasting change
 
-	ephemeral bool // what it creates goes with the session
-	numbered  bool // the store numbers what it creates
+	ephemeral bool // the created key is deleted with the session
+	numbered  bool // the created key is sequential
 	needs     []Capability
 }
 
-// meets is why an operation of all threads together is alone in its mix.
+// meets is the reason why a barrier must be the only operation in its mix.
 const meets = "all threads wait for each other at a barrier"
 
 var operations = [...]operation{
@@ -133,11 +131,10 @@ var operations = [...]operation{
 	},
 }
 
-// OpCount is one more than the greatest number of an operation: the length of a
-// table by operation.
+// OpCount is the length of an array indexed by Op.
 const OpCount = len(operations)
 
-// row returns an operation's row, and an empty one for a number that is none.
+// row returns an operation's properties, or an empty row if it is unknown.
 func (o Op) row() *operation {
 	if int(o) < len(operations) {
 		return &operations[o]
@@ -145,7 +142,7 @@ func (o Op) row() *operation {
 	return &operations[0]
 }
 
-// Ops returns every operation, in the order of its number.
+// Ops returns every operation, in numeric order.
 func Ops() []Op {
 	ops := make([]Op, 0, len(operations)-1)
 	for op := OpCreate; int(op) < len(operations); op++ {
@@ -154,7 +151,7 @@ func Ops() []Op {
 	return ops
 }
 
-// Known reports whether the number is that of an operation.
+// Known reports whether o is a defined operation.
 func (o Op) Known() bool { return o.row().name != "" }
 
 // String returns the operation's name, the one used in workload files, tables

@@ -9,7 +9,7 @@ import "fmt"
 // class of its error. The numbers are part of the chunk format.
 type Status uint8
 
-// The classes of errors that a driver tells apart.
+// The statuses that a driver distinguishes.
 const (
 	OK          Status = iota
 	Exists             // the key is present and must not be
@@ -25,7 +25,7 @@ var statusNames = [...]string{
 	Unavailable: "unavailable", Conflict: "conflict", Other: "other",
 }
 
-// Known reports whether the number is that of a status.
+// Known reports whether s is a defined status.
 func (s Status) Known() bool { return int(s) < len(statusNames) }
 
 // String returns the status's name as the archive shows it.
@@ -36,24 +36,24 @@ func (s Status) String() string {
 	return fmt.Sprintf("status-%d", uint8(s))
 }
 
-// Sample is one executed operation. Times are nanoseconds on the load
-// generator's monotonic clock; Intended and Start count from the run's zero.
+// Sample is one executed operation. Times are nanoseconds on the load generator's
+// monotonic clock. Intended and Start are relative to the run start.
 type Sample struct {
 	Intended int64 // when it should have started; equals Start in a closed loop
 	Start    int64 // when it was issued
-	Latency  int64 // from Start until its answer
+	Latency  int64 // from Start until the response
 	Op       Op
 	Status   Status
 }
 
-// End returns when the answer came, in nanoseconds from the run's zero.
+// End returns when the response arrived, in nanoseconds since the run start.
 func (s Sample) End() int64 { return s.Start + s.Latency }
 
-// Header names the samples of one chunk: consecutive operations of one thread
-// in one phase.
+// Header identifies the samples of one chunk: consecutive operations of one thread in one
+// phase.
 type Header struct {
 	Phase  int   // position in the workload, from 0
 	Thread int   // from 0
-	First  int64 // number of the first sample among those of its thread and phase, from 0
+	First  int64 // index of the first sample within its thread and phase, from 0
 	Count  int   // samples in the chunk
 }

@@ -6,18 +6,18 @@ import (
 	"strings"
 )
 
-// Known is what the runs of an archive have, as far as it can be read.
+// Known provides the keys and values that occur in an archive, on a best-effort basis.
 type Known interface {
 	Given() []string            // keys such as param.size
-	Values(key string) []string // of a key that Lookup finds
+	Values(key string) []string // key is one that Lookup accepts
 }
 
-// Completion is a word of an expression, as far as it is sure.
+// Completion is a shell completion candidate, which may be a partial word.
 type Completion struct{ Word, Help string }
 
-// Complete returns how a word of an expression can go on that has begun: with a key, or
-// with a value that some run has of it. before are the words that stand before it. What
-// plain refuses would have to be quoted, and is left out.
+// Complete returns the completions of begun, a partial word of an expression: keys, or
+// values that occur in some run. before holds the preceding words. Candidates for which
+// plain returns false would need quoting and are omitted.
 func Complete(before []string, begun string, known Known, plain func(string) bool) []Completion {
 	key, values, named := strings.Cut(begun, ":")
 	if !named {
@@ -45,14 +45,14 @@ func Complete(before []string, begun string, known Known, plain func(string) boo
 	return found
 }
 
-// inList reports whether a value means itself in an expression, where a comma ends a
-// value and a slash begins a regular expression.
+// inList reports whether a value can appear unquoted in an expression, where a comma ends
+// a value and a leading slash starts a regular expression.
 func inList(value string) bool {
 	return value != "" && !strings.Contains(value, ",") && !strings.HasPrefix(value, "/")
 }
 
-// completeKey returns the keys that begin so, those of parameters, options, variables
-// and labels as runs have them, and the other words of an expression.
+// completeKey returns the keys and keywords that start with begun, including the
+// parameters, options, variables and labels that occur in runs.
 func completeKey(before []string, begun string, known Known, plain func(string) bool) []Completion {
 	var found []Completion
 	add := func(word, help string) {

@@ -11,34 +11,33 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// Expression selects by the values of keys, in words that are safe to type in a
-// shell:
+// Expression is a filter on the values of keys, in a syntax that needs no shell quoting:
 //
 //	store:etcd nodes:3 threads:10,50 NOT op:delete since:2026-01-01 last:5
 //
-// Commas separate alternatives, FROM..TO is a range. It is a filter of
-// golang.org/x/perf/benchproc beside that, with parentheses, OR, quotes and
-// regular expressions. An empty one selects everything.
+// Commas separate alternatives, and FROM..TO is a range. The filter syntax of
+// golang.org/x/perf/benchproc also works, with parentheses, OR, quotes and regular
+// expressions. An empty expression selects everything.
 type Expression struct {
 	text   string
 	filter *benchproc.Filter
 	keys   []string
 	spans  []spanOf
 	terms  []string
-	// choices are the values of all terms.
+	// choices holds the values of all terms.
 	choices []choice
 	last    int
 }
 
-// spanOf is a range that the value of a key is compared with. The filter sees
-// it as a key of its own.
+// spanOf is a range condition on a key. benchproc has no ranges, so the filter tests a
+// synthetic key that Match sets if the condition holds.
 type spanOf struct {
-	key  int // in keys
+	key  int // index into Expression.keys
 	name string
 	span span
 }
 
-// within is the value of that key.
+// within is the value of a synthetic range key whose condition holds.
 const within = "within"
 
 // Parse reads an expression.
@@ -55,7 +54,7 @@ func Parse(text string) (*Expression, error) {
 		query = "*"
 	}
 	if e.filter, err = benchproc.NewFilter(query); err != nil {
-		reason, _, _ := strings.Cut(err.Error(), "\n") // the rest points at the place in a picture
+		reason, _, _ := strings.Cut(err.Error(), "\n") // drop the lines that point at the translated query
 		return nil, fmt.Errorf("selection %q: %s: write key:value, such as store:etcd threads:10,50 NOT op:delete", text, reason)
 	}
 	return e, nil
@@ -67,8 +66,7 @@ func (e *Expression) String() string { return e.text }
 // Keys returns the keys that the expression names, each once.
 func (e *Expression) Keys() []string { return slices.Clone(e.keys) }
 
-// Last is how many of the selected runs are meant, counted from the newest, or 0
-// for all of them.
+// Last returns N from last:N, the number of newest matching runs to keep. 0 means all.
 func (e *Expression) Last() int { return e.last }
 
 // Terms returns the terms of the expression, each as an expression.
@@ -82,7 +80,8 @@ func (e *Expression) Terms() []*Expression {
 	return terms
 }
 
-// OfOperations reports whether it tells operations of a run apart.
+// OfOperations reports whether the expression uses a per-operation key, such as op or
+// phase.
 func (e *Expression) OfOperations() bool {
 	return slices.ContainsFunc(e.keys, func(name string) bool {
 		key, _ := Lookup(name)
@@ -90,8 +89,8 @@ func (e *Expression) OfOperations() bool {
 	})
 }
 
-// Match reports whether something is selected that has these values, which are
-// of Keys, in their order.
+// Match reports whether the expression selects an item. values holds the item's value for
+// each of e.Keys(), in order.
 func (e *Expression) Match(values []string) bool {
 	result := benchfmt.Result{Iters: 1, Values: []benchfmt.Value{{Value: 1, Unit: "x"}}}
 	for i, key := range e.keys {
@@ -106,7 +105,7 @@ func (e *Expression) Match(values []string) bool {
 	return err == nil && match.All()
 }
 
-// Matcher returns a function like Match that decides on the same values once.
+// Matcher returns a memoized version of Match.
 func (e *Expression) Matcher() func(values []string) bool {
 	decided := map[string]bool{}
 	var id []byte

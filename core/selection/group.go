@@ -12,18 +12,18 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Row is what is grouped.
+// Row is an item that can be grouped.
 type Row interface {
-	// Value returns the row's value of a key, and "" for one that it lacks.
+	// Value returns the row's value for a key, or "" if it has none.
 	Value(key string) string
 	Given() Given
 }
 
-// Given are the parameters of a row's workload, the options of its store, the
-// environment variables that were added and its labels.
+// Given holds a row's workload parameters, store options, added environment variables and
+// labels.
 type Given struct{ Params, Options, Env, Labels map[string]string }
 
-// Value returns the value of a key of one of them.
+// Value returns the value for a prefixed key, such as param.size.
 func (g Given) Value(key string) string {
 	prefix, name, _ := strings.Cut(key, ".")
 	switch prefix + "." {
@@ -39,15 +39,15 @@ func (g Given) Value(key string) string {
 	return ""
 }
 
-// Group is the rows that agree in all of some keys.
+// Group is a set of rows with equal values for the grouping keys.
 type Group[R Row] struct {
-	Values []string // of the keys
+	Values []string // one for each grouping key
 	Rows   []R
 }
 
-// GroupBy puts rows that agree in keys together, in a fixed order: numbers and
-// durations by size, operations as they are listed in core/sample, all else by
-// name, in which digits are numbers.
+// GroupBy groups rows by their values for the keys. Groups are sorted by these values:
+// numbers and durations numerically, operations in the order of core/sample, and other
+// text in natural order.
 func GroupBy[R Row](rows []R, keys ...string) []Group[R] {
 	var groups []Group[R]
 	at := map[string]int{}
@@ -104,7 +104,7 @@ func compare(key, a, b string) int {
 	return natural(a, b)
 }
 
-// ValuesOf returns the values that rows have of a key, each once, in order.
+// ValuesOf returns the distinct values of a key among the rows, sorted.
 func ValuesOf[R Row](rows []R, key string) []string {
 	seen := map[string]bool{}
 	var values []string
@@ -118,7 +118,8 @@ func ValuesOf[R Row](rows []R, key string) []string {
 	return values
 }
 
-// KeysOf returns the names of all keys of which some of the rows has a value.
+// KeysOf returns the names of all fixed keys, followed by the prefixed keys that occur in
+// the rows.
 func KeysOf[R Row](rows []R) []string {
 	more := map[string]bool{}
 	for _, row := range rows {
@@ -143,10 +144,9 @@ func KeysOf[R Row](rows []R) []string {
 	return append(names, slices.Sorted(maps.Keys(more))...)
 }
 
-// Series returns the keys that tell the series among rows apart: store, nodes
-// and threads, and whatever else differs among them that is not of a single run.
-// What decides how a run was executed is among them where a series would
-// otherwise mix it.
+// Series returns the keys that distinguish the series among the rows: store, nodes and
+// threads, plus any other key that varies and does not have the role Single. A key with
+// the role Decides is included only if a series would otherwise mix its values.
 func Series[R Row](rows []R) []string {
 	var keys []string
 	var stores []Group[R]
@@ -155,7 +155,7 @@ func Series[R Row](rows []R) []string {
 		switch {
 		case key.Role == Always:
 			keys = append(keys, name)
-		case key.Role == Choice && Differs(rows, name), name == Origin && slices.ContainsFunc(rows, fromElsewhere[R]): // which always says so
+		case key.Role == Choice && Differs(rows, name), name == Origin && slices.ContainsFunc(rows, fromElsewhere[R]): // imported results always show their origin
 			keys = append(keys, name)
 		case key.Role == Property:
 			if stores == nil {
@@ -176,8 +176,8 @@ func Series[R Row](rows []R) []string {
 	return keys
 }
 
-// Differs is Varies for what is known: what the source of figures that benchctl did not
-// measure leaves unsaid tells them from nothing.
+// Differs is like Varies, but ignores empty values in imported rows, whose source may
+// simply not state them.
 func Differs[R Row](rows []R, key string) bool {
 	first, seen := "", false
 	for _, row := range rows {
@@ -207,12 +207,12 @@ func Varies[R Row](rows []R, key string) bool {
 	return slices.ContainsFunc(rows, func(row R) bool { return row.Value(key) != first })
 }
 
-// Name names a series by the values of the keys that tell it apart.
+// Name names a series by the values of its distinguishing keys.
 func Name(keys, values []string) string {
 	var parts []string
 	for i, key := range keys {
 		if values[i] == "" || key == Origin && values[i] == Measured {
-			continue // an option or label that only others have, or what goes without saying
+			continue // unset for this series, or the default origin
 		}
 		switch key {
 		case "store", "workload", Origin:

@@ -1,6 +1,5 @@
-// Package selection chooses, groups and names what was measured or is to be: the
-// runs of an archive, their operations, and the runs of a plan. It is pure, and
-// knows what it works on only by the values of keys.
+// Package selection filters, groups and names archived runs, their operations, and planned
+// runs. It is pure and sees each item only as keys and values.
 package selection
 
 import (
@@ -11,41 +10,39 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// Key is one by which runs and their operations are selected, grouped and told
-// apart.
+// Key is an attribute by which runs and operations are selected and grouped.
 type Key struct {
 	Name    string
 	Of      Of
-	Planned bool // it is known of a run before that is executed
+	Planned bool // known before the run is executed
 	Role    Role
 	Help    string
 }
 
-// Of is what has a value of a key.
+// Of is the kind of item that a key describes.
 type Of string
 
-// What has values.
+// The kinds of item.
 const (
 	Runs       Of = "run"
 	Operations Of = "operation" // in a phase of a run
 )
 
-// Role is what a difference in a key says.
+// Role specifies when a key separates runs into different series.
 type Role int
 
 // The roles of keys.
 const (
-	Always   Role = iota // names every series
-	Choice               // tells series apart
-	Property             // of a store: tells series apart within one, and nothing between two
-	Decides              // of how a run was executed: tells series apart that are otherwise the same
-	Single               // of one run or operation, or what follows from other keys: it tells no series apart
+	Always   Role = iota // part of every series name
+	Choice               // separates series whenever it varies
+	Property             // store-specific: separates series only if it varies within one store
+	Decides              // execution condition: separates series that would otherwise mix its values
+	Single               // per run, per operation or derived: never separates series
 )
 
-// Keys are the keys that everything has, in the order in which they order
-// groups and make names. Parameters, options, variables of the environment and
-// labels have keys beside them, which begin with ParamPrefix, OptionPrefix,
-// EnvPrefix and LabelPrefix.
+// Keys lists the fixed keys, in the order used for sorting groups and building names.
+// Parameters, options, environment variables and labels have additional keys that start
+// with ParamPrefix, OptionPrefix, EnvPrefix and LabelPrefix.
 var Keys = []Key{
 	{"store", Runs, true, Always, "the store"},
 	{"nodes", Runs, true, Always, "its nodes"},
@@ -78,39 +75,39 @@ var Keys = []Key{
 	{Started, Runs, false, Single, "when it began: a date such as 2026-01-31, or a range of them"},
 }
 
-// Origin is the key of where the figures of a run come from, and Measured its value
-// where benchctl has measured them.
+// Origin is the key for the source of a run's results. Its value is Measured if benchctl
+// measured them.
 const (
 	Origin   = "origin"
 	Measured = "measured"
 )
 
-// Lost is the key of how many nodes a run has lost. Runs that have lost any are
-// compared only where it is named.
+// Lost is the key for the number of nodes that a run lost. Runs that lost nodes are
+// compared only if the selection names this key.
 const Lost = "lost"
 
-// Fault is the key of the kinds of faults that came in a run.
+// Fault is the key for the kinds of fault injected in a run.
 const Fault = "fault"
 
-// NodeHosts is the key of the machines that nodes live on, and OnNetwork its value where that
-// is the load's own, with a host in a network there for each node and for the load.
+// NodeHosts is the key for the machines that nodes run on. Its value is OnNetwork if the
+// nodes and the load generator run on an emulated network on the local machine.
 const (
 	NodeHosts = "node-hosts"
 	OnNetwork = "network"
 )
 
-// Distance is the key of how far nodes are from each other.
+// Distance is the key for the emulated round-trip time between nodes.
 const Distance = "distance"
 
-// Paired is the key of whether a run was paired. Slices lower throughput, so paired and
+// Paired is the key for whether a run was paired. Slices lower throughput, so paired and
 // unpaired runs never share a series.
 const Paired = "paired"
 
-// Started is the key of when a run began.
+// Started is the key for a run's start time.
 const Started = "started"
 
-// What the keys of parameters, options of a store, variables that were added to the
-// environment, and labels begin with.
+// Key prefixes for workload parameters, store options, added environment variables and
+// labels.
 const (
 	ParamPrefix  = "param."
 	OptionPrefix = "option."
@@ -135,7 +132,8 @@ func Lookup(name string) (Key, bool) {
 	return Key{}, false
 }
 
-// Names lists the names of the keys that are of a kind, as a sentence does.
+// Names returns an English list of the keys that satisfy of, followed by the prefixed
+// keys.
 func Names(of func(Key) bool) string {
 	names := append(named(of), ParamPrefix+"NAME", OptionPrefix+"NAME", EnvPrefix+"NAME")
 	return strings.Join(names, ", ") + " and " + LabelPrefix + "NAME"
@@ -150,13 +148,14 @@ func named(of func(Key) bool) (names []string) {
 	return names
 }
 
-// NoKeyOfRuns says that a word is none, which may have been meant, and which there are.
+// NoKeyOfRuns returns the error text for a word that is not a run key, with a suggestion
+// and the valid keys.
 func NoKeyOfRuns(word string) string {
 	ofRuns := func(k Key) bool { return k.Of == Runs }
 	return fmt.Sprintf("%q is no key of runs%s: there are %s", word, spelling.Meant(word, named(ofRuns)), Names(ofRuns))
 }
 
-// Short is a key's name without its kind: of option.sync, sync.
+// Short returns a key without its prefix: "sync" for "option.sync".
 func Short(key string) string {
 	if _, name, ok := strings.Cut(key, "."); ok {
 		return name

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// natural compares texts as people order them: digits that stand together are one
-// number, so that node-2 is before node-10.
+// natural compares strings in natural order: runs of digits compare as numbers, so node-2
+// sorts before node-10.
 func natural(a, b string) int {
 	x, y := a, b
 	for x != "" && y != "" {
@@ -27,5 +27,5 @@ func natural(a, b string) int {
 	return cmp.Or(cmp.Compare(len(x), len(y)), cmp.Compare(a, b)) // 01 and 1 differ
 }
 
-// digits is how many a text begins with.
+// digits returns the number of leading digits.
 func digits(text string) int { return len(text) - len(strings.TrimLeft(text, "0123456789")) }

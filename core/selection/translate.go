@@ -11,20 +11,20 @@ import (
 	"unicode/utf8"
 )
 
-// Words that choose by time. Since and Until compare when a run was started.
+// Keywords that select by time. Since and Until apply to a run's start time.
 const (
 	Since = "since"
 	Until = "until"
 	Last  = "last"
 )
 
-// translation reads an expression and writes it as benchproc takes it.
+// translation converts an expression to benchproc's filter syntax.
 type translation struct {
 	*Expression
 	rest    string
 	out     strings.Builder
-	depth   int  // of parentheses
-	negated bool // what comes next
+	depth   int  // nesting of parentheses
+	negated bool // the next term is negated
 	or      bool // there is an OR outside of parentheses
 }
 
@@ -44,7 +44,7 @@ func translate(e *Expression) (string, error) {
 	return t.out.String(), nil
 }
 
-// next translates the next word, sign or term.
+// next translates the next token or term.
 func (t *translation) next() error {
 	r, size := utf8.DecodeRuneInString(t.rest)
 	switch {
@@ -106,7 +106,7 @@ func (t *translation) term() error {
 	return nil
 }
 
-// operator translates a word that is no term.
+// operator translates AND, OR or NOT. Any other word gets an explanatory error.
 func (t *translation) operator(word string, plain bool) error {
 	switch {
 	case !plain || word == "":
@@ -136,7 +136,7 @@ func (t *translation) operator(word string, plain bool) error {
 	return fmt.Errorf("%q is no key:value, such as store:etcd; a value with a space stands in quotes, such as 'label.host:\"a b\"'", word)
 }
 
-// comparison is what other languages compare with.
+// comparison matches comparison operators from other languages, for a helpful error.
 var comparison = regexp.MustCompile(`^([^<>=!~]*)([<>=!~]+)`)
 
 func cutComparison(word string) (key, op string, found bool) {
@@ -146,7 +146,7 @@ func cutComparison(word string) (key, op string, found bool) {
 	return "", "", false
 }
 
-// lastRuns takes last:N out of the expression.
+// lastRuns records last:N, which is not part of the benchproc filter.
 func (t *translation) lastRuns(text string, values []value) error {
 	n := 0
 	if len(values) == 1 {
@@ -164,7 +164,7 @@ func (t *translation) lastRuns(text string, values []value) error {
 	return nil
 }
 
-// parts are what a term comes to, any of which is enough.
+// parts translates a term into benchproc alternatives, to be joined with OR.
 func (t *translation) parts(key string, values []value) ([]string, error) {
 	named := key
 	if key == Since || key == Until {
@@ -203,7 +203,7 @@ func (t *translation) parts(key string, values []value) ([]string, error) {
 	return parts, nil
 }
 
-// index returns where a key stands among those that the expression names.
+// index returns a key's position in the expression's keys, adding it if necessary.
 func (t *translation) index(key string) int {
 	i := slices.Index(t.keys, key)
 	if i < 0 {
@@ -213,17 +213,17 @@ func (t *translation) index(key string) int {
 	return i
 }
 
-// versionSign stands between a workload's name and its version.
+// versionSign separates a workload's name from its version.
 const versionSign = "@"
 
-// cutVersion cuts name@version, as lists show workloads.
+// cutVersion splits a workload value of the form name@version.
 func cutVersion(key, text string) (name, version string, ok bool) {
 	name, version, ok = strings.Cut(text, versionSign)
 	_, err := strconv.Atoi(version)
 	return name, version, ok && key == "workload" && err == nil
 }
 
-// words are all that may stand before a colon, as far as they are known.
+// words returns the fixed keys and keywords that may precede a colon.
 func words() []string {
 	all := []string{Since, Until, Last}
 	for _, key := range Keys {
@@ -232,8 +232,8 @@ func words() []string {
 	return all
 }
 
-// values reads what stands behind the colon: values with commas between them,
-// or in parentheses with OR.
+// values parses the values after a colon: either comma-separated, or in parentheses and
+// separated by OR.
 func (t *translation) values() ([]value, error) {
 	if !strings.HasPrefix(t.rest, "(") {
 		return t.alternatives()
@@ -293,7 +293,8 @@ func (t *translation) value() (value, error) {
 	return value{text: text, plain: plain}, err
 }
 
-// word reads a word that is quoted, or ends before a space or one of the signs.
+// word reads a quoted word, or a bare word up to a space or one of the characters in
+// signs.
 func (t *translation) word(signs string) (word string, plain bool, err error) {
 	if strings.HasPrefix(t.rest, `"`) {
 		quoted, err := strconv.QuotedPrefix(t.rest)
@@ -312,8 +313,8 @@ func (t *translation) word(signs string) (word string, plain bool, err error) {
 	return word, true, nil
 }
 
-// endOfRegexp returns where the slash stands that ends a regular expression, as
-// benchproc finds it, or -1.
+// endOfRegexp returns the index of the slash that ends a regular expression by benchproc's
+// rules, or -1.
 func endOfRegexp(text string) int {
 	classes, groups := 0, 0
 	for i := 1; i < len(text); i++ {

@@ -9,32 +9,31 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// choice is a value of a term as it was written, and what it is looked for by.
+// choice is one value of a term, with the information needed to check whether it occurs.
 type choice struct {
 	text   string // such as store:etcd
-	keys   []int  // in the expression's, whose values together are to be the value
+	keys   []int  // indexes of the expression's keys whose joined values must equal value
 	value  string
-	listed bool // by ValuesOfKey: no slip of the finger comes this far
-	exact  bool // it stands for itself, and is no range or regular expression
+	listed bool // already validated against ValuesOfKey, so it cannot be a typo
+	exact  bool // a literal, not a range or regular expression
 }
 
-// Missing is what an expression names and nothing has.
+// Missing is a term of an expression that matches nothing.
 type Missing struct {
 	Text  string // such as store:ectd
-	Key   string // that nothing has a value of, such as param.szie; empty: others have one
+	Key   string // set if no item has the key at all, such as param.szie
 	Meant string // the value that was probably meant, or empty
 }
 
-// Seen collects what values of an expression's keys there are, to find which of
-// its words match nothing: they are misspelt perhaps, even where enough is
-// selected by the others.
+// Seen collects the values that occur for an expression's keys, to find terms that match
+// nothing. Such terms may be typos, even if other terms select some runs.
 type Seen struct {
 	choices []choice
 	keys    []string
 	values  []map[string]bool // by choice
 }
 
-// Seen returns a collection that is empty.
+// Seen returns an empty collector for the expression.
 func (e *Expression) Seen() *Seen {
 	s := &Seen{keys: e.keys}
 	for _, c := range e.choices {
@@ -46,7 +45,7 @@ func (e *Expression) Seen() *Seen {
 	return s
 }
 
-// Add takes what has these values, which are of Keys, in their order.
+// Add records an item. values holds its value for each of the expression's keys, in order.
 func (s *Seen) Add(values []string) {
 	for i, c := range s.choices {
 		value := values[c.keys[0]]
@@ -59,7 +58,7 @@ func (s *Seen) Add(values []string) {
 	}
 }
 
-// Missing returns what nothing that was added has.
+// Missing returns the terms that match none of the added items.
 func (s *Seen) Missing() []Missing {
 	var missing []Missing
 	for i, c := range s.choices {
@@ -83,10 +82,10 @@ func (s *Seen) Missing() []Missing {
 	return missing
 }
 
-// UnknownKey is the error of a key that there is not.
+// UnknownKey is the error for a key that does not exist.
 type UnknownKey struct {
 	Key  string
-	Near []string // keys with a prefix that were meant perhaps
+	Near []string // suggested prefixed keys
 }
 
 func (e *UnknownKey) Error() string {
@@ -97,8 +96,8 @@ func (e *UnknownKey) Error() string {
 	return fmt.Sprintf("there is no key %q%s; the keys are %s", e.Key, meant, Names(func(Key) bool { return true }))
 }
 
-// Meant looks for the key among those with a prefix, such as param.rate: for all
-// that have its name behind it, or else for the nearest.
+// Meant sets Near from prefixed keys such as param.rate: all whose name after the prefix
+// matches, or else the closest one.
 func (e *UnknownKey) Meant(keys []string) {
 	e.Near = slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return Short(key) != e.Key })
 	if len(e.Near) > 0 || spelling.Nearest(e.Key, words()) != "" {

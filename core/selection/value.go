@@ -15,8 +15,7 @@ import (
 // numbers are the keys whose values are whole numbers.
 var numbers = []string{"nodes", "threads", "workload-version", "run", "experiment", "lost"}
 
-// ValuesOfKey returns the values that a key can have, or none if it can have
-// any.
+// ValuesOfKey returns the allowed values of an enumerated key, and nil for other keys.
 func ValuesOfKey(key string) []string {
 	switch key {
 	case "state":
@@ -43,14 +42,14 @@ func ValuesOfKey(key string) []string {
 	return nil
 }
 
-// value is one of a term.
+// value is one value of a term.
 type value struct {
 	text   string
-	plain  bool // it stands without quotes
+	plain  bool // unquoted
 	regexp bool
 }
 
-// term is the value as a term of its own.
+// term formats the value as a single key:value term.
 func (v value) term(key string) string {
 	switch {
 	case v.regexp:
@@ -61,8 +60,8 @@ func (v value) term(key string) string {
 	return key + ":" + strconv.Quote(v.text)
 }
 
-// meaning returns the range that a value of a key stands for, unless it stands
-// for itself. It refuses what no run can have.
+// meaning parses the value as a range. ranged is false for a literal. It rejects values
+// that are invalid for the key.
 func (v value) meaning(key string) (s span, ranged bool, err error) {
 	if _, op, compares := cutComparison(v.text); v.plain && compares && strings.HasPrefix(v.text, op) {
 		return s, false, fmt.Errorf("%s:%s compares with %s: write a range, such as %s:10..50, %s:10.. or %s:..50, and NOT before what is to be left out", key, v.text, op, key, key, key)
@@ -85,15 +84,15 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 		if slices.Contains(numbers, key) {
 			return s, false, fmt.Errorf("%s:%s is no range: write %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key)
 		}
-		return s, false, nil // such as a path
+		return s, false, nil // a literal that contains "..", such as a path
 	}
 	return s, true, s.ordered(key, v.text)
 }
 
-// span is a range of quantities with both ends in it; one may be open.
+// span is an inclusive range. One end may be unbounded.
 type span struct{ from, to quantity }
 
-// quantity is something that has a size.
+// quantity is a number, duration or timestamp.
 type quantity struct {
 	unit unit
 	size float64
@@ -102,7 +101,7 @@ type quantity struct {
 type unit int
 
 const (
-	none unit = iota // it is no quantity
+	none unit = iota // not a quantity
 	number
 	duration
 	moment // seconds since 1970
@@ -110,7 +109,7 @@ const (
 
 func (q quantity) known() bool { return q.unit != none }
 
-// quantityOf reads a number, a duration or a moment as the archive has it.
+// quantityOf parses a number, a duration or an RFC 3339 timestamp.
 func quantityOf(text string) quantity {
 	if n, err := strconv.ParseFloat(text, 64); err == nil {
 		return quantity{number, n}
@@ -139,7 +138,7 @@ func (s span) ordered(key, text string) error {
 	return nil
 }
 
-// dates reads when runs were started: a day or a moment, or a range of them.
+// dates parses a condition on the start time: a date, a timestamp or a range.
 func dates(key, text string) (s span, err error) {
 	from, to, ranged := strings.Cut(text, "..")
 	switch {
@@ -167,14 +166,14 @@ func dates(key, text string) (s span, err error) {
 		}
 		*end.q = momentOf(first)
 		if end.last {
-			*end.q = momentOf(next.Add(-time.Millisecond)) // the archive knows no less
+			*end.q = momentOf(next.Add(-time.Millisecond)) // the archive's resolution is 1 ms
 		}
 	}
 	return s, s.ordered(key, text)
 }
 
-// dateOf returns when a day, a minute and so on begins, and when the next one
-// does, where this machine is.
+// dateOf parses a year, month, day or time in the local time zone. It returns the start of
+// that period and of the next.
 func dateOf(text string) (first, next time.Time, ok bool) {
 	for _, form := range []struct {
 		layout string

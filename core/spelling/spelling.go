@@ -1,4 +1,4 @@
-// Package spelling finds the word that was meant by one that is not known.
+// Package spelling suggests corrections for misspelled words.
 package spelling
 
 import (
@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// Nearest returns the known word that differs least from a word, capitals apart, or "" if none
-// is near: if more than a third of its letters would have to be changed.
+// Nearest returns the known word that equals word ignoring case or, failing that, has the
+// smallest edit distance from it. It returns "" if more than a third of the letters would
+// have to change.
 func Nearest(word string, known []string) string {
 	if len(word) > longest {
 		return ""
@@ -26,8 +27,8 @@ func Nearest(word string, known []string) string {
 	return best
 }
 
-// Meant ends a sentence about a word that is not known with a question, or with
-// nothing if no known word is near.
+// Meant returns " (did you mean X?)" for appending to an error message, or "" if no known
+// word is close.
 func Meant(word string, known []string) string {
 	if nearest := Nearest(word, known); nearest != "" {
 		return fmt.Sprintf(" (did you mean %s?)", nearest)
@@ -35,11 +36,11 @@ func Meant(word string, known []string) string {
 	return ""
 }
 
-// longest bounds the words that are looked at, in bytes.
+// longest is the maximum length in bytes of a word that gets suggestions.
 const longest = 64
 
-// distance counts the letters that have to be added, removed, replaced, or
-// swapped with the next one.
+// distance returns the edit distance, counting insertions, deletions, substitutions and
+// swaps of adjacent letters.
 func distance(a, b []rune) int {
 	rows := make([][]int, len(a)+1)
 	for i := range rows {

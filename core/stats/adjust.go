@@ -6,10 +6,10 @@ import (
 	"slices"
 )
 
-// Adjust corrects p values for their number, in their order: of those that are
-// then at most 0.05 no more than 5 % are expected to be chance (Benjamini and
-// Hochberg 1995). NaN stays NaN and is not counted; give it for comparisons with
-// too few repeats, that could not have shown anything.
+// Adjust applies the Benjamini-Hochberg (1995) correction for multiple comparisons and
+// returns the adjusted p-values in the same order. Among those at or below 0.05, the
+// expected false discovery rate is at most 5%. NaN stays NaN and is not counted: pass it
+// for comparisons with too few repeats to reach significance.
 func Adjust(p []float64) []float64 {
 	adjusted, order := slices.Clone(p), ascending(p)
 	least := 1.0
@@ -20,12 +20,13 @@ func Adjust(p []float64) []float64 {
 	return adjusted
 }
 
-// Levels returns for each p value what it must be at most, the others being what they
-// are, for Adjust to make at most 0.05 of it: the more of the others are small, the more.
+// Levels returns, for each p-value, the threshold at or below which Adjust would find it
+// significant, with the other p-values held fixed. The threshold rises with the number of
+// other small p-values.
 func Levels(p []float64) []float64 {
 	levels, order := slices.Clone(p), ascending(p)
 	level := func(rank int) float64 { return alpha * float64(rank) / float64(len(order)) }
-	rank := 1 // of the greatest p that would be small enough
+	rank := 1 // rank of the largest significant p-value
 	for place, i := range order {
 		if p[i] <= level(place+1) {
 			rank = place + 1
@@ -40,7 +41,7 @@ func Levels(p []float64) []float64 {
 	return levels
 }
 
-// ascending returns the places of the values that are numbers, the least first.
+// ascending returns the indexes of the values that are not NaN, sorted by value.
 func ascending(p []float64) []int {
 	var order []int
 	for i, v := range p {

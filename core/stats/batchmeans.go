@@ -6,18 +6,17 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// fewestBatches is how many an interval within a run takes, of as many values each.
+// fewestBatches is the minimum number of batches for a confidence interval.
 const fewestBatches = 4
 
-// BatchMeans returns the mean of the seconds of one run, or of other equal times,
-// with its interval by batch means: neighbours are alike, so seconds do not count
-// as independent, but the means of stretches of them nearly do. There are as many
-// batches as each has values, the root of their number (Flegal and Jones 2010), and
-// the interval is Student's of the batches' means, which N counts. It is not known
-// of fewer than 16 values.
+// BatchMeans returns the mean of a time series from one run, with a confidence interval by
+// the method of batch means. Neighbouring values are correlated, but the means of longer
+// batches are nearly independent. The number of batches, reported as N, is the square root
+// of the number of values (Flegal and Jones 2010). The interval is Student's t-interval of
+// the batch means, and needs at least 16 values.
 //
-// Deprecated: benchctl does not print this interval. It omits the variation between runs, and
-// is therefore too narrow for comparing them. Use Summarize on one value per run.
+// Deprecated: benchctl does not print this interval. It omits the variation between runs,
+// and is therefore too narrow for comparing them. Use Summarize on one value per run.
 func BatchMeans(series []float64) Estimate {
 	batches := int(math.Sqrt(float64(len(series))))
 	if batches == 0 {

@@ -9,16 +9,16 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// Change is a place in a series where its level changes.
+// Change is a change point: a position at which the level of a series shifts.
 type Change struct {
 	At            int     // index of the first value of the new level
-	Before, After float64 // the levels: geometric means from change to change; arithmetic ones where a value is not above zero
-	Effect        float64 // of the new level over the former, as a share
-	Low, High     float64 // its 95 % interval
-	P             float64 // corrected for the places at which the series could have changed
+	Before, After float64 // geometric means of the adjacent segments; arithmetic if any value is not positive
+	Effect        float64 // relative change from Before to After, as a fraction
+	Low, High     float64 // 95% confidence interval of Effect
+	P             float64 // p-value, corrected for the number of candidate positions
 }
 
-// MarshalJSON leaves out what is infinite: the effect of a level that was zero.
+// MarshalJSON omits infinite values, which occur when the earlier level is zero.
 func (c Change) MarshalJSON() ([]byte, error) {
 	return json.Marshal(struct {
 		At     int      `json:"at"`
@@ -31,43 +31,42 @@ func (c Change) MarshalJSON() ([]byte, error) {
 	}{c.At, c.Before, c.After, known(c.Effect), known(c.Low), known(c.High), c.P})
 }
 
-// FewestForChanges is how many values a series needs for a change in it to be found.
+// FewestForChanges is the minimum length of a series in which a change point can be
+// detected.
 const FewestForChanges = 2 * shortestLevel
 
 const (
-	shortestLevel = 4    // values
-	weak          = 0.05 // p of a split that is followed further
-	sureChange    = 0.01 // p of a change
+	shortestLevel = 4    // minimum number of values in a segment
+	weak          = 0.05 // maximum p-value of a candidate split
+	sureChange    = 0.01 // maximum corrected p-value of a change point
 )
 
-// Changes returns where the level of a series changes, in order.
+// Changes returns the change points of a series, in order.
 //
-// It splits the series where its beginning is farthest, in energy, from a stretch that
-// follows, and both parts again (E-divisive; Matteson and James 2014). Whether a split
-// is a change a t-test between the levels on both sides decides, in the place of
-// permutations (Fleming et al. 2023): it has no chance in it, and works on levels of
-// a few values. As there, splits that are weak are followed too, and joined again in
-// the end, the weakest first.
+// It splits the series recursively where the energy distance between the leading values
+// and a following segment is largest (E-divisive; Matteson and James 2014). Each candidate
+// is tested with a t-test between the adjacent segments instead of a permutation test
+// (Fleming et al. 2023), which is deterministic and works on short segments. As in that
+// paper, weak splits are kept at first and merged at the end, weakest first.
 //
-// What is done besides: the test is on logarithms, outliers are brought near their
-// level, p is multiplied by the number of places (Bonferroni), and values count for
-// fewer where each is like the one before. A change is one at 0.01. Values that are
-// NaN or infinite are left out. It takes the square of the values in time: 10 ms for
-// 1,000.
+// In addition, the test uses logarithms, outliers are winsorized, p-values are multiplied
+// by the number of candidate positions (Bonferroni), and the effective sample size is
+// reduced for autocorrelation. The significance level is 0.01. NaN and infinite values are
+// ignored. The running time is quadratic: 10 ms for 1,000 values.
 func Changes(series []float64) []Change { return newLevels(series).find(sureChange) }
 
-// levels is a series that is cut where its level may change.
+// levels is a series divided into segments at candidate change points.
 type levels struct {
 	scale      scale
-	values     []float64 // on the scale
-	index      []int     // of each in the series
-	cuts       []int     // first values of new levels, ascending
-	step       float64   // the median difference from a value to the next
-	dependence float64   // how many values count for one
+	values     []float64 // transformed by scale
+	index      []int     // position of each value in the original series
+	cuts       []int     // start of each segment after the first, ascending
+	step       float64   // median absolute difference between consecutive values
+	dependence float64   // number of correlated values that count as one independent value
 }
 
-// great is how many median steps a value may be off before it is an outlier: nearly
-// four standard deviations of normal noise.
+// great is the outlier threshold in median steps. For normal noise it is nearly four
+// standard deviations.
 const great = 4
 
 func newLevels(series []float64) *levels {
@@ -85,11 +84,12 @@ func newLevels(series []float64) *levels {
 	return l
 }
 
-// look finds how much values differ from the next, and whether they keep a share of
-// what they are off: by it the squares of the differences over two are greater than
-// those over one. Great differences are cut down, so that changes, slopes and outliers
-// are not taken for it, or left out if that makes it less: in a short series a change is
-// in two differences of two and only in one of one, however far it is cut down.
+// look estimates the noise and the autocorrelation of the series. With autocorrelation,
+// squared differences at lag 2 exceed those at lag 1. Large differences are capped, so
+// that change points, trends and outliers are not mistaken for autocorrelation. They are
+// dropped instead if that gives a lower estimate: a change point appears in two lag-2
+// differences but only one lag-1 difference, which biases a short series even after
+// capping.
 func (l *levels) look() {
 	overOne, overTwo := l.steps(1), l.steps(2)
 	slices.Sort(overOne)
@@ -115,7 +115,7 @@ func (l *levels) withoutGreat(steps []float64) []float64 {
 	return slices.DeleteFunc(slices.Clone(steps), func(step float64) bool { return step > great*l.step })
 }
 
-// square is the mean square of steps, or 0 of none.
+// square returns the mean square of steps, or 0 if there are none.
 func square(steps []float64) float64 {
 	sum := 0.0
 	for _, step := range steps {
@@ -124,7 +124,7 @@ func square(steps []float64) float64 {
 	return sum / float64(max(len(steps), 1))
 }
 
-// steps returns how far values are from those so many later.
+// steps returns the absolute differences between values at the given lag.
 func (l *levels) steps(over int) []float64 {
 	steps := make([]float64, len(l.values)-over)
 	for i := range steps {
@@ -133,7 +133,7 @@ func (l *levels) steps(over int) []float64 {
 	return steps
 }
 
-// find returns the changes whose p is at most so great.
+// find returns the change points whose p-value is at most sure.
 func (l *levels) find(sure float64) []Change {
 	if len(l.values) < 2*shortestLevel {
 		return nil
@@ -145,8 +145,7 @@ func (l *levels) find(sure float64) []Change {
 	return l.changes()
 }
 
-// split cuts a stretch where its beginning is farthest from what follows, and both
-// parts again.
+// split recursively divides a range at its best candidate change point.
 func (l *levels) split(from, to int) {
 	at, until, ok := l.farthest(from, to)
 	if !ok || l.test(from, at, until).p > weak {
@@ -157,16 +156,15 @@ func (l *levels) split(from, to int) {
 	l.split(at, to)
 }
 
-// farthest returns the places in a stretch between which values are farthest, in
-// energy, from those before them.
+// farthest returns the segment [at, until) with the largest energy distance from the
+// values [from, at) before it.
 func (l *levels) farthest(from, to int) (at, until int, ok bool) {
 	values := l.values[from:to]
 	n := len(values)
 	if n < 2*shortestLevel {
 		return 0, 0, false
 	}
-	// Sums of distances, of the parts that a cut makes: among those before it,
-	// across it, and among those after it.
+	// For each cut, the sums of pairwise distances before, across and after it.
 	before, across, after := make([]float64, n), make([]float64, n), make([]float64, n)
 	greatest := math.Inf(-1)
 	for last, v := range values {
@@ -195,7 +193,7 @@ func (l *levels) farthest(from, to int) (at, until int, ok bool) {
 	return at, until, true
 }
 
-// join takes cuts away, the weakest first, until all that are left are changes.
+// join removes cuts, weakest first, until all remaining cuts are significant.
 func (l *levels) join(sure float64) {
 	tests := make([]tested, len(l.cuts))
 	for i := range l.cuts {
@@ -218,7 +216,7 @@ func (l *levels) join(sure float64) {
 	}
 }
 
-// settle moves each cut to where the parts between its neighbours are farthest apart.
+// settle moves each cut to the best position between its neighbouring cuts.
 func (l *levels) settle() {
 	for i := range l.cuts {
 		from, to := l.around(i)
@@ -228,7 +226,7 @@ func (l *levels) settle() {
 	}
 }
 
-// around returns where the levels on both sides of a cut begin and end.
+// around returns the range covered by the two segments next to a cut.
 func (l *levels) around(cut int) (from, to int) {
 	to = len(l.values)
 	if cut > 0 {
@@ -240,14 +238,14 @@ func (l *levels) around(cut int) (from, to int) {
 	return from, to
 }
 
-// tested is what a t-test between two levels came to.
+// tested is the result of a t-test between two segments.
 type tested struct {
 	before, after      float64
-	deviation, freedom float64 // of their difference
+	deviation, freedom float64 // standard error and degrees of freedom of the difference
 	p                  float64
 }
 
-// testCut tests a cut, with p for any of the places where it could be.
+// testCut tests a cut and corrects its p-value for the number of candidate positions.
 func (l *levels) testCut(cut int) tested {
 	from, to := l.around(cut)
 	t := l.test(from, l.cuts[cut], to)
@@ -255,7 +253,7 @@ func (l *levels) testCut(cut int) tested {
 	return t
 }
 
-// test compares the two levels of a stretch by Student's test.
+// test compares the segments [from, at) and [at, to) with Student's t-test.
 func (l *levels) test(from, at, to int) tested {
 	a, b := float64(at-from), float64(to-at)
 	first, second := slices.Sorted(slices.Values(l.values[from:at])), slices.Sorted(slices.Values(l.values[at:to]))
@@ -272,9 +270,9 @@ func (l *levels) test(from, at, to int) tested {
 	return t
 }
 
-// level returns the mean of sorted values and the sum of the squares about it, with
-// outliers brought near their middle. Of an even number the middle is as near to the
-// other level as it may be, so that two outliers of four are no level.
+// level returns the mean and the sum of squared deviations of sorted values, after
+// clamping outliers around the median. For an even count it takes the median closest to
+// the other segment, so that two outliers among four values do not form a new level.
 func (l *levels) level(sorted []float64, other float64) (mean, squares float64) {
 	lower, upper := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
 	middle, most := min(max(other, lower), upper), great*l.step

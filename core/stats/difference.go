@@ -6,51 +6,52 @@ import (
 	"slices"
 )
 
-// Value is one repeat of what is compared.
+// Value is the result of one repeat.
 type Value struct {
-	Block int     // in which it was measured; negative: in none
-	Value float64 // one that is NaN or infinite is no measurement and is left out
+	Block int     // block in which it was measured; negative if none
+	Value float64 // ignored if NaN or infinite
 }
 
-// Difference is how much two sides of repeats differ, and how sure that is.
+// Difference is the effect size and significance of a comparison of group B with baseline
+// A.
 type Difference struct {
-	Paired bool // by the blocks that both sides have
-	A, B   int  // values of each side that were compared; paired: blocks, both the same
+	Paired bool // compared within the blocks that both groups share
+	A, B   int  // number of values compared in each group; if paired, both are the number of blocks
 
-	Effect     float64 // of B over A, as a share: 0.1 is 10 % more; NaN where a side has no value
-	Low, High  float64 // its interval (95 % unless CompareAt chose another level), with the effect in it; infinite where there are too few
-	P          float64 // of the two-sided test that nothing differs; NaN where a side has no value
-	Enough     bool    // enough repeats for p to come to the level at which it is judged
-	Needed     int     // how many that takes: blocks, or values of each side
-	Spread     float64 // of the log-ratios of blocks, or of the logarithms of each side; NaN of fewer than two
-	Detectable float64 // the least share that so many repeats show in 80 %; NaN where not known
+	Effect     float64 // relative change from A to B: 0.1 is 10% more; NaN if a group is empty
+	Low, High  float64 // confidence interval, which contains Effect (95% unless set by CompareAt); infinite with too few repeats
+	P          float64 // two-sided p-value; NaN if a group is empty
+	Enough     bool    // there are enough repeats to reach the significance level
+	Needed     int     // minimum number of blocks, or of values per group, for Enough
+	Spread     float64 // spread of the blocks' log-ratios, or of each group's logarithms; NaN with fewer than two
+	Detectable float64 // minimum detectable effect at 80% power; NaN if unknown
 
-	level   float64 // at which it is judged
-	noise   float64 // the spread, or more where the interval is wider than that
+	level   float64 // significance level
+	noise   float64 // Spread, or more if the interval implies more
 	student bool    // the test is the paired t-test
-	linear  bool    // the spread is a share of A's median already, not a logarithm
+	linear  bool    // the spread is a fraction of A's median, not a logarithm
 }
 
-// Compare compares two sides of repeats.
+// Compare compares group b with the baseline a.
 //
-// If the sides share most blocks of the smaller one, and at least four, it compares within
-// these blocks, so that drift between blocks cancels. Each block gives the logarithm of B
-// over A; several values of one side count as their mean logarithm. Other blocks are ignored.
-// Up to 11 blocks get the paired t-test, and the effect is the geometric mean of the ratios.
-// More get the signed-rank test (Wilcoxon 1945), which resists outliers, and the effect is the
-// shift of Hodges and Lehmann (1963) with its exact interval.
+// If the groups share most blocks of the smaller one, and at least four, it compares
+// within these blocks, so that drift between blocks cancels. Each block gives the
+// logarithm of B over A; several values of one group count as their mean logarithm. Other
+// blocks are ignored. Up to 11 blocks get the paired t-test, and the effect is the
+// geometric mean of the ratios. More get the signed-rank test (Wilcoxon 1945), which
+// resists outliers, and the effect is the Hodges-Lehmann (1963) estimate with its exact
+// confidence interval.
 //
-// Otherwise the sides are independent. P is that of benchstat, of the test of
-// Mann and Whitney (1947), and the effect as there the ratio of the medians. The
-// interval is that of the shift of Hodges and Lehmann between logarithms, widened
-// to the effect where the ratio of the medians lies outside.
+// Otherwise the groups are independent. As in benchstat, P comes from the Mann-Whitney
+// (1947) test and the effect is the ratio of the medians. The interval is the
+// Hodges-Lehmann interval on logarithms, widened if necessary to contain the effect.
 //
-// Zero and what is below has no logarithm. Where any value is so, all differences
-// are plain ones, and effect and interval are shares of A's median: 0 where
-// nothing differs, and infinite for what there is more of than none.
+// If any value is zero or negative, absolute differences replace logarithms, and the
+// effect and interval are fractions of A's median. No difference then gives 0, and any
+// change from a median of zero is infinite.
 func Compare(a, b []Value) Difference { return CompareAt(a, b, alpha) }
 
-const alpha = 1 - Confidence // how often there is a difference where nothing differs
+const alpha = 1 - Confidence // default significance level
 
 // CompareAt is Compare at another significance level. The interval is at one minus the level.
 func CompareAt(a, b []Value, level float64) Difference {
@@ -95,9 +96,9 @@ func compareRanks(a, b []Value, level float64) Difference {
 	return s.apart(numbers(a), numbers(b), level)
 }
 
-// At returns the difference as it is judged at another level than 0.05, such as one
-// of many: whether the repeats are enough, how many it takes, and what they show. The
-// interval stays as it is; CompareAt computes it at the other level.
+// At re-evaluates Enough, Needed and Detectable at another significance level, such as one
+// corrected for multiple comparisons. The interval is unchanged; use CompareAt to
+// recompute it.
 func (d Difference) At(level float64) Difference {
 	d.level = level
 	m := d.model(d.A, d.B)
@@ -108,7 +109,7 @@ func (d Difference) At(level float64) Difference {
 	return d
 }
 
-// leastP returns the least p that n blocks can come to, or n values of each side.
+// leastP returns the smallest possible p-value with n blocks, or n values per group.
 func (d Difference) leastP(n int) float64 {
 	switch {
 	case d.student && n < fewestPaired:
@@ -121,16 +122,16 @@ func (d Difference) leastP(n int) float64 {
 	return leastRankSum(n, n)
 }
 
-// DetectableWith returns the least share that n repeats would show in 80 %, of
-// each side or blocks, if they spread as these: the smaller it is the less a
-// difference can hide behind p over 0.05. It is NaN where n is not enough for a
-// verdict or the spread is not known.
+// DetectableWith returns the minimum detectable effect at 80% power with n blocks, or n
+// values per group, assuming the observed spread. The smaller it is, the less a
+// non-significant result can hide. It is NaN if n is too small for a verdict or the spread
+// is unknown.
 func (d Difference) DetectableWith(n int) float64 { return d.detectable(d.model(n, n)) }
 
-// Known reports whether there is an interval.
+// Known reports whether the confidence interval is finite.
 func (d Difference) Known() bool { return finite(d.Low) && finite(d.High) }
 
-// MarshalJSON leaves out what is not known.
+// MarshalJSON omits NaN and infinite values.
 func (d Difference) MarshalJSON() ([]byte, error) {
 	document := struct {
 		Paired     bool     `json:"paired"`
@@ -190,9 +191,9 @@ func (s scale) apart(a, b []float64, level float64) Difference {
 	return s.spreading(d, m, a, b).At(level)
 }
 
-// spreading adds the spread of sorted values. The ranks that the interval comes from
-// heed outliers which the spread hardly does: what can be seen is never less than
-// half of the interval is wide.
+// spreading sets the spread from sorted values. The rank-based interval reacts to outliers
+// more than the spread does, so the noise is raised until the detectable effect is at
+// least half the interval's width.
 func (s scale) spreading(d Difference, m model, groups ...[]float64) Difference {
 	d.linear = !s.logarithmic
 	d.Spread = rawSpread(groups...) / m.spread

@@ -1,6 +1,6 @@
-// Package stats computes what repeats say: medians with their intervals, differences,
-// what they could have shown, and where a series changes. It knows numbers only, not
-// what was measured. docs/statistics.md explains each.
+// Package stats analyses repeated measurements: medians with confidence intervals,
+// hypothesis tests, power analysis and change point detection. It works on plain numbers.
+// docs/statistics.md explains the methods.
 package stats
 
 import (
@@ -10,42 +10,42 @@ import (
 	"golang.org/x/perf/benchmath"
 )
 
-// Confidence is the level of intervals.
+// Confidence is the default confidence level.
 const Confidence = 0.95
 
-// Enough is how many repeats an interval at that level needs. The whole range
-// of Fewest covers the median in only RangeConfidence of cases, which is shown
-// with a warning; fewer have no interval.
+// Enough is the number of repeats needed for a confidence interval at that level. With
+// Fewest repeats the interval is their range, whose lower confidence (RangeConfidence) is
+// shown with a warning. With fewer there is no interval.
 const (
 	Enough = 6
 	Fewest = 5
 )
 
-// RangeConfidence is how often the range of Fewest values covers the median:
-// unless all of them fall on one side of it.
+// RangeConfidence is the probability that the range of Fewest values contains the median,
+// that is, that they do not all fall on one side of it.
 var RangeConfidence = 1 - math.Pow(2, 1-Fewest)
 
 // Estimate is the median of repeats with its confidence interval.
 type Estimate struct {
 	Value     float64
-	Low, High float64 // infinite where there are too few repeats
-	N         int     // repeats; 0: there is no estimate
+	Low, High float64 // infinite with too few repeats
+	N         int     // number of repeats; 0 means no estimate
 }
 
-// Known reports whether there is an interval.
+// Known reports whether the confidence interval is finite.
 func (e Estimate) Known() bool { return !math.IsInf(e.Low, 0) && !math.IsInf(e.High, 0) }
 
-// Spread returns the larger half of the interval as a share of the value.
+// Spread returns the larger half-width of the interval as a fraction of the value.
 func (e Estimate) Spread() float64 { return max(e.Value-e.Low, e.High-e.Value) / e.Value }
 
-// wide is the spread above which a share of the value tells less than the ends of
-// the interval do, of which the lower is never below zero.
+// wide is the spread above which the interval's bounds are more informative than a ±
+// percentage, which could suggest a negative lower bound.
 const wide = 0.5
 
-// Wide reports whether the interval is to be given by its ends.
+// Wide reports whether the interval should be shown as bounds instead of a ± percentage.
 func (e Estimate) Wide() bool { return e.Known() && e.Spread() > wide }
 
-// MarshalJSON writes the interval where it is known.
+// MarshalJSON omits the interval if it is unknown.
 func (e Estimate) MarshalJSON() ([]byte, error) {
 	document := struct {
 		Value float64  `json:"value"`
@@ -59,8 +59,8 @@ func (e Estimate) MarshalJSON() ([]byte, error) {
 	return json.Marshal(document)
 }
 
-// Carries reports whether so many values carry a percentile: at least one of them
-// lies beyond it. Else it is no more than the greatest of them.
+// Carries reports whether there are enough values to estimate a percentile: at least one
+// must lie above it. Otherwise the estimate would just be the maximum.
 func Carries(values int64, percent float64) bool {
 	const rounding = 1e-6
 	return float64(values)*(100-percent) >= 100-rounding

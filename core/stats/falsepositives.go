@@ -9,31 +9,33 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// Alarms says how often comparisons of one thing with itself report a difference.
+// Alarms holds the false positive rates of an A/A test, which compares a configuration
+// with itself.
 type Alarms struct {
-	Interleaved Rate `json:"interleaved"` // in blocks, as an experiment compares
-	Apart       Rate `json:"apart"`       // a stretch of time with the next, as two experiments compare
+	Interleaved Rate `json:"interleaved"` // paired in blocks, as within one experiment
+	Apart       Rate `json:"apart"`       // consecutive periods, as between two experiments
 }
 
-// Rate is how often something happened.
+// Rate is an observed proportion.
 type Rate struct {
 	Count int     `json:"count"`
 	Of    int     `json:"of"`
 	Share float64 `json:"share"`
-	Low   float64 `json:"low"` // its 95 % interval (Wilson 1927); from 0 to 1 of none
+	Low   float64 `json:"low"` // 95% Wilson (1927) interval; 0 to 1 if there are no trials
 	High  float64 `json:"high"`
 }
 
-// FalseAlarms splits the repeats of one thing, in the order of their blocks, and
-// counts the splits whose sides differ at 0.05.
+// FalseAlarms runs an A/A test. It orders the repeats of one configuration by block,
+// splits them into two groups in many ways, and counts the splits that differ at the 0.05
+// level.
 //
-// Interleaved are so many splits of all neighbours, of which chance puts one on each
-// side. Comparisons by blocks hold 5 % whatever the machine does, and this shows
-// it. Apart are six repeats against the next six, wherever they begin: as often as a
-// machine that changes in the meantime is taken for a difference. These overlap,
-// so that their interval counts only as many as do not.
+// Interleaved uses the given number of splits, each of which assigns neighbouring repeats
+// randomly to opposite groups. It should stay at 5% even if the machine drifts. Apart
+// compares every six consecutive repeats with the next six, which shows how often drift is
+// mistaken for a difference. These windows overlap, so the confidence interval counts only
+// the non-overlapping ones.
 //
-// Each takes at least 12 repeats, and has none of fewer.
+// With fewer than 12 repeats, both rates have no trials.
 func FalseAlarms(repeats []Value, splits int) Alarms {
 	values := measured(repeats)
 	slices.SortStableFunc(values, func(a, b Value) int { return cmp.Compare(a.Block, b.Block) })
@@ -72,7 +74,8 @@ func apart(values []Value) Rate {
 	return rate(count, of, float64(len(values)/(2*stretch)))
 }
 
-// rate returns a share with the interval of so many independent trials.
+// rate returns a proportion with the confidence interval for the given number of
+// independent trials.
 func rate(count, of int, independent float64) Rate {
 	r := Rate{Count: count, Of: of, High: 1}
 	if of == 0 {

@@ -2,24 +2,24 @@ package stats
 
 import "math/bits"
 
-// Within an octave of a histogram all values are counted in so many steps of one
-// width, and smaller values exactly. So a value is known to 1/128 of itself.
+// Each power of two (octave) is divided into 128 equal buckets (steps), and values below
+// 128 are counted exactly. The relative error is thus at most 1/128.
 const (
 	stepBits = 7
 	steps    = 1 << stepBits
-	octaves  = 64 - stepBits // of what an int64 holds that is not negative
+	octaves  = 64 - stepBits // enough for any non-negative int64
 )
 
-// Histogram counts values that are not negative. Its memory grows with the octaves
-// that they reach over, and not with their number; counting takes about as long as
-// reading a value. Its zero value is empty. It is not safe for concurrent use.
+// Histogram is a log-linear histogram of non-negative values. Its memory depends on the
+// range of the values, not their number, and adding a value is about as fast as reading
+// it. The zero value is empty. It is not safe for concurrent use.
 type Histogram struct {
 	counts [octaves]*[steps]int64
 	n      int64
 	most   int64
 }
 
-// stepOf is where a value is counted.
+// stepOf returns the bucket of a value.
 func stepOf(v int64) (octave, step int) {
 	if v < steps {
 		return 0, int(max(v, 0))
@@ -28,8 +28,8 @@ func stepOf(v int64) (octave, step int) {
 	return shift + 1, int(v>>shift) - steps
 }
 
-// edge is the least value that is counted in a step of an octave; that of the step
-// behind the last is the octave's end.
+// edge returns the lower bound of a bucket. For step == steps it returns the end of the
+// octave.
 func edge(octave, step int) int64 {
 	if octave == 0 {
 		return int64(step)
@@ -37,10 +37,10 @@ func edge(octave, step int) int64 {
 	return int64(steps+step) << (octave - 1)
 }
 
-// Counted returns the least value that a histogram counts together with a value.
+// Counted returns the lower bound of the histogram bucket that contains v.
 func Counted(v int64) int64 { return edge(stepOf(v)) }
 
-// Add counts a value. One below 0 is counted as 0.
+// Add counts a value. Negative values count as 0.
 func (h *Histogram) Add(v int64) {
 	octave, step := stepOf(v)
 	counts := h.counts[octave]
@@ -53,7 +53,7 @@ func (h *Histogram) Add(v int64) {
 	h.most = max(h.most, v)
 }
 
-// Merge adds what another histogram has counted.
+// Merge adds the counts of another histogram.
 func (h *Histogram) Merge(other *Histogram) {
 	for octave, counts := range other.counts {
 		if counts == nil {
@@ -73,11 +73,11 @@ func (h *Histogram) Merge(other *Histogram) {
 // N returns how many values were counted.
 func (h *Histogram) N() int64 { return h.n }
 
-// Most returns the greatest value, exactly.
+// Most returns the exact maximum.
 func (h *Histogram) Most() int64 { return h.most }
 
-// Percentile returns the greatest value that may be at a percentile, by the nearest
-// rank: it is at most 1/128 above the true one. Of no values it is 0.
+// Percentile returns an upper bound for a nearest-rank percentile, at most 1/128 above the
+// true value. It returns 0 for an empty histogram.
 func (h *Histogram) Percentile(percent float64) int64 {
 	rank := max(int64(percent/100*float64(h.n)+0.5), 1)
 	for octave, counts := range h.counts {
@@ -93,8 +93,8 @@ func (h *Histogram) Percentile(percent float64) int64 {
 	return h.most
 }
 
-// Each hands how many values lie in each step that has any, in ascending order, with
-// the least and the greatest value of the step.
+// Each calls take with the inclusive bounds and the count of every non-empty bucket, in
+// ascending order.
 func (h *Histogram) Each(take func(low, high, n int64)) {
 	for octave, counts := range h.counts {
 		if counts == nil {

@@ -2,17 +2,17 @@ package stats
 
 import "math"
 
-// ordered is many numbers of which only is known how many are not above a given
-// one. Its order statistics are found without listing them: the averages of a
-// thousand values are half a million.
+// ordered is an implicit set of numbers, defined by a function that counts those at or
+// below a threshold. It finds order statistics without listing the set: a thousand values
+// have half a million pairwise averages.
 type ordered struct {
 	n         int
-	low, high float64 // between which they lie
+	low, high float64 // bounds of the set
 	notAbove  func(t float64) int
 }
 
-// at returns the k-th smallest, from 1: the least float64 that k of them are not
-// above, found by halving.
+// at returns the k-th smallest number, counting from 1, by binary search over all float64
+// values.
 func (o ordered) at(k int) float64 {
 	low, high := position(o.low), position(o.high)
 	for low < high {
@@ -34,8 +34,7 @@ func (o ordered) median() float64 {
 	return lower/2 + o.at(o.n/2+1)/2
 }
 
-// position returns where a number stands among all float64, and number the one at
-// a position: so they are counted like integers.
+// position maps a float64 to a uint64 with the same ordering. number is its inverse.
 func position(v float64) uint64 {
 	bits := math.Float64bits(v)
 	if v < 0 {
@@ -51,8 +50,8 @@ func number(position uint64) float64 {
 	return math.Float64frombits(position &^ (1 << 63))
 }
 
-// averages returns the averages of all pairs of sorted values, each with itself
-// too (Walsh 1949).
+// averages returns the Walsh (1949) averages of sorted values: the means of all pairs,
+// including each value with itself.
 func averages(sorted []float64) ordered {
 	n := len(sorted)
 	return ordered{n: n * (n + 1) / 2, low: sorted[0], high: sorted[n-1], notAbove: func(t float64) int {
@@ -70,7 +69,7 @@ func averages(sorted []float64) ordered {
 	}}
 }
 
-// differences returns by how much each of the sorted b is over each of the sorted a.
+// differences returns all pairwise differences b[j]-a[i]. Both slices must be sorted.
 func differences(a, b []float64) ordered {
 	return ordered{n: len(a) * len(b), low: b[0] - a[len(a)-1], high: b[len(b)-1] - a[0], notAbove: func(t float64) int {
 		count, i := 0, 0
@@ -84,7 +83,7 @@ func differences(a, b []float64) ordered {
 	}}
 }
 
-// distances returns how far apart any two sorted values of the same group are.
+// distances returns the distances between all pairs of values within each sorted group.
 func distances(groups ...[]float64) ordered {
 	pairs, widest := 0, 0.0
 	for _, g := range groups {

@@ -9,34 +9,33 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// Power is how often a difference that is called detectable is shown.
+// Power is the statistical power at which minimum detectable effects are computed.
 const Power = 0.8
 
-// DetectableInBlocks returns the least share that so many blocks show in 80 % at
-// 0.05 where the log-ratios within blocks spread by so much, for a plan that has
-// not run. It is NaN of too few blocks.
+// DetectableInBlocks returns the minimum detectable effect, at 80% power and the 0.05
+// level, for a planned number of blocks whose log-ratios have the given spread. It is NaN
+// with too few blocks.
 func DetectableInBlocks(spread float64, blocks int) float64 {
 	return math.Expm1(spread * pairedModel(blocks, alpha).shift)
 }
 
-// DetectableApart is the same for two independent sides of so many values, whose
-// logarithms spread by so much.
+// DetectableApart is like DetectableInBlocks for two independent groups of the given size,
+// whose logarithms have the given spread.
 func DetectableApart(spread float64, each int) float64 {
 	return math.Expm1(spread * sidesModel(each, each, alpha).shift)
 }
 
-// DetectableIn returns the same for so many repeats of an experiment, where each side
-// spreads by so much: a log-ratio has the noise of both.
+// DetectableIn is like DetectableInBlocks, but takes the spread of each group. A log-ratio
+// combines the noise of both groups.
 func DetectableIn(spread float64, repeats int) float64 {
 	return DetectableInBlocks(math.Sqrt2*spread, repeats)
 }
 
-// Spread returns by how much the logarithms of repeats of one thing spread, in the
-// unit of a standard deviation: 0.05 is about 5 %. It comes from the median
-// distance between any two of them (Shamos 1976), which a few outliers do not move,
-// and is that of normal noise. The log-ratio of two such sides spreads by the square
-// root of two times it, or by less where blocks have something in common. It is NaN
-// of fewer than two values and where one is not above zero.
+// Spread returns a robust estimate of the standard deviation of the values' logarithms:
+// 0.05 is about 5%. It is the median pairwise distance (Shamos 1976), scaled for normal
+// noise. The log-ratio of two such groups has √2 times this spread, or less if values are
+// correlated within blocks. Spread is NaN with fewer than two values or if any is not
+// positive.
 func Spread(values []float64) float64 {
 	logs := scale{logarithmic: true}.each(values)
 	if slices.ContainsFunc(logs, func(v float64) bool { return !finite(v) }) {
@@ -46,9 +45,8 @@ func Spread(values []float64) float64 {
 	return rawSpread(logs) / blocksModel(len(logs), alpha).spread
 }
 
-// rawSpread returns the median distance between two values of the same group.
-// Where more than half of them are none it returns the deviation of a normal
-// distribution in that unit.
+// rawSpread returns the median distance between two values of the same group. If that is
+// zero, it returns the pooled standard deviation scaled to the same unit.
 func rawSpread(groups ...[]float64) float64 {
 	between := distances(groups...)
 	if between.n == 0 {
@@ -65,34 +63,34 @@ func rawSpread(groups ...[]float64) float64 {
 	return math.Sqrt(squares/freedom) * normalDistance
 }
 
-// normalDistance is the median distance between two values of normal noise of
-// deviation one: their difference has the root of two of it.
+// normalDistance is the median distance between two standard normal values, whose
+// difference has a standard deviation of √2.
 var normalDistance = math.Sqrt2 * moremath.StdNormal.InvCDF(0.75)
 
-// model is what so many repeats of normal noise of deviation one come to, judged at
-// some level.
+// model describes how a test behaves on standard normal noise, for one sample size and
+// significance level.
 type model struct {
-	cut    int     // shifts outside the interval on each side; negative: p cannot come to the level
-	shift  float64 // that the test shows in 80 %; NaN of too few
-	spread float64 // their median distance, on average
+	cut    int     // shifts excluded at each end of the interval; negative if the level is unreachable
+	shift  float64 // minimum detectable shift at 80% power; NaN with too few values
+	spread float64 // expected median pairwise distance
 
-	critical float64 // of the t statistic; only the paired t-test has it
+	critical float64 // critical value; paired t-test only
 }
 
-// design is a test of so many blocks, or of so many values of each side.
+// design identifies a test, its sample sizes and its significance level.
 type design struct {
-	a, b    int // no b: blocks
+	a, b    int // group sizes; if b is 0, a is the number of blocks
 	level   float64
 	student bool // the paired t-test instead of a rank test
 }
 
-// nothing is the model of no values.
+// nothing is the model for an empty sample.
 var nothing = model{cut: -1, shift: math.NaN(), spread: math.NaN()}
 
-// models holds those that were computed: of a design it is always the same.
+// models caches the model of each design.
 var models sync.Map
 
-// blocksModel returns that of the signed-rank test.
+// blocksModel returns the model of the signed-rank test.
 func blocksModel(n int, level float64) model {
 	if n < 1 {
 		return nothing
@@ -106,7 +104,7 @@ func blocksModel(n int, level float64) model {
 	})
 }
 
-// sidesModel returns that of the rank-sum test.
+// sidesModel returns the model of the rank-sum test.
 func sidesModel(a, b int, level float64) model {
 	if min(a, b) < 1 {
 		return nothing
@@ -133,14 +131,14 @@ func (d design) model(computed func() model) model {
 }
 
 const (
-	mostSimulated = 20   // values; of more the steps of the tests' distributions are fine enough
-	simulations   = 2000 // of each number of repeats: the shift is sure to 2 %
+	mostSimulated = 20   // larger samples use an approximation
+	simulations   = 2000 // per sample size, which gives the shift to within 2%
 )
 
-// many fills in what many values in so many groups come to, of which the shift has
-// so great a variance: the shift is what a t-test takes, by the efficiency of ranks
-// under normal noise, which is 3/π (Hodges and Lehmann 1956). The distance is greater
-// than that of very many by what the simulated ones of fewer are.
+// many fills in the model for large samples. variance is that of the estimated shift. The
+// detectable shift is the t-test's, adjusted by the efficiency of rank tests under normal
+// noise, 3/π (Hodges and Lehmann 1956). The median distance has a small-sample correction
+// that matches the simulations.
 func (m model) many(values, groups int, level, variance float64) model {
 	freedom := float64(values - groups)
 	m.shift = (student(freedom, 1-level/2) + student(freedom, Power)) * math.Sqrt(math.Pi/3*variance)
@@ -148,9 +146,9 @@ func (m model) many(values, groups int, level, variance float64) model {
 	return m
 }
 
-// simulated fills in what simulated samples come to. A shift is shown when the lower
-// end of its interval is above zero, so the least one is found without trying any:
-// from how far below the truth the lower end lies in 80 %.
+// simulated fills in the model by simulation. A shift is detected if the lower bound of
+// its interval is above zero. The minimum detectable shift is therefore the 80th
+// percentile of how far that bound lies below the true value, and needs no search.
 func (m model) simulated(a, b int, shifts func(groups [][]float64) ordered) model {
 	noise := rand.New(rand.NewPCG(uint64(a), uint64(b)))
 	groups, ends := [][]float64{make([]float64, a), make([]float64, b)}, make([]float64, simulations)
@@ -170,7 +168,8 @@ func (m model) simulated(a, b int, shifts func(groups [][]float64) ordered) mode
 	return m
 }
 
-// percentile sorts values and returns the one that a share of them is not above.
+// percentile sorts values in place and returns the nearest-rank quantile for the given
+// fraction.
 func percentile(values []float64, share float64) float64 {
 	slices.Sort(values)
 	return values[max(0, int(math.Ceil(share*float64(len(values))))-1)]

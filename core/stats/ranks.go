@@ -9,22 +9,22 @@ import (
 	"golang.org/x/perf/benchmath"
 )
 
-// Fewest repeats with which p can come to 0.05: blocks, or values of each side.
-// Of unequal sides 3 and 5 do too, as do 2 and 8.
+// The minimum number of blocks, or of values per group, with which a rank test can reach p
+// ≤ 0.05. Unequal groups of 3 and 5, or 2 and 8, also suffice.
 const (
 	FewestBlocks = 6
 	FewestEach   = 4
 )
 
-// exactRanks is the number of values up to which the distributions of the tests
-// are computed exactly. Beyond they are as good as normal.
+// exactRanks is the largest sample for which the tests' null distributions are computed
+// exactly. Larger samples use the normal approximation.
 const exactRanks = 50
 
-// signedRank returns the two-sided p of the signed-rank test (Wilcoxon 1945) that
-// shifts are symmetric about zero. Equal sizes share the mean of their ranks, and
-// shifts of zero take ranks and have no sign (Pratt 1959); the distribution is the
-// exact one of these very ranks under all signs, and beyond 50 the normal one with
-// a correction for continuity.
+// signedRank returns the two-sided p-value of the signed-rank test (Wilcoxon 1945), whose
+// null hypothesis is that the shifts are symmetric about zero. Ties get their mean rank,
+// and zeros are ranked but have no sign (Pratt 1959). Up to 50 ranks it uses the exact
+// distribution for these ranks, and beyond that the normal approximation with a continuity
+// correction.
 func signedRank(shifts []float64) float64 {
 	ranks, up := signedRanks(shifts)
 	total, squares := 0, 0.0
@@ -43,7 +43,7 @@ func signedRank(shifts []float64) float64 {
 	}
 }
 
-// exactP returns the two-sided p of each sum of ranks up to half of all.
+// exactP returns the two-sided p-value of each rank sum up to half the total.
 func exactP(ranks []int) []float64 {
 	chances := signedSums(ranks)
 	p, below := make([]float64, len(chances)/2+1), 0.0
@@ -54,13 +54,14 @@ func exactP(ranks []int) []float64 {
 	return p
 }
 
-// normalP returns the two-sided p of what is so far from the mean.
+// normalP returns the two-sided p-value of a normal statistic at distance off from its
+// mean.
 func normalP(off, deviation float64) float64 {
 	return math.Erfc(max(0, off) / deviation / math.Sqrt2)
 }
 
-// signedRanks returns twice the rank of each shift that is not zero, which is a
-// whole number, and the sum of those of the positive.
+// signedRanks returns the ranks of the non-zero shifts and the rank sum of the positive
+// ones. Ranks are doubled so that tied ranks stay integers.
 func signedRanks(shifts []float64) (ranks []int, up int) {
 	bySize := slices.Clone(shifts)
 	slices.SortFunc(bySize, func(a, b float64) int { return cmp.Compare(math.Abs(a), math.Abs(b)) })
@@ -83,8 +84,8 @@ func signedRanks(shifts []float64) (ranks []int, up int) {
 	return ranks, up
 }
 
-// signedSums returns how probable each sum of ranks is, of which each is in it or
-// not with the same chance.
+// signedSums returns the probability of each rank sum if every rank is included with
+// probability 1/2.
 func signedSums(ranks []int) []float64 {
 	chances, top := []float64{1}, 0
 	for _, r := range ranks {
@@ -99,9 +100,9 @@ func signedSums(ranks []int) []float64 {
 	return chances
 }
 
-// signedRankCut returns how many of the smallest averages of n shifts lie outside
-// an interval that misses with the given chance on that side; negative if even the
-// smallest does not cover it (Tukey 1949; Hollander and Wolfe 1999, 3.3).
+// signedRankCut returns how many of the smallest Walsh averages of n shifts fall below a
+// confidence interval with the given tail probability. It is negative if no such interval
+// exists (Tukey 1949; Hollander and Wolfe 1999, 3.3).
 func signedRankCut(n int, tail float64) int {
 	count := float64(n)
 	if n > exactRanks {
@@ -120,9 +121,9 @@ func signedRankCut(n int, tail float64) int {
 	return -1
 }
 
-// rankSum returns the two-sided p of the rank-sum test (Mann and Whitney 1947): that of
-// benchstat, but for sides of different sizes with equal values among them, of which
-// that is wrong, and may be 0.
+// rankSum returns the two-sided p-value of the rank-sum test (Mann and Whitney 1947). It
+// uses benchstat's implementation, except for groups of unequal size with ties, where
+// benchstat's result is wrong and can be 0.
 func rankSum(a, b []float64) float64 {
 	if len(a) != len(b) && max(len(a), len(b)) <= exactTies && tied(a, b) {
 		return tiedRankSum(a, b)
@@ -133,8 +134,8 @@ func rankSum(a, b []float64) float64 {
 	return benchmath.AssumeNothing.Compare(sample(a), sample(b)).P
 }
 
-// exactTies is the number of values of a side up to which benchstat is exact where some
-// are equal.
+// exactTies is the largest group size for which benchstat uses the exact distribution when
+// there are ties.
 const exactTies = 25
 
 func tied(a, b []float64) bool {
@@ -143,12 +144,12 @@ func tied(a, b []float64) bool {
 	return len(slices.Compact(all)) < len(a)+len(b)
 }
 
-// tiedRankSum counts in how many of all ways to draw the first side from both its sum of
-// ranks is as far off. Equal values share the mean of their ranks.
+// tiedRankSum returns the exact two-sided p-value by counting the ways to draw group a
+// from all values that give a rank sum at least as extreme. Ties get their mean rank.
 func tiedRankSum(a, b []float64) float64 {
 	all := slices.Concat(a, b)
 	slices.Sort(all)
-	twice, total := map[float64]int{}, 0 // the ranks, which are whole numbers so
+	twice, total := map[float64]int{}, 0 // ranks are doubled to keep them integers
 	for first, next := 0, 0; first < len(all); first = next {
 		for next < len(all) && all[next] == all[first] {
 			next++
@@ -156,7 +157,7 @@ func tiedRankSum(a, b []float64) float64 {
 		twice[all[first]] = first + 1 + next
 		total += (next - first) * (first + 1 + next)
 	}
-	ways := make([][]float64, len(a)+1) // by how many were drawn, and their sum
+	ways := make([][]float64, len(a)+1) // indexed by number of values drawn and their rank sum
 	for drawn := range ways {
 		ways[drawn] = make([]float64, total+1)
 	}
@@ -184,8 +185,7 @@ func tiedRankSum(a, b []float64) float64 {
 	return min(1, 2*min(below, above)/of)
 }
 
-// leastRankSum returns the least p that the test can have: two of all the ways to
-// draw the first side from both.
+// leastRankSum returns the smallest possible p-value of the rank-sum test: 2 / C(a+b, a).
 func leastRankSum(a, b int) float64 {
 	p := 2.0
 	for i := 1; i <= min(a, b); i++ {
@@ -194,8 +194,8 @@ func leastRankSum(a, b int) float64 {
 	return p
 }
 
-// rankSumCut is as signedRankCut, of the differences between two sides (Moses 1953;
-// Hollander and Wolfe 1999, 4.3).
+// rankSumCut is like signedRankCut for the pairwise differences between two groups (Moses
+// 1953; Hollander and Wolfe 1999, 4.3).
 func rankSumCut(a, b int, tail float64) int {
 	m, n := float64(a), float64(b)
 	cut := normalCut(m*n/2, math.Sqrt(m*n*(m+n+1)/12), tail)
@@ -212,8 +212,8 @@ func rankSumCut(a, b int, tail float64) int {
 	return cut
 }
 
-// normalCut returns the greatest whole number that a statistic of this mean and
-// deviation is not above with the given chance, corrected for continuity.
+// normalCut returns the largest integer whose lower tail probability under a normal
+// distribution is at most tail, with a continuity correction.
 func normalCut(mean, deviation, tail float64) int {
 	return max(-1, int(math.Floor(mean+deviation*moremath.StdNormal.InvCDF(tail)-0.5)))
 }

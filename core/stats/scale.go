@@ -5,11 +5,11 @@ import (
 	"slices"
 )
 
-// scale is what values are compared on: their logarithms, so that differences are
-// ratios, or themselves where one of them has no logarithm.
+// scale is the transformation applied before comparing values: the logarithm, which turns
+// ratios into differences, or the identity if any value is not positive.
 type scale struct {
 	logarithmic bool
-	base        float64 // what plain differences are shares of
+	base        float64 // denominator of relative differences on the linear scale
 }
 
 func scaleOf(a, b []Value) scale {
@@ -27,7 +27,7 @@ func (s scale) of(v float64) float64 {
 	return v
 }
 
-// unscaled returns what is at a place on the scale.
+// unscaled is the inverse of s.of.
 func (s scale) unscaled(v float64) float64 {
 	if s.logarithmic {
 		return math.Exp(v)
@@ -35,7 +35,7 @@ func (s scale) unscaled(v float64) float64 {
 	return v
 }
 
-// each returns all values on the scale.
+// each transforms all values.
 func (s scale) each(values []float64) []float64 {
 	scaled := make([]float64, len(values))
 	for i, v := range values {
@@ -44,7 +44,7 @@ func (s scale) each(values []float64) []float64 {
 	return scaled
 }
 
-// share returns a shift on the scale as a share of what it began from.
+// share converts a shift on the scale to a relative change.
 func (s scale) share(shift float64) float64 {
 	switch {
 	case shift == 0:
@@ -56,8 +56,8 @@ func (s scale) share(shift float64) float64 {
 	}
 }
 
-// interval returns the shares between which all but so many of the smallest and
-// of the greatest shifts lie.
+// interval returns the range of the shifts, as relative changes, after dropping cut of
+// them at each end.
 func (s scale) interval(shifts ordered, cut int) (low, high float64) {
 	if cut < 0 {
 		return math.Inf(-1), math.Inf(1)
@@ -65,8 +65,8 @@ func (s scale) interval(shifts ordered, cut int) (low, high float64) {
 	return s.share(shifts.at(cut + 1)), s.share(shifts.at(shifts.n - cut))
 }
 
-// withinBlocks returns the shift of B over A in each block that both have, or
-// nothing if most blocks of both sides are theirs alone.
+// withinBlocks returns the shift from A to B in each shared block. It returns nil unless
+// more than half the blocks of the smaller group are shared.
 func (s scale) withinBlocks(a, b []Value) []float64 {
 	before, after := s.blocks(a), s.blocks(b)
 	var common []int
@@ -86,7 +86,7 @@ func (s scale) withinBlocks(a, b []Value) []float64 {
 	return shifts
 }
 
-// blocks returns the mean of each block on the scale.
+// blocks returns the mean of each block's transformed values.
 func (s scale) blocks(values []Value) map[int]float64 {
 	sums, counts := map[int]float64{}, map[int]float64{}
 	for _, v := range values {
@@ -101,7 +101,7 @@ func (s scale) blocks(values []Value) map[int]float64 {
 	return sums
 }
 
-// measured returns the values that are numbers.
+// measured returns the finite values.
 func measured(values []Value) []Value {
 	return slices.DeleteFunc(slices.Clone(values), func(v Value) bool { return !finite(v.Value) })
 }

@@ -7,22 +7,21 @@ import (
 	"slices"
 )
 
-// Looks is a plan to compare by blocks while blocks are added, and to stop when it
-// is decided. Looking often makes chance a difference more often; so each look
-// asks for more, by the same Level (Pocock 1977): as much as keeps the chance that
-// any look finds a difference where none is at 5 %. The intervals of all looks
-// cover the truth together in 95 % (Jennison and Turnbull 1984), so that a decision
-// for either side may rest on them.
+// Looks is a group sequential design: a schedule of interim analyses ("looks") that lets a
+// paired comparison stop as soon as it is decided. Repeated testing inflates the false
+// positive rate, so every look uses the same stricter Level (Pocock 1977), chosen to keep
+// the overall rate at 5%. The intervals of all looks jointly cover the true effect with
+// 95% probability (Jennison and Turnbull 1984), so a decision may rest on any of them.
 //
-// The signs and ranks of shifts that are symmetric about zero have one joint
-// distribution, whatever that of the shifts (Hájek and Šidák 1967). So the level is
-// found by simulation, the same for all that is compared.
+// The signs and ranks of shifts that are symmetric about zero have the same joint
+// distribution for any noise (Hájek and Šidák 1967). One simulation therefore gives the
+// level for every comparison.
 type Looks struct {
-	At    []int   // numbers of blocks after which to look, ascending
-	Level float64 // that p must come down to; the intervals are at one minus it
+	At    []int   // numbers of blocks after which to analyse, ascending
+	Level float64 // significance level of each look; the confidence level is 1-Level
 }
 
-// Decision is what a look comes to.
+// Decision is the outcome of a comparison.
 type Decision int
 
 // Decisions.
@@ -33,13 +32,13 @@ const (
 )
 
 const (
-	firstLook = 8   // with fewer blocks p does not come down to the level of several looks
-	mostLooks = 200 // blocks; the simulation takes the square of it
+	firstLook = 8   // with fewer blocks, p cannot reach the stricter level
+	mostLooks = 200 // maximum number of blocks; simulation time is quadratic in it
 	paths     = 20000
 )
 
-// PlanLooks plans looks at comparisons of up to so many blocks: first at 8, then
-// whenever a third more has come, and at the last.
+// PlanLooks plans the interim analyses for at most the given number of blocks: after 8
+// blocks, then whenever the number has grown by a third, and after the last block.
 func PlanLooks(most int) (Looks, error) {
 	if most < FewestBlocks || most > mostLooks {
 		return Looks{}, fmt.Errorf("cannot plan for %d blocks: want %d (the minimum for a verdict) to %d", most, FewestBlocks, mostLooks)
@@ -52,9 +51,8 @@ func PlanLooks(most int) (Looks, error) {
 	return Looks{at, levelOf(at)}, nil
 }
 
-// Decide looks at two sides, whose interval is returned at the level of the plan.
-// A margin of 0.05 is 5 % more or less. It is undecided where the blocks that both
-// sides have are not as many as at a planned look.
+// Decide compares two groups at the plan's level. A margin of 0.05 means ±5%. The result
+// is Undecided unless the number of shared blocks matches a planned look.
 func (l Looks) Decide(a, b []Value, margin float64) (Difference, Decision) {
 	d := compareRanks(a, b, l.Level)
 	if !d.Paired || !slices.Contains(l.At, d.A) {
@@ -63,16 +61,15 @@ func (l Looks) Decide(a, b []Value, margin float64) (Difference, Decision) {
 	return d, d.Decide(margin)
 }
 
-// levelOf returns the greatest level at which chance is a difference at any of the
-// looks in less than 5 % of simulated comparisons, by three standard errors of
-// their number.
+// levelOf returns the largest per-look level at which the simulated overall false positive
+// rate is at least three standard errors below 5%.
 func levelOf(at []int) float64 {
 	const alpha = 1 - Confidence
 	least := leastPs(at)
 	slices.Sort(least)
 	within := int((alpha - 3*math.Sqrt(alpha*(1-alpha)/paths)) * paths)
 	for within > 0 && least[within-1] == least[within] {
-		within-- // a level takes all or none of those that are equal
+		within-- // a level includes either all equal p-values or none
 	}
 	if within == 0 {
 		return 0
@@ -80,8 +77,8 @@ func levelOf(at []int) float64 {
 	return least[within-1]
 }
 
-// leastPs returns for many comparisons of what does not differ the least p of all
-// looks at it.
+// leastPs simulates many comparisons with no true difference, and returns the smallest
+// p-value over all looks for each.
 func leastPs(at []int) []float64 {
 	noise := rand.New(rand.NewPCG(1977, 1984))
 	ps := make([]func(sum int) float64, len(at))
@@ -94,7 +91,7 @@ func leastPs(at []int) []float64 {
 		for i := range shifts {
 			shifts[i] = noise.NormFloat64()
 			for _, earlier := range shifts[:i+1] {
-				if earlier+shifts[i] > 0 { // so many averages above zero are the sum of ranks
+				if earlier+shifts[i] > 0 { // the number of positive Walsh averages equals the rank sum
 					sum++
 				}
 			}
@@ -108,7 +105,8 @@ func leastPs(at []int) []float64 {
 	return least
 }
 
-// untiedP returns the two-sided p of a sum of ranks of n shifts that all differ.
+// untiedP returns a function that gives the two-sided p-value of a rank sum of n untied
+// shifts.
 func untiedP(n int) func(sum int) float64 {
 	total, ranks := n*(n+1)/2, make([]int, n)
 	for i := range ranks {

@@ -6,23 +6,23 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// alike is how far levels may be from each other for what settles at one of them.
+// alike is the relative difference within which two levels count as the same.
 const alike = 0.05
 
-// Settling is where a series comes to the level that it keeps to its end.
+// Settling describes where a series reaches its final level.
 type Settling struct {
-	From  int     // index of the first value from which on
-	Level float64 // the mean from there on
-	Mean  float64 // of all of the series
+	From  int     // index of the first value at the final level
+	Level float64 // mean of the values from that index
+	Mean  float64 // mean of the whole series
 }
 
-// Settle returns where a series settles, by its changes: at the first of the last
-// levels that are within 5 % of the very last. A series without a change has been
-// at its level from its beginning.
+// Settle finds where a series reaches steady state: at the start of the trailing segments
+// that are all within 5% of the last one. A series without change points is steady from
+// the start.
 func Settle(series []float64) Settling {
 	s := Settling{Mean: moremath.Mean(series)}
 	levels := newLevels(series)
-	levels.dependence = 1 // a slope, which is what is looked for, is values that are like the last
+	levels.dependence = 1 // do not discount autocorrelation: the trend to detect looks like it
 	changes := levels.find(1 - Confidence)
 	for i := len(changes) - 1; i >= 0; i-- {
 		if last := changes[len(changes)-1].After; math.Abs(changes[i].Before-last) > alike*math.Abs(last) {
@@ -34,6 +34,6 @@ func Settle(series []float64) Settling {
 	return s
 }
 
-// Rising reports whether a series began so far below the level at which it settled
-// that its mean is clearly too low: what was measured had not warmed up.
+// Rising reports whether the series began so far below its final level that its mean is
+// clearly too low, which indicates too little warm-up.
 func (s Settling) Rising() bool { return s.From > 0 && s.Level > (1+alike)*s.Mean }

@@ -6,9 +6,9 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// Blocks are compared with the paired t-test from fewestPaired on, and with the signed-rank
-// test from fewestRanked on. With fewer, the signed-rank test is too coarse: its interval for
-// six blocks is the whole range of the ratios, and its p is never below 0.031.
+// The minimum numbers of blocks for the paired t-test and for the signed-rank test. Below
+// fewestRanked the signed-rank test is too coarse: with six blocks its interval is the
+// whole range of the ratios, and its p-value is never below 0.031.
 const (
 	fewestPaired = 4
 	fewestRanked = 12
