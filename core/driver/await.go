@@ -12,16 +12,18 @@ import (
 
 const (
 	knockEvery = 50 * time.Millisecond
-	// externalPatience is for stores that should serve already.
+	// externalPatience is the connect timeout for an external cluster, which should
+	// already be ready.
 	externalPatience = 10 * time.Second
 	// diagnoseWithin bounds the check of whether anything listens at the endpoints.
 	diagnoseWithin = 500 * time.Millisecond
 )
 
-// Await is for Open: it calls knock until that succeeds, or returns an error marked by
-// Refused. It gives up when ctx ends, and then reports knock's last error. For an external
-// store it gives up after ten seconds at the latest, and immediately on an unknown host
-// name or a failed TLS handshake. Servers names what should answer, such as "etcd server".
+// Await is a helper for Open. It calls knock until knock succeeds or returns an error
+// marked by Refused. When ctx ends, it gives up and reports knock's last error. For an
+// external store it gives up after at most ten seconds, and immediately on an unknown host
+// name or a failed TLS handshake. The servers argument names the expected server in
+// errors, such as "etcd server".
 func (s Setup) Await(ctx context.Context, store, servers string, knock func(context.Context) error) error {
 	if s.External {
 		var cancel context.CancelFunc
@@ -29,7 +31,7 @@ func (s Setup) Await(ctx context.Context, store, servers string, knock func(cont
 		defer cancel()
 	}
 	at := strings.Join(s.Endpoints, ", ")
-	var telling error // the last one that says more than that time is up
+	var telling error // the last error that is more informative than the context's
 	unusable := 0     // consecutive errors that retrying does not fix
 	for {
 		err := knock(ctx)
@@ -63,8 +65,8 @@ func misconfigured(err error) bool {
 	return errors.As(err, new(*tls.CertificateVerificationError)) || errors.As(err, new(tls.RecordHeaderError))
 }
 
-// diagnose returns what to check after Await has timed out. Servers that accept
-// connections are running, so the user must look elsewhere.
+// diagnose returns advice on what to check after Await has timed out. If the servers
+// accept connections they are running, so the cause must be something else.
 func (s Setup) diagnose(ctx context.Context) string {
 	const down = "are they running, and enough of them?"
 	if !s.External || len(s.Endpoints) == 0 || errors.Is(ctx.Err(), context.Canceled) {
@@ -85,10 +87,10 @@ func (s Setup) diagnose(ctx context.Context) string {
 	return "every endpoint accepts connections, so check that it is the store's client port, that the TLS settings match, and that the cluster has a quorum"
 }
 
-// Refused marks an error that trying again does not mend, such as a wrong password.
+// Refused marks an error that retrying cannot fix, such as a wrong password.
 func Refused(err error) error { return refusedError{err} }
 
-// IsRefused reports whether an error is marked so.
+// IsRefused reports whether err was marked by Refused.
 func IsRefused(err error) bool { return errors.As(err, new(refusedError)) }
 
 type refusedError struct{ error }

@@ -6,11 +6,11 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Capability is something that a driver may or may not be able to do: each is
-// an optional interface.
+// Capability is an optional driver feature. Each capability corresponds to an optional
+// interface.
 type Capability = sample.Capability
 
-// The capabilities. All but the last are of sessions.
+// The capabilities. CapabilityProvision belongs to drivers, and the others to sessions.
 const (
 	CapabilityPut                 = sample.CapabilityPut
 	CapabilityCreateEphemeral     = sample.CapabilityCreateEphemeral
@@ -25,7 +25,7 @@ const (
 	CapabilityProvision           = Capability("provision")
 )
 
-// ofSessions tells of each capability whether a session has it.
+// ofSessions pairs each session capability with the test for it.
 var ofSessions = []struct {
 	capability Capability
 	has        func(Session) bool
@@ -49,12 +49,13 @@ func is[Optional any](s Session) bool {
 	return ok
 }
 
-// limited is a session with the methods of every capability, of which it says itself
-// which it has: what the driver can do is another program's, and known when that runs.
+// limited is a session that has the methods of every capability and reports which of them
+// work. It stands for a driver in another process, whose capabilities are known only at
+// run time.
 type limited interface{ Has(Capability) bool }
 
-// CapabilitiesOf returns what a session can do beside the operations of every
-// session. A nil pointer of the session's type will do.
+// CapabilitiesOf returns the optional capabilities of a session. A nil pointer of the
+// session's type is enough.
 func CapabilitiesOf(s Session) []Capability {
 	var capabilities []Capability
 	limited, _ := s.(limited)

@@ -1,62 +1,63 @@
-// Package driver is what the author of a plugin implements: the driver of one
-// kind of store.
+// Package driver defines the interfaces that a plugin author implements to add a kind of
+// store.
 //
-// A driver has three types: [Driver], which says what it is and connects; [Store],
-// an open connection; and [Session], one client of the store, which executes the
-// operations. A plugin is a binary whose main serves the driver:
+// A driver has three types: [Driver] describes itself and connects, [Store] is an open
+// connection, and [Session] is one client, which executes the operations. A plugin is a
+// binary whose main function serves the driver:
 //
 //	func main() { plugin.Serve(mystore.Driver()) }
 //
-// `benchctl plugin new` writes all of this on a stand-in for the store, and
-// docs/plugins.md leads on from there. The first example below is the smallest driver.
-// Package drivertest puts a driver through the conformance suite in its author's tests.
+// `benchctl plugin new` generates all of this for a placeholder store, and docs/plugins.md
+// describes the next steps. The first example below is a minimal driver. Package
+// drivertest runs the conformance suite from a driver's own tests.
 //
-// # What is optional
+// # Optional features
 //
-// Whatever else a store can do is a method more. It is found by type assertion and told
-// to benchctl, which refuses a workload that needs one the driver lacks before anything
-// starts.
+// Every other feature is an optional interface, which is detected by type assertion. If a
+// workload needs a feature that the driver does not support, benchctl rejects it before
+// anything starts.
 //
-//   - Operations of a session: [Putter], [CompareAndSetter], [Transactor],
+//   - Session operations: [Putter], [CompareAndSetter], [Transactor],
 //     [SequentialCreator], [EphemeralCreator], [EphemeralSequentialCreator].
-//   - To be told, and to wait: [Watcher], [Awaiter], [Syncer].
-//   - The store's own lock and election: [Locker], [Elector].
-//   - The death of a client: [Abandoner].
-//   - Of a store: its servers' version ([Versioner]), what befalls sessions
-//     ([Notifier]), and removing what a run has left ([Cleaner]).
-//   - What operators do: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter].
-//   - Deploying the store on this machine: [Provisioner], and for few stores
+//   - Watching and waiting: [Watcher], [Awaiter], [Syncer].
+//   - The store's native locks and elections: [Locker], [Elector].
+//   - Simulating a client crash: [Abandoner].
+//   - On a store: the server version ([Versioner]), session incidents
+//     ([Notifier]), and cleanup after a run ([Cleaner]).
+//   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter].
+//   - Deploying the store: [Provisioner] and, for a few stores,
 //     [Initiator], [NodeController] and [Commander].
 //
 // # Keys and values
 //
-// A key is a path of ASCII letters, digits, '-', '_' and '.', in parts that each
-// begin with a slash, such as "/benchctl/17/t3/00000042". It has up to 20 parts
-// and 250 bytes, and its parents are never keys of the same workload. A prefix is
-// a key followed by a slash. A value is any bytes, from none to 16 MiB; one that
-// the store does not take fails as [Other].
+// A key is a slash-separated path of ASCII letters, digits, '-', '_' and '.' that begins
+// with a slash, such as "/benchctl/17/t3/00000042". It has up to 20 segments and 250
+// bytes, and its parents are never keys of the same workload. A prefix is a key followed
+// by a slash. A value is 0 to 16 MiB of arbitrary bytes. If the store rejects a value, the
+// operation fails with class [Other].
 //
-// Keys and values that a driver is handed are the caller's again when the call
-// returns. What it returns is valid until the session's next call.
+// A driver must not retain the keys and values passed to it after the call returns. Its
+// results need to stay valid only until the session's next call.
 //
 // # Threads, time and contexts
 //
-// Each thread of a run has a session of its own, and uses it for one operation at a time.
-// Sessions of a store are opened and used at once.
+// Each thread of a run has its own session, and executes one operation on it at a time.
+// The sessions of a store are opened and used concurrently.
 //
-// An operation ends within [Setup.Timeout], the opening of a session or watch too; waits
-// and watches last as long as their context. The context of an operation is the run's:
-// when it ends the operation returns within a second. A [Guard] sees to both for a client
-// library that does not.
+// An operation must end within [Setup.Timeout], and so must opening a session or a watch.
+// Waits and established watches last as long as their context. Operations receive the
+// run's context, and must return within a second after it ends. A [Guard] enforces both
+// limits if the client library does not.
 //
-// What a driver does in an operation is measured with it: it should ask the store once,
-// and neither batch, cache nor retry. Everything else may take seconds.
+// Everything that a driver does during an operation counts towards its latency, so it
+// should send one request, and should not batch, cache or retry. All other methods may
+// take seconds.
 //
 // # Errors
 //
-// An operation fails with a class: one of [ErrExists], [ErrNotFound], [ErrConflict],
-// which had no effect, [ErrTimeout] and [ErrUnavailable], which may have had one, or the
-// store's own error, given a class by [Classed]. See [Error].
+// Every error of an operation has a class. [ErrExists], [ErrNotFound] and [ErrConflict]
+// mean that the operation had no effect. After [ErrTimeout] or [ErrUnavailable] it may
+// have had one. [Classed] attaches a class to the store's own error. See [Error].
 package driver
 
 import (
@@ -64,24 +65,24 @@ import (
 	"time"
 )
 
-// SDKVersion is the version of the SDK that a plugin was built with: of this
+// SDKVersion is the version of the SDK that a plugin was built with. The SDK is this
 // package, core/plugin and core/driver/drivertest.
 const SDKVersion = "0.1.0"
 
-// A Driver knows one kind of store. It lives as long as the plugin's process.
+// A Driver implements one kind of store. It lives as long as the plugin's process.
 //
 // Optional interfaces: Provisioner, NodeController, Initiator, Commander, LeaderMover,
 // Compactor, Defragmenter, Snapshotter, EndpointChecker.
 type Driver interface {
-	// Info says what the driver is. It must work without a store.
+	// Info describes the driver. It must work without a store.
 	Info() Info
-	// Guarantees says what a setup promises its clients, or why the setup is
-	// impossible here: what is missing on this machine, which option is wrong. It
-	// is called before anything is started, and may take some seconds.
+	// Guarantees returns the guarantees that a setup gives its clients. It returns an
+	// error if the setup cannot work here, for example because a program is missing or an
+	// option is invalid. It is called before anything starts, and may take a few seconds.
 	Guarantees(ctx context.Context, setup Setup) (Guarantees, error)
-	// Open connects to the store. It returns once the store serves requests or
-	// ctx ends, which benchctl lets happen after half a minute, the opening of the
-	// run's sessions included. ctx bounds only the call.
+	// Open connects to the store. It returns once the store is ready or ctx ends. benchctl
+	// allows 30 seconds for Open and for opening the run's sessions together. ctx applies
+	// only to this call.
 	Open(ctx context.Context, setup Setup) (Store, error)
 }
 
@@ -89,143 +90,143 @@ type Driver interface {
 //
 // Optional interfaces: Versioner, Notifier, Cleaner, SpaceReporter.
 type Store interface {
-	// Session opens one more session. The number says which of the run's it is,
-	// from 0: a driver that spreads sessions over nodes takes it modulo their
-	// number. More than one session may be opened under a number, one after the
-	// other or at once, and several are opened at once. ctx bounds only the call.
+	// Session opens a session. number is the session's index in the run, from 0; to spread
+	// sessions over nodes, take it modulo the node count. Session is called concurrently,
+	// and several sessions may have the same number, even at the same time. ctx applies
+	// only to this call.
 	Session(ctx context.Context, number int) (Session, error)
 	// Close releases everything. It may be called twice.
 	Close() error
 }
 
-// A Session is one client of the store. One goroutine uses it at a time.
+// A Session is one client of the store. Only one goroutine uses it at a time.
 //
-// A driver must not keep or change the keys and values that it is handed after
-// the call returns; what it returns is valid until the session's next call.
+// A driver must not retain or modify the keys and values passed to it after the call
+// returns. Its results need to stay valid only until the session's next call.
 //
-// An operation that fails returns an error with its class: see Error. One that
-// takes longer than Setup.Timeout fails with ErrTimeout: see Guard. The ctx of an
-// operation is the run's; it ends when the run is stopped, and the operation
-// returns soon after, within a second, with whatever error.
+// A failed operation returns an error with a class: see Error. An operation that takes
+// longer than Setup.Timeout fails with ErrTimeout: see Guard. Operations receive the run's
+// context, which ends when the run is stopped. They must then return within a second, with
+// any error.
 //
 // Optional interfaces: Putter, EphemeralCreator, SequentialCreator,
-// EphemeralSequentialCreator, CompareAndSetter, Transactor, Watcher, Awaiter,
-// Syncer, Abandoner, Locker, Elector.
+// EphemeralSequentialCreator, CompareAndSetter, Transactor, Watcher, Awaiter, Syncer,
+// Abandoner, Locker, Elector.
 type Session interface {
 	// Create writes a new key. It fails with ErrExists if the key is present.
 	Create(ctx context.Context, key, value []byte) error
-	// Set writes a key that is present. It fails with ErrNotFound if it is absent,
-	// and creates none.
+	// Set overwrites an existing key. If the key is absent, it fails with ErrNotFound and
+	// does not create it.
 	Set(ctx context.Context, key, value []byte) error
 	// Get reads a key. It fails with ErrNotFound if the key is absent. An empty
 	// value may come back as nil.
 	Get(ctx context.Context, key []byte) (value []byte, err error)
 	// Delete removes a key. It fails with ErrNotFound if the key is absent.
 	Delete(ctx context.Context, key []byte) error
-	// List returns the keys that begin with prefix, which ends in a slash: whole
-	// keys, at whatever depth, in ascending order. Where there are none it returns
-	// none, and no error.
+	// List returns the full names of all keys that begin with prefix, at any depth, in
+	// ascending order. prefix ends in a slash. An empty result is not an error.
 	List(ctx context.Context, prefix []byte) (keys []string, err error)
 	// Close ends the session. It may be called twice.
 	Close() error
 }
 
-// Setup is how a store is deployed and spoken to.
+// Setup describes how a store is deployed and how clients connect to it.
 type Setup struct {
 	// Nodes is the number of the store's nodes, at least 1.
 	Nodes int `json:"nodes"`
-	// Reads is the consistency that is asked of reads, at least: a store that has
-	// only stronger ones serves the setup, and declares what it gives.
+	// Reads is the minimum read consistency. A store that has only stronger reads accepts
+	// the setup, and declares the consistency that it provides.
 	Reads Consistency `json:"reads"`
 	// Options has every option that the driver declares, defaults filled in.
 	Options map[string]string `json:"options,omitempty"`
-	// Env has the environment variables that were added for the plugin and for every
-	// node that is deployed: benchctl adds them, a driver need not. Beside them both
-	// have few: docs/command.md lists them.
+	// Env holds the extra environment variables of the plugin and of every deployed node.
+	// benchctl sets them, so a driver does not have to. Plugins and nodes inherit only a
+	// few other variables, which docs/command.md lists.
 	Env map[string]string `json:"env,omitempty"`
-	// Endpoints is where the nodes are reached, one entry for each: what Provision
-	// gave as Node.Endpoint, or if External is set what the user gave, as she wrote
-	// it: host:port, or whatever else the driver's documentation says, such as a
-	// URL. It is empty where nothing is deployed.
+	// Endpoints has one client address per node, taken from Node.Endpoint. If External is
+	// set, it holds the user's endpoints verbatim: host:port, or any other form that the
+	// driver documents, such as a URL. It is empty if nothing is deployed.
 	Endpoints []string `json:"endpoints,omitempty"`
-	// External says that the nodes are not ours to start or stop.
+	// External means that the cluster already exists, and benchctl does not start or stop
+	// its nodes.
 	External bool `json:"external,omitempty"`
 	// KeyPrefix is the directory that the user chose for the keys of all runs, without a
 	// trailing slash. It is empty for the default: call Root instead of reading it.
 	KeyPrefix string `json:"key_prefix,omitempty"`
-	// NodeHosts names the machines that the nodes live on, in turn, where that is not the
-	// plugin's own.
+	// NodeHosts names the remote hosts to which the nodes are assigned round-robin. It is
+	// empty if the nodes run on the plugin's machine.
 	NodeHosts []string `json:"node_hosts,omitempty"`
-	// Hosts names the machines that the load comes from, where that is not benchctl's alone.
+	// Hosts names the machines that generate the load. It is empty if only benchctl's
+	// machine does.
 	Hosts []string `json:"hosts,omitempty"`
-	// Distance is how long it takes from node to node and back, such as 2ms, beside what the
-	// network takes by itself; empty: nothing was asked for.
+	// Distance is the emulated round-trip time between nodes, such as 2ms, which is added
+	// to the network's real latency. It is empty if none was requested.
 	Distance string `json:"distance,omitempty"`
-	// Paired says that the run alternates with other runs in short slices. Its sessions are
-	// idle in between, for minutes while another run warms up. A driver need not act on it.
+	// Paired means that the run alternates with other runs in short slices. Its sessions
+	// are idle in between, which can be minutes while another run warms up. A driver may
+	// ignore it.
 	Paired bool `json:"paired,omitempty"`
-	// Secret is a random text of letters and digits that is made anew for every
-	// cluster that is deployed, for the passwords and keys of its nodes. Provision,
-	// Initiate and Open are given the same. It is never archived. It belongs into
-	// Node.Files or an Env: a command with it, which everybody on the machine could
-	// read, is refused.
+	// Secret is a random alphanumeric string, generated for each deployed cluster, for the
+	// passwords and keys of its nodes. Provision, Initiate and Open receive the same
+	// value. It is never archived. Pass it through Node.Files or Env. A command line that
+	// contains it is rejected, because every user of the machine could read it.
 	Secret string `json:"secret,omitempty"`
-	// Timeout bounds each operation of a session, the opening of a watch and of a
-	// session included: the driver ends what takes longer, with ErrTimeout. It
-	// does not bound an Awaiter's waits, nor a watch once it is set. A Guard does
-	// this for drivers whose client library does not, or not cheaply.
+	// Timeout limits each operation of a session, including opening the session or a
+	// watch. The driver must abort a slower operation with ErrTimeout. The limit does not
+	// apply to an Awaiter's waits or to an established watch. Use a Guard if the client
+	// library cannot enforce it cheaply.
 	Timeout time.Duration `json:"timeout_ns"`
 }
 
-// Info is what a driver says of itself.
+// Info describes a driver.
 type Info struct {
-	Name         string // of the store: lower-case letters, digits and hyphens, a letter first
-	Version      string // of the driver
-	StoreVersion string // of the store that it carries, if any
+	Name         string // the store's name: lower-case letters, digits and hyphens, starting with a letter
+	Version      string // the driver's version
+	StoreVersion string // the version of the bundled server, if any
 	Summary      string // one line
 	Options      []Option
-	// Session is a nil pointer of the type of the driver's sessions: its
-	// optional interfaces are the capabilities that are told to benchctl.
+	// Session is a nil pointer of the driver's session type. The optional interfaces that
+	// it implements are reported to benchctl as capabilities.
 	Session Session
 	// WatchCoalesces declares Guarantees.WatchCoalesces for every setup. It is part
 	// of the plugin's description, which is available without a setup.
 	WatchCoalesces bool
-	// MinWarmUp is for servers that are compiled just in time.
+	// MinWarmUp is the minimum warm-up for JIT-compiled servers.
 	MinWarmUp WarmUp
 }
 
-// WarmUp is the least load after which a freshly deployed cluster can be at its full speed.
-// An automatic warm-up does not end before both minimums are reached, however steady
+// WarmUp is the minimum load that a freshly deployed cluster needs to reach full speed. An
+// automatic warm-up does not end before both minimums are reached, however steady
 // performance looks.
 type WarmUp struct {
 	Time time.Duration `json:"time_ns,omitempty"`
 	Ops  int64         `json:"ops,omitempty"` // successful operations of all threads together
 }
 
-// A Versioner is a store that knows what its servers run.
+// A Versioner is a store that can report its server version.
 type Versioner interface {
-	// Version returns the version of the store's servers with the name of what
-	// they are, such as "etcd 3.6.1".
+	// Version returns the product name and version of the servers, such as "etcd 3.6.1".
 	Version(ctx context.Context) (string, error)
 }
 
-// A Cleaner is a store that removes what was written to it by other means than
-// listing keys and deleting each, or writes more than the keys that it is asked to.
+// A Cleaner is a store with its own cleanup. Implement it if there is a better way than
+// listing and deleting keys one by one, or if the driver writes keys of its own.
 type Cleaner interface {
-	// Clean removes every key that begins with prefix, which ends in a slash, and
-	// what the driver has written for those keys: counters, parents. It returns once
-	// they are gone. It is called when a run on a cluster that is not ours has ended.
+	// Clean removes every key that begins with prefix, and anything that the driver wrote
+	// for those keys, such as counters and parents. prefix ends in a slash. Clean returns
+	// once the keys are gone. It is called after a run on an external cluster.
 	Clean(ctx context.Context, prefix []byte) error
 }
 
-// A Notifier is a store that tells what befalls its sessions.
+// A Notifier is a store that reports session incidents, such as lost connections.
 type Notifier interface {
 	// Notify is called once, before any session is opened. The store calls
 	// tell, from any goroutine, until it is closed.
 	Notify(tell func(Incident))
 }
 
-// Incident is something that befell a session. It is archived as an event.
+// Incident is a change in a session's state, such as a lost connection. It is archived as
+// an event.
 type Incident struct {
 	Kind   IncidentKind
 	Node   string // the endpoint that the session was connected to, if known
@@ -237,8 +238,8 @@ type IncidentKind string
 
 // The kinds of incidents.
 const (
-	SessionLost    IncidentKind = "session-lost"    // its connection broke; the session may live on
-	SessionResumed IncidentKind = "session-resumed" // it is connected again
-	SessionExpired IncidentKind = "session-expired" // the store has given it up; a new one takes its place
-	SessionAdded   IncidentKind = "session-added"   // it has reached a limit of the store, and the driver has opened an extra one for it
+	SessionLost    IncidentKind = "session-lost"    // the connection broke; the session may still be alive
+	SessionResumed IncidentKind = "session-resumed" // the session has reconnected
+	SessionExpired IncidentKind = "session-expired" // the store expired the session; a new session replaces it
+	SessionAdded   IncidentKind = "session-added"   // the session reached a limit of the store, and the driver opened an extra one
 )

@@ -7,9 +7,9 @@ import (
 	"strings"
 )
 
-// CheckEndpoints refuses an endpoint that names no host and port, and would only
-// be found not to answer when a run has waited for it. The store's usual port is
-// what the error shows. Call it in Guarantees.
+// CheckEndpoints rejects an external endpoint without a valid host and port, so that a run
+// does not have to wait for a connect timeout. usual is the store's default port, which
+// the error suggests. Call it in Guarantees.
 func (s Setup) CheckEndpoints(usual int) error {
 	if !s.External {
 		return nil

@@ -7,29 +7,28 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Class is how an operation ended. The class of a failed operation is archived
-// with it.
+// Class is the outcome of an operation. It is archived with each failed operation.
 type Class = sample.Status
 
 // The classes of errors.
 const (
 	Exists      = sample.Exists      // the key is present and must not be
 	NotFound    = sample.NotFound    // the key is absent and must be present
-	Timeout     = sample.Timeout     // no answer in time; whether it took effect is unknown
-	Unavailable = sample.Unavailable // no node could serve it: nobody answered a dial, no leader, connection lost or closed; whether it took effect is unknown
-	Conflict    = sample.Conflict    // another writer was first
+	Timeout     = sample.Timeout     // no response in time; the operation may have taken effect
+	Unavailable = sample.Unavailable // no node could serve it (dial failed, no leader, connection lost or closed); it may have taken effect
+	Conflict    = sample.Conflict    // another writer changed the key first
 	Other       = sample.Other       // anything else
 )
 
-// Error is a failed operation with its class. Drivers return one of the
-// variables below, or wrap a store's own error with Classed. An error without a
-// class is of class Timeout if it is context.DeadlineExceeded, and else Other.
+// Error is an operation's error with its class. Drivers return one of the variables below,
+// or wrap the store's own error with Classed. An error without a class counts as Timeout
+// if it is context.DeadlineExceeded, and otherwise as Other.
 type Error struct {
 	Class Class
 	Err   error
 }
 
-// The errors a driver returns most, without allocating.
+// The most common errors. Returning them does not allocate.
 var (
 	ErrExists      = &Error{Class: Exists}
 	ErrNotFound    = &Error{Class: NotFound}
@@ -75,7 +74,8 @@ func Classify(err error) Class {
 	return Other
 }
 
-// failed is the class of an error: whatever it was given, it is no success.
+// failed returns the error's class. It maps OK to Other, so that an error never counts as
+// a success.
 func (e *Error) failed() Class {
 	if e.Class == sample.OK {
 		return Other

@@ -18,9 +18,9 @@ const (
 	optionCredentials = "credentials"
 )
 
-// ExternalOptions returns the options by which a driver is let into clusters
-// that are protected: Setup.TLS and Setup.Credentials read them. Options name
-// files; what stands in the files is never archived.
+// ExternalOptions returns the TLS and authentication options for external clusters, which
+// Setup.TLS and Setup.Credentials read. The options name files, whose contents are never
+// archived.
 func ExternalOptions(store string) []Option {
 	return []Option{
 		{Name: optionCA, Type: Path, Help: "file with the certificates (PEM) that the servers' are signed with; turns TLS on"},
@@ -30,17 +30,18 @@ func ExternalOptions(store string) []Option {
 	}
 }
 
-// CredentialsVariable is the environment variable that holds user:password for a
-// store. Of all plugins only the store's has it.
+// CredentialsVariable returns the name of the environment variable that holds
+// user:password for a store. Only that store's plugin receives the variable.
 func CredentialsVariable(store string) string { return "BENCHCTL_" + variable(store) + "_CREDENTIALS" }
 
-// HomeVariable is the environment variable that names the folder in which a store
-// is installed, such as ZOOKEEPER_HOME. Of all plugins only the store's has it.
+// HomeVariable returns the name of the environment variable that holds a store's
+// installation directory, such as ZOOKEEPER_HOME. Only that store's plugin receives the
+// variable.
 func HomeVariable(store string) string { return variable(store) + "_HOME" }
 
 func variable(store string) string { return strings.ToUpper(strings.ReplaceAll(store, "-", "_")) }
 
-// TLS returns the configuration that the options ask for, nil for none.
+// TLS returns the TLS configuration from the options, or nil if they do not enable TLS.
 func (s Setup) TLS() (*tls.Config, error) {
 	ca, certificate, key := s.Option(optionCA), s.Option(optionCertificate), s.Option(optionKey)
 	if ca == "" && certificate == "" && key == "" {
@@ -97,11 +98,11 @@ func (s Setup) Credentials(store string) (user, password string, err error) {
 	return user, password, nil
 }
 
-// longest bounds a file of certificates or credentials, in bytes.
+// longest is the maximum size of a certificate or credentials file, in bytes.
 const longest = 1 << 20
 
-// readFile reads a file that an option names. The plugin reads it for every run,
-// so that it cannot be a pipe.
+// readFile reads a file named by an option. The file must not be a pipe, because the
+// plugin reads it again for every run.
 func readFile(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	switch {
@@ -128,9 +129,9 @@ func readPair(certificate, key string) (tls.Certificate, error) {
 	return tls.X509KeyPair(certificatePEM, keyPEM)
 }
 
-// CheckExternal finds what is wrong with the options of ExternalOptions: a file
-// that cannot be read, one without its other half. Call it in Guarantees, so that
-// it is found before anything starts.
+// CheckExternal validates the options of ExternalOptions. It reports, for example, an
+// unreadable file or a certificate without a key. Call it in Guarantees, so that errors
+// are found before anything starts.
 func (s Setup) CheckExternal(store string) error {
 	if _, err := s.TLS(); err != nil {
 		return err

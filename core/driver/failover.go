@@ -2,9 +2,9 @@ package driver
 
 import "time"
 
-// ReconnectPause is the longest time that a session waits between two attempts to
-// connect. Outages compare stores, and not their client libraries, only if all drivers
-// follow one policy:
+// ReconnectPause is the longest time that a session waits between two connection attempts.
+// For outage times to compare stores and not their client libraries, all drivers must
+// follow the same policy:
 //
 //   - A session whose connection is refused or closed tries the next endpoint. It never
 //     pauses for longer than ReconnectPause, and does not back off.

@@ -8,9 +8,9 @@ import (
 // DefaultKeyPrefix is the directory of all keys unless the user chooses another.
 const DefaultKeyPrefix = "/benchctl"
 
-// Root returns the directory below which the keys of all runs lie, without a trailing
-// slash. On an external cluster a driver reads and writes only below it, also for probes
-// and for bookkeeping of its own, and needs no permission outside it.
+// Root returns the prefix of the keys of all runs, without a trailing slash. On an
+// external cluster a driver must read and write only below it, even for probes and its own
+// bookkeeping, and must need no permission outside it.
 func (s Setup) Root() string { return cmp.Or(s.KeyPrefix, DefaultKeyPrefix) }
 
 // A SpaceReporter is a store with a storage limit, such as a quota, at which it rejects

@@ -8,39 +8,39 @@ import (
 	"time"
 )
 
-// AskWithin bounds what a driver asks, for its guarantees, of a program or of servers
-// that others have started: busy ones take long.
+// AskWithin is the timeout for querying a program or an external cluster in
+// Driver.Guarantees. It is long because busy servers respond slowly.
 const AskWithin = 20 * time.Second
 
-// Guarantees is what a setup promises its clients, and what it lacks of what its
-// driver can do. It is archived with every run and printed beside its figures:
-// declare what you can prove, and NotKnown where you cannot.
+// Guarantees describes the durability and consistency of a setup, and the driver
+// capabilities that the setup does not support. It is archived with every run and printed
+// with the results. Declare only what you can prove, and use NotKnown for the rest.
 type Guarantees struct {
-	// Durability is where a write is when it is acknowledged, and HeldBy by how many
-	// nodes it is held there.
+	// Durability is where a write is stored when it is acknowledged, and HeldBy is the set
+	// of nodes that have stored it by then.
 	Durability Durability `json:"durability"`
 	HeldBy     Holders    `json:"held_by"`
-	// Window is the interval of DurableInterval.
+	// Window is the sync interval for DurableInterval.
 	Window time.Duration `json:"window_ns,omitempty"`
-	// Reads is what reads promise.
+	// Reads is the read consistency.
 	Reads Consistency `json:"reads"`
-	// Connections is how many network connections each session has of its own, and
-	// SharedConnections how many all sessions share instead; -1: not known.
+	// Connections is the number of network connections per session. SharedConnections is
+	// the number that all sessions share instead. -1 means unknown.
 	Connections       int `json:"connections"`
 	SharedConnections int `json:"shared_connections,omitempty"`
 
-	// Lacks are capabilities of the driver's sessions that this setup has not, such as
-	// servers of an older version.
+	// Lacks lists the session capabilities that the driver has but this setup does not
+	// support, for example because the servers are too old.
 	Lacks []Capability `json:"lacks,omitempty"`
-	// WatchCoalesces says that a watch may miss changes that follow each other
-	// closely. It then counts those that it knows of: see WatchEvent.
+	// WatchCoalesces means that a watch may miss changes that follow each other closely.
+	// The watch reports the misses that it knows of in WatchEvent.Missed.
 	WatchCoalesces bool `json:"watch_coalesces,omitempty"`
-	// LargestValue is the most bytes that a value may have, and that the values of a
-	// transaction may have together, with 250 for each of its keys; 0: 16 MiB, the most
-	// that is asked for.
+	// LargestValue is the maximum size of a value in bytes. It also limits the total size
+	// of a transaction's values, plus 250 bytes per key. 0 means 16 MiB, the most that a
+	// workload can use.
 	LargestValue int `json:"largest_value,omitempty"`
-	// LargestTransaction is the most keys that a transaction may have; 0: 100, the most
-	// that is asked for.
+	// LargestTransaction is the maximum number of keys in a transaction. 0 means 100, the
+	// most that a workload can use.
 	LargestTransaction int `json:"largest_transaction,omitempty"`
 
 	// FailureDetection is the setting that decides how soon the nodes replace a silent
@@ -48,56 +48,56 @@ type Guarantees struct {
 	// where it is unknown, or where the store has no failover.
 	FailureDetection string `json:"failure_detection,omitempty"`
 
-	// Notes are one-line remarks that belong beside any comparison.
+	// Notes are one-line remarks that are shown with every comparison.
 	Notes []string `json:"notes,omitempty"`
 }
 
-// NotKnown is a Durability, Holders or a Consistency that nobody can vouch for, such
-// as of servers that were started by others and do not tell. It is equal to nothing,
-// not even to itself: of two setups with it none is called better. It is also what a
-// Guarantees promises that says nothing.
+// NotKnown is a Durability, Holders or Consistency that cannot be determined, for example
+// on an external cluster that does not expose its settings. Comparisons treat it as
+// different from every value, even itself, so they never call one of two such setups
+// better. Empty fields of Guarantees also count as NotKnown.
 const NotKnown = "not-known"
 
-// Durability is where a write is when it is acknowledged.
+// Durability is where a write is stored when it is acknowledged.
 type Durability string
 
 // The durabilities, strongest first.
 const (
 	DurableFsync    Durability = "fsync"    // on stable storage
 	DurableInterval Durability = "interval" // in memory, and on stable storage within the Window
-	DurableMemory   Durability = "memory"   // in memory, and on stable storage whenever the system likes, if ever
+	DurableMemory   Durability = "memory"   // in memory; reaches stable storage at an unspecified time, if ever
 )
 
-// Durabilities are all that can be declared.
+// Durabilities lists the valid values of Durability.
 var Durabilities = []Durability{DurableFsync, DurableInterval, DurableMemory, NotKnown}
 
 // Holders are the nodes that hold a write when it is acknowledged.
 type Holders string
 
-// The holders. Of a single node that is deployed they all are the same, and
-// Majority is what is archived.
+// The values of Holders. They are equivalent for a single deployed node, for which
+// Majority is archived.
 const (
 	AllNodes Holders = "all"
 	Majority Holders = "majority"
-	Primary  Holders = "primary" // the node that takes writes, alone
-	OneNode  Holders = "one"     // any one
+	Primary  Holders = "primary" // only the node that accepts writes
+	OneNode  Holders = "one"     // any one node
 )
 
-// AllHolders are all that can be declared.
+// AllHolders lists the valid values of Holders.
 var AllHolders = []Holders{AllNodes, Majority, Primary, OneNode, NotKnown}
 
-// Consistency is what a read promises.
+// Consistency is the consistency guarantee of reads.
 type Consistency string
 
 // The read consistencies, strongest first.
 const (
 	Linearizable Consistency = "linearizable" // sees every write acknowledged before it began
-	Sequential   Consistency = "sequential"   // sees writes in order, perhaps late
+	Sequential   Consistency = "sequential"   // sees writes in order, but may lag behind
 	Stale        Consistency = "stale"        // may go back in time
 )
 
-// ReadConsistencies are those that a setup can ask for, and Consistencies all that can be
-// declared.
+// ReadConsistencies lists the values that a setup can request, and Consistencies the
+// values that a driver can declare.
 var (
 	ReadConsistencies = []Consistency{Linearizable, Sequential, Stale}
 	Consistencies     = append(slices.Clone(ReadConsistencies), NotKnown)
@@ -109,11 +109,11 @@ func (d Durability) known() bool {
 func (h Holders) known() bool     { return h != NotKnown && slices.Contains(AllHolders, h) }
 func (c Consistency) known() bool { return c != NotKnown && slices.Contains(Consistencies, c) }
 
-// Known reports whether all is known of what is promised of writes and reads.
+// Known reports whether Durability, HeldBy and Reads are all known.
 func (g Guarantees) Known() bool { return g.Durability.known() && g.HeldBy.known() && g.Reads.known() }
 
-// Of spells what is promised alike for setups that cannot differ: a single node that
-// was deployed is a majority, all of the nodes, and the primary.
+// Of normalizes the guarantees for a setup, so that equivalent setups compare equal. A
+// single deployed node is at the same time a majority, all nodes and the primary.
 func (g Guarantees) Of(setup Setup) Guarantees {
 	if setup.Nodes == 1 && !setup.External && g.HeldBy.known() {
 		g.HeldBy = Majority
@@ -121,8 +121,8 @@ func (g Guarantees) Of(setup Setup) Guarantees {
 	return g
 }
 
-// Check finds the mistakes that an author can make: a word that is none, an interval
-// without its window.
+// Check reports mistakes by the driver's author, such as an unknown value or
+// DurableInterval without a Window.
 func (g Guarantees) Check() error {
 	switch {
 	case !slices.Contains(Durabilities, g.Durability):
@@ -137,9 +137,9 @@ func (g Guarantees) Check() error {
 	return nil
 }
 
-// Promise says what is promised of writes and reads: "writes acknowledged after fsync
-// on a majority, linearizable reads". Two setups promise the same if they say the same
-// and it is Known.
+// Promise describes the write and read guarantees, such as "writes acknowledged after
+// fsync on a majority, linearizable reads". Two setups have the same guarantees if their
+// texts are equal and both are Known.
 func (g Guarantees) Promise() string {
 	writes, reads := g.PromiseParts()
 	return writes + ", " + reads
@@ -175,7 +175,8 @@ func (g Guarantees) writes() string {
 	return "writes acknowledged on " + nodes + ", whether after fsync is not known"
 }
 
-// String is all that is said beside figures: the promise, the connections and the notes.
+// String returns the text shown with results: the guarantees, the connections and the
+// notes.
 func (g Guarantees) String() string {
 	return strings.Join(append([]string{g.Promise() + ", " + g.connections()}, g.Notes...), "; ")
 }
@@ -196,7 +197,7 @@ func (g Guarantees) connections() string {
 	return fmt.Sprintf("%d connections%s", number, of)
 }
 
-// short writes a duration as people do: 2m, and not 2m0s.
+// short formats a duration without trailing zero units: 2m instead of 2m0s.
 func short(d time.Duration) string {
 	text := d.String()
 	for _, zero := range []string{"m0s", "h0m"} {
@@ -207,9 +208,9 @@ func short(d time.Duration) string {
 	return text
 }
 
-// UnmarshalJSON reads what SDKs before HeldBy have written, too. They knew of
-// majorities alone, and declared of servers that others had started what the
-// setup's options said, with a note.
+// UnmarshalJSON also accepts the JSON of SDKs that predate HeldBy. Those SDKs assumed a
+// majority. For an external cluster they declared the durability from the setup's options
+// and added a note that it was unchecked.
 func (g *Guarantees) UnmarshalJSON(document []byte) error {
 	type plain Guarantees // without this method
 	read := struct {
@@ -238,5 +239,5 @@ func (g *Guarantees) UnmarshalJSON(document []byte) error {
 	return nil
 }
 
-// unchecked was the note on servers that others had started.
+// unchecked is the note that old SDKs added for external clusters.
 const unchecked = "whether the servers sync their logs is as they were started, not checked"

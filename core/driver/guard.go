@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// Guard bounds the operations of one session in time, for a store whose client
-// library does not, at a cost of some hundredths of a microsecond an operation:
-// it sets no timer and makes no context for each.
+// Guard enforces the operation timeout of one session, for client libraries that cannot.
+// It costs tens of nanoseconds per operation, because it does not create a timer or
+// context for each one.
 //
 //	func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 //		value, err := s.client.Get(s.guard.Begin(ctx), key)
@@ -18,51 +18,50 @@ import (
 //		return value, classify(err)
 //	}
 //
-// The context that Begin returns ends when the operation has taken too long, or
-// the caller's has ended. It has no deadline that could be asked for, and its error
-// is context.Canceled in both cases: End tells which it was.
+// The context that Begin returns ends when the operation times out or the caller's context
+// ends. It has no deadline, and its error is context.Canceled in both cases. End reports
+// which case it was.
 //
-// A client library that heeds no context is broken off instead: see NewGuard.
+// For a client library that ignores contexts, pass an abort function to NewGuard.
 type Guard struct {
 	within   time.Duration
 	breakOff func(again bool)
 
 	mu        sync.Mutex
-	operation int64 // counts them
-	running   bool  // it is under way
-	over      bool  // it took too long
-	breaking  int   // calls of breakOff under way
+	operation int64 // sequence number of the current operation
+	running   bool  // an operation is in flight
+	over      bool  // the operation timed out
+	breaking  int   // breakOff calls in progress
 	broken    *sync.Cond
 	deadline  time.Time
 	timer     *time.Timer
-	armed     bool // it will fire
+	armed     bool // the timer is pending
 
-	given  context.Context // that the caller had
-	under  context.Context // made of it, serves one operation after the other
+	given  context.Context // the caller's context
+	under  context.Context // derived from given, and reused across operations
 	cancel context.CancelFunc
-	forget func() bool // that given is watched
+	forget func() bool // stops watching given
 }
 
-// breakOffAgain is how long after the first try a guard waits before the second.
+// breakOffAgain is the delay before the second attempt to abort an operation.
 const breakOffAgain = 500 * time.Millisecond
 
-// NewGuard returns a guard that gives each operation so long, usually
-// Setup.Timeout.
+// NewGuard returns a guard with the given timeout per operation, usually Setup.Timeout.
 //
-// breakOff is for clients that heed no context; nil: ours does. It is called,
-// from another goroutine, when the operation under way has taken too long or its
-// context has ended, and once more, with again set, if half a second later it has
-// still not come back. It makes the client's call return, by closing its
-// connection for example, which the next operation then opens anew. End waits for
-// a call that is under way, so that it never meets the next operation.
+// breakOff aborts an operation of a client that ignores contexts, and is nil for other
+// clients. It is called from another goroutine when the operation times out or its context
+// ends. If the operation has not returned half a second later, breakOff is called once
+// more with again set. It must make the client's call return, for example by closing the
+// connection, which the next operation then reopens. End waits for breakOff to return, so
+// breakOff never affects the next operation.
 func NewGuard(within time.Duration, breakOff func(again bool)) *Guard {
 	g := &Guard{within: within, breakOff: breakOff}
 	g.broken = sync.NewCond(&g.mu)
 	return g
 }
 
-// Begin is called before every operation, and returns the context to execute it
-// under. If ctx has ended, so has that one.
+// Begin must be called before every operation. It returns the context for the operation,
+// which has already ended if ctx has.
 func (g *Guard) Begin(ctx context.Context) context.Context {
 	now := time.Now()
 	g.mu.Lock()
@@ -89,9 +88,9 @@ func (g *Guard) Begin(ctx context.Context) context.Context {
 	return g.under
 }
 
-// End is called after every operation. It returns ErrTimeout if the operation
-// took too long, the error of the caller's context if that has ended, and else
-// nil. An operation that has succeeded all the same has succeeded.
+// End must be called after every operation. It returns ErrTimeout if the operation timed
+// out, the error of the caller's context if that has ended, and otherwise nil. Ignore the
+// result if the operation itself succeeded.
 func (g *Guard) End() error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -105,7 +104,7 @@ func (g *Guard) End() error {
 	return g.given.Err()
 }
 
-// Release lets go of timer and context. It is called when the session is closed.
+// Release frees the timer and the context. Call it when the session is closed.
 func (g *Guard) Release() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -125,8 +124,9 @@ func (g *Guard) leave() {
 	}
 }
 
-// fired looks how long the operation under way still has. The timer is not set
-// anew for each, which would wake the scheduler.
+// fired aborts the current operation if it has timed out, and otherwise rearms the timer
+// for the remaining time. Resetting the timer for every operation would wake the
+// scheduler.
 func (g *Guard) fired() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -150,7 +150,7 @@ func (g *Guard) cancelled(ctx context.Context) {
 	}
 }
 
-// abort breaks the operation under way off, and again if that did not help. The
+// abort calls breakOff, and calls it again later if the operation is still running. The
 // caller holds the lock.
 func (g *Guard) abort() {
 	if g.breakOff == nil {

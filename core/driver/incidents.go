@@ -2,16 +2,17 @@ package driver
 
 import "sync/atomic"
 
-// Incidents makes a store that embeds it a Notifier. What it is told before anybody
-// listens is lost.
+// Incidents implements Notifier for a store that embeds it. Incidents that are reported
+// before Notify is called are dropped.
 type Incidents struct {
 	tell atomic.Pointer[func(Incident)]
 }
 
-// Notify takes whom to tell.
+// Notify sets the function that receives incidents.
 func (i *Incidents) Notify(tell func(Incident)) { i.tell.Store(&tell) }
 
-// Tell says what befell a session that was connected to a node, from any goroutine.
+// Tell reports an incident of a session that was connected to node. It is safe for
+// concurrent use.
 func (i *Incidents) Tell(kind IncidentKind, node, detail string) {
 	if tell := i.tell.Load(); tell != nil {
 		(*tell)(Incident{Kind: kind, Node: node, Detail: detail})

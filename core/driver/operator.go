@@ -5,44 +5,46 @@ import (
 	"fmt"
 )
 
-// Below is what operators do to a store while it serves. benchctl does it while it
-// measures, so that its cost for clients shows. Each is done against the endpoints of the
-// setup, on connections of its own, and returns when it is done. It has the context's time.
+// The interfaces below are maintenance operations. benchctl runs them during a measured
+// phase to show their impact on clients. Each one opens its own connections to the setup's
+// endpoints, returns when it is done, and is limited only by its context.
 
-// A LeaderMover is a driver that can have another node lead.
+// A LeaderMover is a driver that can transfer leadership.
 type LeaderMover interface {
-	// MoveLeader has a node lead that did not.
+	// MoveLeader transfers leadership to another node.
 	MoveLeader(ctx context.Context, setup Setup) error
 }
 
-// A Compactor is a driver that can take away the history of a store.
+// A Compactor is a driver that can discard a store's history.
 type Compactor interface {
-	// Compact takes away all that is older than what is there now.
+	// Compact discards all revisions before the current one.
 	Compact(ctx context.Context, setup Setup) error
 }
 
-// A Defragmenter is a driver that can have a node give back the room of what was deleted.
+// A Defragmenter is a driver that can make a node release the disk space of deleted data.
 type Defragmenter interface {
 	Defragment(ctx context.Context, setup Setup, endpoint string) error
 }
 
 // A Snapshotter is a driver that can take a copy of a node's data, as for a backup.
 type Snapshotter interface {
-	// Snapshot reads the copy to its end, and keeps nothing of it. A node that writes copies to
-	// its own disk has written one, in the place of the one before.
+	// Snapshot reads a whole snapshot and discards it. If the node writes snapshots to its
+	// own disk instead, Snapshot returns once a new snapshot has replaced the previous
+	// one.
 	Snapshot(ctx context.Context, setup Setup, endpoint string) error
 }
 
-// A MemberReplacer is a driver whose nodes can be replaced one by one. benchctl ends a node for
-// good and removes its data (see Node), has the others told, and starts a new one in its place.
+// A MemberReplacer is a driver whose nodes can be replaced one at a time. benchctl kills a
+// node, removes its data (see Node.Data), calls ReplaceMember and starts a new node in its
+// place.
 type MemberReplacer interface {
-	// ReplaceMember has the others expect a new node at an endpoint. It returns once they can
-	// do without what the lost one had acknowledged, so that the new one votes for nobody who
-	// lacks it.
+	// ReplaceMember prepares the other nodes for a new node at endpoint. It returns once
+	// they no longer depend on the lost node for any write that it acknowledged, so that
+	// the new node cannot vote for a candidate that is missing such a write.
 	ReplaceMember(ctx context.Context, setup Setup, endpoint string) error
 }
 
-// The capabilities of drivers by which operators' work is named.
+// The capabilities for maintenance operations.
 const (
 	CapabilityMoveLeader    = Capability("move-leader")
 	CapabilityCompact       = Capability("compact")
@@ -51,7 +53,8 @@ const (
 	CapabilityReplaceMember = Capability("replace-member")
 )
 
-// operations are what operators do, each with what does it if a driver can.
+// operations lists the maintenance operations. The function of returns a driver's
+// implementation, or nil if it has none.
 var operations = []struct {
 	capability Capability
 	of         func(Driver) func(ctx context.Context, setup Setup, endpoint string) error
@@ -88,7 +91,7 @@ var operations = []struct {
 	}},
 }
 
-// OperationsOf returns what operators can do through a driver.
+// OperationsOf returns the maintenance operations that a driver supports.
 func OperationsOf(d Driver) (capabilities []Capability) {
 	for _, o := range operations {
 		if o.of(d) != nil {
@@ -98,7 +101,8 @@ func OperationsOf(d Driver) (capabilities []Capability) {
 	return capabilities
 }
 
-// Operate does what operators do: at the node of an endpoint, or to the store as a whole.
+// Operate runs a maintenance operation, either on the node at endpoint or on the whole
+// cluster.
 func Operate(ctx context.Context, d Driver, setup Setup, what Capability, endpoint string) error {
 	for _, o := range operations {
 		if do := o.of(d); o.capability == what && do != nil {

@@ -24,7 +24,7 @@ const (
 	Int      OptionType = "int"
 	Bool     OptionType = "bool"
 	Duration OptionType = "duration"
-	Path     OptionType = "path"    // of a file or folder
+	Path     OptionType = "path"    // path of a file or directory
 	Program  OptionType = "program" // path of a program, or its name on PATH
 )
 
@@ -33,14 +33,14 @@ type Option struct {
 	Name    string     `json:"name"`
 	Type    OptionType `json:"type"`
 	Default string     `json:"default"`
-	// Defaults take the place of Default from a number of nodes on: {3: "1", 5: "2"}
-	// is Default for one and two nodes, 1 for three and four, and 2 for more.
+	// Defaults overrides Default by minimum node count. With {3: "1", 5: "2"}, one or two
+	// nodes use Default, three or four use 1, and more use 2.
 	Defaults map[int]string `json:"defaults,omitempty"`
 	Allowed  []string       `json:"allowed,omitempty"` // empty: any value of the type
 	Help     string         `json:"help"`
 }
 
-// OptionsOn returns options with the defaults that they have on a number of nodes.
+// OptionsOn returns a copy of options with the defaults for the given node count.
 func OptionsOn(nodes int, options []Option) []Option {
 	options = slices.Clone(options)
 	for i, o := range options {
@@ -55,9 +55,9 @@ func OptionsOn(nodes int, options []Option) []Option {
 	return options
 }
 
-// FillOptions checks the values that were given for a driver's options and
-// returns a value for every one, the default where none was given. Paths are made
-// absolute, so that they mean the same in whichever folder they are used.
+// FillOptions validates the given option values and returns a value for every option,
+// using defaults for the rest. It makes paths absolute, so that they do not depend on the
+// working directory.
 func FillOptions(store string, options []Option, given map[string]string) (map[string]string, error) {
 	filled := make(map[string]string, len(options))
 	names := make([]string, 0, len(options))
@@ -84,7 +84,7 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 	return filled, nil
 }
 
-// forms are what values of a type look like, for whoever has got one wrong.
+// forms describes the valid values of each type, for error messages.
 var forms = map[OptionType]string{Int: "a whole number", Bool: "true or false", Duration: "one such as 500ms or 5s"}
 
 func (o Option) check(value string) error {
@@ -109,7 +109,7 @@ func (o Option) check(value string) error {
 	return nil
 }
 
-// resolve makes a path absolute, and finds a program that is named without one.
+// resolve makes a path absolute, and looks up a bare program name on PATH.
 func (o Option) resolve(value string) (string, error) {
 	switch {
 	case value == "" || o.Type != Path && o.Type != Program:
@@ -126,7 +126,7 @@ func (o Option) resolve(value string) (string, error) {
 	return filepath.Abs(value)
 }
 
-// The values of options, which FillOptions has checked.
+// The accessors below ignore parse errors, because FillOptions has validated the values.
 
 // Option returns an option's text.
 func (s Setup) Option(name string) string { return s.Options[name] }
@@ -151,7 +151,7 @@ func (s Setup) Duration(name string) time.Duration {
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
-// Check finds the mistakes that an author can make.
+// Check validates the driver's name, session type and option defaults.
 func (i Info) Check() error {
 	if !namePattern.MatchString(i.Name) {
 		return fmt.Errorf("driver name %q: use lower-case letters, digits and hyphens, a letter first", i.Name)

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// Server returns the command that starts a server of a store: the program that an
-// option of type Program names, or where it is empty the plugin's own binary with
-// one of the driver's commands, which runs the server that it carries. Call it in
-// Guarantees too, so that a program that is none is found before anything starts.
+// Server returns the command that starts a store's server. That is the program named by
+// option, which has type Program. If the option is empty, it is the plugin's own binary
+// with the given subcommand, which runs the bundled server. Call Server in Guarantees too,
+// so that an invalid program is reported before anything starts.
 func (s Setup) Server(store, option, command string) ([]string, error) {
 	binary := s.Option(option)
 	if binary == "" {
@@ -30,10 +30,10 @@ func (s Setup) Server(store, option, command string) ([]string, error) {
 	return []string{binary}, nil
 }
 
-// Installed returns the path of a server that somebody has to install: the program
-// that an option of type Program names, or where it is empty the first of some that is
-// on PATH. If there is none the error says what to do, such as "install one". Call it
-// in Guarantees too.
+// Installed returns the path of a server that the user must install. That is the program
+// named by option, which has type Program, or else the first of programs that is on PATH.
+// If there is none, the error includes the advice in todo, such as "install one". Call
+// Installed in Guarantees too.
 func (s Setup) Installed(store, option, todo string, programs ...string) (string, error) {
 	if s.Option(option) != "" {
 		command, err := s.Server(store, option, "")

@@ -15,12 +15,12 @@ import (
 	"time"
 )
 
-// Certificates are files for a test of TLS on loopback: an authority and a
-// certificate with its key, which serves servers and clients.
+// Certificates names the files for a TLS test on loopback: a CA, and a certificate and key
+// that are valid for both servers and clients.
 type Certificates struct{ CA, Certificate, Key string }
 
-// NewCertificates makes an authority and a certificate of it, in files that go
-// with the test.
+// NewCertificates creates a CA and a certificate signed by it. The files are removed when
+// the test ends.
 func NewCertificates(t testing.TB) Certificates {
 	t.Helper()
 	dir := t.TempDir()

@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// OutlivesNode checks that a session which waits for keys goes on to wait at
-// another node when its own is killed. It needs a fresh store, and another
-// session at a node that stays.
+// OutlivesNode checks that a session that is waiting for keys fails over to another node
+// when its own node is killed. It needs an empty store, and another session on a surviving
+// node.
 func OutlivesNode(t *testing.T, waiter driver.Awaiter, other driver.Session, kill func(context.Context) error) {
 	t.Helper()
 	const settles = 300 * time.Millisecond
@@ -37,7 +37,8 @@ func OutlivesNode(t *testing.T, waiter driver.Awaiter, other driver.Session, kil
 			t.Fatalf("a wait ended too early: %v", err)
 		case <-time.After(settles):
 		}
-		// Until there is a leader again; a lost answer may have been a success.
+		// Retry until there is a new leader. An attempt whose response was lost may have
+		// succeeded.
 		for err := change(); err != nil && !errors.Is(err, driver.ErrNotFound) && !errors.Is(err, driver.ErrExists); err = change() {
 			if ctx.Err() != nil {
 				t.Fatal(err)

@@ -16,15 +16,16 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// SurvivesPowerLoss deploys a store with its data on disks that lose power, all at once and
-// several times, while keys are created. The test fails if a key that was acknowledged is not
-// there when the nodes have been started again. Of what no fsync asked for the first loss
-// takes everything, others leave a part: see disk.Loss.
+// SurvivesPowerLoss deploys a store on simulated disks and cuts the power to all of them,
+// several times, while keys are being created. The test fails if an acknowledged key is
+// missing after the nodes restart. The first power loss discards all unsynced data, and
+// later ones discard part of it: see disk.Loss.
 //
-// What the store had when it was deployed is on its disks, as if it had run for a while.
-// SurvivesEarlyPowerLoss does not grant it that.
+// The disks are synced after deployment, as if the store had been running for a while.
+// SurvivesEarlyPowerLoss skips that step.
 //
-// The nodes have to be processes. It needs root, or a system that lets users have namespaces.
+// The nodes must be separate processes. The test needs root or unprivileged user
+// namespaces.
 func SurvivesPowerLoss(t *testing.T, d driver.Driver, setup driver.Setup) {
 	t.Helper()
 	p := deployOnDisks(t, d, setup)
@@ -32,8 +33,8 @@ func SurvivesPowerLoss(t *testing.T, d driver.Driver, setup driver.Setup) {
 	p.survives(t)
 }
 
-// SurvivesEarlyPowerLoss is SurvivesPowerLoss of a store that has only just been started for
-// the first time.
+// SurvivesEarlyPowerLoss is like SurvivesPowerLoss, but cuts the power right after the
+// store's first start.
 func SurvivesEarlyPowerLoss(t *testing.T, d driver.Driver, setup driver.Setup) {
 	t.Helper()
 	deployOnDisks(t, d, setup).survives(t)
@@ -51,8 +52,8 @@ func (p powerless) survives(t *testing.T) {
 	t.Logf("%d acknowledged keys are there", len(acknowledged))
 }
 
-// LosesWithPower is for setups that acknowledge before fsync. The test fails if such a store
-// has every key after a loss of power.
+// LosesWithPower tests a setup that acknowledges writes before fsync. The test fails if no
+// key is missing after a power loss.
 func LosesWithPower(t *testing.T, d driver.Driver, setup driver.Setup) {
 	t.Helper()
 	for range repeats(1) {
@@ -70,7 +71,7 @@ func LosesWithPower(t *testing.T, d driver.Driver, setup driver.Setup) {
 	}
 }
 
-// settle brings everything to the disks that the store has.
+// settle syncs the disks of all nodes.
 func (p powerless) settle(t *testing.T) {
 	t.Helper()
 	for _, d := range p.disks(t) {
@@ -80,7 +81,7 @@ func (p powerless) settle(t *testing.T) {
 	}
 }
 
-// repeats returns how often something is tried: more often with POWER_TEST_LONG.
+// repeats returns the number of repetitions, which is higher with POWER_TEST_LONG.
 func repeats(short int) int {
 	if os.Getenv("POWER_TEST_LONG") != "" {
 		return 20
@@ -88,7 +89,7 @@ func repeats(short int) int {
 	return short
 }
 
-// powerless is a store whose disks lose power.
+// powerless is a deployment on disks that can simulate a power loss.
 type powerless struct {
 	*Deployment
 	driver driver.Driver
@@ -103,7 +104,6 @@ func deployOnDisks(t *testing.T, d driver.Driver, setup driver.Setup) powerless 
 	return powerless{deploy(t, d, setup, true), d}
 }
 
-// disks are those of all nodes.
 func (p powerless) disks(t *testing.T) (all []*disk.Disk) {
 	t.Helper()
 	for _, name := range p.Names() {
@@ -116,8 +116,8 @@ func (p powerless) disks(t *testing.T) (all []*disk.Disk) {
 	return all
 }
 
-// losePower creates keys, kills all nodes meanwhile and lets their disks lose power. It
-// returns the keys that were acknowledged.
+// losePower kills all nodes while it creates keys, and then cuts the power to their disks.
+// It returns the acknowledged keys.
 func (p powerless) losePower(t *testing.T, i int) (acknowledged []string) {
 	t.Helper()
 	acknowledged, err := createUntil(t.Context(), p.driver, p.Setup, fmt.Sprintf("/power/%d", i), func() error {
@@ -141,8 +141,8 @@ func (p powerless) losePower(t *testing.T, i int) (acknowledged []string) {
 	return acknowledged
 }
 
-// createUntil creates keys from several sessions, ends the store while it does, and
-// returns those that were acknowledged.
+// createUntil creates keys from several sessions, calls end while they are still writing,
+// and returns the acknowledged keys.
 func createUntil(ctx context.Context, d driver.Driver, setup driver.Setup, prefix string, end func() error) ([]string, error) {
 	const sessions, enough = 4, 100
 	store, err := d.Open(ctx, setup)
@@ -191,8 +191,8 @@ func createUntil(ctx context.Context, d driver.Driver, setup driver.Setup, prefi
 	return acknowledged, err
 }
 
-// lookFor starts the nodes again and returns how many keys are not there. A store that
-// does not serve any more has none.
+// lookFor restarts the nodes and returns the number of missing keys. If the store does not
+// become ready, all keys count as missing.
 func (p powerless) lookFor(ctx context.Context, keys []string) (missing int, why error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
@@ -209,7 +209,7 @@ func (p powerless) lookFor(ctx context.Context, keys []string) (missing int, why
 		return len(keys), err
 	}
 	defer s.Close()
-	for i, key := range slices.Backward(keys) { // the last ones are lost first
+	for i, key := range slices.Backward(keys) { // the newest keys are the most likely to be lost
 		value, err := s.Get(ctx, []byte(key))
 		for err != nil && !errors.Is(err, driver.ErrNotFound) {
 			if ctx.Err() != nil {

@@ -11,9 +11,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// ReplacesMembers tries a driver.MemberReplacer: of three nodes the leader is lost with its data,
-// a new one takes its place, and then another is killed. So what was acknowledged before is
-// only there if the new one has it, and those that are left can write only with it.
+// ReplacesMembers tests a driver.MemberReplacer on three nodes. It destroys the leader and
+// its data, replaces it, and kills a second node. The cluster then has a quorum only with
+// the new node, and must still hold the acknowledged keys and accept writes.
 func ReplacesMembers(t *testing.T, d driver.Driver, setup driver.Setup) {
 	t.Helper()
 	const keys = 50

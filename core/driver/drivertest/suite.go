@@ -10,14 +10,14 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// Run puts a driver through the conformance suite, or those of its cases that are
-// named, on a cluster that it deploys for the test. Each case is a subtest, which go
-// test -run TestConformance/CASE carries out alone. A driver that cannot deploy its
-// store needs the endpoints of one in the setup. Options that are left out have their
-// defaults, as have reads (linearizable) and the timeout (5 s).
+// Run deploys a cluster and runs the conformance suite on it, or only the named cases.
+// Each case is a subtest, which go test -run TestConformance/CASE runs alone. If the
+// driver cannot deploy its store, setup must hold the endpoints of an existing cluster.
+// Omitted options get their defaults; reads default to linearizable and the timeout to 5
+// s.
 //
-// A case that fails shows the operations that prove it, and with go test -artifacts
-// draws them as a page for a browser.
+// A failed case prints the operations that show the failure. With go test -artifacts it
+// also draws them on an HTML page.
 func Run(t *testing.T, d driver.Driver, setup driver.Setup, cases ...string) {
 	t.Helper()
 	suite := begin(t, d, setup, cases)
@@ -35,7 +35,7 @@ func Run(t *testing.T, d driver.Driver, setup driver.Setup, cases ...string) {
 	})
 }
 
-// Results puts a driver through the suite as Run does, and returns what came of it.
+// Results runs the conformance suite as Run does, and returns the results.
 func Results(t testing.TB, d driver.Driver, setup driver.Setup, cases ...string) []conformance.Result {
 	t.Helper()
 	results, err := begin(t, d, setup, cases).Check(t.Context(), cases, func(*conformance.Result) {})
@@ -58,7 +58,8 @@ func begin(t testing.TB, d driver.Driver, setup driver.Setup, cases []string) *c
 	return suite
 }
 
-// drawn draws the history of a failure if go test keeps files, and says where.
+// drawn draws the history of a failed case if go test keeps artifacts, and returns a line
+// with the file's path.
 func drawn(t testing.TB, result conformance.Result) string {
 	if keeps := flag.Lookup("test.artifacts"); len(result.History) == 0 || keeps == nil || keeps.Value.String() != "true" {
 		return ""
@@ -70,16 +71,17 @@ func drawn(t testing.TB, result conformance.Result) string {
 	return "drawn in " + path
 }
 
-// Cases for setups that differ from one that passes them all in one thing alone.
+// Subsets of the suite, for a setup that differs in one respect from a setup that passes
+// the whole suite.
 var (
-	// EveryRequest are those in which a driver asks of its store whatever it can, once:
-	// for another way to connect, such as by TLS or with a password.
+	// EveryRequest makes the driver send each kind of request once. Use it for another way
+	// of connecting, such as TLS or a password.
 	EveryRequest = []string{
 		"create", "set", "delete", "list", "put", "compare-and-set", "transaction-contended", "ephemeral-vanishes",
 		"ephemeral-sequence", "abandon", "sequence", "watch", "await", "sync", "cancellation", "close-twice",
 	}
-	// EveryRead are those in which it shows what reads promise: for the other reads of a
-	// store.
+	// EveryRead lists the cases that depend on read consistency. Use it for a store's
+	// other read modes.
 	EveryRead = []string{
 		"get", "list", "compare-and-set", "transaction-readers", "ephemeral-vanishes", "sequence",
 		"await", "await-many", "await-recreated", "sync", "consistency", "isolation",

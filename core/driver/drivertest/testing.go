@@ -1,6 +1,5 @@
-// Package drivertest is what tests of a driver need: it deploys the driver's
-// store, serves the driver over the protocol, and puts it through the suite of
-// core/conformance.
+// Package drivertest provides helpers for testing a driver. It deploys the driver's store,
+// serves the driver over the plugin protocol, and runs the suite of core/conformance.
 package drivertest
 
 import (
@@ -23,10 +22,10 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// Deployment is a store that was deployed for a test, with the methods of its
-// cluster: Names, Endpoints, Running and Leader tell of the nodes, StopNode,
-// KillNode, LoseNode and StartNode act on one by its name, Logs is what they printed last, once
-// it is closed. Setup has its endpoints filled in.
+// Deployment is a cluster deployed for a test. Names, Endpoints, Running and Leader
+// describe its nodes. StopNode, KillNode, LoseNode and StartNode act on a node by name.
+// After Close, Logs returns the end of the nodes' output. Setup has the endpoints filled
+// in.
 //
 //	deployed := drivertest.Deploy(t, mystore.Driver(), driver.Setup{Nodes: 3})
 //	store, err := mystore.Driver().Open(t.Context(), deployed.Setup)
@@ -34,9 +33,9 @@ import (
 //	err = deployed.KillNode(t.Context(), deployed.Names()[0])
 type Deployment = conformance.Deployment
 
-// Deploy fills in a setup, deploys the store if the driver can, within three
-// minutes, and takes it down at the end of the test. What the setup leaves out has
-// a default: options those of the driver, nodes 1, reads linearizable, timeout 5 s.
+// Deploy deploys the store, if the driver can, and shuts it down when the test ends. It
+// allows three minutes. Unset fields of setup default to the driver's default options, one
+// node, linearizable reads and a timeout of 5 s.
 func Deploy(t testing.TB, d driver.Driver, setup driver.Setup) *Deployment {
 	t.Helper()
 	return deploy(t, d, setup, false)
@@ -58,14 +57,14 @@ func deploy(t testing.TB, d driver.Driver, setup driver.Setup, disks bool) *Depl
 	return deployed
 }
 
-// Provisioned is a driver whose nodes are deployed in another way than its own.
+// Provisioned wraps a driver and overrides how its nodes are deployed.
 type Provisioned struct {
 	driver.Driver
-	// By takes the driver's place as the one that describes the nodes.
+	// By replaces the driver's Provision method. own is the wrapped driver.
 	By func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error)
 }
 
-// Ports is how many ports the driver's own nodes need.
+// Ports returns the number of ports that the wrapped driver's nodes need.
 func (p Provisioned) Ports(ctx context.Context, setup driver.Setup) (int, error) {
 	return p.Driver.(driver.Provisioner).Ports(ctx, setup)
 }
@@ -75,7 +74,7 @@ func (p Provisioned) Provision(ctx context.Context, setup driver.Setup, places [
 	return p.By(ctx, p.Driver.(driver.Provisioner), setup, places)
 }
 
-// Initiate makes a store of the nodes as the driver does, if there is anything to do.
+// Initiate calls the wrapped driver's Initiate method, if it has one.
 func (p Provisioned) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
 	if i, ok := p.Driver.(driver.Initiator); ok {
 		return i.Initiate(ctx, setup, places)
@@ -83,10 +82,10 @@ func (p Provisioned) Initiate(ctx context.Context, setup driver.Setup, places []
 	return nil
 }
 
-var called bool // Commands was
+var called bool // whether Commands has been called
 
-// commandsCalled refuses nodes that run in the test's binary where TestMain does
-// not call Commands: each would run all tests, which deploy nodes again.
+// commandsCalled rejects nodes that run the test binary unless TestMain has called
+// Commands. Otherwise each node would run all tests, which would deploy more nodes.
 func commandsCalled(nodes []driver.Node) error {
 	self, err := os.Executable()
 	if err != nil || called {
@@ -101,10 +100,10 @@ func commandsCalled(nodes []driver.Node) error {
 	return nil
 }
 
-// Commands executes a command of a driver that is a Commander, and ends the
-// process, if the test's binary was started with the name of one. A driver whose
-// nodes run in the plugin's own binary calls it first in TestMain, for in a test
-// that binary is the test's. So do tests of losses of power.
+// Commands runs a subcommand of a driver.Commander and exits, if the test binary was
+// started with that subcommand's name. Call it first in TestMain if the driver's nodes run
+// the plugin's own binary, because in a test that is the test binary. Power loss tests
+// need it too.
 func Commands(d driver.Driver) {
 	called = true
 	disk.Main()
@@ -124,7 +123,7 @@ func Commands(d driver.Driver) {
 	}
 }
 
-// Needs ends a test, as Lacks does, if something is missing.
+// Needs ends the test, as Lacks does, if a program that the driver needs is not installed.
 func Needs(t testing.TB, d driver.Driver) {
 	t.Helper()
 	if server, installed := testenv.Server(d.Info().Name); installed {
@@ -134,8 +133,8 @@ func Needs(t testing.TB, d driver.Driver) {
 	}
 }
 
-// Lacks ends a test for want of something that is to be installed. The test is
-// skipped, but in CI, where everything is to be tested, it fails.
+// Lacks ends a test because a dependency is not installed. It skips the test, except in
+// CI, where every test must run and the test fails.
 func Lacks(t testing.TB, what string) {
 	t.Helper()
 	if os.Getenv("CI") != "" {
@@ -144,8 +143,8 @@ func Lacks(t testing.TB, what string) {
 	t.Skip(what)
 }
 
-// Serve offers a driver over the protocol, in this process, until the test
-// ends, and returns a client of it.
+// Serve serves a driver over the plugin protocol in this process until the test ends, and
+// returns a client for it.
 func Serve(t testing.TB, d driver.Driver) *client.Client {
 	t.Helper()
 	listener := bufconn.Listen(1 << 20)
