@@ -9,30 +9,31 @@ import (
 )
 
 const (
-	acksTotal      = 1 << 20 // writes of all threads together whose time is kept, at most
-	acksMost       = 1 << 14 // of one thread
-	acksLeast      = 1 << 8  // of one thread; a watcher that is further behind finds no time for its event
+	acksTotal      = 1 << 20 // most acknowledgement times kept across all threads
+	acksMost       = 1 << 14 // most kept per thread
+	acksLeast      = 1 << 8  // fewest kept per thread; a watcher that lags further cannot time its event
 	unacknowledged = -1
 )
 
-// acks is what a thread tells the watchers of its writes: when each was
-// acknowledged. The thread alone writes, any number of watchers read.
+// acks is a ring buffer of the times at which a thread's writes were acknowledged, from
+// which watchers compute their latency. Only the thread writes to it, and any number of
+// watchers read it.
 type acks struct {
 	slots []ack
 	first atomic.Int64 // number of the thread's first write in the phase
-	next  atomic.Int64 // number of the write that has not been told
+	next  atomic.Int64 // number of the first write that is not published yet
 	changes
 }
 
-// changes are those that threads have made in a phase.
-type changes struct{ Acknowledged, Doubtful int64 } // doubtful ones may have taken effect
+// changes counts the changes that threads have made in a phase.
+type changes struct{ Acknowledged, Doubtful int64 } // Doubtful changes failed, but may have taken effect
 
 func (c *changes) add(other changes) {
 	c.Acknowledged += other.Acknowledged
 	c.Doubtful += other.Doubtful
 }
 
-// changesOf returns those of threads that have ended a phase.
+// changesOf sums the changes of threads that have finished a phase.
 func changesOf(workers []*worker) (all changes) {
 	for _, w := range workers {
 		all.add(w.acks.changes)
@@ -41,11 +42,12 @@ func changesOf(workers []*worker) (all changes) {
 }
 
 type ack struct {
-	write atomic.Int64 // its number + 1
-	at    atomic.Int64 // from the run's zero; unacknowledged: it failed
+	write atomic.Int64 // the write's number + 1
+	at    atomic.Int64 // time since the run start, or unacknowledged if the write failed
 }
 
-// newAcks has room for so many writes of each thread, at most.
+// newAcks returns a thread's buffer for up to size writes. It is smaller if there are many
+// threads.
 func newAcks(threads, size int) *acks {
 	for size > acksLeast && size*threads > acksTotal {
 		size /= 2
@@ -53,10 +55,10 @@ func newAcks(threads, size int) *acks {
 	return &acks{slots: make([]ack, size)}
 }
 
-// slot is where a write of the thread is told.
 func (a *acks) slot(write int64) *ack { return &a.slots[write&int64(len(a.slots)-1)] }
 
-// tell publishes what became of the thread's last write, or of several.
+// tell publishes the outcome of the thread's last write, or of all writes of its last
+// transaction.
 func (a *acks) tell(op sample.Op, g *load.Generator, status sample.Status, end time.Duration) {
 	if op.Effect() == sample.EffectNone {
 		return
@@ -85,15 +87,16 @@ func (a *acks) tell(op sample.Op, g *load.Generator, status sample.Status, end t
 	a.next.Store(last + 1)
 }
 
-// put tells when a write was acknowledged.
+// put stores the time at which a write was acknowledged.
 func (a *acks) put(write, at int64) {
 	slot := a.slot(write)
 	slot.at.Store(at)
 	slot.write.Store(write + 1)
 }
 
-// find returns when a write was acknowledged. known is false while it has not
-// been; at is unacknowledged if it never was, or if it is too long ago.
+// find returns the time at which a write was acknowledged. known is false while the write
+// is still in flight. at is unacknowledged if the write failed or its slot has been
+// reused.
 func (a *acks) find(write int64) (at int64, known bool) {
 	slot := a.slot(write)
 	switch number := slot.write.Load(); {

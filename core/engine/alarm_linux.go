@@ -9,18 +9,16 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// alarm wakes a thread at a moment. Go's own timers ring up to a millisecond
-// late when nothing else is going on, as the runtime waits for the network in
-// whole milliseconds; a timer that the kernel keeps, and that the runtime waits
-// for as for the network, rings within tens of microseconds and holds no
-// processor meanwhile.
+// alarm wakes a thread at a precise time, using a timerfd. In an idle process Go's timers
+// fire up to a millisecond late, because the network poller waits in whole milliseconds. A
+// timerfd wakes the poller within tens of microseconds and uses no CPU meanwhile.
 type alarm struct {
 	file   *os.File
 	waiter syscall.RawConn
-	zero   int64 // of the run, on the kernel's clock
+	zero   int64 // the run start on CLOCK_MONOTONIC
 	spec   unix.ItimerSpec
 	armed  bool
-	rung   func(fd uintptr) bool // method value, made once
+	rung   func(fd uintptr) bool // a.ring, bound once to avoid allocations
 }
 
 func newAlarm() (*alarm, error) {
@@ -36,28 +34,29 @@ func newAlarm() (*alarm, error) {
 	return a, nil
 }
 
-// begin fixes the run's zero, from which moments count.
+// begin sets the run start, to which all times are relative.
 func (a *alarm) begin(zero time.Time) {
 	var now unix.Timespec
 	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &now) // cannot fail for this clock
 	a.zero = now.Nano() - int64(time.Since(zero))
 }
 
-// sleepUntil returns at a moment, or when the alarm is closed.
+// sleepUntil returns at the given time, or when the alarm is closed.
 func (a *alarm) sleepUntil(at time.Duration) {
 	a.spec.Value = unix.NsecToTimespec(a.zero + int64(at))
 	a.armed = false
 	_ = a.waiter.Read(a.rung)
 }
 
-// ring sets the timer when it is asked first, between the moments at which the
-// runtime forgets earlier rings and begins to wait. The next time, it has rung.
+// ring is the callback of RawConn.Read. Its first call arms the timer, after the runtime
+// has cleared earlier readiness and before it starts to wait. Its second call means that
+// the timer has fired.
 func (a *alarm) ring(fd uintptr) bool {
 	if a.armed {
 		return true
 	}
 	a.armed = true
-	_ = unix.TimerfdSettime(int(fd), unix.TFD_TIMER_ABSTIME, &a.spec, nil) // cannot fail for a timer and a time that are right
+	_ = unix.TimerfdSettime(int(fd), unix.TFD_TIMER_ABSTIME, &a.spec, nil) // cannot fail for a valid timer and time
 	return false
 }
 

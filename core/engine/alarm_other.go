@@ -4,15 +4,14 @@ package engine
 
 import "time"
 
-// alarm wakes a thread at a moment, as precisely as Go's timers do.
+// alarm wakes a thread at a given time, with the precision of Go's timers.
 type alarm struct{ zero time.Time }
 
 func newAlarm() (*alarm, error) { return &alarm{}, nil }
 
-// begin fixes the run's zero, from which moments count.
+// begin sets the run start, to which all times are relative.
 func (a *alarm) begin(zero time.Time) { a.zero = zero }
 
-// sleepUntil returns at a moment.
 func (a *alarm) sleepUntil(at time.Duration) { time.Sleep(at - time.Since(a.zero)) }
 
 func (a *alarm) close() {}

@@ -10,34 +10,34 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Lead is how benchctl leads a load generator that is one of several. Its exported methods
-// are benchctl's side; each is called once for a stage, but for Acknowledged, and returns when
-// there is an answer or the run is over. While a stage is on nothing else passes between the
-// two, unless it ends before its time.
+// Lead lets benchctl coordinate a load generator that is one of several in a run. benchctl
+// calls each exported method once per stage, except Acknowledged, which it calls
+// repeatedly. The methods return when the engine responds or the run is over. No other
+// coordination happens during a stage, unless the stage ends early.
 type Lead struct {
-	stages []led // and one more, for the end of the run
+	stages []led // one per stage, plus one for the end of the run
 	over   chan struct{}
 }
 
-// led is what passes between benchctl and the load generator for one stage.
+// led holds the channels between benchctl and the load generator for one stage.
 type led struct {
-	asked chan []protocol.Memory // whether it is ready
-	ready chan []byte            // with what its threads remember
+	asked chan []protocol.Memory // benchctl asks whether the load generator is ready
+	ready chan []byte            // the reply, with the threads' verification state
 	begin chan Start
 	end   chan struct{}
 	ended chan protocol.Over
-	watch chan struct{} // the others have ended the stage before: watchers may begin
-	// watched has what the load generators tell each other, once watchers are at it.
+	watch chan struct{} // all load generators have finished the previous stage, so watches may start
+	// watched holds the stage's relay once the watches are established.
 	watched chan *relay
 }
 
-// Start is the moment at which a stage begins.
+// Start is the time at which a stage begins.
 type Start struct {
-	Zero time.Time     // of the run
-	At   time.Duration // from the zero
+	Zero time.Time     // the run start
+	At   time.Duration // offset from Zero
 }
 
-// NewLead returns the lead of a run of so many stages.
+// NewLead returns a Lead for a run with the given number of stages.
 func NewLead(stages int) *Lead {
 	l := &Lead{stages: make([]led, stages+1), over: make(chan struct{})}
 	for i := range l.stages {
@@ -54,8 +54,9 @@ var (
 	errTwice = errors.New("it was asked for that before")
 )
 
-// Ready waits until the load generator could begin a stage, and returns what its threads
-// remember. The load generator of thread 0 is given the memories of the others.
+// Ready waits until the load generator is ready to begin a stage, and returns its threads'
+// verification state. The load generator of thread 0 receives the state of the others in
+// memories.
 func (l *Lead) Ready(ctx context.Context, stage int, memories []protocol.Memory) ([]byte, error) {
 	s, err := l.stage(stage)
 	if err != nil {
@@ -64,7 +65,7 @@ func (l *Lead) Ready(ctx context.Context, stage int, memories []protocol.Memory)
 	return exchange(ctx, l, s.asked, memories, s.ready)
 }
 
-// Begin names the start of a stage, and waits until it is over.
+// Begin sets the start time of a stage, and waits until the stage is over.
 func (l *Lead) Begin(ctx context.Context, stage int, start Start) (protocol.Over, error) {
 	s, err := l.stage(stage)
 	if err != nil {
@@ -73,7 +74,7 @@ func (l *Lead) Begin(ctx context.Context, stage int, start Start) (protocol.Over
 	return exchange(ctx, l, s.begin, start, s.ended)
 }
 
-// End ends a stage before its time.
+// End ends a stage early.
 func (l *Lead) End(stage int) error {
 	s, err := l.stage(stage)
 	if err != nil {
@@ -81,14 +82,15 @@ func (l *Lead) End(stage int) error {
 	}
 	select {
 	case s.end <- struct{}{}:
-	default: // it was told before
+	default: // already signalled
 	}
 	return nil
 }
 
-// Acknowledged passes on when writes of the others were acknowledged in a stage with watchers,
-// and returns what there is to tell of the own ones. It is called first when all could begin
-// the stage, and returns when the watchers watch.
+// Acknowledged exchanges the acknowledgement times of writes in a stage with watchers. It
+// takes those of the other load generators, and returns the new ones of this load
+// generator. The first call comes when all are ready for the stage, and returns once the
+// watches are established.
 func (l *Lead) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([]byte, error) {
 	s, err := l.stage(a.Phase)
 	if err != nil {
@@ -96,7 +98,7 @@ func (l *Lead) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([
 	}
 	select {
 	case s.watch <- struct{}{}:
-	default: // it was told before
+	default: // already signalled
 	}
 	select {
 	case x := <-s.watched:
@@ -131,7 +133,7 @@ func exchange[Question, Answer any](ctx context.Context, l *Lead, ask chan Quest
 	case a = <-answer:
 		return a, nil
 	case <-l.over:
-		select { // the last answer may have come at the same time
+		select { // the last response may have arrived at the same time
 		case a = <-answer:
 			return a, nil
 		default:
@@ -142,7 +144,7 @@ func exchange[Question, Answer any](ctx context.Context, l *Lead, ask chan Quest
 	}
 }
 
-// await waits for the start of a stage; nil: the run ends instead.
+// await waits for the start time of a stage. It returns nil if the run ends first.
 func (l *Lead) await(ctx context.Context, stage int) *Start {
 	select {
 	case start := <-l.stages[stage].begin:
@@ -152,7 +154,7 @@ func (l *Lead) await(ctx context.Context, stage int) *Start {
 	}
 }
 
-// memories waits for what the other load generators remember until a stage.
+// memories waits for the other load generators' verification state from before a stage.
 func (l *Lead) memories(ctx context.Context, stage int) ([]protocol.Memory, error) {
 	select {
 	case memories := <-l.stages[stage].asked:
@@ -162,8 +164,8 @@ func (l *Lead) memories(ctx context.Context, stage int) ([]protocol.Memory, erro
 	}
 }
 
-// listen ends a stage when it is told to. What it returns ends the listening, and says
-// whether it was.
+// listen sets stop when benchctl ends the stage early. The returned function stops
+// listening and reports whether that happened.
 func (l *Lead) listen(stage int, stop *atomic.Bool) (told func() bool) {
 	done, ended := make(chan struct{}), make(chan bool, 1)
 	go func() {
@@ -178,8 +180,8 @@ func (l *Lead) listen(stage int, stop *atomic.Bool) (told func() bool) {
 	return func() bool { close(done); return <-ended }
 }
 
-// meet waits for benchctl to begin a stage where there are other load generators. It
-// returns false if the run ends instead.
+// meet waits for benchctl to begin a stage, if the run has several load generators. It
+// returns false if the run ends first.
 func (e *engine) meet(ctx context.Context, stage int) (begins bool, err error) {
 	if e.Lead == nil {
 		return true, nil
@@ -195,7 +197,7 @@ func (e *engine) meet(ctx context.Context, stage int) (begins bool, err error) {
 	case start == nil && e.zero.IsZero():
 		return false, ctx.Err()
 	case start == nil:
-		return false, nil // the run was stopped, and says what was measured
+		return false, nil // the run was stopped, and still reports its measurements
 	case stage == len(e.Lead.stages)-1:
 		e.Lead.stages[stage].ended <- protocol.Over{}
 		return true, nil
@@ -204,17 +206,17 @@ func (e *engine) meet(ctx context.Context, stage int) (begins bool, err error) {
 	if e.zero.IsZero() {
 		return true, e.start(start.Zero)
 	}
-	// Clocks have drifted since the zero was named last.
+	// benchctl sends the run start again for each stage, to correct for clock drift.
 	e.countFrom(start.Zero)
 	e.incidents.countFrom(start.Zero)
 	return true, nil
 }
 
-// named returns the start that benchctl names for a stage once all are ready, and nil if the run
-// ends instead.
+// named returns the start time that benchctl sets for a stage once all load generators are
+// ready, or nil if the run ends first.
 func (e *engine) named(ctx context.Context, stage int, memory []byte) (*Start, error) {
-	if stage > 0 { // another load generator may have much left to do, and benchctl takes silence for death
-		defer e.progress(stage - 1)() // which counts from the zero, so it ends before that is named again
+	if stage > 0 { // the wait can be long, and benchctl treats a silent plugin as hung
+		defer e.progress(stage - 1)() // progress reads e.zero, so it must stop before meet changes that
 	}
 	e.Lead.stages[stage].ready <- memory
 	if err := e.watchWithOthers(ctx, stage); err != nil {
@@ -223,8 +225,8 @@ func (e *engine) named(ctx context.Context, stage int, memory []byte) (*Start, e
 	return e.Lead.await(ctx, stage), nil
 }
 
-// watchWithOthers has the watchers of a stage watch once no load generator writes for the one
-// before, and before any writes for this one.
+// watchWithOthers starts the watches of a stage after all load generators have finished
+// writing for the previous stage, and before any of them writes for this one.
 func (e *engine) watchWithOthers(ctx context.Context, stage int) error {
 	if stages := e.Load.Stages(); stage == len(stages) || stages[stage].Watchers == 0 {
 		return nil
@@ -233,7 +235,7 @@ func (e *engine) watchWithOthers(ctx context.Context, stage int) error {
 	select {
 	case <-s.watch:
 	case <-ctx.Done():
-		return nil // as whoever waits for the start sees
+		return nil // the caller notices when it waits for the start time
 	}
 	if err := e.setWatches(ctx, e.Load.Stages()[stage].Phase); err != nil {
 		return err
@@ -242,8 +244,9 @@ func (e *engine) watchWithOthers(ctx context.Context, stage int) error {
 	return nil
 }
 
-// onTheMoment returns when benchctl wants a stage to begin, and at once where there is no
-// other load generator. What it returns is called when the stage is over.
+// onTheMoment sleeps until the start time that benchctl has set for a stage. It returns
+// immediately if there is only one load generator. Call the returned function when the
+// stage is over.
 func (e *engine) onTheMoment(ctx context.Context, stage int, stop *atomic.Bool) (over func(at time.Duration)) {
 	if e.Lead == nil {
 		return func(time.Duration) {}

@@ -8,41 +8,40 @@ import (
 )
 
 const (
-	chunkSamples = 4096                   // of a full chunk
-	chunkAge     = 500 * time.Millisecond // after which a chunk that is not full is sent
-	// How often the rings are looked at: as often as samples come fast, and
-	// seldom where they do not, since every look takes processor time that the
-	// store may need.
+	chunkSamples = 4096                   // samples in a full chunk
+	chunkAge     = 500 * time.Millisecond // age at which a partial chunk is sent
+	// Bounds of the interval at which the rings are polled. It grows when samples arrive
+	// slowly, because polling takes CPU time that the store may need.
 	encodeSoonest = 2 * time.Millisecond
 	encodeLatest  = 32 * time.Millisecond
 )
 
-// encoder turns the samples of all threads into chunks, beside the threads.
-// Only its own goroutine uses it.
+// encoder turns the samples of all threads into chunks. It runs in its own goroutine,
+// concurrently with the threads, and no other goroutine uses it.
 type encoder struct {
 	codec   *sample.Encoder
 	taken   [chunkSamples]sample.Sample
-	rings   []*ring // of the threads, and of the watchers behind them
-	numbers []int   // of these
+	rings   []*ring // the threads' rings, followed by the watchers'
+	numbers []int   // the thread number of each ring
 	outbox  *Outbox
 	phase   int
-	observe func([]sample.Sample) // sees all samples of a phase, and keeps none; nil: nobody does
+	observe func([]sample.Sample) // receives all samples of a phase and must not retain them; may be nil
 	looked  func(now time.Time)   // is called after each pass over the rings; may be nil
-	still   *standstills          // looks when nothing goes on; nil: it does not matter in this phase
+	still   *standstills          // detects stalls; nil if they do not matter in this phase
 	sent    []int64               // by thread, samples of this phase
 	flushed []time.Time           // by thread, when its last chunk was sent
 }
 
 func newEncoder(outbox *Outbox) *encoder { return &encoder{codec: sample.NewEncoder(), outbox: outbox} }
 
-// add has the samples of a thread encoded, under its number.
+// add registers a thread's ring under the thread's number.
 func (e *encoder) add(r *ring, number int) {
 	e.rings, e.numbers = append(e.rings, r), append(e.numbers, number)
 	e.sent, e.flushed = append(e.sent, 0), append(e.flushed, time.Time{})
 }
 
-// run encodes what the threads of a phase produce until done is closed, and
-// then what is left. It returns the number of samples of the phase.
+// run encodes the samples of a phase until done is closed, and then drains the rings. It
+// returns the number of samples in the phase.
 func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 	e.phase = phase
 	clear(e.sent)
@@ -82,8 +81,8 @@ func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 	return total, nil
 }
 
-// pause is how long to wait for the next look, after the one that comes now: the
-// fullest ring should be filled by a sixteenth then, so that a burst finds room.
+// pause returns the time until the next poll. It aims to keep the fullest ring at most one
+// sixteenth full, which leaves space for a burst.
 func (e *encoder) pause(last time.Duration) time.Duration {
 	fullest := 0.0
 	for _, ring := range e.rings {
@@ -98,7 +97,7 @@ func (e *encoder) pause(last time.Duration) time.Duration {
 	return last
 }
 
-// encode sends a thread's full chunks, and the rest too if it is due.
+// encode sends a thread's full chunks. If due is set, it also sends a final partial chunk.
 func (e *encoder) encode(thread int, ring *ring, due bool, now time.Time) error {
 	for {
 		waiting := ring.waiting()

@@ -14,9 +14,9 @@ import (
 // answerWithin bounds the check of one endpoint.
 const answerWithin = 5 * time.Second
 
-// askEach checks every endpoint of an external cluster and warns of those that fail.
-// Open succeeds as long as some endpoints answer, and the others would still be
-// counted as nodes.
+// askEach checks every endpoint of an external cluster and warns about those that fail.
+// Open succeeds as long as some endpoints respond, so dead ones would otherwise count as
+// nodes unnoticed.
 func (e *engine) askEach(ctx context.Context) {
 	endpoints := e.Setup.Endpoints
 	if !e.Setup.External || len(endpoints) < 2 {
@@ -52,7 +52,7 @@ func (e *engine) checkEndpoint(ctx context.Context, endpoint string) error {
 	alone.Endpoints = []string{endpoint}
 	store, err := e.Driver.Open(ctx, alone)
 	if err == nil {
-		_ = store.Close() // nothing was done with it
+		_ = store.Close() // the store was not used
 	}
 	return err
 }

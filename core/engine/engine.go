@@ -1,10 +1,10 @@
-// Package engine executes a run beside a driver: it opens the store and the
-// sessions, runs the threads phase by phase, encodes what they measure, and asks
-// the store afterwards for what it has acknowledged.
+// Package engine executes a run inside a plugin's process. It opens the store and the
+// sessions, runs the threads phase by phase, encodes their samples, and verifies
+// afterwards that the store holds the writes that it acknowledged.
 //
-// It promises that between two operations a thread allocates nothing, takes no
-// lock, makes no system call and sends on no channel, and that no sample is
-// dropped: a thread that has no room for one waits, and the run says for how long.
+// Between two operations a thread allocates nothing, takes no lock, makes no system call
+// and sends on no channel. No sample is ever dropped: a thread whose buffer is full waits,
+// and the run reports for how long.
 package engine
 
 import (
@@ -26,12 +26,12 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// StopGrace is the time that operations in flight have when a run is stopped.
+// StopGrace is how long in-flight operations may take to return after a run is stopped.
 const StopGrace = time.Second
 
 const (
 	progressEvery  = 250 * time.Millisecond
-	openAtOnce     = 32 // sessions
+	openAtOnce     = 32 // sessions that are opened concurrently
 	worthStallWarn = 0.001
 )
 
@@ -39,42 +39,42 @@ const (
 type Plan struct {
 	protocol.RunRequest
 	Driver driver.Driver
-	Lead   *Lead  // nil: the load generator is the only one of its run
-	Turns  *Turns // nil: the run is not paired
-	// Proceed is told that the store is whole again after a phase in which it has suffered
-	// faults. nil: it always is.
+	Lead   *Lead  // nil if the run has only this load generator
+	Turns  *Turns // nil unless the run is paired
+	// Proceed receives a value when the cluster is healthy again after a phase with fault
+	// injection. If it is nil, the engine does not wait.
 	Proceed <-chan struct{}
 }
 
-// engine executes one run: it opens the store and the sessions, runs the
-// threads phase by phase and puts what they measure into the outbox.
+// engine executes one run. It opens the store and the sessions, runs the threads phase by
+// phase and puts their samples into the outbox.
 type engine struct {
 	Plan
 	outbox     *Outbox
 	own        protocol.Part // the threads that this load generator runs
-	workers    []*worker     // one for each of them
-	acks       []*acks       // of all threads of the run, in a phase with watchers
-	relay      *relay        // between load generators, in such a phase; nil: there are no others
+	workers    []*worker     // one per thread in own
+	acks       []*acks       // by thread, for the whole run; set only in a phase with watchers
+	relay      *relay        // shares acks between load generators; nil if there is only one
 	guarantees driver.Guarantees
 	watchers   []*watcher
-	version    string // of the store's servers, as they say
+	version    string // the version that the servers report
 	zero       time.Time
-	busy       time.Duration           // processor time that was used before it
-	began      time.Duration           // when the last phase did
+	busy       time.Duration           // CPU time used before the run start
+	began      time.Duration           // start of the latest phase
 	cancel     context.CancelCauseFunc // ends the run
-	hung       []int                   // threads that did not come back when they were stopped
+	hung       []int                   // threads that did not return after being stopped
 
-	heard    *heard // by the watchers of the last phase; nil: it had none
-	missed   int64  // changes that watchers say they have missed
+	heard    *heard // the watchers' results for the latest phase; nil if it had no watchers
+	missed   int64  // changes that watches reported as missed
 	warnings []record.Warning
 
 	incidents incidents
 	hops      hops
-	starter   *alarm // for phases whose start benchctl names; nil: there are none
+	starter   *alarm // waits for a coordinated phase start; nil if there is only one load generator
 }
 
-// Run executes a plan. It returns nil when the run came to its end or ctx
-// stopped it; what was measured is in the outbox in either case.
+// Run executes a plan. It returns nil if the run finished or was stopped by ctx. In both
+// cases the measurements are in the outbox.
 func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 	// One context serves all phases, so that a driver may bind a connection to it.
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -117,7 +117,7 @@ func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 	return outbox.Put(protocol.End(finished))
 }
 
-// start begins the run at its zero.
+// start begins the run, with zero as its start time.
 func (e *engine) start(zero time.Time) error {
 	e.countFrom(zero)
 	if e.Turns != nil {
@@ -131,7 +131,7 @@ func (e *engine) start(zero time.Time) error {
 	return nil
 }
 
-// countFrom has all times count from a zero.
+// countFrom makes zero the origin of all times.
 func (e *engine) countFrom(zero time.Time) {
 	e.zero = zero
 	for _, w := range e.workers {
@@ -145,8 +145,8 @@ func (e *engine) countFrom(zero time.Time) {
 	}
 }
 
-// faultOf returns the error that has ended a run: the fault of a driver in another
-// process, or a cluster that is filling up.
+// faultOf returns the error that cancelled a run, if any: the failure of a driver in
+// another process, or a cluster that is filling up.
 func faultOf(ctx context.Context) error {
 	if fault := context.Cause(ctx); !errors.Is(fault, ctx.Err()) {
 		return fault
@@ -223,8 +223,8 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 	return store, nil
 }
 
-// newWorker makes a thread, once its session can execute all that the workload
-// asks for.
+// newWorker creates a thread. It fails if the session does not support every operation of
+// the workload.
 func (e *engine) newWorker(store driver.Store, thread int, session driver.Session) (*worker, error) {
 	w := &worker{
 		store: store, setup: e.Setup, session: session, able: abilitiesOf(session),
@@ -243,8 +243,8 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 	return w, err
 }
 
-// close ends the sessions and the store, but waits no longer for them than for
-// an operation: a driver that hangs must not hold what was measured.
+// close closes the sessions and the store. It waits only about one operation timeout, so
+// that a hung driver cannot hold back the measurements.
 func (e *engine) close(store driver.Store) {
 	done := make(chan struct{})
 	go func() {
@@ -264,7 +264,7 @@ func (e *engine) close(store driver.Store) {
 		if e.starter != nil {
 			e.starter.close()
 		}
-		_ = group.Wait() // the store is going away, there is nobody to tell
+		_ = group.Wait() // the run is over, so nobody could act on the error
 		_ = store.Close()
 	}()
 	select {
@@ -275,14 +275,14 @@ func (e *engine) close(store driver.Store) {
 
 // ending is how a phase ended.
 type ending struct {
-	at                 time.Duration // from the run's zero
+	at                 time.Duration // since the run start
 	samples, unstarted int64
 	failed             failures
 }
 
-// phase runs all threads through one phase, which is executed as a stage.
+// phase runs all threads through one phase, as the given stage.
 func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase load.Phase, encoder *encoder) (ending, error) {
-	if e.Lead == nil || phase.Watchers == 0 { // else they watch since before it was named a start
+	if e.Lead == nil || phase.Watchers == 0 { // otherwise watchWithOthers has already started the watches
 		if err := e.setWatches(ctx, phase); err != nil {
 			return ending{}, err
 		}
@@ -389,8 +389,8 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	return ended, nil
 }
 
-// await returns once every thread came back from the phase, or, after ctx
-// ended, once the grace is over; the threads that still hang are returned.
+// await waits until every thread has returned from the phase. After ctx ends it waits at
+// most StopGrace, and returns the threads that still hang.
 func await(ctx context.Context, threads int, returned <-chan int, stop *atomic.Bool) (hung []int) {
 	back := make([]bool, threads)
 	stopped := ctx.Done()
@@ -415,8 +415,8 @@ func await(ctx context.Context, threads int, returned <-chan int, stop *atomic.B
 	return nil
 }
 
-// progress reports how far a phase is, whenever benchctl has taken all that
-// was sent before. The function it returns ends that.
+// progress periodically reports the progress of a phase, but only while the outbox is
+// empty. The returned function stops the reports.
 func (e *engine) progress(phase int) (stop func()) {
 	ops, failed := e.counts()
 	done, ended := make(chan struct{}), make(chan struct{})
@@ -434,7 +434,7 @@ func (e *engine) progress(phase int) (stop func()) {
 				continue
 			}
 			nowOps, nowFailed := e.counts()
-			// When it cannot be sent the encoder meets the same error.
+			// If this fails, the encoder gets the same error and reports it.
 			_ = e.outbox.Put(protocol.Progress(phase, e.now(), nowOps-ops, nowFailed-failed))
 		}
 	}()
@@ -453,7 +453,7 @@ func (e *engine) counts() (ops, failures int64) {
 	return ops, failures
 }
 
-// finished sums up the run, with a warning for whatever weakens its figures.
+// finished builds the run's summary, including its measurement warnings.
 func (e *engine) finished(ctx context.Context, busy time.Duration) protocol.Finished {
 	f := protocol.Finished{
 		Stopped: ctx.Err() != nil,
@@ -464,7 +464,7 @@ func (e *engine) finished(ctx context.Context, busy time.Duration) protocol.Fini
 		hung[thread] = true
 	}
 	for i, w := range e.workers {
-		if !hung[i] { // a thread that hangs may still write these
+		if !hung[i] { // a hung thread may still write these fields
 			f.Client.Stalls += w.samples.stalls
 			f.Client.Stalled += w.samples.stalled
 		}

@@ -7,7 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// propertyExclusion is that no lock has two holders, and no election two leaders.
+// propertyExclusion is the property that no lock has two holders, and no election two
+// leaders.
 const propertyExclusion = "mutual-exclusion"
 
 // exclusion verifies mutual exclusion among the threads of one load generator in one phase.
@@ -19,7 +20,7 @@ type exclusion struct {
 	mu        sync.Mutex
 	locks     map[string]holder
 	checked   int64
-	violation string // the first
+	violation string // the first violation
 	failed    bool   // a request failed, and may have released a lock later
 }
 
@@ -70,8 +71,8 @@ func (x *exclusion) releaseFailed() {
 	x.failed = true
 }
 
-// verdict judges the phase. A holder whose session has expired loses its lock without
-// knowing it, which is no fault of the store.
+// verdict returns the result for the phase. A holder whose session has expired loses its
+// lock without knowing it, which is not a violation by the store.
 func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
 	x.mu.Lock()
 	defer x.mu.Unlock()

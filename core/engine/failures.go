@@ -11,20 +11,19 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// failures is what operations failed of in a phase: one entry for each
-// operation and class of error, with what the first one said. The operations
-// that follow are only counted.
+// failures counts the failed operations of a phase by operation and error class. Each
+// entry keeps only the text of its first error.
 type failures []failure
 
 type failure struct {
 	op     sample.Op
 	status sample.Status
 	count  int64
-	at     time.Duration // when the first one ended
-	text   string        // what it said
+	at     time.Duration // end time of the first failure
+	text   string        // error text of the first failure
 }
 
-// note takes down an operation that has failed.
+// note records a failed operation.
 func (f *failures) note(op sample.Op, status sample.Status, at time.Duration, err error) {
 	if known := f.of(op, status); known != nil {
 		known.count++
@@ -33,8 +32,8 @@ func (f *failures) note(op sample.Op, status sample.Status, at time.Duration, er
 	*f = append(*f, failure{op, status, 1, at, protocol.Line(saying(err))})
 }
 
-// saying is an error's text without its class, which stands beside it, unless
-// that is all that it says.
+// saying returns an error's text without the class prefix, because the class is reported
+// separately. An error that has no other text returns its class.
 func saying(err error) string {
 	if e, ok := err.(*driver.Error); ok && e.Err != nil { //nolint:errorlint // one that is wrapped says what wraps it
 		return e.Err.Error()
@@ -51,7 +50,7 @@ func (f failures) of(op sample.Op, status sample.Status) *failure {
 	return nil
 }
 
-// add takes what another thread has failed of.
+// add merges in the failures of another thread.
 func (f *failures) add(more failures) {
 	for _, other := range more {
 		known := f.of(other.op, other.status)
@@ -66,7 +65,7 @@ func (f *failures) add(more failures) {
 	}
 }
 
-// first returns the failure that was first, or nil if there is none.
+// first returns the earliest failure, or nil if there is none.
 func (f failures) first() *failure {
 	var first *failure
 	for i := range f {
@@ -77,13 +76,13 @@ func (f failures) first() *failure {
 	return first
 }
 
-// String says how an operation failed.
+// String returns the failure's class and error text.
 func (f failure) String() string {
 	return record.Failure{Status: f.status.String(), Error: f.text}.Said()
 }
 
-// failed sends what operations of a phase failed of, and returns it. Threads
-// that hang are left out: they may still write theirs.
+// failed sends the failures of a phase to the outbox and returns them. It skips hung
+// threads, which may still be writing their failures.
 func (e *engine) failed(index int, phase string) (failures, error) {
 	var all failures
 	var worked uint64
@@ -106,20 +105,21 @@ func (e *engine) failed(index int, phase string) (failures, error) {
 			return all, err
 		}
 	}
-	if worked != 0 { // else the phase as a whole is no result, which benchctl says
+	if worked != 0 { // otherwise benchctl reports that the whole phase failed
 		e.warn(neverWorked(phase, all, worked)...)
 	}
 	return all, nil
 }
 
-// neverWorked warns of operations of a phase of which none succeeded.
+// neverWorked returns a warning for each kind of operation that never succeeded in a
+// phase.
 func neverWorked(phase string, failed failures, worked uint64) []record.Warning {
 	counts := map[sample.Op]int64{}
 	for _, f := range failed {
 		counts[f.op] += f.count
 	}
 	var warnings []record.Warning
-	for _, f := range failed { // the first of an operation has what it said first
+	for _, f := range failed { // sorted by time, so each operation's earliest error is used
 		n := counts[f.op]
 		if delete(counts, f.op); n > 0 && worked&(1<<f.op) == 0 {
 			warnings = append(warnings, warning.OperationNeverSucceeded.New(
@@ -129,5 +129,5 @@ func neverWorked(phase string, failed failures, worked uint64) []record.Warning 
 	return warnings
 }
 
-// The operations that a phase has seen succeed are bits of one number.
+// Compile-time check that worker.worked has a bit for every operation.
 const _ = uint(64 - sample.OpCount)

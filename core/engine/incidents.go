@@ -14,21 +14,21 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// incidentsKept is how many incidents of a run are archived one by one; those
-// that come after are only counted.
+// incidentsKept is the number of incidents per run that are archived individually. Later
+// ones are only counted.
 const incidentsKept = 1000
 
-// endpointsKept is how many endpoints are told apart, of which a cluster has few.
+// endpointsKept limits the number of endpoints for which lost connections are counted.
 const endpointsKept = 100
 
-// incidents passes on what befalls the sessions of a run.
+// incidents counts the session incidents of a run and forwards them to the outbox.
 type incidents struct {
 	mu     sync.Mutex
 	zero   time.Time
 	clock  *protocol.Stopwatch // replaces zero in a paired run; else nil
 	outbox *Outbox             // nil until the run has begun
 	counts map[driver.IncidentKind]int
-	lost   map[string]int // connections, by the endpoint that they were to
+	lost   map[string]int // lost connections by endpoint
 	total  int
 }
 
@@ -38,14 +38,14 @@ func (i *incidents) begin(zero time.Time, outbox *Outbox) {
 	i.zero, i.outbox, i.counts, i.lost = zero, outbox, map[driver.IncidentKind]int{}, map[string]int{}
 }
 
-// countFrom has times count from another zero.
+// countFrom changes the origin of incident times.
 func (i *incidents) countFrom(zero time.Time) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.zero = zero
 }
 
-// tell takes an incident. What happens before the run began is no part of it.
+// tell records an incident. It ignores incidents from before the run start.
 func (i *incidents) tell(incident driver.Incident) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -63,7 +63,7 @@ func (i *incidents) tell(incident driver.Incident) {
 	if i.clock != nil {
 		at = i.clock.Elapsed()
 	}
-	// When it cannot be sent the encoder meets the same error.
+	// If this fails, the encoder gets the same error and reports it.
 	_ = i.outbox.Put(protocol.Incident(at, incident))
 }
 
@@ -74,7 +74,7 @@ func (i *incidents) expired() bool {
 	return i.counts[driver.SessionExpired] > 0
 }
 
-// warnings sums up the incidents, and takes none from then on.
+// warnings summarizes the incidents. Later incidents are ignored.
 func (i *incidents) warnings() []record.Warning {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -95,7 +95,7 @@ func (i *incidents) warnings() []record.Warning {
 	return warnings
 }
 
-// where says to which endpoints connections were lost, if that is known.
+// where lists the endpoints to which connections were lost, as far as they are known.
 func (i *incidents) where() string {
 	var places []string
 	for _, endpoint := range slices.Sorted(maps.Keys(i.lost)) {

@@ -11,21 +11,21 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// worthHop is the share of the median latency from which on the hop to a driver in
-// another process is warned of.
+// worthHop is the fraction of the median latency above which IPC overhead triggers a
+// warning. A hop is one round trip to a driver in another process.
 const worthHop = 0.05
 
-// hops finds the operations of measured phases in which that hop has its part. It looks at
-// samples that the encoder has, so that threads pay nothing for it.
+// hops finds the operations whose results are affected by IPC overhead. It reads the
+// encoder's samples, so it adds no work to the threads.
 type hops struct {
-	store     Distant // nil: the driver is in this process
-	before    int64   // the phase, hops
+	store     Distant // nil if the driver is in this process
+	before    int64   // round trips made before the phase
 	latencies [sample.OpCount]*hdrhistogram.Histogram
-	within    []string // operations whose latency has the hop in it
-	between   []string // those that were sent ahead, and wait for it in between
+	within    []string // operations whose latency includes the overhead
+	between   []string // pipelined operations, where the overhead lowers only throughput
 }
 
-// begin has a phase looked at, beside whoever looks at it already.
+// begin starts observing a phase, in addition to the encoder's current observer.
 func (h *hops) begin(e *encoder) {
 	h.before = h.store.Hops()
 	clear(h.latencies[:])
@@ -39,12 +39,12 @@ func (h *hops) begin(e *encoder) {
 			if h.latencies[s.Op] == nil {
 				h.latencies[s.Op] = hdrhistogram.New(1, int64(hour), 2)
 			}
-			_ = h.latencies[s.Op].RecordValue(min(s.Latency, int64(hour))) // within its range
+			_ = h.latencies[s.Op].RecordValue(min(s.Latency, int64(hour))) // clamped to the histogram's range
 		}
 	}
 }
 
-// end says how many operations the phase had, and whether they were sent ahead.
+// end evaluates the phase, given its number of operations and whether they were pipelined.
 func (h *hops) end(operations int64, ahead bool) {
 	found := &h.within
 	if ahead {
@@ -70,7 +70,7 @@ func (h *hops) warnings() (warnings []record.Warning) {
 	return warnings
 }
 
-// hop is how long one takes; 0: there is none.
+// hop returns the time of one IPC round trip, or 0 if the driver is in this process.
 func (h *hops) hop() time.Duration {
 	if h.store == nil {
 		return 0

@@ -15,22 +15,23 @@ import (
 
 // Bounds of the histories that are checked for linearizability.
 const (
-	historyRoom      = 64 << 10 // operations that all threads record together, at most
-	historyRoomLeast = 64       // operations that a thread records at least
+	historyRoom      = 64 << 10 // most operations recorded across all threads
+	historyRoomLeast = 64       // smallest capacity per thread
 )
 
-// historyWithin is the time for the check after one phase.
+// historyWithin is the time limit of the check after each phase.
 var historyWithin = 10 * time.Second
 
-// recordsHistories reports whether operations are recorded with their answers. Reads that
-// may be late prove nothing: then it takes writes that tell what they have overwritten.
+// recordsHistories reports whether operations are recorded with their results. Reads that
+// may be stale prove nothing, so in that case the workload needs conditional writes, which
+// reveal the value that they overwrote.
 func (e *engine) recordsHistories() bool {
 	return e.Verify == load.VerifyLinearizable && (!e.readsLate() || slices.ContainsFunc(e.Load.Ops(), sample.Op.Conditional))
 }
 
 func (e *engine) readsLate() bool { return e.guarantees.Reads != driver.Linearizable }
 
-// noteRead takes down what a read has returned, for the history.
+// noteRead saves the result of a read for the history.
 func (w *worker) noteRead(value []byte, err error) {
 	if w.history == nil {
 		return
@@ -62,8 +63,8 @@ func (w *worker) noteAnswer(op sample.Op, status sample.Status, start, end time.
 	w.history.Record(w.operations.Key(), o)
 }
 
-// linearizable checks what has been recorded since the run began. It asks the
-// store nothing, and takes one processor.
+// linearizable checks the history recorded since the run start. It sends no requests to
+// the store, and uses one CPU.
 func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 	verdict := record.Verdict{Property: propertyLinearizable, Result: record.Undecided}
 	switch {

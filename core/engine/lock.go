@@ -31,9 +31,9 @@ func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
 	r.part(sample.OpUnlock, r.release(ctx, c))
 }
 
-// elect stands for election, and resigns once the thread leads, so that the
-// next one does. What is measured is the hand-over: from the moment at which
-// the leader before began to resign, if the thread stood for election by then.
+// elect campaigns for leadership and resigns as soon as the thread is the leader, so that
+// the next candidate takes over. It measures the hand-over: the latency starts when the
+// previous leader began to resign, if the thread was already a candidate by then.
 func (r *recipe) elect(ctx context.Context, prefix []byte) {
 	c := r.queued(string(prefix))
 	if elector := r.able.elector; r.meeting.nativeElection && elector != nil {
@@ -84,8 +84,8 @@ func (r *recipe) withdraw(c claim) {
 	}
 }
 
-// queued returns a claim by the generic recipe: the lock without herd effect of Hunt et
-// al. (2010), in which each thread waits only for the one before it.
+// queued returns a claim that uses the generic recipe: the lock without herd effect of
+// Hunt et al. (2010), in which each thread waits only for its predecessor.
 func (r *recipe) queued(prefix string) claim {
 	var place string
 	return claim{
@@ -103,7 +103,7 @@ func (r *recipe) queued(prefix string) claim {
 	}
 }
 
-// queue takes a place in a folder, and returns once it is the first.
+// queue joins the queue below a prefix, and returns once the thread's key is the first.
 func (r *recipe) queue(ctx context.Context, folder string) (place string, err error) {
 	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(folder+"n-"), nil)
 	if err != nil {
@@ -128,5 +128,5 @@ func (r *recipe) queue(ctx context.Context, folder string) (place string, err er
 	}
 }
 
-// number is what the store has appended to a place.
+// number returns the sequence number that the store appended to a queue key.
 func number(place string) string { return place[strings.LastIndexByte(place, '-')+1:] }

@@ -11,14 +11,14 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// OutboxMemory is how many bytes of events wait in memory for benchctl to take
-// them; what comes after waits in a temporary file.
+// OutboxMemory is the number of bytes of events that are buffered in memory until benchctl
+// reads them. Further events go to a temporary file.
 const OutboxMemory = 32 << 20
 
-// Outbox is a queue of events that never makes its writer wait for its reader:
-// past its memory it spills to a file, in order.
+// Outbox is a FIFO queue of events whose writer never waits for its reader. When its
+// memory is full, it spills to a file.
 type Outbox struct {
-	dir   string // of the temporary file
+	dir   string // directory of the temporary file
 	limit int    // bytes in memory
 
 	mu      sync.Mutex
@@ -33,8 +33,8 @@ type Outbox struct {
 	err     error
 }
 
-// NewOutbox returns an outbox that keeps so many bytes in memory, and what comes
-// after in a temporary file in dir.
+// NewOutbox returns an outbox that keeps up to limit bytes in memory, and the rest in a
+// temporary file in dir.
 func NewOutbox(dir string, limit int) *Outbox {
 	o := &Outbox{dir: dir, limit: limit}
 	o.changed = sync.NewCond(&o.mu)
@@ -68,7 +68,7 @@ func (o *Outbox) spill(event *driverpb.RunEvent) error {
 		if err != nil {
 			return err
 		}
-		// The open file goes on to exist without its name, and cannot be left behind.
+		// Unlink the open file now, so that a crash cannot leave it behind.
 		if err := os.Remove(file.Name()); err != nil {
 			return err
 		}
@@ -88,7 +88,7 @@ func (o *Outbox) spill(event *driverpb.RunEvent) error {
 	return nil
 }
 
-// Take waits for the next event. It returns nil after Close, once all are taken.
+// Take waits for the next event. It returns nil once the outbox is closed and empty.
 func (o *Outbox) Take() (*driverpb.RunEvent, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -133,14 +133,14 @@ func (o *Outbox) unspill() (*driverpb.RunEvent, error) {
 	return event, nil
 }
 
-// idle reports whether nothing waits.
+// idle reports whether the outbox is empty.
 func (o *Outbox) idle() bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return len(o.memory) == 0 && o.read == o.written
 }
 
-// Fail makes every later Put fail with err: the reader is gone.
+// Fail makes every later Put fail with err. Call it when the reader is gone.
 func (o *Outbox) Fail(err error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -150,7 +150,7 @@ func (o *Outbox) Fail(err error) {
 	o.changed.Broadcast()
 }
 
-// Close lets Take end once everything is taken.
+// Close makes Take return nil once the outbox is empty.
 func (o *Outbox) Close() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -168,7 +168,7 @@ func (o *Outbox) Release() {
 	}
 }
 
-// spilledBytes returns how much went through the file.
+// spilledBytes returns the total number of bytes written to the file.
 func (o *Outbox) spilledBytes() int64 {
 	o.mu.Lock()
 	defer o.mu.Unlock()

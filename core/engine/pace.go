@@ -9,18 +9,18 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// phaseLoop is how one thread goes through a phase.
+// phaseLoop is one thread's schedule for a phase.
 type phaseLoop struct {
 	bounds
-	began        time.Duration // from the run's zero
-	active       bool          // the thread ever is
-	ahead        bool          // operations can be sent ahead
-	begins, ends time.Duration // of its activity, from the phase's beginning
+	began        time.Duration // since the run start
+	active       bool          // the thread takes part in this phase
+	ahead        bool          // operations can be pipelined
+	begins, ends time.Duration // the thread's active period, relative to the phase start
 	arrivals     *load.Arrivals
 	unstarted    int64 // arrivals that were due and were not started
 }
 
-// begin fixes the times of a phase that begins now.
+// begin sets the start time and the deadline of a phase that begins now.
 func (l *phaseLoop) begin(now time.Duration, phase load.Phase) {
 	l.began = now
 	if phase.For > 0 {
@@ -28,21 +28,21 @@ func (l *phaseLoop) begin(now time.Duration, phase load.Phase) {
 	}
 }
 
-// paced reports whether threads of a workload wait for moments.
+// paced reports whether the threads of a workload ever sleep until a scheduled time.
 func paced(w *load.Load) bool {
 	return slices.ContainsFunc(w.Phases, func(p load.Phase) bool { return p.Think > 0 || p.Rate > 0 || p.Active > 0 })
 }
 
-// What the moments at which threads are woken are rounded up to: the kernel
-// wakes together all that are due at the same one, and an open loop costs
-// little more than its wake-ups. Where arrivals are few they are not rounded to
-// speak of.
+// Wake-up times are rounded up to a quantum, so that the kernel wakes several threads with
+// one interrupt. Wake-ups are the main cost of an open loop. At low arrival rates the
+// quantum shrinks until the rounding is negligible.
 const (
 	quantumMost = 80 * time.Microsecond
-	quantumRate = 50_000 // arrivals a second for which it takes as long
+	quantumRate = 50_000 // arrivals per second at which the quantum reaches quantumMost
 )
 
-// quantum is that of a phase. What a thread thinks is not measured.
+// quantum returns the wake-up quantum of a phase. A closed loop uses the largest, because
+// think time is not measured.
 func quantum(p load.Phase, threads int) time.Duration {
 	if p.Rate == 0 {
 		return quantumMost
@@ -56,7 +56,7 @@ func quantum(p load.Phase, threads int) time.Duration {
 
 func roundUp(d, to time.Duration) time.Duration { return (d + to - 1) / to * to }
 
-// through executes a phase in the way that it asks for.
+// through executes a phase with the matching loop: pipelined, open or closed.
 func (w *worker) through(ctx context.Context, l *phaseLoop) {
 	switch {
 	case !l.active || l.begins > 0 && !w.sleepUntil(ctx, l.began+l.begins, l.bounds):
@@ -69,9 +69,9 @@ func (w *worker) through(ctx context.Context, l *phaseLoop) {
 	}
 }
 
-// runOpen executes a phase in an open loop: operations start when they arrive,
-// or as soon as the thread is free after that. Latencies count from the
-// arrival, so that a store that stalls is charged for all that it holds up.
+// runOpen executes a phase in an open loop. Each operation starts at its arrival time, or
+// as soon as the thread is free after that. Latency is measured from the intended start,
+// which avoids coordinated omission.
 func (w *worker) runOpen(ctx context.Context, l *phaseLoop) {
 	for n := int64(0); n != l.ops || l.ops == 0; n++ {
 		arrival, ok := l.arrivals.Next()

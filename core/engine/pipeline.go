@@ -9,67 +9,67 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Distant is a store whose driver is another process.
+// Distant is a store whose driver runs in another process.
 type Distant interface {
-	// Hop is how long the way there and back takes when nothing is done there.
+	// Hop returns the IPC overhead: the time of an empty round trip to that process.
 	Hop() time.Duration
-	// Hops is how often that way was made.
+	// Hops returns the number of round trips so far.
 	Hops() int64
-	// OnFault is called once, before any session is opened. The store then tells the
-	// first fault of that process, which ends the run, before it returns the error of
-	// the operation that has met it.
+	// OnFault is called once, before any session is opened. The store must pass the first
+	// failure of the driver's process to tell, which ends the run. It must do so before
+	// the affected operation returns its error.
 	OnFault(tell func(error))
 }
 
-// Fault is an error of the process that a driver is in, and not of its store.
+// Fault is a failure of the driver's process, as opposed to an error from the store.
 type Fault struct {
 	Text string
-	Gone bool // there is none any more, as far as is known
+	Gone bool // the process appears to have exited
 }
 
 func (f *Fault) Error() string { return f.Text }
 
-// Ahead is a session of such a store that is sent operations ahead of their turn. Its
-// driver executes them one after the other, as the thread would, and times them itself,
-// so that the way there is no part of what they take.
+// Ahead is a session of a Distant store that accepts pipelined operations. The driver
+// executes them one at a time, as the thread would, and times them itself, so that their
+// latency excludes IPC overhead.
 type Ahead interface {
-	// Ahead is how many operations can be sent at once; 1: each waits for its turn.
+	// Ahead returns the maximum batch size. 1 means no pipelining.
 	Ahead() int
-	// Add adds an operation to those that Execute sends. It is to begin when the one
-	// before has ended, and not before it is due; the zero time: at once. There is room
-	// for another one if it says so.
+	// Add appends an operation to the next batch, and reports whether the batch can take
+	// another. The operation starts when the previous one has ended, but not before due. A
+	// zero due means immediately.
 	Add(op sample.Op, due time.Time, key, value []byte) (room bool)
-	// Execute has them executed, and returns what came of each that was: the first in
-	// any case, and others if they could begin before a time. It is valid until the
-	// next call.
+	// Execute sends the batch and returns the results of the operations that were
+	// executed. The first operation always runs, and the others only if they can start
+	// before until. The results are valid until the next call.
 	Execute(ctx context.Context, until time.Time) ([]Executed, error)
 }
 
-// Executed is what came of an operation.
+// Executed is the result of a pipelined operation.
 type Executed struct {
 	Start   time.Time
 	Latency time.Duration
-	Data    []byte // of a get the value, of a create-sequential the key
+	Data    []byte // the value for a get, or the key for a create-sequential
 	Err     error
 }
 
-// What is sent at once. A phase that ends meanwhile goes on for as long as that lasts.
+// Limits of a batch. A phase that ends during a batch continues until the batch is done.
 const (
-	aheadFirst = 16 // operations, of a thread that begins a phase
+	aheadFirst = 16 // operations in a thread's first batch of a phase
 	aheadLasts = 20 * time.Millisecond
 )
 
-// canBeSentAhead reports whether each operation of a phase is one request that follows
-// from the seed alone, and nothing is to happen between two of them.
+// canBeSentAhead reports whether a phase can be pipelined. Each operation must be a single
+// request that depends only on the seed, and there must be no think time.
 func canBeSentAhead(p load.Phase) bool {
 	return p.Think == 0 && !slices.ContainsFunc(p.Mix, func(s load.Share) bool {
 		return recipes[s.Op] != nil || s.Op.Several() || s.Op == sample.OpReadModifyWrite
 	})
 }
 
-// runAhead executes a phase whose operations are sent ahead. A second generator makes
-// them; the thread's own follows with those that were executed, so that all that is
-// noted of an operation finds it there.
+// runAhead executes a pipelined phase. A second generator, w.coming, produces the batches.
+// The thread's own generator then replays the operations that were executed, so that the
+// recording code finds their keys and values there.
 func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 	w.coming.Follow(w.operations)
 	due := dues{loop: l}
@@ -119,8 +119,8 @@ func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 	}
 }
 
-// awaitArrival waits until the next arrival is near. It returns false if there is none,
-// or the phase has ended.
+// awaitArrival sleeps until shortly before the next arrival. It returns false if there are
+// no more arrivals or the phase has ended.
 func (w *worker) awaitArrival(ctx context.Context, l *phaseLoop, due *dues) bool {
 	if !due.has(0) {
 		return false
@@ -132,8 +132,7 @@ func (w *worker) awaitArrival(ctx context.Context, l *phaseLoop, due *dues) bool
 	return w.sleepUntil(ctx, due.first()-aheadLasts/2, l.bounds)
 }
 
-// send adds the next operations to those that are to be executed, and returns their
-// number.
+// send fills the next batch and returns the number of operations in it.
 func (w *worker) send(due *dues, most int, until time.Duration) (n int) {
 	for room := true; room && n < most && due.has(n) && (n == 0 || due.at(n) < until); n++ {
 		op, ok := w.coming.Next()
@@ -149,7 +148,7 @@ func (w *worker) send(due *dues, most int, until time.Duration) (n int) {
 	return n
 }
 
-// settle records the thread's next operation, which was executed; intended is 0 in a
+// settle records the result of the thread's next pipelined operation. intended is 0 in a
 // closed loop.
 func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed) (end time.Duration, status sample.Status) {
 	op, _ := w.operations.Next()
@@ -171,14 +170,14 @@ func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed)
 	return end, status
 }
 
-// dues are the intended starts of operations that were not executed yet, from the run's
-// zero. In a closed loop there is one for each, which is 0.
+// dues holds the intended start times, relative to the run start, of operations that have
+// not been executed yet. In a closed loop it is endless, and every time is 0.
 type dues struct {
 	loop    *phaseLoop
-	waiting []time.Duration // of an open loop
+	waiting []time.Duration // used only in an open loop
 }
 
-// has reports whether the phase has another operation after so many.
+// has reports whether the phase has more than n operations left.
 func (d *dues) has(n int) bool {
 	for d.loop.arrivals != nil && n >= len(d.waiting) {
 		arrival, ok := d.loop.arrivals.Next()
@@ -199,7 +198,7 @@ func (d *dues) at(n int) time.Duration {
 
 func (d *dues) first() time.Duration { return d.at(0) }
 
-// pass forgets those of operations that were executed.
+// pass drops the first n times, whose operations were executed.
 func (d *dues) pass(n int) {
 	if d.loop.arrivals != nil {
 		d.waiting = d.waiting[:copy(d.waiting, d.waiting[n:])]

@@ -13,8 +13,8 @@ import (
 const (
 	primingWarmUp   = 5 * time.Second // the shortest fixed warm-up that primes
 	primingThreads  = 16              // enough to reach every node of a usual cluster
-	primingInterval = 32              // operations of a thread between two priming requests
-	primingRequests = 128             // of each thread
+	primingInterval = 32              // a thread's operations between two priming requests
+	primingRequests = 128             // per thread
 )
 
 // priming adds a few unmeasured requests to the start of a warm-up: the requests that
@@ -24,7 +24,7 @@ const (
 // first read-back would make the server discard its compiled request path and compile it
 // again during the next measured phase.
 type priming struct {
-	left     int   // requests
+	left     int   // requests still to send
 	due      int64 // the thread's operation count at the next request
 	verified bool
 	writes   bool

@@ -20,10 +20,11 @@ import (
 
 const (
 	readersMost = 256 // sessions that read back concurrently
-	readBatch   = 64  // keys that a reader is handed at a time
+	readBatch   = 64  // keys per batch handed to a reader
 
-	// Up to rereadMost keys are all read after every phase. Of more, those that a phase has
-	// not changed are read only after the last phase, unless the run has faults.
+	// If there are at most rereadMost keys, all are read after every phase. Above that,
+	// keys that a phase has not changed are read only after the last phase, unless the run
+	// injects faults.
 	rereadMost = 10_000
 
 	// listedMost is the size of the largest directory that is listed to find keys which
@@ -31,15 +32,16 @@ const (
 	listedMost = 50_000
 )
 
-// readBackBudget is how long a read-back may take in a run without faults that has lasted so
-// long. A key is read faster than it was created, so only very slow reads exhaust it.
+// readBackBudget returns the time limit of a read-back in a run without faults, given the
+// run's duration so far. Reading a key is faster than creating it, so only very slow reads
+// exceed the limit.
 var readBackBudget = func(elapsed time.Duration) time.Duration { return max(time.Minute, 2*elapsed) }
 
 // findings is the result of a read-back, or of one reader's part of it.
 type findings struct {
 	checked    int64 // keys that were compared with an exact expectation
 	violations int64
-	violation  string // the first
+	violation  string // the first violation
 	failure    string // why a key could not be read
 }
 
@@ -60,10 +62,10 @@ func (f *findings) add(other findings) {
 type readBack struct {
 	*verifier
 	readers  []*reader
-	deadline time.Time // zero: none
+	deadline time.Time // zero if there is none
 	since    int       // keys that were last changed before this stage are skipped
 
-	due, skipped int64 // keys
+	due, skipped int64 // numbers of keys to read and to skip
 	late         bool  // the deadline has passed
 }
 
@@ -135,8 +137,8 @@ func (b *readBack) findings() (all findings) {
 	return all
 }
 
-// sync lets sessions whose reads may be stale catch up with what was acknowledged. If that
-// fails, a wrong answer proves nothing.
+// sync lets sessions whose reads may be stale catch up with the acknowledged writes. If
+// that fails, a wrong value proves nothing.
 func (b *readBack) sync(ctx context.Context) error {
 	if b.guarantees.Reads == driver.Linearizable {
 		return nil
@@ -152,7 +154,8 @@ func (b *readBack) sync(ctx context.Context) error {
 	return cmp.Or(errs...)
 }
 
-// readKeys deals the keys out to the readers in turn, and waits until they have read them.
+// readKeys distributes the keys to the readers round-robin, and waits until all have been
+// read.
 func (b *readBack) readKeys(ctx context.Context) journal.Totals {
 	queues, batches := make([]chan []journal.Key, len(b.readers)), make([][]journal.Key, len(b.readers))
 	var group sync.WaitGroup
@@ -204,8 +207,8 @@ func (b *readBack) readerAfter(last int, key journal.Key) int {
 	return last
 }
 
-// listDirectories counts the keys of the directories that are small enough, and returns how
-// many it could list. One that it cannot list takes nothing from the keys that were read.
+// listDirectories counts the keys below each prefix that is small enough, and returns how
+// many prefixes it listed. A failed listing does not invalidate the keys that were read.
 func (b *readBack) listDirectories(ctx context.Context, directories []journal.Directory) int {
 	var listed atomic.Int64
 	var group errgroup.Group

@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	readBackAway  = 10 * time.Second      // for a session to find a node that answers
-	readBackLate  = 2 * time.Second       // for a session whose reads may be stale to catch up
-	readBackPause = 20 * time.Millisecond // before a request is repeated
+	readBackAway  = 10 * time.Second      // time for a session to find a node that responds
+	readBackLate  = 2 * time.Second       // time for a session with stale reads to catch up
+	readBackPause = 20 * time.Millisecond // pause before a request is repeated
 )
 
 // reader is a thread's session during one read-back.
@@ -28,9 +28,9 @@ type reader struct {
 	worker   *worker
 	found    findings
 
-	away       atomic.Bool // no node has answered for readBackAway, and it asks no more
-	late       bool        // it has left keys unread at the deadline
-	staleUntil time.Time   // until when it repeats a read with a wrong answer
+	away       atomic.Bool // no node responded for readBackAway, so the reader has given up
+	late       bool        // the deadline passed before all keys were read
+	staleUntil time.Time   // a read that returns a wrong value is repeated until this time
 }
 
 // readAll checks keys until a deadline, if there is one.
@@ -52,8 +52,9 @@ func (r *reader) readAll(ctx context.Context, keys []journal.Key, deadline time.
 	}
 }
 
-// readPipelined sends the first keys to a driver in another process together. It returns the
-// keys that were not executed, and those that read has to repeat.
+// readPipelined sends one batch from the start of keys to a driver in another process. It
+// returns the keys that were not executed, and the keys that must be read again one by
+// one.
 func (r *reader) readPipelined(ctx context.Context, keys []journal.Key) (rest, again []journal.Key) {
 	for _, key := range keys {
 		if !r.worker.ahead.Add(sample.OpGet, time.Time{}, key.Name, nil) {
@@ -109,8 +110,8 @@ func (r *reader) count(key journal.Key, wrong string) {
 	}
 }
 
-// judge compares the answer to a Get with the state that the key must have. wrong is empty if
-// they agree.
+// judge compares the result of a Get with the key's expected state. wrong is empty if they
+// match.
 func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, answered bool) {
 	switch class := driver.Classify(err); {
 	case class == sample.NotFound && key.MayBeAbsent, class == sample.OK && key.AnyValue:
@@ -131,7 +132,8 @@ func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, 
 	return fmt.Sprintf("%s has %s, though %s was acknowledged after it", key.Name, nameValue(value), nameWrites(key)), true
 }
 
-// list compares the number of keys in a directory with its bounds, and reports whether it could.
+// list checks that the number of keys below a prefix is in the expected range, and reports
+// whether it could list them.
 func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 	for ctx.Err() == nil && !r.away.Load() {
 		var keys []string
@@ -159,8 +161,8 @@ func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 	return false
 }
 
-// answered repeats a request while no node answers. After a fault a session may still be
-// reconnecting though all nodes are ready, and giving up then would let a loss pass.
+// answered repeats a request while no node responds. After a fault a session may still be
+// reconnecting although all nodes are ready, and giving up then would hide a lost write.
 func (r *reader) answered(ctx context.Context, ask func() error) error {
 	for giveUp := time.Now().Add(readBackAway); ; time.Sleep(readBackPause) {
 		err := ask()
@@ -176,8 +178,8 @@ func unanswered(err error) bool {
 	return class == driver.Unavailable || class == driver.Timeout
 }
 
-// awaitFresh pauses after a wrong answer that may only be stale, and reports whether to ask
-// again. All writes have ended, so a session has to catch up only once.
+// awaitFresh pauses after a wrong result that may just be stale, and reports whether to
+// read again. All writes have ended, so a session has to catch up only once.
 func (r *reader) awaitFresh() bool {
 	if !r.verifier.readsLate() {
 		return false

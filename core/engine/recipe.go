@@ -15,19 +15,18 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// meeting is what the threads of a phase know of each other where they wait for
-// each other: in elections and at barriers.
+// meeting is the state that the threads of a phase share for locks, elections and
+// barriers.
 type meeting struct {
-	threads   int          // that take part
-	resigned  atomic.Int64 // when the last leader began to resign, in nanoseconds from the run's zero
-	lastRound atomic.Int64 // of the barrier, after which all threads end the phase; 0: not known
-	ending    atomic.Bool  // the phase is to end before its time
+	threads   int          // number of participating threads
+	resigned  atomic.Int64 // when the last leader began to resign, in nanoseconds since the run start
+	lastRound atomic.Int64 // the barrier round after which all threads end the phase; 0 if not decided
+	ending    atomic.Bool  // the phase must end early
 
-	nativeLock, nativeElection bool       // use the driver's, if it has one
-	exclusion                  *exclusion // nil: it is not verified
+	nativeLock, nativeElection bool       // use the store's native implementation, if the driver has one
+	exclusion                  *exclusion // nil if mutual exclusion is not verified
 }
 
-// newMeeting prepares the meeting of a phase.
 func (e *engine) newMeeting(phase load.Phase) *meeting {
 	m := &meeting{
 		threads:        e.Threads,
@@ -40,7 +39,7 @@ func (e *engine) newMeeting(phase load.Phase) *meeting {
 	return m
 }
 
-// verifyExclusion reports whether the locks of the phase that has just ended were exclusive.
+// verifyExclusion sends the mutual exclusion verdict for the phase that has just ended.
 func (e *engine) verifyExclusion(index int) error {
 	if len(e.workers) == 0 || e.workers[0].meeting.exclusion == nil {
 		return nil
@@ -48,10 +47,10 @@ func (e *engine) verifyExclusion(index int) error {
 	return e.outbox.Put(protocol.Verdict(index, e.workers[0].meeting.exclusion.verdict(e.incidents.expired(), len(e.workers) == e.Threads)))
 }
 
-// lastRoundDone notes that a thread has been through a round of the barrier,
-// counted from 1, at a time at which the phase was over or not, and reports
-// whether it was the last. A thread that comes late cannot end the phase at
-// once: others may wait for it in the next round, though in none beyond.
+// lastRoundDone records that a thread has finished a barrier round, counted from 1, and
+// reports whether that was the last round. over is true if the phase's deadline has
+// passed. The thread cannot stop immediately then, because others may already be waiting
+// for it in the next round, though not in a later one.
 func (m *meeting) lastRoundDone(round int64, over bool) bool {
 	if over || m.ending.Load() {
 		m.lastRound.CompareAndSwap(0, round+1)
@@ -60,8 +59,8 @@ func (m *meeting) lastRoundDone(round int64, over bool) bool {
 	return last != 0 && round >= last
 }
 
-// end ends a phase before its time. At a barrier all threads first agree on a last round,
-// because one that stopped at once would leave the others waiting.
+// end ends a phase early. At a barrier all threads first agree on a last round, because a
+// thread that stopped immediately would leave the others waiting.
 func (m *meeting) end(p load.Phase, stop *atomic.Bool) {
 	if meets(p) {
 		m.ending.Store(true)
@@ -76,8 +75,8 @@ func meets(p load.Phase) bool {
 	return slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Target() == sample.TargetBarrier })
 }
 
-// recipes are the operations that are made of several requests, of which each
-// has its part: they record their samples themselves.
+// recipes are the operations that consist of several requests. They record their own
+// samples, one per step.
 var recipes = [sample.OpCount]func(r *recipe, ctx context.Context, key []byte){
 	sample.OpCompareAndSet: (*recipe).compareAndSet,
 	sample.OpOpenSession:   (*recipe).openAndClose,
@@ -87,7 +86,7 @@ var recipes = [sample.OpCount]func(r *recipe, ctx context.Context, key []byte){
 	sample.OpBarrierEnter:  (*recipe).enterAndLeave,
 }
 
-// compose executes a recipe. It ends with its last sample.
+// compose executes a recipe, and returns the end time and status of its last sample.
 func (w *worker) compose(ctx context.Context, op sample.Op, intended, start time.Duration) (end time.Duration, status sample.Status, ok bool) {
 	r := &recipe{worker: w, run: ctx, intended: intended, start: start}
 	within, cancel := context.WithTimeout(ctx, protocol.RecipeTimeouts*w.setup.Timeout)
@@ -96,7 +95,7 @@ func (w *worker) compose(ctx context.Context, op sample.Op, intended, start time
 	return r.end, r.status, !r.cut
 }
 
-// recipe is an operation of several requests under way.
+// recipe is the state of a multi-request operation in progress.
 type recipe struct {
 	*worker
 	run             context.Context
@@ -106,7 +105,7 @@ type recipe struct {
 	cut             bool
 }
 
-// step names the request of a recipe that has failed.
+// step prefixes an error with the name of the recipe step that failed.
 func step(name string, err error) error {
 	if err == nil {
 		return nil
@@ -114,7 +113,8 @@ func step(name string, err error) error {
 	return fmt.Errorf("%s: %w", name, err)
 }
 
-// part records a part that has ended just now; the next one begins there.
+// part records a sample for the step that has just ended. The next step starts at the same
+// time.
 func (r *recipe) part(op sample.Op, err error) (ok bool) {
 	r.end = time.Since(r.zero)
 	status, whole := r.record(r.run, op, r.intended, r.start, r.end, err)
@@ -123,8 +123,8 @@ func (r *recipe) part(op sample.Op, err error) (ok bool) {
 	return whole && err == nil
 }
 
-// compareAndSet reads a key's version, and writes on condition that it still
-// has it.
+// compareAndSet reads a key's version, and then writes the key if the version is
+// unchanged.
 func (r *recipe) compareAndSet(ctx context.Context, key []byte) {
 	began := r.start
 	value, version, err := r.able.compareAndSetter.GetVersion(ctx, key)
@@ -140,8 +140,8 @@ func (r *recipe) compareAndSet(ctx context.Context, key []byte) {
 	r.note(sample.OpCompareAndSet, r.status, began, r.end)
 }
 
-// openAndClose opens a session beside the thread's own, and closes it. It is open once it has
-// answered: many clients connect only when they are asked for something.
+// openAndClose opens an extra session and closes it. The session counts as open once it
+// has completed a request, because many clients connect lazily.
 func (r *recipe) openAndClose(ctx context.Context, _ []byte) {
 	opened, err := r.store.Session(ctx, r.thread)
 	if err != nil {
@@ -153,14 +153,14 @@ func (r *recipe) openAndClose(ctx context.Context, _ []byte) {
 		err = nil
 	}
 	if !r.part(sample.OpOpenSession, err) {
-		_ = opened.Close() // which is not measured
+		_ = opened.Close() // not measured
 		return
 	}
 	r.part(sample.OpCloseSession, opened.Close())
 }
 
-// expire has a client die that holds an ephemeral key. What is measured begins
-// with its death, and ends when another session sees that the key has gone.
+// expire simulates the crash of a client that holds an ephemeral key. It measures the time
+// from the crash until another session sees that the key is gone.
 func (r *recipe) expire(ctx context.Context, key []byte) {
 	mortal, err := r.store.Session(ctx, r.thread)
 	if err != nil {
@@ -198,12 +198,12 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 		err = r.awaitNone(ctx, folder)
 	}
 	if r.part(sample.OpBarrierLeave, err) && r.thread == 0 {
-		_ = r.session.Delete(ctx, []byte(open)) // a later round has one of its own
+		_ = r.session.Delete(ctx, []byte(open)) // a later round uses a different key
 	}
 }
 
-// awaitAll returns once all threads have entered. The one that sees it opens
-// the barrier for the others.
+// awaitAll returns once all threads have entered. A thread that sees them all opens the
+// barrier for the others.
 func (r *recipe) awaitAll(ctx context.Context, folder, open string) error {
 	entered, err := r.session.List(ctx, []byte(folder))
 	if err != nil {

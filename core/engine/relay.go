@@ -11,38 +11,38 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// relay is how watchers know when the threads of other load generators have written. While
-// a phase with watchers is on benchctl asks each load generator for it a few times a second,
-// and passes it on to the others.
+// relay gives watchers the acknowledgement times of writes made by other load generators.
+// During a phase with watchers, benchctl polls each load generator's relay a few times a
+// second and forwards the result to the others.
 type relay struct {
-	acks    []*acks   // of all threads, by their numbers
-	own     []*worker // the threads that are here
-	written changes   // by all threads that have told of their end
+	acks    []*acks   // by thread number, for the whole run
+	own     []*worker // the local threads
+	written changes   // changes by the remote threads that have finished
 	ledgers []*ledger.Ledger
 
 	mu       sync.Mutex
-	told     []int64 // by own thread, up to which write the others have been told
-	missing  int     // threads of others that have not told of their end
+	told     []int64 // by local thread, the first write that has not been sent yet
+	missing  int     // remote threads that have not reported their end
 	complete chan struct{}
 }
 
-// writes are those of the threads of a load generator since it was asked last.
+// writes holds the writes of one load generator since the previous poll.
 type writes struct {
-	First   int // thread
+	First   int // number of the first thread
 	Threads []written
-	Over    *over // nil until the phase is
+	Over    *over // nil until the phase is over
 }
 
-// written are writes of one thread.
+// written holds consecutive writes of one thread.
 type written struct {
-	First int64   // number of the first one
-	At    []int64 // as in ack
+	First int64   // number of the first write
+	At    []int64 // acknowledgement times, as in ack.at
 }
 
-// over is what is known of a phase when it is over for the threads of a load generator.
+// over is a load generator's summary of a phase that its threads have finished.
 type over struct {
 	Changes changes
-	Ledgers []*ledger.Ledger // of the threads
+	Ledgers []*ledger.Ledger // by thread
 }
 
 func newRelay(own []*worker, all []*acks) *relay {
@@ -56,7 +56,8 @@ func newRelay(own []*worker, all []*acks) *relay {
 	return x
 }
 
-// pass takes what the others have told, and returns what is new of the own threads.
+// pass merges the other load generators' writes, and returns the new writes of the local
+// threads.
 func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -66,7 +67,7 @@ func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 		}
 	}
 	if x.missing == 0 {
-		return nil, nil // they have told of their end when they were asked together, as this one has
+		return nil, nil // all load generators, including this one, reported their end in the previous poll
 	}
 	news, some := writes{First: x.own[0].thread}, a.Over
 	for i, w := range x.own {
@@ -118,21 +119,22 @@ func (x *relay) take(m protocol.Memory) error {
 	return nil
 }
 
-// since returns the writes from a number on, as far as their times are still known.
+// since returns the writes from number from onwards, as far as the buffer still holds
+// them.
 func (a *acks) since(from int64) written {
 	next := a.next.Load()
 	w := written{First: max(from, next-int64(len(a.slots)))}
 	for n := w.First; n < next; n++ {
 		at, known := a.find(n)
 		if !known {
-			at = unacknowledged // it was not made
+			at = unacknowledged // the write was never sent
 		}
 		w.At = append(w.At, at)
 	}
 	return w
 }
 
-// extend notes how far the writes reach of a thread that is at another load generator.
+// extend updates the range of known writes of a remote thread.
 func (a *acks) extend(w written) {
 	if len(w.At) == 0 {
 		return

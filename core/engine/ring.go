@@ -7,40 +7,39 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Sizes of the rings, in samples. A ring begins small, so that its memory stays in
-// the processor's caches as long as the encoder keeps up. All rings of a run
-// together grow to ringTotal at most, unless there are so many threads that each
-// has only ringLeast.
+// Ring sizes, in samples. A ring starts small, so that it stays in the CPU cache as long
+// as the encoder keeps up. All rings of a run together grow to at most ringTotal, but each
+// has at least ringLeast.
 const (
 	ringTotal = 1 << 21
 	ringMost  = 1 << 18
 	ringLeast = 1 << 8
-	ringGrows = 4 // times
+	ringGrows = 4 // growth factor
 )
 
-// ring carries samples from one thread to the encoder without a lock. The
-// thread alone moves head, the encoder alone moves tail. Because the thread
-// publishes every sample at once, the encoder can take what there is at any
-// time, even from a thread that hangs in an operation.
+// ring is a lock-free queue of samples from one thread to the encoder. Only the thread
+// moves head, and only the encoder moves tail. The thread publishes every sample
+// immediately, so the encoder can drain the ring even while the thread hangs in an
+// operation.
 type ring struct {
-	most int    // slots it may grow to
-	from *slots // which the encoder takes from
+	most int    // maximum number of slots
+	from *slots // the buffer that the encoder reads
 
-	_        [64]byte // the thread's own cache lines
-	into     *slots   // which the thread fills
-	next     uint64   // head as the thread knows it
-	room     uint64   // the value of next at which there may be no room
+	_        [64]byte // padding that gives the thread its own cache lines
+	into     *slots   // the buffer that the thread writes
+	next     uint64   // the thread's private copy of head
+	room     uint64   // the value of next at which the ring may be full
 	stalls   int64
 	stalled  time.Duration
 	_        [32]byte
-	head     atomic.Uint64 // samples that were ever written
-	failures atomic.Int64  // of which failed
+	head     atomic.Uint64 // total samples written
+	failures atomic.Int64  // total samples of failed operations
 	_        [48]byte
-	tail     atomic.Uint64 // samples that were ever taken
+	tail     atomic.Uint64 // total samples taken
 }
 
-// slots hold the samples from a first one on, round and round, until larger
-// ones take their place.
+// slots is a circular buffer. It holds the samples from number first onwards, until a
+// larger buffer replaces it.
 type slots struct {
 	samples []sample.Sample
 	first   uint64
@@ -56,8 +55,8 @@ func newRing(threads int) *ring {
 	return &ring{most: most, from: s, into: s, room: ringLeast}
 }
 
-// push adds a sample. When the ring is full it grows; when it may not, it waits
-// for the encoder, which the run then reports as a stall.
+// push adds a sample. A full ring grows. At its maximum size push waits for the encoder,
+// and the run reports the wait as a stall.
 func (r *ring) push(s sample.Sample) {
 	if r.next == r.room {
 		r.makeRoom()
@@ -86,14 +85,13 @@ func (r *ring) makeRoom() {
 	r.stalled += time.Since(began)
 }
 
-// hasRoom looks how far the encoder has come.
+// hasRoom rereads the encoder's position and reports whether a slot is free.
 func (r *ring) hasRoom() bool {
 	r.room = max(r.tail.Load(), r.into.first) + uint64(len(r.into.samples))
 	return r.room != r.next
 }
 
-// take moves the oldest samples out of the ring, as many as there are and fit,
-// and returns their number.
+// take moves the oldest samples into out, as many as fit, and returns their number.
 func (r *ring) take(out []sample.Sample) int {
 	tail, n := r.tail.Load(), 0
 	for head := r.head.Load(); tail != head && n < len(out); {

@@ -12,21 +12,20 @@ import (
 )
 
 const (
-	searchClose   = 1.05 // rates nearer to each other than this are not told apart
-	searchFailing = 0.01 // share of arrivals that may fail or not be started at a rate that keeps the bound
+	searchClose   = 1.05 // the search ends when the ratio between two rates is at most this
+	searchFailing = 0.01 // fraction of arrivals that may fail or not start at a rate that meets the target
 )
 
-// search looks for the highest rate at which a phase keeps its bound: it
-// doubles the rate until the bound is broken, and then halves the distance, on
-// a logarithmic scale, between the highest rate that kept it and the lowest
-// that broke it.
+// search finds the highest rate at which a phase meets its latency target. It doubles the
+// rate until the target is missed. It then bisects, on a logarithmic scale, between the
+// highest rate that met the target and the lowest that missed it.
 type search struct {
 	phase     load.Phase
-	kept      float64 // 0: none did
-	broken    float64 // 0: none did
+	kept      float64 // highest rate that met the target; 0 if none did
+	broken    float64 // lowest rate that missed the target; 0 if none did
 	latencies *hdrhistogram.Histogram
 	failed    int64
-	few       bool // operations at some rate: too few for the percentile that the bound is on
+	few       bool // some rate had too few samples for the target's percentile
 }
 
 func newSearch(phase load.Phase) *search {
@@ -35,7 +34,7 @@ func newSearch(phase load.Phase) *search {
 
 const hour = 3600e9
 
-// next returns the rate to try, and false when no other is worth it.
+// next returns the next rate to try, or false if the search is finished.
 func (s *search) next() (rate float64, ok bool) {
 	low, high := s.phase.Rate, s.phase.RateTo
 	switch {
@@ -51,24 +50,24 @@ func (s *search) next() (rate float64, ok bool) {
 	return math.Sqrt(s.kept * s.broken), true
 }
 
-// begin forgets what the stage before came to.
+// begin discards the results of the previous stage.
 func (s *search) begin() {
 	s.latencies.Reset()
 	s.failed = 0
 }
 
-// observe takes samples of the rate that is tried.
+// observe records samples of the current rate.
 func (s *search) observe(samples []sample.Sample) {
 	for i := range samples {
 		if samples[i].Status != sample.OK {
 			s.failed++
 			continue
 		}
-		_ = s.latencies.RecordValue(min(samples[i].End()-samples[i].Intended, int64(hour))) // within its range
+		_ = s.latencies.RecordValue(min(samples[i].End()-samples[i].Intended, int64(hour))) // clamped to the histogram's range
 	}
 }
 
-// end judges the rate that was tried, and says why.
+// end reports whether the current rate met the target, with an explanation.
 func (s *search) end(rate float64, unstarted int64) (kept bool, why string) {
 	succeeded := s.latencies.TotalCount()
 	if s.failed+unstarted > int64(searchFailing*float64(succeeded+s.failed+unstarted)) || succeeded == 0 {
@@ -86,11 +85,11 @@ func (s *search) end(rate float64, unstarted int64) (kept bool, why string) {
 	return kept, fmt.Sprintf("%.6g arrivals a second: %s", rate, why)
 }
 
-// percentiles are those that a bound may be on.
+// percentiles lists the percentiles that a latency target may use.
 var percentiles = map[load.Statistic]float64{"p50": 50, "p90": 90, "p95": 95, "p99": 99, "p999": 99.9, "max": 100}
 
-// value returns the statistic that the bound is on. Of operations that are too few
-// for a percentile, of which none lies beyond it, it is the greatest.
+// value returns the statistic that the target applies to. If there are too few samples to
+// estimate the percentile, it returns the maximum.
 func (s *search) value() int64 {
 	percentile, ok := percentiles[s.phase.Until.Of]
 	switch {
@@ -103,8 +102,7 @@ func (s *search) value() int64 {
 	return s.latencies.ValueAtPercentile(percentile)
 }
 
-// result is the rate that the phase itself is to be executed at, and what is
-// to be said of it.
+// result returns the rate at which to run the measured phase, and a summary of the search.
 func (s *search) result() (rate float64, text string) {
 	switch {
 	case s.kept == 0:
@@ -115,8 +113,8 @@ func (s *search) result() (rate float64, text string) {
 	return s.kept, fmt.Sprintf("%s is kept at %.6g arrivals a second, and broken at %.6g", s.phase.Until, s.kept, s.broken)
 }
 
-// The kinds of events by which a search is told.
+// The kinds of events that a search reports.
 const (
-	SearchTried driver.IncidentKind = "search-tried" // a rate was
+	SearchTried driver.IncidentKind = "search-tried" // one rate has been tried
 	SearchEnded driver.IncidentKind = "search-ended"
 )

@@ -16,7 +16,7 @@ const (
 
 	spaceHorizon    = time.Second            // how far ahead usage is projected
 	spaceRateWindow = 250 * time.Millisecond // the shortest time over which growth is averaged
-	spaceTimeout    = 2 * time.Second        // of one poll
+	spaceTimeout    = 2 * time.Second        // timeout of one poll
 
 	// Polls are as rare as the free space allows, because they add to the measured load.
 	spacePollShortest = 25 * time.Millisecond
@@ -29,7 +29,7 @@ const (
 type spaceGuard struct {
 	store    driver.SpaceReporter
 	before   *driver.Space  // nil if the poll before the run failed
-	readings []spaceReading // the latest, back to the first that is older than spaceRateWindow
+	readings []spaceReading // recent readings, back to the first that is older than spaceRateWindow
 }
 
 type spaceReading struct {
@@ -38,8 +38,9 @@ type spaceReading struct {
 }
 
 // guardSpace rejects a run on a nearly full external cluster, and otherwise cancels the
-// run when it approaches the limit. The returned function ends the polling and reports the
-// space that the run left in use. Of several load generators only the first polls.
+// run when usage approaches the limit. The returned function ends the polling and reports
+// the space that the run left in use. If there are several load generators, only the first
+// polls.
 func (e *engine) guardSpace(ctx context.Context, store driver.Store) (end func(), err error) {
 	reporter, ok := store.(driver.SpaceReporter)
 	if !ok || !e.Setup.External || e.own.First != 0 {
@@ -107,12 +108,12 @@ func (g *spaceGuard) interval() time.Duration {
 	return max(time.Duration(seconds*float64(time.Second)), spacePollShortest)
 }
 
-// add records a reading and reports whether the run must stop. It keeps room for the
-// current growth to continue for spaceHorizon, and for two more steps like the last one:
-// a store that updates its figure rarely shows its growth only in such steps.
+// add records a reading and reports whether the run must stop. It reserves enough space
+// for the current growth to continue for spaceHorizon, and for two more increases like the
+// last one, because a store that rarely updates its usage grows in large steps.
 func (g *spaceGuard) add(space driver.Space, now time.Time) (stop bool) {
 	if len(g.readings) > 0 && g.readings[0].Limit != space.Limit {
-		g.readings = nil // the figures are of another node, or of another limit
+		g.readings = nil // the readings are from another node, or for another limit
 	}
 	for len(g.readings) > 1 && now.Sub(g.readings[1].at) >= spaceRateWindow {
 		g.readings = g.readings[1:]

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// stages executes all phases, and the rates that those try which search, and
-// returns the number of samples.
+// stages executes all phases, including the trial stages of rate searches, and returns the
+// number of samples.
 func (e *engine) stages(ctx context.Context) (total int64, err error) {
 	encoder := newEncoder(e.outbox)
 	for _, w := range e.workers {
@@ -40,7 +40,7 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			if phase, err = e.searched(searching, i, stage); err != nil {
 				return total, err
 			}
-			if phase.Name == "" { // not worth trying
+			if phase.Name == "" { // the search has finished, so this trial is skipped
 				continue
 			}
 			encoder.observe = searching.observe
@@ -72,11 +72,11 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 		}
 	}
 	e.yield(ctx, false)               // a paired run closes its sessions in a turn of its own
-	_, err = e.meet(ctx, len(stages)) // none closes its sessions before the store was checked
+	_, err = e.meet(ctx, len(stages)) // no load generator closes its sessions before verification is done
 	return total, err
 }
 
-// recovered waits until the store is whole again, or the run is stopped.
+// recovered waits until the cluster is healthy again, or the run is stopped.
 func (e *engine) recovered(ctx context.Context) {
 	if e.Proceed == nil {
 		return
@@ -87,8 +87,8 @@ func (e *engine) recovered(ctx context.Context) {
 	}
 }
 
-// offered says what is to arrive in a phase, and for one that is executed at the
-// rate that its search came to, whether that keeps the bound.
+// offered returns the offered load of a phase. For the measured phase after a search, it
+// also reports whether any rate met the latency target.
 func (e *engine) offered(phase load.Phase, stage load.Stage, s *search) record.Offered {
 	o := record.Offered{Rate: phase.Offered(e.Threads)}
 	switch {
@@ -101,8 +101,8 @@ func (e *engine) offered(phase load.Phase, stage load.Stage, s *search) record.O
 	return o
 }
 
-// searched returns the phase at the rate that its search comes to next, or one
-// without a name for a try that is left out.
+// searched returns the phase with the next rate of its search. For a trial that is skipped
+// it returns a phase without a name.
 func (e *engine) searched(s *search, index int, stage load.Stage) (load.Phase, error) {
 	now := time.Since(e.zero)
 	if stage.Try > 0 {
@@ -121,8 +121,8 @@ func (e *engine) searched(s *search, index int, stage load.Stage) (load.Phase, e
 	return stage.At(rate), e.outbox.Put(protocol.Incident(now, driver.Incident{Kind: SearchEnded, Detail: text}))
 }
 
-// judge says what a rate that was tried came to, and whether the phase itself
-// kept its bound too, at the rate that was found.
+// judge reports the result of a trial rate. For the measured phase after the search, it
+// warns if the rate that was found missed the target this time.
 func (e *engine) judge(s *search, stage load.Stage, phase load.Phase, ended ending) error {
 	found := s.kept > 0
 	kept, text := s.end(phase.Rate, ended.unstarted)

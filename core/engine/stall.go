@@ -12,28 +12,28 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// What is said to be a standstill: a second in which no operation ended, and so
-// many times what half of them take, so that those are not accused that take
-// long. Time is looked at in steps.
+// A stall is a period of at least standstillLeast in which no operation ended. For the
+// store it must also last standstillTimes the median latency, so that slow operations do
+// not count as stalls. Time is divided into steps of standstillStep.
 const (
 	standstillLeast = time.Second
 	standstillTimes = 10
 	standstillStep  = 10 * time.Millisecond
-	standstillMost  = 1 << 23 // steps, which are 23 hours
+	standstillMost  = 1 << 23 // most steps tracked, about 23 hours
 )
 
-// standstills finds out when nothing went on in a phase, from its samples and from
-// how late the encoder is woken: a process that is stopped wakes nobody. It costs
-// the threads nothing. Only the encoder's goroutine uses it.
+// standstills detects stalls in a phase. It uses the samples, and also late wake-ups of
+// the encoder, which show that the whole process was suspended. It adds no work to the
+// threads. Only the encoder's goroutine uses it.
 type standstills struct {
-	zero      time.Time     // of the run
-	began     time.Duration // when the phase did
+	zero      time.Time     // the run start
+	began     time.Duration // the phase start
 	ended     []uint64      // a bit for each step in which an operation ended
-	due       []uint64      // the same, in which one should have been on its way
-	latencies [65]int64     // operations, by how many bits their latency has
-	looked    time.Duration // when the encoder last did
-	late      []gap         // times in which it was not woken
-	suffers   bool          // the store does, on purpose: that it stands still is no news
+	due       []uint64      // a bit for each step in which an operation was due or in flight
+	latencies [65]int64     // histogram by the bit length of the latency
+	looked    time.Duration // time of the encoder's last poll
+	late      []gap         // periods in which the encoder overslept
+	suffers   bool          // faults are injected, so store stalls are expected
 
 	clock *protocol.Stopwatch // replaces zero in a paired run; else nil
 }
@@ -46,7 +46,7 @@ func (s *standstills) at(now time.Time) time.Duration {
 	return now.Sub(s.zero)
 }
 
-// gap is a time from the run's zero.
+// gap is a period, relative to the run start.
 type gap struct{ from, until time.Duration }
 
 func (g gap) long() time.Duration { return g.until - g.from }
@@ -55,7 +55,7 @@ func newStandstills(zero time.Time, began time.Duration) *standstills {
 	return &standstills{zero: zero, began: began, looked: began}
 }
 
-// look notes that the encoder comes round, which was to sleep for a time.
+// look records a poll of the encoder, which had meant to sleep for slept.
 func (s *standstills) look(now, slept time.Duration) {
 	if g := (gap{s.looked, now}); g.long() >= standstillLeast+slept {
 		s.late = append(s.late, g)
@@ -63,7 +63,6 @@ func (s *standstills) look(now, slept time.Duration) {
 	s.looked = now
 }
 
-// observe takes samples of the phase.
 func (s *standstills) observe(samples []sample.Sample) {
 	for i := range samples {
 		o := &samples[i]
@@ -82,12 +81,12 @@ func (s *standstills) observe(samples []sample.Sample) {
 	}
 }
 
-// step is the one that a time from the run's zero lies in.
+// step returns the index of the step that contains a time since the run start.
 func (s *standstills) step(at int64) int {
 	return max(0, int((time.Duration(at)-s.began)/standstillStep))
 }
 
-// usual is what half of the operations take at most, to a factor of two.
+// usual returns the median latency, rounded up to a power of two.
 func (s *standstills) usual() time.Duration {
 	var all, below int64
 	for _, n := range s.latencies {
@@ -101,8 +100,7 @@ func (s *standstills) usual() time.Duration {
 	return 0
 }
 
-// find returns when the load generator stood still, and when the store did or
-// the way to it.
+// find returns the stalls of the load generator, and those of the store or the network.
 func (s *standstills) find() (client, store []gap) {
 	least := max(standstillLeast, standstillTimes*s.usual())
 	for _, g := range s.runs(func(word int) uint64 { return ^s.ended[word] }, standstillLeast) {
@@ -118,7 +116,7 @@ func (s *standstills) find() (client, store []gap) {
 	return client, store
 }
 
-// runs returns the times of a length whose steps all have a bit.
+// runs returns the periods, no shorter than least, in which every step has its bit set.
 func (s *standstills) runs(bit func(word int) uint64, least time.Duration) (gaps []gap) {
 	from := -1
 	for step := range 64*len(s.ended) + 1 {

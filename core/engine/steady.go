@@ -10,15 +10,15 @@ import (
 const (
 	steadyGain   = 0.03 // the most that the line may rise, as a fraction of the mean
 	steadyBound  = 0.10 // the same, with one standard error added
-	steadyErr    = 0.20 // the largest standard error: with more, chance alone would soon pass a climb
+	steadyErr    = 0.20 // the largest standard error; above it, a climb would soon pass by chance
 	steadyDrop   = 0.20 // a significant fall beyond this is a disturbance, which could mask a climb
 	steadyPoints = 8    // the fewest windows that a line is fitted to
 
 	steadyWindow  = 250 * time.Millisecond
 	steadyShort   = 16 // windows that are examined early in a warm-up
-	steadyLong    = 60 // and at most, so that an early climb is forgotten
+	steadyLong    = 60 // most windows examined, so that an early climb is forgotten
 	finestWindow  = 10 * time.Millisecond
-	steadyForgets = 3 // the first third of the windows is left out in between
+	steadyForgets = 3 // between those limits, the first third of the windows is ignored
 )
 
 // slope is a line fitted to the speeds of consecutive windows.
@@ -28,8 +28,8 @@ type slope struct {
 	windows int
 }
 
-// latestSlope fits a line to the end of a series. A window without operations has the speed 0,
-// and is left out.
+// latestSlope fits a line to the end of a series. It skips windows without operations,
+// whose speed is 0.
 func latestSlope(speeds []float64) slope {
 	n := min(max(len(speeds)-len(speeds)/steadyForgets, steadyShort), steadyLong, len(speeds))
 	var count, sumX, sumY, sumXX, sumXY, sumYY float64

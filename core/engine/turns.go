@@ -103,7 +103,7 @@ func (e *engine) yield(ctx context.Context, moreSlices bool) bool {
 // operation that was started in it has ended. A nil *slicer executes a phase in one piece.
 type slicer struct {
 	*engine
-	begin []chan time.Duration // by thread: the deadline of the next slice
+	begin []chan time.Duration // by thread, the deadline of the next slice
 	back  chan int             // threads that have ended the slice
 	left  atomic.Int64         // threads that have operations left
 }
@@ -120,7 +120,7 @@ func (e *engine) newSlicer(phase load.Phase) *slicer {
 	return s
 }
 
-// through takes thread i through the phase.
+// through runs thread i through the phase, slice by slice.
 func (s *slicer) through(ctx context.Context, i int, w *worker, l *phaseLoop) {
 	if s == nil {
 		w.through(ctx, l)
@@ -144,7 +144,7 @@ func (s *slicer) through(ctx context.Context, i int, w *worker, l *phaseLoop) {
 	}
 }
 
-// await returns when the phase is over, with the threads that hang.
+// await waits until the phase is over, and returns the threads that hang.
 func (s *slicer) await(ctx context.Context, threads int, returned <-chan int, stop *atomic.Bool) (hung []int) {
 	if s == nil {
 		return await(ctx, threads, returned, stop)

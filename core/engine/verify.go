@@ -18,18 +18,20 @@ import (
 
 // The properties that are checked after a phase.
 const (
-	propertyReadBack     = "read-back"    // what was acknowledged is there
-	propertySequence     = "sequence"     // numbers are unique and growing
-	propertyLinearizable = "linearizable" // an order of the operations explains all answers
+	propertyReadBack     = "read-back"    // acknowledged writes are present
+	propertySequence     = "sequence"     // sequence numbers are unique and increasing
+	propertyLinearizable = "linearizable" // some sequential order of the operations explains all results
 )
 
-// verifier checks, between the phases, that the store has done what it acknowledged.
+// verifier checks between phases that the store has applied the writes that it
+// acknowledged.
 type verifier struct {
 	*engine
-	others           []*memory // of the threads of other load generators
-	expiredElsewhere bool      // sessions of theirs
+	others           []*memory // verification state of the other load generators' threads
+	expiredElsewhere bool      // a session of another load generator has expired
 
-	// The last read-back that passed covered the stages below passedUntil, with so many keys.
+	// The last read-back that passed covered the stages before passedUntil, which had
+	// passedKeys keys.
 	passedUntil int
 	passedKeys  int64
 
@@ -42,7 +44,7 @@ func readsBack(phase load.Phase) bool { return !phase.Warmup || phase.Fill }
 // verified checks the store after a phase.
 func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) error {
 	if v.own.First > 0 {
-		return nil // the load generator of thread 0 does it for all
+		return nil // the load generator of thread 0 verifies for all
 	}
 	if err := v.gather(ctx, index); err != nil {
 		return err
@@ -58,7 +60,7 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 	if v.Verify == load.VerifyNone || ctx.Err() != nil || len(v.hung) > 0 || !readsBack(phase) {
 		return nil
 	}
-	// A number that was given twice also loses a value. The cause is reported first.
+	// A duplicate sequence number also causes a lost value, so report the cause first.
 	if !phase.Fill && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Numbered() }) {
 		if err := v.outbox.Put(protocol.Verdict(index, v.sequence())); err != nil {
 			return err
@@ -85,8 +87,8 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 	return v.outbox.Put(protocol.Verdict(index, verdict))
 }
 
-// heartbeat sends Progress for as long as the read-back advances, because benchctl takes a
-// silent plugin for hung. A driver that does hang leaves the plugin silent.
+// heartbeat sends Progress for as long as the read-back advances, because benchctl treats
+// a silent plugin as hung. If the driver really hangs, the heartbeat stops.
 func (v *verifier) heartbeat(phase int) (stop func()) {
 	done, ended := make(chan struct{}), make(chan struct{})
 	go func() {
@@ -101,7 +103,7 @@ func (v *verifier) heartbeat(phase int) (stop func()) {
 			}
 			if now := v.work.Load(); now != seen && v.outbox.idle() {
 				seen = now
-				_ = v.outbox.Put(protocol.Progress(phase, time.Since(v.zero), 0, 0)) // the verdict meets the same error
+				_ = v.outbox.Put(protocol.Progress(phase, time.Since(v.zero), 0, 0)) // sending the verdict reports the same error
 			}
 		}
 	}()
@@ -116,7 +118,7 @@ func (v *verifier) unfilled() (n int64) {
 	return n
 }
 
-// journals returns the journals of all threads of the run, by their numbers.
+// journals returns the journals of all threads of the run, by thread number.
 func (v *verifier) journals() []*journal.Journal {
 	var all []*journal.Journal
 	for _, m := range v.memories() {
@@ -137,12 +139,13 @@ func (v *verifier) whyIncomplete() string {
 
 const keysHaveExpired = "sessions have expired, and ephemeral keys with them"
 
-// keysExpired reports whether the store may have deleted keys of its own accord.
+// keysExpired reports whether the store may have deleted ephemeral keys because a session
+// expired.
 func (v *verifier) keysExpired() bool {
 	return (v.incidents.expired() || v.expiredElsewhere) && slices.ContainsFunc(v.Load.Ops(), sample.Op.Ephemeral)
 }
 
-// sequence looks for numbers that were given twice, or not in order.
+// sequence checks for duplicate or out-of-order sequence numbers.
 func (v *verifier) sequence() record.Verdict {
 	verdict := record.Verdict{Property: propertySequence, Result: record.Held}
 	journals := v.journals()
@@ -160,7 +163,7 @@ func (v *verifier) sequence() record.Verdict {
 	if verdict.Result == record.Violated {
 		return verdict
 	}
-	if v.Load.Keys.Space == load.SpaceShared && len(journals) > 1 { // else each thread has a sequence of its own
+	if v.Load.Keys.Space == load.SpaceShared && len(journals) > 1 { // otherwise each thread has its own sequence
 		var number int64
 		if number, verdict.Checked = journal.Duplicate(journals); number >= 0 {
 			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("the number %d was given to two threads", number)

@@ -12,12 +12,12 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// recollection is the memory of a load generator's threads, as it is given to the one of
-// thread 0: that one checks the store for all, since a key may be written by any of them.
+// recollection is a load generator's verification state, as sent to the load generator of
+// thread 0. That one verifies for all of them, because any of them may have written a key.
 type recollection struct {
-	Expired  bool // sessions have
+	Expired  bool // a session has expired
 	Memories []recalled
-	Heard    *heard // by the watchers; nil: the phase had none
+	Heard    *heard // the watchers' results; nil if the phase had no watchers
 }
 
 type recalled struct {
@@ -27,8 +27,8 @@ type recalled struct {
 	Unfilled int64
 }
 
-// recollect returns what the threads remember, for the load generator of thread 0. That one
-// returns nothing, nor does any if nothing is checked.
+// recollect encodes the verification state for the load generator of thread 0. It returns
+// nil on that load generator, and if nothing is verified.
 func (e *engine) recollect() ([]byte, error) {
 	if e.Verify == load.VerifyNone && e.heard == nil || e.own.First == 0 {
 		return nil, nil
@@ -44,8 +44,9 @@ func (e *engine) recollect() ([]byte, error) {
 	return data.Bytes(), nil
 }
 
-// gather waits for what the threads of other load generators remember after a stage. Their
-// times are widened by what they may be off, so that no order is taken for certain that is not.
+// gather waits for the other load generators' verification state after a stage. It widens
+// their time intervals by the uncertainty of the clock offset, so that verification never
+// assumes an order that is not certain.
 func (v *verifier) gather(ctx context.Context, stage int) error {
 	if v.Lead == nil {
 		return nil
@@ -84,7 +85,7 @@ func (r recalled) memory(unsure time.Duration) *memory {
 	return &memory{thread: r.Thread, journal: r.Journal, history: r.History, unfilled: r.Unfilled}
 }
 
-// memories returns what all threads of the run remember, by their numbers.
+// memories returns the verification state of all threads of the run, by thread number.
 func (v *verifier) memories() []*memory {
 	var all []*memory
 	for _, w := range v.workers {

@@ -12,18 +12,18 @@ import (
 
 // Bounds of the ledgers, which hold the sample of keys whose last change watchers must receive.
 const (
-	ledgerRoom      = 8 << 10 // keys of all threads together
-	ledgerRoomLeast = 64      // keys of one thread
-	keyRoom         = 96      // bytes of a key in a ledger or a history
+	ledgerRoom      = 8 << 10 // keys across all threads
+	ledgerRoomLeast = 64      // smallest capacity per thread
+	keyRoom         = 96      // longest key in a ledger or a history, in bytes
 )
 
 // memory is a thread's verification state.
 type memory struct {
-	thread   int               // its number in the run
-	journal  *journal.Journal  // nil: the store is not read back
-	written  *ledger.Ledger    // nil: the run has no watchers
-	history  *history.Recorder // nil: operations are not checked as a history
-	unfilled int64             // shared keys that it should have created, and that may be missing
+	thread   int               // the thread's number in the run
+	journal  *journal.Journal  // nil if the store is not read back
+	written  *ledger.Ledger    // nil if the run has no watchers
+	history  *history.Recorder // nil if linearizability is not checked
+	unfilled int64             // shared keys that the thread should have created, and that may be missing
 	numbered string            // the key that create-sequential returned last
 }
 
@@ -48,14 +48,14 @@ func (e *engine) remembering() {
 	}
 }
 
-// remembers reports whether what threads write in a phase is remembered. A
-// warm-up on keys of the threads' own leaves nothing for later phases.
+// remembers reports whether the writes of a phase are recorded for verification. A warm-up
+// on per-thread keys leaves nothing behind for later phases, so it is not recorded.
 func (e *engine) remembers(phase load.Phase) bool {
 	return (e.Verify != load.VerifyNone || phase.Watchers > 0) && (!phase.Warmup || e.Load.Keys.Space == load.SpaceShared)
 }
 
-// account adds the operation that the generator chose last to the journal. Unlike note it is
-// called exactly once for each, also for a recipe.
+// account adds the generator's latest operation to the journal. Unlike note, it is called
+// exactly once per operation, even for a recipe.
 func (w *worker) account(op sample.Op, status sample.Status, start, end time.Duration) {
 	if w.journal == nil {
 		return
@@ -70,8 +70,8 @@ func (w *worker) account(op sample.Op, status sample.Status, start, end time.Dur
 	w.journal.Record(w.operations, op, outcome, start, end, w.numbered)
 }
 
-// uncertain reports whether an operation that ended so may have taken effect,
-// or may still do so.
+// uncertain reports whether an operation with this status may have taken effect, or may
+// still do so.
 func uncertain(status sample.Status) bool {
 	return status == sample.Timeout || status == sample.Unavailable || status == sample.Other
 }

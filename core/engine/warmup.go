@@ -14,7 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// observedWithin is how long after its end an operation has reached the encoder's observer.
+// observedWithin is the longest delay between the end of an operation and the encoder's
+// observer seeing it.
 const observedWithin = chunkAge + 2*aheadLasts
 
 // warmUp decides when an automatic warm-up ends. It sees the samples in the encoder's
@@ -25,14 +26,14 @@ const observedWithin = chunkAge + 2*aheadLasts
 // the store getting faster.
 type warmUp struct {
 	load.Auto
-	began  time.Duration // from the run's zero
-	width  time.Duration // of a window
-	weight float64       // active threads of the run, for each active one of this load generator
+	began  time.Duration // since the run start
+	width  time.Duration // length of a window
+	weight float64       // ratio of the run's active threads to this load generator's
 	end    func()        // ends the phase
 	slow   bool          // the rate is too low to reach Ops within the maximum
 
 	windows   []window
-	speeds    []float64 // of the windows that are complete
+	speeds    []float64 // speeds of the completed windows
 	succeeded int64
 	failed    int64
 	slope     slope
@@ -42,9 +43,9 @@ type warmUp struct {
 // window sums up the operations that ended in one interval.
 type window struct{ ops, latency int64 }
 
-// watchWarmUp has the encoder end an automatic warm-up that has just begun, by calling end. Among
-// several load generators the first decides, and the coordinator passes the end on to the
-// others. It returns nil if there is nothing to decide.
+// watchWarmUp makes the encoder monitor an automatic warm-up that has just begun, and call
+// end when it is done. If there are several load generators, the first decides and the
+// coordinator tells the others. It returns nil if there is nothing to decide.
 func (e *engine) watchWarmUp(phase load.Phase, encoder *encoder, end func()) *warmUp {
 	if phase.Auto == nil || e.own.First > 0 {
 		return nil
@@ -81,7 +82,7 @@ func (w *warmUp) observe(samples []sample.Sample) {
 	}
 }
 
-// advance judges each window that is complete at a time of the run.
+// advance evaluates each window that is complete at the given run time.
 func (w *warmUp) advance(until time.Duration) {
 	for !w.steady && w.judged()+w.width <= until-w.began {
 		speed := 0.0
@@ -106,7 +107,7 @@ func (w *warmUp) judged() time.Duration { return time.Duration(len(w.speeds)) * 
 // ops estimates the successful operations of all load generators.
 func (w *warmUp) ops() int64 { return int64(float64(w.succeeded) * w.weight) }
 
-// outcome returns the event of a warm-up that ended at a time of the run.
+// outcome returns the event for a warm-up that ended at the given run time.
 func (w *warmUp) outcome(at time.Duration) driver.Incident {
 	w.advance(at)
 	why := fmt.Sprintf("speed changed by %+.0f %% ± %.0f over the last %s", 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))

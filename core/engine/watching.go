@@ -16,10 +16,10 @@ import (
 )
 
 const (
-	watchGrace    = 5 * time.Second // for events that are still on their way when the threads have ended
+	watchGrace    = 5 * time.Second // wait for events still in flight when the threads have finished
 	watchPoll     = time.Millisecond
-	passedPoll    = 20 * time.Millisecond // where other load generators write, of which benchctl tells seldom
-	watchLastKeys = 1 << 20               // keys whose last value all watchers together remember
+	passedPoll    = 20 * time.Millisecond // poll interval with several load generators, whose writes are relayed less often
+	watchLastKeys = 1 << 20               // most keys whose last write is tracked, across all watchers
 	propertyWatch = "watch"
 )
 
@@ -35,29 +35,29 @@ type watcher struct {
 	cancel       context.CancelFunc
 	over         chan struct{} // closed when no more events are wanted
 	told, missed atomic.Int64
-	waiting      []told           // whose write has not been acknowledged yet
-	last         map[string]stamp // nil: not remembered
+	waiting      []told           // events whose write has not been acknowledged yet
+	last         map[string]stamp // last write seen per key; nil if not tracked
 	disorder     string
-	broke        atomic.Bool // the watch ended before it was to
+	broke        atomic.Bool // the watch ended unexpectedly
 
-	suffering *suffering // nil: the store suffers no faults
+	suffering *suffering // nil unless the phase injects faults
 	latest    time.Duration
 	failed    failures
 }
 
-// told is an event that has come.
+// told is a received event.
 type told struct {
 	stamp
 	at time.Duration
 }
 
-// stamp tells which write an event is of.
+// stamp identifies the write that caused an event.
 type stamp struct {
 	thread int
 	write  int64
 }
 
-// watch begins to watch, before the threads of a phase are let go.
+// watch establishes the watch. It is called before the threads of a phase start.
 func (w *watcher) watch(ctx context.Context, folder []byte, suffers bool) error {
 	ctx, w.cancel = context.WithCancel(ctx)
 	w.told.Store(0)
@@ -78,7 +78,7 @@ func (w *watcher) watch(ctx context.Context, folder []byte, suffers bool) error 
 	return nil
 }
 
-// follow takes events until no more are wanted and all are accounted for.
+// follow receives events until w.over is closed, and then records those still pending.
 func (w *watcher) follow() {
 	poll := watchPoll
 	if w.engine.Lead != nil {
@@ -93,7 +93,7 @@ func (w *watcher) follow() {
 		}
 		select {
 		case e, ok := <-w.events:
-			if !ok { // what has come is still accounted for
+			if !ok { // events that were already received are still recorded
 				w.broke.Store(true)
 				w.events = nil
 				w.watchAgain()
@@ -114,7 +114,7 @@ func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
 	w.missed.Add(int64(e.Missed))
 	thread, write, ok := load.ReadStamp(e.Value)
 	if !ok || thread >= len(w.engine.acks) {
-		return // a deletion, or a value too small to tell its write
+		return // a deletion, or a value too small to identify its write
 	}
 	w.hearOf(thread, write)
 	now := stamp{thread, write}
@@ -128,9 +128,9 @@ func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
 	w.last[e.Key] = now
 }
 
-// settle records the events whose write was acknowledged, in the order in which
-// they came. A watcher may be told before the writer is, or seem to be where their clocks are
-// not the same: that took no time.
+// settle records the events whose write was acknowledged, in order of arrival. An event
+// may reach the watcher before the acknowledgement reaches the writer, or appear to
+// because of clock offset. Its latency is then zero.
 func (w *watcher) settle(all bool) {
 	done := 0
 	for _, t := range w.waiting {
@@ -149,8 +149,8 @@ func (w *watcher) settle(all bool) {
 	}
 }
 
-// record takes down what became of a change: when its write was acknowledged, and when the
-// watcher was told, or could no longer be.
+// record adds a watch sample. It lasts from the write's acknowledgement until the watcher
+// received the event or was known to have missed it.
 func (w *watcher) record(acknowledged, known time.Duration, status sample.Status) {
 	known = max(known, w.engine.began)
 	start := min(acknowledged, known)
@@ -158,11 +158,11 @@ func (w *watcher) record(acknowledged, known time.Duration, status sample.Status
 	w.latest = known
 }
 
-// setWatches has the watchers of a phase watch, as far as they are here. Nothing is
-// missed from its return on.
+// setWatches establishes the watches of a phase's local watchers. They see every change
+// made after it returns.
 func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
 	n, room := phase.Watchers, acksMost
-	if phase.Faulty { // they may be far behind
+	if phase.Faulty { // watchers may lag far behind
 		room = acksTotal
 	}
 	e.acks, e.relay = nil, nil
@@ -200,7 +200,7 @@ func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
 	return err
 }
 
-// firstWatchers returns those of the run's first n watchers that are here.
+// firstWatchers returns the local watchers among the run's first n.
 func (e *engine) firstWatchers(n int) []*watcher {
 	for i, w := range e.watchers {
 		if w.number >= n {
@@ -210,16 +210,15 @@ func (e *engine) firstWatchers(n int) []*watcher {
 	return e.watchers
 }
 
-// watching is the watchers of a phase at work.
+// watching is the group of running watchers in a phase.
 type watching struct {
 	engine    *engine
 	watchers  []*watcher
 	following sync.WaitGroup
-	suffers   bool // the store does, on purpose
+	suffers   bool // the phase injects faults
 }
 
-// startWatching has the watchers of a phase, which watch already, follow what threads write from
-// here on.
+// startWatching starts receiving events on the established watches of a phase.
 func (e *engine) startWatching(phase load.Phase) *watching {
 	on := &watching{engine: e, watchers: e.firstWatchers(phase.Watchers), suffers: phase.Faulty}
 	e.heard = nil
@@ -236,8 +235,8 @@ func (on *watching) cancel() {
 	}
 }
 
-// stop waits for events that are on their way, and ends the samples of a phase whose threads
-// have ended.
+// stop waits for events in flight after the threads of a phase have finished, and records
+// the last watch samples.
 func (on *watching) stop(ctx context.Context, ended time.Duration) {
 	if on.engine.relay != nil {
 		select {
@@ -255,14 +254,14 @@ func (on *watching) stop(ctx context.Context, ended time.Duration) {
 	}
 }
 
-// await gives watchers time to be told of all changes.
+// await waits up to watchGrace for the watchers to receive all changes.
 func (on *watching) await(ctx context.Context, watchers []*watcher) {
 	all := on.changes()
 	changes := all.Acknowledged
-	var last []int64 // acknowledged writes, by thread
+	var last []int64 // by thread, the last acknowledged write
 	switch {
 	case on.suffers && on.engine.guarantees.WatchCoalesces:
-		changes += all.Doubtful // else they could be counted in the place of what is to come
+		changes += all.Doubtful // otherwise their events could stand in for ones still in flight
 	case on.suffers:
 		last = lastOf(on.engine.acks)
 	}
@@ -275,8 +274,8 @@ func (on *watching) await(ctx context.Context, watchers []*watcher) {
 	}
 }
 
-// changes returns those that each watcher is to be told of: by all threads that have ended the
-// phase.
+// changes returns the changes that each watcher should receive, summed over all threads
+// that have finished the phase.
 func (on *watching) changes() changes {
 	all := changesOf(on.engine.workers)
 	if on.engine.relay != nil {
@@ -287,7 +286,7 @@ func (on *watching) changes() changes {
 	return all
 }
 
-// ledgers returns what all threads have written, by their numbers.
+// ledgers returns the ledgers of all threads, by thread number.
 func (on *watching) ledgers() []*ledger.Ledger {
 	all := make([]*ledger.Ledger, on.engine.Threads)
 	if on.engine.relay != nil {

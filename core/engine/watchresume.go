@@ -12,20 +12,20 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// watchAgainAfter is how long a watcher pauses whose watch could not be begun anew.
+// watchAgainAfter is the pause between attempts to re-establish a watch.
 const watchAgainAfter = 20 * time.Millisecond
 
-// suffering is what a watcher needs in a phase in which the store suffers faults. Its watch
-// may end with the node that serves it, and is then begun anew. What it was to be told of and
-// was not are watches that failed.
+// suffering is a watcher's extra state in a phase with fault injection. The watch may end
+// together with its node, and is then re-established. Each event that the watcher misses
+// is recorded as a failed watch operation.
 type suffering struct {
 	renew func() (<-chan driver.WatchEvent, error)
-	ended <-chan struct{} // closed when nothing more is heard
+	ended <-chan struct{} // closed when the watch is cancelled
 
-	// next is by thread the write after those that the watcher was told of; 0: it was told of
-	// none. nil: values do not tell which write they are of.
+	// next holds, by thread, the number after the last write that was recorded, or 0 if
+	// there is none. It is nil if values do not identify their write.
 	next  []int64
-	heard []atomic.Int64 // the same, as soon as it is told
+	heard []atomic.Int64 // like next, but updated as soon as an event arrives
 }
 
 func (w *watcher) suffer(ctx context.Context, folder []byte) *suffering {
@@ -36,7 +36,7 @@ func (w *watcher) suffer(ctx context.Context, folder []byte) *suffering {
 	return s
 }
 
-// hearOf notes that a watcher is told of a write.
+// hearOf records that the watcher has received the event for a write.
 func (w *watcher) hearOf(thread int, write int64) {
 	if w.suffering != nil && w.suffering.heard != nil {
 		heard := &w.suffering.heard[thread]
@@ -44,7 +44,8 @@ func (w *watcher) hearOf(thread int, write int64) {
 	}
 }
 
-// heardOf reports whether a watcher was told of writes, one of each thread, or of later ones.
+// heardOf reports whether, for every thread, the watcher has received writes[thread] or a
+// later write.
 func (w *watcher) heardOf(writes []int64) bool {
 	if w.suffering == nil || w.suffering.heard == nil {
 		return true
@@ -57,8 +58,7 @@ func (w *watcher) heardOf(writes []int64) bool {
 	return true
 }
 
-// lastOf returns the last write of each thread that was acknowledged in a phase, and below 0
-// where none was.
+// lastOf returns each thread's last acknowledged write in the phase, or -1 if it has none.
 func lastOf(acks []*acks) []int64 {
 	last := make([]int64, len(acks))
 	for thread, a := range acks {
@@ -73,7 +73,8 @@ func lastOf(acks []*acks) []int64 {
 	return last
 }
 
-// watchAgain begins a watch anew that has ended, as soon as a store that suffers lets it.
+// watchAgain re-establishes a watch that has ended during fault injection. It retries
+// until the store accepts the watch.
 func (w *watcher) watchAgain() {
 	if w.suffering == nil {
 		return
@@ -94,8 +95,8 @@ func (w *watcher) watchAgain() {
 	}
 }
 
-// missBefore takes down what a watcher that is told of a write will not be told of any more:
-// earlier writes of the same thread, as changes are told in the order in which they took effect.
+// missBefore records the thread's earlier unseen writes as missed when event t arrives.
+// They cannot arrive later, because events are delivered in order.
 func (w *watcher) missBefore(t told) {
 	if w.suffering == nil || w.suffering.next == nil {
 		return
@@ -106,7 +107,7 @@ func (w *watcher) missBefore(t told) {
 	w.suffering.next[t.thread] = max(w.suffering.next[t.thread], t.write+1)
 }
 
-// missUntil takes down writes of a thread, before one, of which the watcher was not told.
+// missUntil records a thread's unseen writes with numbers below before as missed.
 func (w *watcher) missUntil(thread int, before int64, at time.Duration) {
 	for write := max(w.suffering.next[thread], w.engine.acks[thread].first.Load()); write < before; write++ {
 		w.miss(thread, write, at)
@@ -115,8 +116,8 @@ func (w *watcher) missUntil(thread int, before int64, at time.Duration) {
 
 var errNotTold = errors.New("the watcher was not told of the change")
 
-// miss takes down that a watcher was not told of a write until a moment, if that was
-// acknowledged.
+// miss records that the watcher had not received a write by the time until. It ignores
+// writes that were not acknowledged.
 func (w *watcher) miss(thread int, write int64, until time.Duration) {
 	at, known := w.engine.acks[thread].find(write)
 	if !known || at == unacknowledged {
@@ -127,8 +128,8 @@ func (w *watcher) miss(thread int, write int64, until time.Duration) {
 	w.record(time.Duration(at), until, sample.Timeout)
 }
 
-// missRest takes down what watchers have not been told of when a phase is over whose threads
-// have ended: every change, or where watches coalesce, the last one of each key.
+// missRest records the events that are still missing at the end of a phase. Every change
+// counts, or only the last change of each key if watches coalesce.
 func (on *watching) missRest(ended time.Duration) {
 	acks, coalesces := on.engine.acks, on.engine.guarantees.WatchCoalesces
 	var last map[string]ledger.Write
@@ -153,8 +154,8 @@ func (on *watching) missRest(ended time.Duration) {
 	}
 }
 
-// toldSince reports whether a watcher was told of a write, or of one to the same key that may
-// have taken effect after it.
+// toldSince reports whether the watcher has received a write, or another write to the same
+// key that may have taken effect after it.
 func (w *watcher) toldSince(key string, write ledger.Write) bool {
 	seen, ok := w.last[key]
 	if !ok || seen == (stamp{write.Thread, write.Number}) {
@@ -164,8 +165,9 @@ func (w *watcher) toldSince(key string, write ledger.Write) bool {
 	return !known || at == unacknowledged || time.Duration(at) >= write.From
 }
 
-// whileFaultsEnd waits until the store is whole again and watchers were told of what it had to
-// leave out, so that it is not held against it. Nothing of that is measured.
+// whileFaultsEnd waits until the cluster is healthy again and the watchers have received
+// the delayed events, so that verification does not count those as lost. This time is not
+// measured.
 func (on *watching) whileFaultsEnd(ctx context.Context) {
 	for _, w := range on.watchers {
 		on.following.Go(w.hear)
@@ -178,7 +180,7 @@ func (on *watching) whileFaultsEnd(ctx context.Context) {
 	on.following.Wait()
 }
 
-// hear takes events that are no samples any more, until the watch is ended.
+// hear receives events without recording samples, until the watch ends.
 func (w *watcher) hear() {
 	for {
 		select {
@@ -199,7 +201,7 @@ func (w *watcher) hear() {
 	}
 }
 
-// cancelled reports whether a watch that has ended was to.
+// cancelled reports whether the engine has ended the watch deliberately.
 func (w *watcher) cancelled() bool {
 	select {
 	case <-w.suffering.ended:

@@ -8,15 +8,15 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// heard is what watchers were told in a phase.
+// heard summarizes the events that watchers received in a phase.
 type heard struct {
 	Watchers     int
-	Told, Missed int64  // changes, by all watchers together
-	Changes      int64  // that were acknowledged
-	Broken       string // how the store has broken its promise; empty: it has not
+	Told, Missed int64  // changes received and missed, summed over all watchers
+	Changes      int64  // acknowledged changes
+	Broken       string // how the store violated its guarantee; empty if it did not
 }
 
-// add adds what those of another load generator were told.
+// add merges in the results of another load generator.
 func (h *heard) add(other heard) {
 	h.Watchers += other.Watchers
 	h.Told += other.Told
@@ -33,9 +33,8 @@ func (h *heard) verdict() record.Verdict {
 	return v
 }
 
-// heard says whether the watchers were told what they were promised: every
-// change in order, or where the driver says that watches coalesce, the last
-// one of every key.
+// heard checks the watch guarantee: each watcher must have received every change in order,
+// or the last change of every key if the driver declares that watches coalesce.
 func (on *watching) heard() *heard {
 	changes := on.changes()
 	least, most := changes.Acknowledged, changes.Acknowledged+changes.Doubtful
@@ -55,7 +54,7 @@ func (on *watching) heard() *heard {
 			violate("watcher %d: %s", w.number, w.disorder)
 		case told+missed > most:
 			violate("watcher %d was told of %d changes and %d that it missed, and there were %d", w.number, told, missed, most)
-		case on.suffers && w.broke.Load(): // it said so: what came until it began anew is counted as missed
+		case on.suffers && w.broke.Load(): // the watch ended openly, and the gap is already recorded as missed events
 			continue
 		case !coalesces && told+missed < least:
 			violate("watcher %d was told of %d changes and %d that it missed, and %d were acknowledged%s", w.number, told, missed, least, w.why())
@@ -68,7 +67,7 @@ func (on *watching) heard() *heard {
 	return h
 }
 
-// why says what is known of a watcher that has missed something.
+// why returns the known reason why a watcher missed events, as a suffix for a message.
 func (w *watcher) why() string {
 	if w.broke.Load() {
 		return ": the store or its driver ended the watch"
@@ -76,7 +75,7 @@ func (w *watcher) why() string {
 	return ""
 }
 
-// behind returns a key whose last write the watcher was not told of.
+// behind returns a key whose last write the watcher has not received, or "".
 func (w *watcher) behind(expected map[string]ledger.Expectation) string {
 	for key, e := range expected {
 		seen, ok := w.last[key]

@@ -27,29 +27,29 @@ type worker struct {
 
 	operations *load.Generator
 	samples    *ring
-	zero       time.Time // of the run
-	alarm      *alarm    // nil where no thread ever waits
-	meeting    *meeting  // with the other threads
+	zero       time.Time // the run start
+	alarm      *alarm    // nil if the workload never sleeps
+	meeting    *meeting  // state shared with the other threads
 
-	ahead  Ahead           // the session, if operations are sent to it ahead of their turn; else nil
-	coming *load.Generator // makes these
+	ahead  Ahead           // the session if it supports pipelining, otherwise nil
+	coming *load.Generator // generates the pipelined operations
 
 	executed int64 // operations so far; a recipe counts once
 
-	acks *acks // what watchers are told; nil: there are none
+	acks *acks // acknowledgement times for watchers; nil if there are no watchers
 
-	// Of the phase under way.
-	worked uint64 // operations that have succeeded, a bit for each
+	// State of the current phase.
+	worked uint64 // a bit for each kind of operation that has succeeded
 	failed failures
 
 	priming priming
 
 	memory
-	remembers bool          // in this phase
-	read      history.Value // what the operation under way has found, if there is a history
+	remembers bool          // the current phase is recorded for verification
+	read      history.Value // the value that the current operation read, if a history is recorded
 }
 
-// abilities are a session's optional interfaces; nil: it lacks one.
+// abilities holds a session's optional interfaces. Unsupported ones are nil.
 type abilities struct {
 	putter              driver.Putter
 	ephemeral           driver.EphemeralCreator
@@ -79,7 +79,7 @@ func abilitiesOf(s driver.Session) (a abilities) {
 	return a
 }
 
-// check finds the first operation that a session cannot execute.
+// check returns an error for the first operation that a session does not support.
 func check(s driver.Session, ops []sample.Op) error {
 	for _, op := range ops {
 		if !driver.Can(s, op) {
@@ -89,7 +89,7 @@ func check(s driver.Session, ops []sample.Op) error {
 	return nil
 }
 
-// close ends the thread's session, and a sleep that it may be in.
+// close closes the thread's session, and wakes the thread if it is sleeping.
 func (w *worker) close() error {
 	if w.alarm != nil {
 		w.alarm.close()
@@ -97,14 +97,14 @@ func (w *worker) close() error {
 	return w.session.Close()
 }
 
-// bounds is what ends a phase for a thread.
+// bounds holds the conditions that end a phase for a thread.
 type bounds struct {
-	ops      int64         // operations of the thread; 0: any number
-	deadline time.Duration // from the run's zero; 0: none
+	ops      int64         // operations for this thread; 0 means no limit
+	deadline time.Duration // since the run start; 0 means none
 	fill     bool
 	meets    bool // the threads wait for each other in every operation
 	think    time.Duration
-	quantum  time.Duration // that the thread sleeps to the end of
+	quantum  time.Duration // wake-up times are rounded up to a multiple of this
 	stop     *atomic.Bool  // set when the phase ends for all threads
 }
 
@@ -167,7 +167,7 @@ func (w *worker) execute(ctx context.Context, op sample.Op, intended, start time
 	return end, status, ok
 }
 
-// note keeps what an operation has done, for those who will ask.
+// note records an operation's effect for verification and for watchers.
 func (w *worker) note(op sample.Op, status sample.Status, start, end time.Duration) {
 	if w.remembers {
 		w.remember(op, status, start, end)
@@ -180,13 +180,13 @@ func (w *worker) note(op sample.Op, status sample.Status, start, end time.Durati
 	}
 }
 
-// record takes down one executed operation. It returns false if it was cut
-// short.
+// record adds the sample of an executed operation. It returns false if the operation was
+// cut short.
 func (w *worker) record(ctx context.Context, op sample.Op, intended, start, end time.Duration, err error) (sample.Status, bool) {
 	status := driver.Classify(err)
 	if err != nil {
 		if ctx.Err() != nil {
-			return status, false // cut short by us: it was not executed to its end
+			return status, false // the run was stopped, so this is not a failure of the store
 		}
 		w.samples.failures.Add(1)
 		w.failed.note(op, status, end, err)
@@ -203,12 +203,12 @@ func (w *worker) record(ctx context.Context, op sample.Op, intended, start, end 
 	return status, true
 }
 
-// call makes the one request of an operation.
+// call executes a single-request operation.
 func (w *worker) call(ctx context.Context, op sample.Op) error {
 	return requests[op](w, ctx, w.operations.Key())
 }
 
-// requests are the operations that are one request each.
+// requests holds the operations that consist of a single request.
 var requests = [sample.OpCount]func(w *worker, ctx context.Context, key []byte) error{
 	sample.OpCreate: func(w *worker, ctx context.Context, key []byte) error {
 		return w.session.Create(ctx, key, w.operations.Value())
@@ -242,9 +242,8 @@ var requests = [sample.OpCount]func(w *worker, ctx context.Context, key []byte) 
 	},
 }
 
-// readModifyWrite reads a key with its version and writes if it still has it,
-// and begins again when another writer was first, as long as an operation may
-// take.
+// readModifyWrite reads a key with its version, and writes it if the version is unchanged.
+// It retries on conflict until the operation timeout.
 func (w *worker) readModifyWrite(ctx context.Context, key []byte) error {
 	give := time.Since(w.zero) + w.setup.Timeout
 	for {
@@ -260,12 +259,11 @@ func (w *worker) readModifyWrite(ctx context.Context, key []byte) error {
 	}
 }
 
-// naps are how long a thread sleeps at most before it looks whether the phase
-// was ended meanwhile.
+// naps is the longest that a thread sleeps before it checks whether the phase has ended.
 const naps = 50 * time.Millisecond
 
-// sleepUntil waits for a moment, counted from the run's zero. It returns false
-// if the phase ended before.
+// sleepUntil sleeps until a time relative to the run start. It returns false if the phase
+// ends first.
 func (w *worker) sleepUntil(ctx context.Context, at time.Duration, b bounds) bool {
 	for {
 		left := at - time.Since(w.zero)
