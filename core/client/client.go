@@ -1,8 +1,8 @@
-// Package client is benchctl's side of the protocol: it asks a plugin, takes what
-// a run produces, and opens a store for single operations, on any connection.
+// Package client is benchctl's side of the plugin protocol. Over any gRPC connection it
+// queries a plugin, receives the events of a run, and opens a store for single operations.
 //
-// It trusts nothing that a plugin sends: what breaks the protocol, and a plugin that
-// hangs, is an error of one sentence, and reaches nobody else.
+// It does not trust the plugin. A protocol violation or a hang becomes a one-sentence
+// error, and invalid data never reaches the rest of benchctl.
 package client
 
 import (
@@ -23,10 +23,10 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// Client speaks to a plugin over a connection, however that came about. What a
-// plugin answers is told apart from how it fails: see ErrPlugin and Refused.
+// Client calls a plugin over a gRPC connection. Its errors distinguish a plugin that
+// rejects a request (Refused) from one that fails (ErrPlugin).
 type Client struct {
-	store   string // that the plugin is for
+	store   string // name of the plugin's store
 	rpc     driverpb.DriverClient
 	pairing driverpb.PairingClient
 	ended   func(when string) error
@@ -36,14 +36,14 @@ type Client struct {
 	turns     protocol.Stopwatch                   // advances while a paired run has a turn
 }
 
-// New returns a client of the plugin of a store. ended says why the plugin's
-// process has gone, with the moment in words, and nil if it lives; nil: nothing
-// is known of its process.
+// New returns a client for a store's plugin. ended returns an error that explains why the
+// plugin's process has exited, or nil if it is still running. Its argument is a phrase
+// such as "during the run". ended may be nil if the process is not known.
 func New(store string, conn grpc.ClientConnInterface, ended func(when string) error) *Client {
 	return &Client{store: store, rpc: driverpb.NewDriverClient(conn), pairing: driverpb.NewPairingClient(conn), ended: ended, grace: Grace}
 }
 
-// DialOptions are those of the connection to a plugin.
+// DialOptions returns the gRPC options for a connection to a plugin.
 func DialOptions() []grpc.DialOption {
 	return []grpc.DialOption{
 		grpc.WithNoProxy(),
@@ -53,8 +53,8 @@ func DialOptions() []grpc.DialOption {
 	}
 }
 
-// ask makes a call of one answer, for which the plugin has the grace, or the time that
-// ctx gives.
+// ask makes a unary call. The timeout is ctx's deadline if it has one, and otherwise the
+// client's grace period.
 func ask[Request, Reply any](ctx context.Context, c *Client, what string, call func(context.Context, Request, ...grpc.CallOption) (Reply, error), request Request) (Reply, error) {
 	within := c.grace
 	if until, planned := ctx.Deadline(); planned {
@@ -74,8 +74,8 @@ func ask[Request, Reply any](ctx context.Context, c *Client, what string, call f
 	return reply, c.problem(what, err)
 }
 
-// Describe asks the plugin what it is and can do. Call it first: the other methods
-// adapt to a plugin of an earlier release by its description.
+// Describe returns the plugin's description and capabilities. Call it first, because the
+// other methods use the description to adapt to plugins of earlier releases.
 func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 	var description protocol.Description
 	reply, err := ask(ctx, c, "describe itself", c.rpc.Describe, &driverpb.DescribeRequest{})
@@ -146,8 +146,8 @@ func (c *Client) Provision(ctx context.Context, setup driver.Setup, places []dri
 	return nodes, nil
 }
 
-// Initiate asks the plugin to make a store of the nodes that it has described, now
-// that all of them serve. Of most stores there is nothing to do.
+// Initiate asks the plugin to initialize the cluster, once all nodes are ready. Most
+// stores have nothing to do.
 func (c *Client) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
 	setupJSON, err := json.Marshal(setup)
 	if err != nil {
@@ -164,8 +164,8 @@ func (c *Client) Initiate(ctx context.Context, setup driver.Setup, places []driv
 	return err
 }
 
-// Operate does to a store that serves what its operators do, at the node of an endpoint or,
-// without one, to the store as a whole. It has the time that ctx gives.
+// Operate runs a maintenance operation on the node at endpoint, or on the whole cluster if
+// endpoint is empty. It may take until ctx's deadline.
 func (c *Client) Operate(ctx context.Context, setup driver.Setup, what driver.Capability, endpoint string) error {
 	setupJSON, err := json.Marshal(setup)
 	if err != nil {
@@ -176,12 +176,12 @@ func (c *Client) Operate(ctx context.Context, setup driver.Setup, what driver.Ca
 }
 
 const (
-	mostName     = 100     // bytes of a node's
-	mostDocument = 4 << 20 // bytes of one
-	mostSaid     = 4 << 10 // bytes of what went wrong
+	mostName     = 100     // longest node name, in bytes
+	mostDocument = 4 << 20 // largest JSON document, in bytes
+	mostSaid     = 4 << 10 // longest error message, in bytes
 )
 
-// read reads a document that the plugin has sent.
+// read decodes a JSON document from the plugin.
 func (c *Client) read(name string, document []byte, into any) error {
 	if len(document) > mostDocument {
 		return Failf(nil, "plugin %s: its %s of %d bytes is too large: there may be %d", c.store, name, len(document), mostDocument)
@@ -192,17 +192,17 @@ func (c *Client) read(name string, document []byte, into any) error {
 	return nil
 }
 
-// StartNode starts a node that lives inside the plugin.
+// StartNode starts a node that runs inside the plugin's process.
 func (c *Client) StartNode(ctx context.Context, node string) error {
 	return c.controlNode(ctx, "start", driverpb.ControlNodeRequest_ACTION_START, node)
 }
 
-// StopNode ends such a node in order.
+// StopNode gracefully shuts down a node that runs inside the plugin's process.
 func (c *Client) StopNode(ctx context.Context, node string) error {
 	return c.controlNode(ctx, "stop", driverpb.ControlNodeRequest_ACTION_STOP, node)
 }
 
-// KillNode ends such a node as SIGKILL would.
+// KillNode stops a node that runs inside the plugin's process, as SIGKILL would.
 func (c *Client) KillNode(ctx context.Context, node string) error {
 	return c.controlNode(ctx, "kill", driverpb.ControlNodeRequest_ACTION_KILL, node)
 }
@@ -212,9 +212,9 @@ func (c *Client) controlNode(ctx context.Context, verb string, action driverpb.C
 	return err
 }
 
-// problem makes one sentence of a call that has failed by itself. What a plugin
-// says of its store in the ways that the protocol has for it is no failure of the
-// plugin.
+// problem converts the error of a call that was not cancelled into one sentence. The
+// status codes that the protocol reserves for errors of the store do not count as
+// ErrPlugin.
 func (c *Client) problem(what string, err error) error {
 	if err == nil {
 		return nil
@@ -241,7 +241,7 @@ func (c *Client) problem(what string, err error) error {
 	case codes.ResourceExhausted:
 		return Failf(err, "plugin %s sent more than %d MiB at once %s: report this to the plugin's author", c.store, protocol.MaxMessage>>20, when)
 	case codes.Unavailable, codes.Unknown, codes.Internal:
-		if strings.Contains(said, "failed to unmarshal") { // which is said on this side: the plugin lives
+		if strings.Contains(said, "failed to unmarshal") { // a local decoding error, so the plugin is still running
 			return Failf(err, "plugin %s sent what cannot be read %s: report this to the plugin's author", c.store, when)
 		}
 		if c.ended == nil {
@@ -257,7 +257,7 @@ func (c *Client) problem(what string, err error) error {
 	return Failf(err, "plugin %s: %s: %s", c.store, what, said)
 }
 
-// Refused is a setup or load that a plugin cannot do.
+// Refused is the error for a setup or workload that a plugin does not support.
 type Refused struct{ Plugin, Reason string }
 
 func (r *Refused) Error() string { return fmt.Sprintf("plugin %s refuses: %s", r.Plugin, r.Reason) }

@@ -11,10 +11,10 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// What follows leads a load generator that is one of several. The calls wait for as long as
-// the run lasts, whose limits hold for them too.
+// The calls in this file coordinate a load generator that is one of several. They have no
+// timeouts of their own, because the run's time limits cover them.
 
-// Clock asks for the time of the plugin's clock.
+// Clock reads the plugin's monotonic clock, to estimate its offset.
 func (c *Client) Clock(ctx context.Context) (clock.Probe, error) {
 	p := clock.Probe{Sent: clock.Now()}
 	reply, err := c.rpc.Clock(ctx, &driverpb.ClockRequest{})
@@ -33,8 +33,8 @@ func (c *Client) Clock(ctx context.Context) (clock.Probe, error) {
 	return p, nil
 }
 
-// Ready waits until the load generator could begin a phase, and returns what its threads
-// remember of those before.
+// Ready waits until the load generator is ready to begin a phase, and returns its
+// verification state from the earlier phases.
 func (c *Client) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error) {
 	reply, err := c.rpc.Ready(ctx, r.Message())
 	if err != nil {
@@ -43,7 +43,7 @@ func (c *Client) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error
 	return reply.Memory, nil
 }
 
-// Begin names the start of a phase, and waits until it is over.
+// Begin sets the start time of a phase, and waits until the phase is over.
 func (c *Client) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over, error) {
 	reply, err := c.rpc.Begin(ctx, b.Message())
 	if err != nil {
@@ -52,7 +52,7 @@ func (c *Client) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over
 	return protocol.ReadOver(reply), nil
 }
 
-// End ends a phase before its time.
+// End ends a phase early.
 func (c *Client) End(ctx context.Context, phase int) error {
 	if _, err := c.rpc.End(ctx, &driverpb.EndRequest{Phase: int32(phase)}); err != nil {
 		return c.astray(ctx, "end a phase", err)
@@ -60,8 +60,8 @@ func (c *Client) End(ctx context.Context, phase int) error {
 	return nil
 }
 
-// Acknowledged passes on when other load generators' writes were acknowledged, and returns what
-// this one has to tell of its own.
+// Acknowledged sends the acknowledgement times of the other load generators' writes, and
+// returns those of this load generator.
 func (c *Client) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([]byte, error) {
 	reply, err := c.rpc.Acknowledged(ctx, a.Message())
 	if status.Code(err) == codes.Unimplemented {
@@ -73,7 +73,7 @@ func (c *Client) Acknowledged(ctx context.Context, a protocol.Acknowledgements) 
 	return reply.Memory, nil
 }
 
-// astray says why a load generator could not be led.
+// astray converts the error of a coordination call.
 func (c *Client) astray(ctx context.Context, what string, err error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()

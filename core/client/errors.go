@@ -5,11 +5,11 @@ import (
 	"fmt"
 )
 
-// ErrPlugin is what every failure of a plugin wraps: one that cannot be
-// launched, dies or breaks the protocol. A store that fails is none.
+// ErrPlugin matches every failure of a plugin: it cannot be launched, exits or violates
+// the protocol. An error from the store does not match.
 var ErrPlugin = errors.New("plugin failed")
 
-// failure is an ErrPlugin that says only what the person needs.
+// failure is an ErrPlugin whose message omits the cause.
 type failure struct {
 	text  string
 	cause error
@@ -19,8 +19,8 @@ func (f *failure) Error() string        { return f.text }
 func (f *failure) Unwrap() error        { return f.cause }
 func (f *failure) Is(target error) bool { return target == ErrPlugin }
 
-// Failf makes an ErrPlugin of one sentence. Its cause, which may be nil, is kept
-// but not printed.
+// Failf returns an ErrPlugin with a formatted message. The cause, which may be nil, is
+// wrapped but not printed.
 func Failf(cause error, format string, args ...any) error {
 	return &failure{text: fmt.Sprintf(format, args...), cause: cause}
 }

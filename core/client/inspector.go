@@ -12,48 +12,48 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// What a run may send at most, beside its samples.
+// Limits on the events of a run, other than samples.
 const (
 	mostText      = 64 << 10 // bytes of one text
 	mostHistory   = 4 << 20  // bytes of a verdict's history
 	mostWarnings  = 5000
-	mostVerdicts  = 16     // of one phase
-	mostIncidents = 1000   // that befell sessions
-	mostNotes     = 10_000 // events that are no samples, beside those of each phase
+	mostVerdicts  = 16     // per phase
+	mostIncidents = 1000   // session incidents
+	mostNotes     = 10_000 // events other than samples, before the allowances per phase and per second
 	notesOfPhase  = 10
 	notesASecond  = 1000
-	mostCores     = 1_000_000 // that a plugin may have used
+	mostCores     = 1_000_000 // highest plausible CPU usage of a plugin
 )
 
-// inspector holds what a plugin sends of a run to the protocol, before anything
-// else of benchctl sees it: the order of events, and what their numbers can be.
-// docs/format/protocol.md has its rules as a table.
+// inspector validates a run's events against the protocol before the rest of benchctl sees
+// them. It checks their order and that their numbers are plausible.
+// docs/format/protocol.md lists the rules.
 type inspector struct {
 	client  *Client
 	sink    protocol.Sink
 	stages  []load.Stage
-	threads int                  // of all load generators
-	own     protocol.Part        // those of this one
-	watcher int                  // number of its first watcher; they number on behind all threads
-	timeout time.Duration        // of an operation
-	opening time.Duration        // that is planned for it
-	now     func() time.Duration // the latest time that the run can have come to
-	stopped func() bool          // the run is being ended before its time
+	threads int                  // threads of all load generators
+	own     protocol.Part        // threads of this load generator
+	watcher int                  // index of its first watcher; watchers are numbered after all threads
+	timeout time.Duration        // operation timeout
+	opening time.Duration        // timeout for opening the store and its sessions
+	now     func() time.Duration // upper bound of the current run time
+	stopped func() bool          // reports whether the run is being stopped early
 	legacy  bool                 // see protocol.Description.Legacy
 	paired  bool
 
 	started, finished bool
-	next              int   // the phase that comes next, or is on
-	since             int64 // when the phase before it ended
-	on                bool  // it has begun
-	offered           bool  // what arrives in it was said
+	next              int   // the current phase, or the next one between phases
+	since             int64 // end time of the previous phase
+	on                bool  // phase next has started
+	offered           bool  // its Offered event has arrived
 	samples           int64
-	owed              error // what was wrong with the phase before it, if the run goes on
-	notes, incidents  int64 // events that are no samples, and those of them that befell sessions
+	owed              error // a violation in the previous phase, reported unless the run is being stopped
+	notes, incidents  int64 // counts of non-sample events and of incidents
 	phase             inspected
 }
 
-// inspected is what has come of the phase that is on, or was last.
+// inspected is the state of the current or most recent phase.
 type inspected struct {
 	began       int64
 	threads     []track
@@ -61,19 +61,19 @@ type inspected struct {
 	samples     int64
 	last        int64 // end of the threads' latest operation
 	failed      map[failureKind]int64
-	firstFailed map[failureKind]int64 // when the first such operation ended
-	named       map[failureKind]int64 // of which a Failure has come
-	ops         [256]bool             // that a thread may execute
+	firstFailed map[failureKind]int64 // end time of the first failed operation of each kind
+	named       map[failureKind]int64 // counts reported by Failure events
+	ops         [256]bool             // operations that are allowed in this phase
 
-	waited time.Duration // for events, since it began or an operation ended
+	waited time.Duration // time spent waiting for events since the phase began or last made progress
 	told   int64         // operations that Progress has counted
-	done   int64         // operations when one was last seen to have ended
+	done   int64         // operation count at the last observed progress
 
 	decoder *sample.Decoder
 	decoded []sample.Sample
 }
 
-// track is how far a thread is.
+// track is a thread's sample count and the end time of its last sample.
 type track struct{ samples, end int64 }
 
 type failureKind struct {
@@ -82,14 +82,15 @@ type failureKind struct {
 }
 
 const (
-	// tolerance is for clocks of plugins that count in steps, or are set while they run.
+	// tolerance allows for plugin clocks that are coarse or are adjusted during a run.
 	tolerance = time.Second
-	// skew is how far the clock of a driver in a process of its own may be from its
-	// engine's, in nanoseconds.
+	// skew is the allowed offset, in nanoseconds, between the clock of a driver in a
+	// separate process and the clock of its engine.
 	skew = int64(2 * time.Millisecond)
 )
 
-// newInspector hands on to sink what is sound of a run that is asked for now.
+// newInspector returns an inspector that forwards valid events to sink. Call it just
+// before requesting the run.
 func (c *Client) newInspector(r protocol.RunRequest, sink protocol.Sink, stopped func() bool) *inspector {
 	asked := time.Now()
 	watcher, watchers := r.Watchers()
@@ -100,7 +101,7 @@ func (c *Client) newInspector(r protocol.RunRequest, sink protocol.Sink, stopped
 	}
 }
 
-// take hands an event on, or says what is wrong with it.
+// take validates an event and forwards it to the sink.
 func (i *inspector) take(event *driverpb.RunEvent) error {
 	if i.legacy && i.on && event.GetPhaseEnded() != nil {
 		if err := i.deriveFailures(); err != nil {
@@ -111,7 +112,7 @@ func (i *inspector) take(event *driverpb.RunEvent) error {
 		return err
 	}
 	if p := event.GetProgress(); p != nil && !i.on {
-		return nil // it was overtaken by the end of its phase
+		return nil // it arrived after the end of its phase
 	}
 	return protocol.Hand(event, i.sink)
 }
@@ -150,7 +151,7 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 	case *driverpb.RunEvent_Finished:
 		return i.finish(e.Finished)
 	}
-	return nil // of a kind that this version does not know
+	return nil // an event kind unknown to this version
 }
 
 func (i *inspector) start(e *driverpb.Started) error {
@@ -161,7 +162,7 @@ func (i *inspector) start(e *driverpb.Started) error {
 	return within("Started", "store_version", e.StoreVersion, mostText)
 }
 
-// is refuses an event of another phase than the one that is on.
+// is rejects an event that does not belong to the current phase.
 func (i *inspector) is(name string, phase int32) error {
 	switch {
 	case int(phase) == i.next && i.on:
@@ -174,7 +175,7 @@ func (i *inspector) is(name string, phase int32) error {
 	return breach("%s of phase %d came, which is not on", name, phase)
 }
 
-// comes refuses an event of another phase than the one that comes next.
+// comes rejects an event that does not belong to the next phase.
 func (i *inspector) comes(name string, phase int32) error {
 	switch {
 	case i.owed != nil && !i.stopped():
@@ -196,7 +197,7 @@ func (i *inspector) offer(e *driverpb.Offered) error {
 	switch {
 	case stage.Rate == 0 || i.offered:
 		return breach("Offered of phase %s came, where it has no place", stage.Name)
-	case !(e.Rate > 0 && e.Rate <= load.Limits.Rate.Most*float64(i.threads)): // nor is it no number
+	case !(e.Rate > 0 && e.Rate <= load.Limits.Rate.Most*float64(i.threads)): // the negation also rejects NaN
 		return breach("Offered of phase %s has a rate of %g a second", stage.Name, e.Rate)
 	case bound != "" && bound != record.BoundKept && bound != record.BoundBroken:
 		return breach("Offered of phase %s has the bound %.40q", stage.Name, e.Bound)
@@ -225,9 +226,9 @@ func (i *inspector) begin(e *driverpb.PhaseStarted) error {
 	return nil
 }
 
-// executed are the operations of which threads send samples in a phase: those of
-// its mix, what they are made of, and the create of a thread that has no key left
-// where others of the mix make some.
+// executed returns the operations that may appear in a phase's samples. Those are the
+// operations of its mix, the steps of its recipes, and create if the mix adds keys,
+// because a thread that runs out of keys creates one.
 func executed(stage load.Stage) (ops [256]bool) {
 	ops[sample.OpDelete] = stage.Auto != nil // see load.Generator
 	for _, share := range stage.Mix {
@@ -261,7 +262,7 @@ func (i *inspector) failure(e *driverpb.Failure) error {
 }
 
 func (i *inspector) end(e *driverpb.PhaseEnded) error {
-	if !i.on { // a rate that a search has left out ends without having begun
+	if !i.on { // a skipped trial of a search ends without having started
 		if err := i.comes("PhaseEnded", e.Phase); err != nil {
 			return err
 		}
@@ -285,7 +286,8 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 	if most := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > most {
 		return breach("%s counts %d arrivals that were not started, of at most %.0f", of, e.Unstarted, most)
 	}
-	// Threads that hang when a run ends early are counted in part.
+	// If the run is stopped early, hung threads are only partly counted, so these
+	// violations are deferred.
 	i.owed = i.moment(of, e.AtNs, p.last-skew)
 	for kind, n := range p.failed {
 		if p.named[kind] < n {
@@ -297,7 +299,7 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 	return nil
 }
 
-// arrivals is how many there are in a phase, at the very most.
+// arrivals returns a generous upper bound for the number of arrivals in a phase.
 func (i *inspector) arrivals(p load.Phase) float64 {
 	if p.Rate == 0 {
 		return 0
@@ -322,7 +324,8 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 	return i.moment("Progress", e.AtNs, 0)
 }
 
-// kinds are those that an incident may have. Events of nodes are benchctl's own.
+// kinds matches the incident kinds that a plugin may send. Only benchctl creates node
+// events.
 var kinds = regexp.MustCompile(`^(session|search|space|warm-up)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
@@ -392,8 +395,8 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 	return nil
 }
 
-// moment refuses a time, from the run's zero, that lies before another or has not
-// come yet: benchctl asked for the run before its zero.
+// moment rejects a run time that is earlier than least or lies in the future. The run
+// cannot have started before benchctl requested it.
 func (i *inspector) moment(what string, at, least int64) error {
 	switch {
 	case at < least:

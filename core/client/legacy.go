@@ -17,10 +17,10 @@ import (
 // errNoClean replaces the answer of a legacy plugin to the verb CLEAN, which it does not know.
 var errNoClean = errors.New("the plugin was built with an older SDK and cannot remove keys")
 
-// unsupported finds the features whose calls the plugin does not implement. Clock
-// has no side effect, nor has a probe of Turn, the latest call. Proceed has one
+// unsupported probes which features the plugin does not implement. Clock has no side
+// effects, and neither does a probe of Turn, the newest call. Proceed has a side effect
 // during a run, so it is tried only on a plugin without Clock, which was added later.
-// Any other error is left to the call that needs the feature.
+// Other errors are left to the call that needs the feature.
 func (c *Client) unsupported(ctx context.Context) []protocol.Feature {
 	ctx, cancel := context.WithTimeout(ctx, c.grace)
 	defer cancel()

@@ -9,16 +9,15 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Operation is what a session was asked, and what came of it; or an event that one
-// of its watches saw.
+// Operation is a session's request with its result, or an event from one of its watches.
 type Operation struct {
 	Session  int      // in the order of opening, from 0
 	Name     string   // create, get-version, await-absent, close-session; "saw deleted" for an event
-	Keys     []string // one, or those of a transaction; a prefix is one that ends in a slash
-	Values   [][]byte // that were to be written, one for each key
+	Keys     []string // one key, or the keys of a transaction; a prefix ends in a slash
+	Values   [][]byte // the values to write, one per key
 	Found    []byte   // the value that was read
 	Listed   []string // the keys that were returned
-	Err      error    // with its class
+	Err      error    // the error, with its class
 	From, To time.Time
 }
 
@@ -27,11 +26,11 @@ func (o Operation) Event() bool { return strings.HasPrefix(o.Name, saw) }
 
 const saw = "saw "
 
-// Observe has tell called with every operation of sessions that are opened from now
-// on, when it has ended, from any goroutine.
+// Observe registers tell to be called, from any goroutine, after every operation of the
+// sessions that are opened from now on.
 func (s *Store) Observe(tell func(Operation)) { s.tell = tell }
 
-// observed tells of an instruction that has ended.
+// observed reports a finished instruction to the observer.
 func (s *Store) observed(i *driverpb.Instruction, o *driverpb.Outcome, err error, from time.Time) {
 	if s.tell == nil || i.Verb == driverpb.Instruction_VERB_CLOSE_STORE {
 		return
@@ -49,7 +48,7 @@ func (s *Store) observed(i *driverpb.Instruction, o *driverpb.Outcome, err error
 	s.tell(told)
 }
 
-// saw tells of an event of a watch.
+// saw reports a watch event to the observer.
 func (s *Store) saw(watch *driverpb.Instruction, e driver.WatchEvent) {
 	if s.tell != nil {
 		now := time.Now()
@@ -57,7 +56,7 @@ func (s *Store) saw(watch *driverpb.Instruction, e driver.WatchEvent) {
 	}
 }
 
-// verbOf is the operation's name where it is one of a workload, else the verb.
+// verbOf returns the name of the instruction's workload operation, or else its verb.
 func verbOf(i *driverpb.Instruction) string {
 	switch i.Verb {
 	case driverpb.Instruction_VERB_EXECUTE:

@@ -10,21 +10,21 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// stopTimeout is how long a plugin may take to end a run that was stopped: the
-// threads' grace of a second, and the time to send what they measured.
-var stopTimeout = 10 * time.Second // tests make it less
+// stopTimeout is how long a plugin may take to end a stopped run. It covers the threads'
+// one-second grace period and sending the remaining samples.
+var stopTimeout = 10 * time.Second // tests shorten it
 
-// stopEvery is how often it is asked: a request that overtakes the run it is meant
-// for finds none to stop.
+// stopEvery is the interval at which Stop is repeated, because a Stop that overtakes its
+// Run request has no effect.
 const stopEvery = 200 * time.Millisecond
 
-// errSilent is why a run is given up of which nothing more comes.
+// errSilent is the cancellation cause of a run that has stopped sending events.
 var errSilent = errors.New("the plugin is silent")
 
-// Run executes one run. When ctx ends it asks the plugin to stop, takes what
-// was measured until then, and returns ctx's error. It does the same with a run
-// that takes longer than was planned, which the plugin is then to blame for. What
-// breaks the protocol ends the run at once, and does not reach the sink.
+// Run executes one run. When ctx ends, it asks the plugin to stop, receives the
+// measurements so far, and returns ctx's error. It also stops a run that takes longer than
+// planned, and reports that as a plugin failure. A protocol violation ends the run
+// immediately, and the invalid event does not reach the sink.
 func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -59,7 +59,7 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 		}
 		return nil
 	}
-	stream, err := c.rpc.Run(running, request) // which waits for a plugin that reads nothing
+	stream, err := c.rpc.Run(running, request) // blocks if the plugin does not read the request
 	if err != nil {
 		return ended(err)
 	}
@@ -70,13 +70,13 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 		if err != nil {
 			return ended(err)
 		}
-		silence.stop() // the time that the sink takes is not the plugin's
+		silence.stop() // time spent in the sink does not count against the plugin
 		waited := clock() - began
 		if err := i.take(event); err != nil {
 			return c.blame(err)
 		}
 		if over := event.GetPhaseEnded(); over != nil && i.stages[over.Phase].Faulty {
-			// The sink has come back: the store is whole.
+			// The sink returns only once the cluster is healthy again.
 			if _, err := ask(running, c, "go on", c.rpc.Proceed, &driverpb.ProceedRequest{}); err != nil {
 				return err
 			}
@@ -87,7 +87,7 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	}
 }
 
-// stop asks the plugin to end the run, and ends the call if it does not obey.
+// stop asks the plugin to end the run, and cancels the call if it does not end in time.
 func (c *Client) stop(running context.Context, cancel context.CancelFunc) {
 	defer cancel()
 	ctx, done := context.WithTimeout(running, stopTimeout)
@@ -99,7 +99,7 @@ func (c *Client) stop(running context.Context, cancel context.CancelFunc) {
 			return
 		}
 		select {
-		case <-ctx.Done(): // the run has ended, or it is too late
+		case <-ctx.Done(): // the run has ended, or stopTimeout has passed
 			return
 		case <-again.C:
 		}

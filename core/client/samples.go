@@ -7,11 +7,12 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// fastest is what an operation takes at least: the clock is read twice for it.
+// fastest is a lower bound for the duration of an operation, which includes two clock
+// reads.
 const fastest = 10 * time.Nanosecond
 
-// chunk looks at every sample. What is refused here would make figures that no
-// store has, or an archive that cannot be read.
+// chunk validates every sample. It rejects samples that would produce impossible results
+// or an unreadable archive.
 func (i *inspector) chunk(e *driverpb.Chunk) error {
 	if err := i.is("Chunk", e.Phase); err != nil {
 		return err
@@ -45,7 +46,7 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	}
 	most := (thread.end-p.began)/int64(fastest) + sample.MaxCount
 	if ops := i.stages[i.next].Ops; ops > 0 && !watches {
-		most = min(most, max(ops, 2*ops)) // a recipe has two; ops may be any number
+		most = min(most, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
 	}
 	if thread.samples > most {
 		return breach("%d samples of phase %s came from thread %d, which can have executed %d", thread.samples, name, e.Thread, most)
@@ -53,8 +54,8 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	return nil
 }
 
-// place is where a thread of the load generator stands among those that samples come of, its
-// watchers behind the others; below 0: it is none of them.
+// place returns a thread's index among the load generator's threads, which are followed by
+// its watchers. It is negative if the thread does not belong to this load generator.
 func (i *inspector) place(thread int) int {
 	if thread < i.threads {
 		if own := thread - i.own.First; own < i.own.Threads {
@@ -68,8 +69,8 @@ func (i *inspector) place(thread int) int {
 	return -1
 }
 
-// disorder finds the first sample that cannot be, of a thread whose last one
-// ended at end, and says why.
+// disorder returns the index of the first impossible sample, and the reason. end is the
+// end time of the thread's previous sample.
 func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bool) (at int, why string) {
 	for at := range samples {
 		s := &samples[at]

@@ -19,8 +19,8 @@ import (
 // openWithin bounds the opening of a store or session.
 const openWithin = 30 * time.Second
 
-// Store is a store that a plugin has open for us. Its sessions have every
-// optional operation; what the plugin lacks fails.
+// Store is a store that a plugin has opened for this client. Its sessions have methods for
+// every optional operation, which fail if the plugin does not support them.
 type Store struct {
 	grace  time.Duration
 	legacy bool // see protocol.Description.Legacy
@@ -28,7 +28,7 @@ type Store struct {
 	hangUp context.CancelFunc
 	ids    atomic.Int64
 	opened atomic.Int32
-	tell   func(Operation) // nil: nobody observes
+	tell   func(Operation) // the observer; may be nil
 
 	sending sync.Mutex
 	mu      sync.Mutex
@@ -64,7 +64,7 @@ func (c *Client) Open(ctx context.Context, setup driver.Setup) (*Store, error) {
 	return s, nil
 }
 
-// listen hands each outcome to whoever waits for it.
+// listen delivers each outcome to the caller that waits for it.
 func (s *Store) listen() {
 	for {
 		outcome, err := s.stream.Recv()
@@ -80,7 +80,7 @@ func (s *Store) listen() {
 		}
 		s.mu.Unlock()
 		if to == nil {
-			continue // nobody waits any more
+			continue // the caller has stopped waiting
 		}
 		select {
 		case to <- outcome:
@@ -92,7 +92,7 @@ func (s *Store) listen() {
 	}
 }
 
-// send sends an instruction and returns where its outcomes come.
+// send sends an instruction and returns the channel for its outcomes.
 func (s *Store) send(i *driverpb.Instruction) (<-chan *driverpb.Outcome, error) {
 	i.Id = s.ids.Add(1)
 	outcomes := make(chan *driverpb.Outcome, 16)
@@ -101,11 +101,11 @@ func (s *Store) send(i *driverpb.Instruction) (<-chan *driverpb.Outcome, error) 
 	s.mu.Unlock()
 	s.sending.Lock()
 	defer s.sending.Unlock()
-	defer time.AfterFunc(s.grace, s.hangUp).Stop() // on a plugin that reads nothing
+	defer time.AfterFunc(s.grace, s.hangUp).Stop() // Send blocks if the plugin does not read
 	return outcomes, s.stream.Send(i)
 }
 
-// ask has an instruction carried out, and tells who observes.
+// ask executes an instruction and reports it to the observer.
 func (s *Store) ask(ctx context.Context, i *driverpb.Instruction) (*driverpb.Outcome, error) {
 	from := time.Now()
 	outcome, err := s.exchange(ctx, i)
@@ -113,8 +113,8 @@ func (s *Store) ask(ctx context.Context, i *driverpb.Instruction) (*driverpb.Out
 	return outcome, err
 }
 
-// exchange sends an instruction and waits for its outcome. The end of ctx cancels
-// the instruction in the plugin, whose outcome is still awaited for a while.
+// exchange sends an instruction and waits for its outcome. If ctx ends, it cancels the
+// instruction in the plugin and waits up to CancelWithin for the outcome.
 func (s *Store) exchange(ctx context.Context, i *driverpb.Instruction) (*driverpb.Outcome, error) {
 	i.Cancelled = ctx.Err() != nil
 	outcomes, err := s.send(i)
@@ -141,11 +141,11 @@ func (s *Store) exchange(ctx context.Context, i *driverpb.Instruction) (*driverp
 	}
 }
 
-// CancelWithin is how soon a driver should come back from an operation whose
-// context has ended.
+// CancelWithin is how soon a driver must return from an operation whose context has ended.
 const CancelWithin = 10 * time.Second
 
-// ErrDeaf is the error of an operation whose driver heeds no context.
+// ErrDeaf is the error of an operation whose driver ignored the cancellation of its
+// context.
 var ErrDeaf = fmt.Errorf("the driver did not come back within %v after its context had ended", CancelWithin)
 
 func failureOf(o *driverpb.Outcome) error {
@@ -159,7 +159,7 @@ func failureOf(o *driverpb.Outcome) error {
 	}
 }
 
-// keyOf returns the one key that an outcome is to name.
+// keyOf returns the single key that an outcome must contain.
 func keyOf(o *driverpb.Outcome, err error) (string, error) {
 	if err == nil && len(o.Keys) != 1 {
 		err = fmt.Errorf("the plugin names %d keys, and should name the one that it has created", len(o.Keys))
@@ -170,7 +170,8 @@ func keyOf(o *driverpb.Outcome, err error) (string, error) {
 	return o.Keys[0], nil
 }
 
-// end has something closed, for which there is no context.
+// end executes an instruction that closes a session or the store. Those calls have no
+// context, so the grace period limits them.
 func (s *Store) end(i *driverpb.Instruction) error {
 	ctx, cancel := context.WithTimeout(context.Background(), s.grace)
 	defer cancel()
@@ -199,8 +200,7 @@ func (s *Store) Clean(ctx context.Context, prefix string) error {
 	return err
 }
 
-// Clean removes every key that begins with a prefix from a store that is opened for
-// it.
+// Clean opens the store and removes every key that begins with prefix.
 func (c *Client) Clean(ctx context.Context, setup driver.Setup, prefix string) error {
 	store, err := c.Open(ctx, setup)
 	if err != nil {
@@ -215,7 +215,7 @@ func (s *Store) Close() error {
 	return s.end(&driverpb.Instruction{Verb: driverpb.Instruction_VERB_CLOSE_STORE})
 }
 
-// HangUp ends the conversation, with everything that is still open.
+// HangUp ends the stream, which closes the store and any open sessions.
 func (s *Store) HangUp() {
 	s.sending.Lock()
 	_ = s.stream.CloseSend() // the call ends in any case
@@ -288,7 +288,8 @@ func (s *Session) CreateSequential(ctx context.Context, prefix, value []byte) (s
 	return keyOf(s.execute(ctx, sample.OpCreateSequential, prefix, value))
 }
 
-// CreateEphemeralSequential creates a numbered key that goes with the session.
+// CreateEphemeralSequential creates a sequential key that is deleted when the session
+// ends.
 func (s *Session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
 	return keyOf(s.store.ask(ctx, &driverpb.Instruction{
 		Verb: driverpb.Instruction_VERB_CREATE_EPHEMERAL_SEQUENTIAL, Session: s.number, Key: prefix, Value: value,
@@ -309,7 +310,7 @@ func (s *Session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, er
 	return outcome.GetValue(), outcome.GetVersion(), err
 }
 
-// CompareAndSet writes on condition of a version.
+// CompareAndSet writes a key if it still has the given version.
 func (s *Session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (int64, error) {
 	outcome, err := s.store.ask(ctx, &driverpb.Instruction{
 		Verb: driverpb.Instruction_VERB_COMPARE_AND_SET, Session: s.number, Key: key, Value: value, Version: version,
@@ -317,26 +318,26 @@ func (s *Session) CompareAndSet(ctx context.Context, key, value []byte, version 
 	return outcome.GetVersion(), err
 }
 
-// Sync waits until the session sees what was acknowledged.
+// Sync waits until the session sees all acknowledged writes.
 func (s *Session) Sync(ctx context.Context) error {
 	_, err := s.store.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_SYNC, Session: s.number})
 	return err
 }
 
-// AwaitPresent waits for a key.
+// AwaitPresent waits until a key exists.
 func (s *Session) AwaitPresent(ctx context.Context, key []byte) error {
 	_, err := s.store.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_AWAIT_PRESENT, Session: s.number, Key: key})
 	return err
 }
 
-// AwaitAbsent waits for a key to go.
+// AwaitAbsent waits until a key does not exist.
 func (s *Session) AwaitAbsent(ctx context.Context, key []byte) error {
 	_, err := s.store.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_AWAIT_ABSENT, Session: s.number, Key: key})
 	return err
 }
 
-// Watch sets a watch. The end of ctx cancels it in the plugin, which then
-// closes the channel.
+// Watch starts a watch. When ctx ends, the watch is cancelled in the plugin and the
+// channel is closed.
 func (s *Session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	i, from := &driverpb.Instruction{Verb: driverpb.Instruction_VERB_WATCH, Session: s.number, Key: prefix}, time.Now()
 	outcomes, err := s.store.send(i)
@@ -367,7 +368,7 @@ func (s *Session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 				if !ok || o.Last {
 					return
 				}
-				change := o.GetChange() // nil says nothing, which is no type
+				change := o.GetChange() // a nil change yields an event with an empty type
 				event := driver.WatchEvent{
 					Type: driver.WatchType(change.GetType()), Key: change.GetKey(), Value: change.GetValue(), Missed: int(change.GetMissed()),
 				}
@@ -381,7 +382,7 @@ func (s *Session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return events, nil
 }
 
-// Abandon leaves the session as a client that dies.
+// Abandon drops the session as a crashing client would.
 func (s *Session) Abandon() error {
 	return s.store.end(&driverpb.Instruction{Verb: driverpb.Instruction_VERB_ABANDON, Session: s.number})
 }

@@ -9,22 +9,23 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Grace is the time that a plugin has for each answer, and in a run beyond what
-// was planned.
+// Grace is the timeout of each call to a plugin, and the time by which a run may exceed
+// its plan.
 const Grace = 30 * time.Second
 
-// checking is planned for what the store is asked between two phases.
-var checking = 30 * time.Second // tests make it less
+// checking is the time allowed for verification between two phases.
+var checking = 30 * time.Second // tests shorten it
 
 const (
-	// requests are those of the longest operation that is no recipe: one that
-	// reads, modifies and writes may begin again for as long as one request takes.
+	// requests is the number of request timeouts allowed for an operation that is not a
+	// recipe. The longest is read-modify-write, which retries for one timeout and then
+	// still makes two requests.
 	requests = 3
-	// gaps are how many times longer than on average nothing arrives at most.
+	// gaps is the longest expected gap between two arrivals, as a multiple of the mean.
 	gaps = 30
 )
 
-// patience is how long nothing may come of the run now.
+// patience returns how long the plugin may stay silent in the run's current state.
 func (i *inspector) patience() time.Duration {
 	planned := i.timeout + i.client.grace
 	switch {
@@ -36,7 +37,7 @@ func (i *inspector) patience() time.Duration {
 	return planned
 }
 
-// when says what the run was at.
+// when describes the run's current state, for error messages.
 func (i *inspector) when() string {
 	switch {
 	case !i.started:
@@ -51,9 +52,10 @@ func (i *inspector) when() string {
 	return "after phase " + i.stages[i.next-1].Name
 }
 
-// overdue says of a phase that it should have ended, or of one that no time ends
-// that nothing goes on in it; empty: all is well. waited is how long its latest
-// event was waited for: while benchctl is busy no time passes for the plugin.
+// overdue returns a message if a timed phase should have ended, or if any other phase has
+// stopped making progress. Otherwise it returns "". waited is the time spent waiting for
+// the latest event. Only that time counts, so that a busy benchctl is not blamed on the
+// plugin.
 func (i *inspector) overdue(waited time.Duration) string {
 	if !i.on {
 		return ""
@@ -61,7 +63,8 @@ func (i *inspector) overdue(waited time.Duration) string {
 	p, stage := &i.phase, i.stages[i.next]
 	p.waited += waited
 	late := longest(stage.Phase, i.timeout) + i.client.grace
-	// Every slice lasts until its operations have ended, so slices add up to more than was planned.
+	// Every slice lasts until its operations have ended, so the slices add up to more than
+	// the planned duration.
 	if sliced := i.paired && !stage.Warmup; stage.For > 0 && !sliced {
 		if p.waited > stage.For+late {
 			return fmt.Sprintf("phase %s was to last %v and has not ended %v later", stage.Name, stage.For, late)
@@ -81,8 +84,8 @@ func (i *inspector) overdue(waited time.Duration) string {
 	return ""
 }
 
-// longest is how long an operation of a phase may take, if each of its requests
-// ends in time.
+// longest returns the maximum duration of an operation in a phase, if each of its requests
+// ends within the timeout.
 func longest(p load.Phase, timeout time.Duration) time.Duration {
 	if slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Recipe() }) {
 		return 2 * protocol.RecipeTimeouts * timeout // at a barrier, another round may follow

@@ -8,9 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Turn lets a paired run take its next step, and waits until it has. The time limits of Run
-// cover the call: they count only the time of turns. After an error or the last turn they
-// count all time again, so that Run ends even if the plugin hangs.
+// Turn lets a paired run take its next step, and waits for the step to finish. The time
+// limits of Run cover the call, and count only the time spent in turns. After an error or
+// the last turn they count all time again, so that Run ends even if the plugin hangs.
 func (c *Client) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	c.turns.Start()
 	reply, err := c.pairing.Turn(ctx, turn.Message())
@@ -27,7 +27,7 @@ func (c *Client) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnRes
 	return result, nil
 }
 
-// runClock returns the clock by which the time limits of a run are kept.
+// runClock returns the clock against which a run's time limits are measured.
 func (c *Client) runClock(r protocol.RunRequest) func() time.Duration {
 	if r.Setup.Paired {
 		return c.turns.Elapsed
@@ -43,7 +43,7 @@ type watchdog struct {
 
 	mu    sync.Mutex
 	timer *time.Timer
-	due   time.Duration // 0: it is stopped
+	due   time.Duration // 0 while the watchdog is stopped
 }
 
 func (w *watchdog) reset(limit time.Duration) {

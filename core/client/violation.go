@@ -7,15 +7,15 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// breached is a rule of the protocol that a plugin has not kept.
+// breached is a protocol violation by a plugin.
 type breached struct{ text string }
 
 func (b *breached) Error() string { return b.text }
 
 func breach(format string, args ...any) error { return &breached{fmt.Sprintf(format, args...)} }
 
-// blame makes a failure of the plugin of a rule that it has broken. Other errors
-// are not its own.
+// blame converts a protocol violation into an ErrPlugin, and returns other errors
+// unchanged.
 func (c *Client) blame(err error) error {
 	var broken *breached
 	if errors.As(err, &broken) {
@@ -31,7 +31,7 @@ func within(name, field, text string, most int) error {
 	return nil
 }
 
-// nameOf is what the protocol calls an event.
+// nameOf returns the name of an event's protobuf message.
 func nameOf(event *driverpb.RunEvent) string {
 	fields := event.ProtoReflect()
 	set := fields.WhichOneof(fields.Descriptor().Oneofs().Get(0))

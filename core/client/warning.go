@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// maxWarningBytes has room for a message, a text and a value of the greatest length.
+// maxWarningBytes is large enough for a message, a text and a value of maximum length.
 const maxWarningBytes = 4 * mostText
 
 var (

@@ -35,7 +35,7 @@ func (f *failures) note(op sample.Op, status sample.Status, at time.Duration, er
 // saying returns an error's text without the class prefix, because the class is reported
 // separately. An error that has no other text returns its class.
 func saying(err error) string {
-	if e, ok := err.(*driver.Error); ok && e.Err != nil { //nolint:errorlint // one that is wrapped says what wraps it
+	if e, ok := err.(*driver.Error); ok && e.Err != nil { //nolint:errorlint // a wrapped error must keep the text of its wrapper
 		return e.Err.Error()
 	}
 	return err.Error()

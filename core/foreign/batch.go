@@ -10,22 +10,22 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// slack is how far a time that the process gives may lie outside of what is possible:
-// clocks that are not the same drift apart.
+// slack is the tolerance for timestamps from the driver's process, because its clock may
+// drift from ours.
 const slack = time.Millisecond
 
-// batch is operations that are sent at once.
+// batch is a group of pipelined operations that are sent in one frame.
 type batch struct {
 	frame []byte
 	count int
-	dues  []int64 // by the process's clock
+	dues  []int64 // intended start times, on the driver's clock
 	done  []engine.Executed
 }
 
-// Ahead is how many operations can be added to a batch; 1: none is sent ahead.
+// Ahead returns the maximum batch size. 1 means no pipelining.
 func (s *session) Ahead() int { return s.store.ahead }
 
-// batchBytes is how many bytes a batch has at most before its last operation.
+// batchBytes is the size at which a batch takes no further operations.
 const batchBytes = 1 << 20
 
 // Add adds an operation to the batch that Execute sends next.
@@ -44,7 +44,7 @@ func (s *session) Add(op sample.Op, due time.Time, key, value []byte) (room bool
 	return s.count < s.store.ahead && len(s.frame) < batchBytes
 }
 
-// Execute has the batch executed.
+// Execute sends the batch and returns its results.
 func (s *session) Execute(ctx context.Context, until time.Time) ([]engine.Executed, error) {
 	sent := s.store.clock.shows(time.Now())
 	order.PutUint64(s.frame[frameHead:], uint64(s.store.clock.shows(until)))

@@ -19,26 +19,26 @@ import (
 )
 
 const (
-	// grace is how much longer than planned the driver's process may take to answer.
+	// grace is the extra time that the driver's process has to respond.
 	grace = 10 * time.Second
-	// askWithin is how long it may take for a question that nothing else bounds.
+	// askWithin is the timeout of a request that has no other deadline.
 	askWithin = 30 * time.Second
-	// lookEvery is how often who waits for an answer looks whether it is still wanted.
+	// lookEvery is how often a blocked read checks whether its context has ended.
 	lookEvery = 200 * time.Millisecond
 )
 
-// connection is one to the driver's process, which does one thing after the other on
-// it. One goroutine uses it at a time.
+// connection is a socket to the driver's process, which handles its requests one at a
+// time. Only one goroutine uses it at a time.
 type connection struct {
 	socket net.Conn
 	in     *bufio.Reader
-	store  *store // nil: it is for what is asked outside of runs
-	failed error  // the process has, on this connection
+	store  *store // nil for the connection that is used outside of runs
+	failed error  // the process's failure on this connection, if any
 
-	out  []byte // the frame to be sent, its head left open
-	owed int    // answers on their way that nobody waits for any more
+	out  []byte // buffer of the outgoing frame, with space for its header
+	owed int    // pending responses that nobody waits for any more
 
-	// The frame that is read. It may come in pieces between which others are done.
+	// State of the incoming frame. A read may be interrupted and resumed later.
 	begun bool
 	kind  byte
 	body  []byte
@@ -55,13 +55,13 @@ func dial(ctx context.Context, address string, s *store) (*connection, error) {
 
 func (c *connection) close() { _ = c.socket.Close() }
 
-// begin returns the room for a frame's body, empty.
+// begin returns an empty frame buffer with space for the header.
 func (c *connection) begin() []byte { return append(c.out[:0], make([]byte, frameHead)...) }
 
-// exchange sends a frame, whose body is appended to what begin returned, and returns
-// the body of the answer, which is valid until the next call. If ctx ends first, its
-// error is returned; the answer is passed over when it comes. Where within is 0 only
-// ctx ends the wait.
+// exchange sends a frame and returns the body of the response, which is valid until the
+// next call. The frame must be built by appending to the result of begin. If ctx ends
+// first, exchange returns its error, and the response is discarded when it arrives. If
+// within is 0, only ctx limits the wait.
 func (c *connection) exchange(ctx context.Context, kind byte, frame []byte, within time.Duration) ([]byte, error) {
 	c.out = frame
 	if c.failed != nil {
@@ -81,7 +81,7 @@ func (c *connection) exchange(ctx context.Context, kind byte, frame []byte, with
 	}
 	order.PutUint32(frame, uint32(len(frame)-frameHead))
 	frame[4] = kind
-	_ = c.socket.SetWriteDeadline(until) // fails as the write does
+	_ = c.socket.SetWriteDeadline(until) // if this fails, so does the write
 	if _, err := c.socket.Write(frame); err != nil {
 		return nil, c.broken(err, within)
 	}
@@ -96,10 +96,10 @@ func (c *connection) exchange(ctx context.Context, kind byte, frame []byte, with
 	return body, err
 }
 
-// answer waits for a frame of a kind, 0 for any.
+// answer waits for a frame of the given kind, or of any kind if kind is 0.
 func (c *connection) answer(ctx context.Context, kind byte, until time.Time, within time.Duration) ([]byte, error) {
 	for {
-		_ = c.socket.SetReadDeadline(time.Now().Add(lookEvery)) // fails as the read does
+		_ = c.socket.SetReadDeadline(time.Now().Add(lookEvery)) // if this fails, so does the read
 		switch got, body, err := c.read(); {
 		case errors.Is(err, os.ErrDeadlineExceeded) && ctx.Err() != nil:
 			return nil, ctx.Err()
@@ -118,7 +118,7 @@ func (c *connection) answer(ctx context.Context, kind byte, until time.Time, wit
 	}
 }
 
-// read goes on to read a frame, where the last call left off.
+// read reads a frame, resuming where the previous call stopped.
 func (c *connection) read() (kind byte, body []byte, err error) {
 	if !c.begun {
 		head, err := c.in.Peek(frameHead)
@@ -131,7 +131,7 @@ func (c *connection) read() (kind byte, body []byte, err error) {
 		}
 		c.begun, c.kind, c.have = true, head[4], 0
 		c.body = slices.Grow(c.body[:0], int(size))[:size]
-		_, _ = c.in.Discard(frameHead) // they are there
+		_, _ = c.in.Discard(frameHead) // cannot fail after Peek
 	}
 	for c.have < len(c.body) {
 		n, err := c.in.Read(c.body[c.have:])
@@ -144,10 +144,10 @@ func (c *connection) read() (kind byte, body []byte, err error) {
 	return c.kind, c.body, nil
 }
 
-// noAnswer is what is wrong with a frame.
+// noAnswer is the error for a malformed frame.
 type noAnswer struct{ error }
 
-// broken says why the driver's process is of no more use. It ends the run.
+// broken converts an I/O error into a failure of the driver's process, which ends the run.
 func (c *connection) broken(err error, within time.Duration) error {
 	var none noAnswer
 	switch {
@@ -161,7 +161,7 @@ func (c *connection) broken(err error, within time.Duration) error {
 	return c.fail(true, "its process cannot be reached: %v", err)
 }
 
-// malformed is broken by an answer that is none.
+// malformed is like broken, for an invalid response.
 func (c *connection) malformed(err error) error {
 	return c.fail(false, "its process sent what is no answer: %v", err)
 }
@@ -185,7 +185,7 @@ func (c *connection) incident(body []byte) error {
 	return nil
 }
 
-// question is a document that the driver's process is sent.
+// question is a JSON request to the driver's process.
 type question struct {
 	Ask     string         `json:"ask"`
 	Setup   *driver.Setup  `json:"setup,omitempty"`
@@ -195,7 +195,7 @@ type question struct {
 	Prefix  string         `json:"prefix,omitempty"`
 }
 
-// ask sends a question and reads the answer into a document.
+// ask sends a JSON request and decodes the response.
 func (c *connection) ask(ctx context.Context, q question, into any) error {
 	text, err := json.Marshal(q)
 	if err != nil {

@@ -1,9 +1,10 @@
-// Package foreign is the driver of a plugin without an engine: one in whatever
-// language, in a process of its own, that is sent operations in frames and says when it
-// began them and how long they took. docs/format/frames.md describes the frames.
+// Package foreign adapts a plugin without an engine to the driver interfaces. Such a
+// plugin can be written in any language. It runs in its own process, receives operations
+// in frames, and reports when each began and how long it took. docs/format/frames.md
+// describes the frames.
 //
-// Serve makes of it a plugin like any other, in a process beside it: what is said here
-// of a driver's methods is what the frames bring about there.
+// Serve runs the adapter as an ordinary plugin in a second process. The adapter's methods
+// forward each call to the driver's process.
 package foreign
 
 import (
@@ -17,26 +18,26 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// aheadOption says how many operations are sent at once.
+// aheadOption sets the maximum number of pipelined operations per batch.
 var aheadOption = driver.Option{
 	Name: "ahead", Type: driver.Int, Default: "256",
 	Help: "how many operations are sent to the driver's process ahead of their turn, at most; 1: none is, and the hop to that process is part of each latency",
 }
 
-// most is how many operations can be sent at once.
+// most is the upper limit of aheadOption.
 const most = 256
 
-// foreign is the driver.
+// foreign is the driver.Driver that forwards calls to another process.
 type foreign struct {
 	address     string
 	description protocol.Description
 
 	mu       sync.Mutex
-	question *connection // for what is asked outside of runs
+	question *connection // for requests outside of runs
 }
 
-// Connect returns the driver of the process that listens at a socket, once it has said
-// what it can do.
+// Connect connects to the process that listens on a Unix socket, fetches its description,
+// and returns a driver for it.
 func Connect(ctx context.Context, address string) (driver.Driver, error) {
 	c, err := dial(ctx, address, nil)
 	if err != nil {
@@ -61,7 +62,7 @@ func (f *foreign) ask(ctx context.Context, q question, into any) error {
 	return f.question.ask(ctx, q, into)
 }
 
-// Engineless says that the plugin executes no loads itself.
+// Engineless marks the plugin as having no engine of its own.
 func (f *foreign) Engineless() {}
 
 func (f *foreign) Info() driver.Info {
@@ -73,7 +74,7 @@ func (f *foreign) Info() driver.Info {
 	}
 }
 
-// setup is what the process is told of a setup.
+// setup returns the setup to send to the process, without aheadOption.
 func (f *foreign) setup(of driver.Setup) *driver.Setup {
 	options := map[string]string{}
 	for name, value := range of.Options {
@@ -85,7 +86,7 @@ func (f *foreign) setup(of driver.Setup) *driver.Setup {
 	return &of
 }
 
-// prepared is what the process says of a setup.
+// prepared is the process's response to a prepare request.
 type prepared struct {
 	Guarantees *driver.Guarantees `json:"guarantees"`
 	Ports      int                `json:"ports"`
@@ -150,8 +151,8 @@ func (p provisioner) Provision(ctx context.Context, setup driver.Setup, places [
 	return provisioned.Nodes, err
 }
 
-// Initiate is asked of every process: one whose nodes are a store already has nothing to
-// do.
+// Initiate is sent to every process. A process whose cluster needs no initialization does
+// nothing.
 func (p provisioner) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
 	return p.ask(ctx, question{Ask: "initiate", Setup: p.setup(setup), Places: places}, &struct{}{})
 }

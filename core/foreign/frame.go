@@ -13,13 +13,13 @@ import (
 
 // The kinds of frames.
 const (
-	documents  = 1 // a question in JSON, or the answer to one
-	operations = 2 // to be executed, or what came of them
-	changes    = 3 // that a watch has seen
-	incidents  = 4 // that has befallen the session, in JSON
+	documents  = 1 // a JSON request or response
+	operations = 2 // operations to execute, or their results
+	changes    = 3 // watch events
+	incidents  = 4 // a session incident, in JSON
 )
 
-// The operations that no workload names, beside those of core/sample.
+// Operation codes that frames use in addition to those of core/sample.
 const (
 	opNothing                   = sample.Op(0)
 	opGetVersion                = sample.Op(129)
@@ -29,22 +29,22 @@ const (
 	opAwaitAbsent               = sample.Op(133)
 )
 
-// Bytes before what a part of a frame is about.
+// Header sizes of a frame and of its parts, in bytes.
 const (
 	frameHead     = 4 + 1         // length of the rest, kind
-	operationHead = 1 + 2 + 4 + 8 // operation, length of key and value, when to begin it
+	operationHead = 1 + 2 + 4 + 8 // operation, lengths of key and value, intended start
 	resultHead    = 1 + 8 + 8 + 4 // status, start, latency, length of the data
 	changeHead    = 1 + 4 + 2 + 4 // type, changes missed before, length of key and value
-	memberHead    = 2 + 4         // of a transaction: length of key and value
+	memberHead    = 2 + 4         // a key of a transaction: lengths of key and value
 )
 
-// largest bounds a frame, in bytes without its head.
+// largest is the maximum size of a frame's body, in bytes.
 const largest = 64 << 20
 
 var order = binary.BigEndian
 
-// appendOperation appends an operation that is to begin at a time of the driver's
-// clock; 0: at once.
+// appendOperation appends an operation. at is its intended start on the driver's clock, or
+// 0 for immediately.
 func appendOperation(to []byte, op sample.Op, at int64, key, value []byte) []byte {
 	to = append(to, byte(op))
 	to = order.AppendUint16(to, uint16(len(key)))
@@ -62,17 +62,17 @@ func appendMember(to, key, value []byte) []byte {
 	return append(to, value...)
 }
 
-// result is what came of one operation, by the driver's clock.
+// result is the result of one operation, timed on the driver's clock.
 type result struct {
 	status  sample.Status
 	start   int64
 	latency time.Duration
-	data    []byte // that was read, or why it has failed
+	data    []byte // the data that was read, or the error text
 }
 
 var errShort = errors.New("it ends in the middle of a part")
 
-// cutResult reads the first of the results.
+// cutResult decodes the first result in body, and returns the rest of body.
 func cutResult(body []byte) (r result, rest []byte, err error) {
 	if len(body) < resultHead {
 		return r, nil, errShort
@@ -93,10 +93,10 @@ func cutResult(body []byte) (r result, rest []byte, err error) {
 	return r, rest[size:], nil
 }
 
-// changeTypes are the types of changes, by their number.
+// changeTypes maps wire codes to watch event types.
 var changeTypes = [...]driver.WatchType{driver.Created, driver.Changed, driver.Deleted}
 
-// cutChange reads the first of the changes that a watch has seen.
+// cutChange decodes the first watch event in body, and returns the rest of body.
 func cutChange(body []byte) (e driver.WatchEvent, rest []byte, err error) {
 	if len(body) < changeHead {
 		return e, nil, errShort

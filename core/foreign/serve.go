@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Serve makes the process the engine beside a plugin that has none, until it is no longer
-// needed.
+// Serve runs this process as the engine for a plugin that has none, until benchctl stops
+// it.
 func Serve() {
 	address := os.Getenv(protocol.FramesVariable)
 	if address == "" {

@@ -12,14 +12,13 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// session is a connection to the driver's process, which is a session of the store
-// there.
+// session is a connection to the driver's process, which opens one store session for it.
 type session struct {
 	store  *store
 	number int
 	able   []driver.Capability
 	own    *connection
-	waits  *connection // for waits, which may be given up; nil: there was none
+	waits  *connection // separate connection for waits, which may be cancelled; nil until needed
 	closed bool
 	batch
 }
@@ -27,7 +26,7 @@ type session struct {
 // Has reports whether the driver's sessions have a capability.
 func (s *session) Has(c driver.Capability) bool { return slices.Contains(s.able, c) }
 
-// one has one operation executed. The result is valid until the next call.
+// one executes a single operation. The result is valid until the next call.
 func (c *connection) one(ctx context.Context, op sample.Op, key, value []byte, within time.Duration) (result, error) {
 	frame := order.AppendUint64(c.begin(), 0)
 	body, err := c.exchange(ctx, operations, appendOperation(frame, op, 0, key, value), within)
@@ -52,7 +51,7 @@ func (r result) err() error {
 	return plain[r.status]
 }
 
-// plain are the errors that say no more than their class.
+// plain maps each status to an error without further text.
 var plain = [...]error{
 	sample.OK: nil, sample.Exists: driver.ErrExists, sample.NotFound: driver.ErrNotFound, sample.Timeout: driver.ErrTimeout,
 	sample.Unavailable: driver.ErrUnavailable, sample.Conflict: driver.ErrConflict, sample.Other: driver.Classed(driver.Other, nil),
@@ -127,7 +126,7 @@ func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version 
 	return version, err
 }
 
-// version reads a version, and what follows it.
+// version splits data into a leading version and the value that follows it.
 func (s *session) version(data []byte) (value []byte, version int64, err error) {
 	if len(data) < 8 {
 		return nil, 0, s.own.malformed(fmt.Errorf("a version has %d bytes instead of 8", len(data)))
@@ -144,8 +143,8 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return err
 }
 
-// Sync does nothing where the driver cannot: who reads looks then whether reads may be
-// late.
+// Sync does nothing if the driver does not support it. Readers then rely on the declared
+// consistency to know whether reads may be stale.
 func (s *session) Sync(ctx context.Context) error {
 	if !s.Has(driver.CapabilitySync) {
 		return nil
@@ -162,8 +161,8 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	return s.await(ctx, opAwaitAbsent, key)
 }
 
-// await waits on a connection of its own: one that is given up ends with it, and costs
-// the session nothing.
+// await waits on a separate connection, so that a wait can be cancelled by closing that
+// connection without affecting the session.
 func (s *session) await(ctx context.Context, op sample.Op, key []byte) error {
 	if s.waits == nil {
 		var err error
@@ -179,7 +178,7 @@ func (s *session) await(ctx context.Context, op sample.Op, key []byte) error {
 	return err
 }
 
-// Watch has a connection of its own, too, which ends with it.
+// Watch opens a separate connection, which is closed when the watch ends.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	c, err := s.store.connect(ctx, s.number)
 	if err != nil {
@@ -188,7 +187,8 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	return follow(ctx, c, prefix, s.store.within)
 }
 
-// follow watches on a connection, until ctx ends or that does.
+// follow starts a watch on a connection, and delivers its events until ctx ends or the
+// connection fails.
 func follow(ctx context.Context, c *connection, prefix []byte, within time.Duration) (<-chan driver.WatchEvent, error) {
 	if _, err := c.one(ctx, sample.OpWatch, prefix, nil, within); err != nil {
 		c.close()
@@ -220,7 +220,7 @@ func follow(ctx context.Context, c *connection, prefix []byte, within time.Durat
 	return events, nil
 }
 
-// Abandon leaves the session as a client that dies.
+// Abandon drops the session as a crashing client would.
 func (s *session) Abandon() error {
 	s.closed = true
 	defer s.hangUp()
@@ -243,7 +243,7 @@ func (s *session) hangUp() {
 	}
 }
 
-// end has what the connection is for closed in the process.
+// end asks the process to close the connection's session or store.
 func (c *connection) end(within time.Duration) error {
 	ctx, cancel := context.WithTimeout(context.Background(), within)
 	defer cancel()

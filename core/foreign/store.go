@@ -10,14 +10,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// store is a store that the driver's process has open. Its sessions have a connection
-// each.
+// store is a store that the driver's process has opened. Each session has its own
+// connection.
 type store struct {
 	driver  *foreign
 	setup   *driver.Setup
 	version string
-	ahead   int           // operations that a session is sent at once
-	within  time.Duration // an operation has to be answered
+	ahead   int           // maximum number of operations per batch
+	within  time.Duration // time limit for an operation's response
 	own     *connection
 	clock   clock
 	hop     time.Duration
@@ -25,15 +25,15 @@ type store struct {
 	hops    atomic.Int64
 
 	mu    sync.Mutex
-	first error // fault of the process
+	first error // the first failure of the process
 	fault func(error)
 	tell  func(driver.Incident)
 }
 
-// Version is what the process says of the store's servers.
+// Version returns the server version that the process reported.
 func (s *store) Version(context.Context) (string, error) { return s.version, nil }
 
-// Notify hands on what befalls sessions.
+// Notify sets the function that receives session incidents.
 func (s *store) Notify(tell func(driver.Incident)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -49,15 +49,15 @@ func (s *store) incident(i driver.Incident) {
 	}
 }
 
-// Hop is how long the way to the process and back takes, when nothing is done there: the
-// median of some before the run.
+// Hop returns the IPC overhead: the median time of empty round trips to the process,
+// measured before the run.
 func (s *store) Hop() time.Duration { return s.hop }
 
-// Hops is how often that way was made.
+// Hops returns the number of round trips so far.
 func (s *store) Hops() int64 { return s.hops.Load() }
 
-// OnFault has the first fault of the process told, before the error of the operation
-// that has met it is returned.
+// OnFault sets the function that receives the process's first failure. It is called before
+// the affected operation returns its error.
 func (s *store) OnFault(tell func(error)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -107,11 +107,11 @@ func (s *store) Close() error {
 	return s.own.end(s.within)
 }
 
-// capabilityClean is that of a process that removes keys by other means than deleting
-// each.
+// capabilityClean is the capability of a process that implements its own cleanup, instead
+// of deleting keys one by one.
 const capabilityClean = driver.Capability("clean")
 
-// cleaner is the store of such a process.
+// cleaner is the store of a process with capabilityClean.
 type cleaner struct{ *store }
 
 func (c cleaner) Clean(ctx context.Context, prefix []byte) error {
@@ -123,11 +123,11 @@ const (
 	hopsWithin   = 200 * time.Millisecond
 )
 
-// measure finds out how long a hop takes, and what the process's clock shows.
+// measure estimates the IPC round-trip time and the offset of the process's clock.
 func (s *store) measure(ctx context.Context) error {
 	epoch := time.Now()
 	var took []time.Duration
-	// What has to be added to the process's clock to come to the time since epoch.
+	// Bounds of the offset that converts the process's clock to time since epoch.
 	earliest, latest := time.Duration(-1<<63), time.Duration(1<<63-1)
 	for len(took) < hopsMeasured && (len(took) == 0 || time.Since(epoch) < hopsWithin) {
 		sent := time.Since(epoch)
@@ -149,16 +149,16 @@ func (s *store) measure(ctx context.Context) error {
 	return nil
 }
 
-// clock is that of the driver's process: nanoseconds since some moment, which may be
-// another one than that of our own clock. It is known to half of the shortest hop, in
-// which nothing can be told apart; all sessions have the same.
+// clock converts between our time and the driver's clock, which counts nanoseconds from an
+// arbitrary origin. The offset is accurate to half of the shortest round trip, and all
+// sessions share it.
 type clock struct {
 	epoch time.Time
-	ahead time.Duration // of the process's clock, from epoch on
+	ahead time.Duration // added to the driver's clock to get the time since epoch
 }
 
-// time returns when the process's clock showed so many nanoseconds.
+// time converts a reading of the driver's clock to a time.
 func (c clock) time(shown int64) time.Time { return c.epoch.Add(time.Duration(shown) + c.ahead) }
 
-// shows returns what the process's clock shows at a moment.
+// shows converts a time to a reading of the driver's clock.
 func (c clock) shows(at time.Time) int64 { return int64(at.Sub(c.epoch) - c.ahead) }

@@ -10,12 +10,12 @@ import (
 )
 
 const (
-	cleaners = 16          // sessions that delete keys at a time
-	settled  = time.Second // after which a list shows what was written, where there is no sync
+	cleaners = 16          // sessions that delete keys concurrently
+	settled  = time.Second // time for a stale listing to catch up, if the driver has no Sync
 )
 
-// clean removes all keys that begin with a prefix: as the store knows best, or one by
-// one until none is listed any more.
+// clean removes all keys that begin with prefix. It uses the store's Cleaner if there is
+// one, and otherwise lists and deletes keys until none is left.
 func clean(ctx context.Context, store driver.Store, prefix []byte) error {
 	if c, ok := store.(driver.Cleaner); ok {
 		return c.Clean(ctx, prefix)

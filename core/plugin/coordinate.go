@@ -19,8 +19,8 @@ func (s *server) Clock(context.Context, *driverpb.ClockRequest) (*driverpb.Clock
 	return protocol.Reading{Asked: asked, Answered: clock.Now()}.Message(), nil
 }
 
-// lead returns the lead of the run that is under way. A call may overtake the run that it
-// is meant for, and waits for it.
+// lead returns the Lead of the run in progress. A call may arrive before its Run request,
+// so lead waits for the run.
 func (s *server) lead(ctx context.Context) (*engine.Lead, error) {
 	select {
 	case lead := <-s.led:
@@ -31,7 +31,7 @@ func (s *server) lead(ctx context.Context) (*engine.Lead, error) {
 	}
 }
 
-// Ready answers once the load generator could begin a phase.
+// Ready replies once the load generator is ready to begin a phase.
 func (s *server) Ready(ctx context.Context, request *driverpb.ReadyRequest) (*driverpb.ReadyReply, error) {
 	lead, err := s.lead(ctx)
 	if err != nil {
@@ -42,7 +42,7 @@ func (s *server) Ready(ctx context.Context, request *driverpb.ReadyRequest) (*dr
 	return &driverpb.ReadyReply{Memory: memory}, misled(err)
 }
 
-// Begin names the start of a phase, and answers when it is over.
+// Begin sets the start time of a phase, and replies when the phase is over.
 func (s *server) Begin(ctx context.Context, request *driverpb.BeginRequest) (*driverpb.BeginReply, error) {
 	lead, err := s.lead(ctx)
 	if err != nil {
@@ -53,7 +53,7 @@ func (s *server) Begin(ctx context.Context, request *driverpb.BeginRequest) (*dr
 	return over.Message(), misled(err)
 }
 
-// End ends a phase.
+// End ends a phase early.
 func (s *server) End(ctx context.Context, request *driverpb.EndRequest) (*driverpb.EndReply, error) {
 	lead, err := s.lead(ctx)
 	if err != nil {
@@ -62,7 +62,7 @@ func (s *server) End(ctx context.Context, request *driverpb.EndRequest) (*driver
 	return &driverpb.EndReply{}, misled(lead.End(int(request.Phase)))
 }
 
-// Acknowledged passes on when writes were acknowledged that watchers are told of.
+// Acknowledged exchanges the acknowledgement times of writes, which watchers need.
 func (s *server) Acknowledged(ctx context.Context, request *driverpb.AcknowledgedRequest) (*driverpb.AcknowledgedReply, error) {
 	lead, err := s.lead(ctx)
 	if err != nil {
@@ -72,7 +72,7 @@ func (s *server) Acknowledged(ctx context.Context, request *driverpb.Acknowledge
 	return &driverpb.AcknowledgedReply{Memory: memory}, misled(err)
 }
 
-// misled tells why benchctl had no answer from a load generator.
+// misled converts the error of a coordination call into a gRPC status.
 func misled(err error) error {
 	switch {
 	case err == nil:

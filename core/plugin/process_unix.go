@@ -7,12 +7,12 @@ import (
 	"time"
 )
 
-// parentEvery is how often a plugin looks whether benchctl still lives.
+// parentEvery is how often a plugin checks whether benchctl is still running.
 const parentEvery = 250 * time.Millisecond
 
-// ExitWithParent ends the process soon after its parent has ended. Serve calls it.
-// A node needs it only where the kernel does not end it with benchctl: elsewhere
-// than on Linux.
+// ExitWithParent makes the process exit soon after its parent does. Serve calls it. A node
+// process needs it only on systems other than Linux, where the kernel does not kill nodes
+// when benchctl exits.
 func ExitWithParent() {
 	parent := os.Getppid()
 	go func() {

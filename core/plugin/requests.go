@@ -15,7 +15,8 @@ var (
 	errUneven    = errors.New("there should be as many values as keys")
 )
 
-// with uses a session that has an optional interface.
+// with calls use if the session implements the optional interface Capable, and otherwise
+// returns errIncapable.
 func with[Capable any](s driver.Session, use func(Capable) error) error {
 	capable, ok := s.(Capable)
 	if !ok {
@@ -24,7 +25,7 @@ func with[Capable any](s driver.Session, use func(Capable) error) error {
 	return use(capable)
 }
 
-// do executes an instruction of a session that has one outcome.
+// do executes a session instruction that has a single outcome.
 func do(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error {
 	switch i.Verb {
 	case driverpb.Instruction_VERB_EXECUTE:
@@ -64,7 +65,7 @@ func do(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome 
 	return fmt.Errorf("verb %v is unknown", i.Verb)
 }
 
-// executeOne executes an operation that is one request.
+// executeOne executes a single-request operation.
 func executeOne(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error {
 	op := sample.Op(i.Op)
 	if int(op) >= sample.OpCount || requests[op] == nil {

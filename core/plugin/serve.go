@@ -1,6 +1,6 @@
-// Package plugin makes a plugin of a driver: Serve is all that its main calls.
-// It speaks the protocol, executes runs with core/engine, and single operations
-// for whoever checks the plugin.
+// Package plugin turns a driver into a plugin, whose main function only has to call Serve.
+// It implements the protocol, executes runs with core/engine, and executes single
+// operations for the conformance suite.
 package plugin
 
 import (
@@ -22,17 +22,16 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// gcPercent makes collections rare: a load generator has a small heap, which
-// Go's default of 100 would collect many times a second, at the cost of the
-// processor time that the store needs.
+// gcPercent makes garbage collections rare. A load generator has a small heap, which Go's
+// default of 100 would collect many times a second, using CPU time that the store needs.
 const gcPercent = 400
 
-// Serve makes the process a plugin. It is all that a plugin's main does:
+// Serve runs the process as a plugin. It is the only call in a plugin's main function:
 //
 //	func main() { plugin.Serve(etcd.Driver()) }
 //
-// Besides serving benchctl, the binary then knows `describe`, which prints the
-// description as JSON, and the commands of a driver that is a Commander.
+// The binary also gets the subcommand `describe`, which prints the description as JSON,
+// and the subcommands of a driver that is a Commander.
 func Serve(d driver.Driver) {
 	if err := serve(d, os.Args[1:]); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -71,7 +70,7 @@ func serve(d driver.Driver, args []string) error {
 	return nil
 }
 
-// command executes a command of the binary's own.
+// command runs a subcommand of the plugin binary.
 func command(d driver.Driver, binary, name string, args []string) error {
 	commands := []driver.Command{{Name: "describe", Run: func(context.Context, []string) error {
 		encoder := json.NewEncoder(os.Stdout)
@@ -86,7 +85,7 @@ func command(d driver.Driver, binary, name string, args []string) error {
 		if c.Name == name {
 			ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			if err := c.Run(ctx, args); !errors.Is(err, flag.ErrHelp) { // which has been printed
+			if err := c.Run(ctx, args); !errors.Is(err, flag.ErrHelp) { // the flag package has already printed the help
 				return err
 			}
 			return nil
@@ -100,7 +99,7 @@ func command(d driver.Driver, binary, name string, args []string) error {
 	return fmt.Errorf("%s has no command %q; it has: %s", binary, name, strings.Join(names, ", "))
 }
 
-// ServerOptions are those of the gRPC server that NewServer is registered on.
+// ServerOptions returns the options for a plugin's gRPC server.
 func ServerOptions() []grpc.ServerOption {
 	return []grpc.ServerOption{
 		grpc.MaxRecvMsgSize(protocol.MaxMessage),
@@ -110,7 +109,7 @@ func ServerOptions() []grpc.ServerOption {
 	}
 }
 
-// grpcPlugin registers the driver's services where go-plugin asks for it.
+// grpcPlugin adapts the driver's services to go-plugin.
 type grpcPlugin struct {
 	plugin.NetRPCUnsupportedPlugin
 	driver driver.Driver
@@ -121,7 +120,7 @@ func (p *grpcPlugin) GRPCServer(_ *plugin.GRPCBroker, s *grpc.Server) error {
 	return nil
 }
 
-// GRPCClient is the controller's side, which a plugin never is.
+// GRPCClient is required by go-plugin, but a plugin never acts as a client.
 func (p *grpcPlugin) GRPCClient(context.Context, *plugin.GRPCBroker, *grpc.ClientConn) (any, error) {
 	return nil, fmt.Errorf("a plugin is no client")
 }

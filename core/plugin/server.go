@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// Register registers all services that a plugin offers for a driver. Serve is the way
-// to run them; tests may register them on a server of their own.
+// Register registers all of a plugin's gRPC services for a driver. Plugins call Serve
+// instead; Register is for tests that run their own server.
 func Register(on grpc.ServiceRegistrar, d driver.Driver) {
 	s := newServer(d)
 	driverpb.RegisterDriverServer(on, s)
@@ -40,14 +40,14 @@ type server struct {
 	driver driver.Driver
 
 	mu      sync.Mutex
-	stop    context.CancelFunc // of the run that is under way
-	proceed chan struct{}      // which it waits for after a phase with faults
-	led     chan *engine.Lead  // has that of a run under way which benchctl leads
-	paired  chan *engine.Turns // has those of a paired run in progress
+	stop    context.CancelFunc // stops the run in progress
+	proceed chan struct{}      // the run waits on it after a phase with faults
+	led     chan *engine.Lead  // holds the Lead of a coordinated run in progress
+	paired  chan *engine.Turns // holds the Turns of a paired run in progress
 }
 
-// failure tells an error under a code, unless it is a fault of a driver in another
-// process: that is a failure of the plugin.
+// failure converts an error into a gRPC status with the given code. The failure of a
+// driver in another process gets a code that marks it as a plugin failure instead.
 func failure(code codes.Code, err error) error {
 	var fault *engine.Fault
 	switch {
@@ -123,7 +123,7 @@ func (s *server) Initiate(ctx context.Context, request *driverpb.InitiateRequest
 	return &driverpb.InitiateReply{}, nil
 }
 
-// placed reads a setup, and where its nodes are.
+// placed decodes a setup and the places of its nodes.
 func (s *server) placed(setupJSON, placesJSON []byte) (driver.Setup, []driver.Place, error) {
 	setup, err := s.setup(setupJSON)
 	if err != nil {
@@ -248,12 +248,13 @@ func (s *server) Proceed(context.Context, *driverpb.ProceedRequest) (*driverpb.P
 	defer s.mu.Unlock()
 	select {
 	case s.proceed <- struct{}{}:
-	default: // nothing waits, or it was told
+	default: // there is no run, or it was already signalled
 	}
 	return &driverpb.ProceedReply{}, nil
 }
 
-// begin notes that a run is under way, and returns what tells it to go on; nil: another is.
+// begin registers a run and returns its Proceed channel, or nil if another run is in
+// progress.
 func (s *server) begin(stop context.CancelFunc) <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()

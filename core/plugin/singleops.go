@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// Converse executes one instruction after the other, those of different
-// sessions beside each other.
+// Converse executes single instructions: in order within a session, and concurrently
+// across sessions.
 func (s *server) Converse(stream driverpb.Driver_ConverseServer) error {
 	first, err := stream.Recv()
 	if err != nil {
@@ -72,8 +72,8 @@ type conversation struct {
 	cancels  map[int64]context.CancelFunc
 }
 
-// conversing is a session and the instructions that wait for it. There may be any
-// number of them: a cancel may stand behind those that it is to set free.
+// conversing is a session with its queue of instructions. The queue is unbounded, because
+// blocking the stream could hold up the cancel instruction that would unblock the session.
 type conversing struct {
 	session driver.Session
 
@@ -116,14 +116,13 @@ func (c *conversation) open(d driver.Driver, setup driver.Setup, i *driverpb.Ins
 		return err
 	}
 	if n, ok := store.(driver.Notifier); ok {
-		n.Notify(func(driver.Incident) {}) // nobody asks, but it is promised
+		n.Notify(func(driver.Incident) {}) // incidents are ignored, but drivers may rely on this call
 	}
 	c.store = store
 	return nil
 }
 
-// take begins what is instructed. Instructions of a session queue behind each
-// other.
+// take dispatches an instruction. The instructions of a session are queued in order.
 func (c *conversation) take(i *driverpb.Instruction) {
 	switch i.Verb {
 	case driverpb.Instruction_VERB_CANCEL:
@@ -190,7 +189,7 @@ func (c *conversation) openSession(i *driverpb.Instruction) error {
 	return nil
 }
 
-// execute does one instruction of a session, and answers.
+// execute runs one instruction of a session and sends its outcome.
 func (c *conversation) execute(ctx context.Context, s driver.Session, i *driverpb.Instruction) {
 	if i.Verb == driverpb.Instruction_VERB_WATCH {
 		c.watch(ctx, s, i)
@@ -199,7 +198,7 @@ func (c *conversation) execute(ctx context.Context, s driver.Session, i *driverp
 	outcome := &driverpb.Outcome{Id: i.Id, Last: true}
 	err := do(ctx, s, i, outcome)
 	c.cancel(i.Id)
-	// The driver must have kept none of these.
+	// Overwrite the buffers, to expose a driver that has retained them.
 	scribble(i.Key)
 	scribble(i.Value)
 	for _, b := range slices.Concat(i.Keys, i.Values) {
@@ -214,7 +213,7 @@ func scribble(b []byte) {
 	}
 }
 
-// watch answers once when the watch is set, and then with every change.
+// watch sends one outcome when the watch is established, and then one for every change.
 func (c *conversation) watch(ctx context.Context, s driver.Session, i *driverpb.Instruction) {
 	watcher, ok := s.(driver.Watcher)
 	if !ok {
@@ -255,18 +254,18 @@ func (c *conversation) answer(outcome *driverpb.Outcome, err error) {
 	}
 	c.sending.Lock()
 	defer c.sending.Unlock()
-	_ = c.stream.Send(outcome) // a caller that has gone ends the call
+	_ = c.stream.Send(outcome) // if the caller is gone, Recv fails and ends the call
 }
 
-// close ends what the caller left open, and waits no longer for it than for
-// an operation: the store may hang.
+// close closes the sessions and the store that the caller left open. It waits only about
+// one operation timeout, because the store may hang.
 func (c *conversation) close() {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
 		c.running.Wait()
 		for _, s := range c.sessions {
-			_ = s.session.Close() // the caller has gone, there is nobody to tell
+			_ = s.session.Close() // the caller is gone, so nobody could act on the error
 		}
 		if c.store != nil {
 			_ = c.store.Close()

@@ -9,7 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// Turn lets a paired run take its next step. The call may overtake its run, and waits for it.
+// Turn lets a paired run take its next step. The call may arrive before its Run request,
+// and then waits for the run.
 func (s *server) Turn(ctx context.Context, request *driverpb.TurnRequest) (*driverpb.TurnReply, error) {
 	if request.Probe {
 		return &driverpb.TurnReply{}, nil

@@ -6,42 +6,43 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// What benchctl and a load generator say to each other that is one of several. The two
-// functions that stand together are the two directions of one message.
+// This file holds the messages with which benchctl coordinates several load generators.
+// Each type has a Message method that encodes it and a Read function that decodes it.
 
-// Reading is what a plugin's monotonic clock showed when it was asked for it.
+// Reading holds the times, on a plugin's monotonic clock, at which it received and
+// answered a Clock call.
 type Reading struct{ Asked, Answered time.Duration }
 
-// Message returns the reading as it is sent.
+// Message encodes the reading.
 func (r Reading) Message() *driverpb.ClockReply {
 	return &driverpb.ClockReply{AskedNs: int64(r.Asked), AnsweredNs: int64(r.Answered)}
 }
 
-// ReadReading reads a reading that was sent.
+// ReadReading decodes a Reading.
 func ReadReading(m *driverpb.ClockReply) Reading {
 	return Reading{time.Duration(m.AskedNs), time.Duration(m.AnsweredNs)}
 }
 
-// Memory is what the threads of a load generator remember of their operations, in a form
-// of the engine's own.
+// Memory is a load generator's verification state, in an encoding that is private to the
+// engine.
 type Memory struct {
 	Data   []byte
-	Unsure time.Duration // its times may be off by so much
+	Unsure time.Duration // uncertainty of the times in Data, due to clock offset
 }
 
-// Readiness asks for a load generator that could begin a phase. The position after the
-// last phase is the run's end.
+// Readiness asks a load generator to reply when it is ready to begin a phase. The index
+// after the last phase stands for the end of the run.
 type Readiness struct {
 	Phase    int
-	Memories []Memory // of the others, to the load generator of thread 0
+	Memories []Memory // the other load generators' state; sent only to the one that runs thread 0
 }
 
-// Message returns the request as it is sent.
+// Message encodes the request.
 func (r Readiness) Message() *driverpb.ReadyRequest {
 	return &driverpb.ReadyRequest{Phase: int32(r.Phase), Memories: memoryMessages(r.Memories)}
 }
 
-// ReadReadiness reads a request that was sent.
+// ReadReadiness decodes a Readiness.
 func ReadReadiness(m *driverpb.ReadyRequest) Readiness {
 	return Readiness{Phase: int(m.Phase), Memories: readMemories(m.Memories)}
 }
@@ -60,53 +61,54 @@ func readMemories(messages []*driverpb.Memory) (memories []Memory) {
 	return memories
 }
 
-// Beginning names the moment at which a phase begins.
+// Beginning sets the start time of a phase.
 type Beginning struct {
 	Phase int
-	Zero  time.Duration // of the run, on the plugin's monotonic clock
-	At    time.Duration // from the zero
+	Zero  time.Duration // the run start, on the plugin's monotonic clock
+	At    time.Duration // offset from Zero
 }
 
-// Message returns the request as it is sent.
+// Message encodes the request.
 func (b Beginning) Message() *driverpb.BeginRequest {
 	return &driverpb.BeginRequest{Phase: int32(b.Phase), ZeroNs: int64(b.Zero), AtNs: int64(b.At)}
 }
 
-// ReadBeginning reads a request that was sent.
+// ReadBeginning decodes a Beginning.
 func ReadBeginning(m *driverpb.BeginRequest) Beginning {
 	return Beginning{int(m.Phase), time.Duration(m.ZeroNs), time.Duration(m.AtNs)}
 }
 
-// Over is how a phase went at one load generator. Times count from the run's zero.
+// Over is a load generator's report of a finished phase. Times are relative to the run
+// start.
 type Over struct {
 	Began, Ended time.Duration
-	Exhausted    bool // a thread had no key left, which ends the phase for all
+	Exhausted    bool // a thread ran out of keys, which ends the phase for all threads
 }
 
-// Message returns the reply as it is sent.
+// Message encodes the reply.
 func (o Over) Message() *driverpb.BeginReply {
 	return &driverpb.BeginReply{BeganNs: int64(o.Began), EndedNs: int64(o.Ended), Exhausted: o.Exhausted}
 }
 
-// ReadOver reads a reply that was sent.
+// ReadOver decodes an Over.
 func ReadOver(m *driverpb.BeginReply) Over {
 	return Over{time.Duration(m.BeganNs), time.Duration(m.EndedNs), m.Exhausted}
 }
 
-// Acknowledgements pass on, while a phase with watchers is on, when other load generators'
-// writes were acknowledged.
+// Acknowledgements forwards the acknowledgement times of other load generators' writes,
+// during a phase with watchers.
 type Acknowledgements struct {
 	Phase    int
-	Memories []Memory // what the others have replied since the last call
+	Memories []Memory // the other load generators' replies since the last call
 	Over     bool     // the phase is over for all threads
 }
 
-// Message returns the request as it is sent.
+// Message encodes the request.
 func (a Acknowledgements) Message() *driverpb.AcknowledgedRequest {
 	return &driverpb.AcknowledgedRequest{Phase: int32(a.Phase), Memories: memoryMessages(a.Memories), Over: a.Over}
 }
 
-// ReadAcknowledgements reads a request that was sent.
+// ReadAcknowledgements decodes an Acknowledgements.
 func ReadAcknowledgements(m *driverpb.AcknowledgedRequest) Acknowledgements {
 	return Acknowledgements{int(m.Phase), readMemories(m.Memories), m.Over}
 }

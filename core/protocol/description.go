@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Description is what a plugin says of itself: the form that Describe sends
-// and that `benchctl-plugin-NAME describe` prints.
+// Description describes a plugin. The Describe call sends it, and `benchctl-plugin-NAME
+// describe` prints it.
 type Description struct {
 	Name            string              `json:"name"`
 	Version         string              `json:"version"`
@@ -20,15 +20,15 @@ type Description struct {
 	Ops             []sample.Op         `json:"ops"`
 	Capabilities    []driver.Capability `json:"capabilities"`
 	Options         []driver.Option     `json:"options"`
-	// Engine is false if benchctl executes the loads, in a process beside the plugin;
-	// nil: the plugin does.
+	// Engine is false if the plugin has no engine, so benchctl runs the workload in a
+	// separate process. It is nil if the plugin runs the workload itself.
 	Engine *bool `json:"engine,omitempty"`
 	// WatchCoalesces is Guarantees.WatchCoalesces for every setup.
 	WatchCoalesces bool `json:"watch_coalesces,omitempty"`
 	// KeyChoices lists the key distributions that the plugin's engine implements. Plugins
-	// of earlier releases omit it, and lack load.ChooseScrambledZipfian.
+	// of earlier releases omit it, and do not support load.ChooseScrambledZipfian.
 	KeyChoices []load.Choice `json:"key_choices,omitempty"`
-	// AutoWarmUp says that the plugin's engine implements load.Auto. Plugins of earlier
+	// AutoWarmUp means that the plugin's engine implements load.Auto. Plugins of earlier
 	// releases omit it.
 	AutoWarmUp bool          `json:"auto_warm_up,omitempty"`
 	MinWarmUp  driver.WarmUp `json:"min_warm_up,omitzero"`
@@ -37,7 +37,7 @@ type Description struct {
 	Unsupported []Feature `json:"unsupported,omitempty"`
 }
 
-// engineless is a driver whose plugin executes no loads.
+// engineless marks a driver whose plugin has no engine.
 type engineless interface{ Engineless() }
 
 // Can reports whether the plugin executes the operation.
@@ -46,7 +46,8 @@ func (d Description) Can(op sample.Op) bool { return slices.Contains(d.Ops, op) 
 // Has reports whether the plugin has the capability.
 func (d Description) Has(c driver.Capability) bool { return slices.Contains(d.Capabilities, c) }
 
-// Of returns what the plugin can do in a setup with these guarantees.
+// Of returns the description without the operations and capabilities that g.Lacks
+// excludes.
 func (d Description) Of(g driver.Guarantees) Description {
 	lacks := func(c driver.Capability) bool { return slices.Contains(g.Lacks, c) }
 	d.Ops = slices.DeleteFunc(slices.Clone(d.Ops), func(op sample.Op) bool { return slices.ContainsFunc(op.Needs(), lacks) })
@@ -54,7 +55,7 @@ func (d Description) Of(g driver.Guarantees) Description {
 	return d
 }
 
-// Describe finds out what a driver can do.
+// Describe builds the description of a driver.
 func Describe(d driver.Driver) Description {
 	info := d.Info()
 	description := Description{
@@ -92,8 +93,8 @@ func Describe(d driver.Driver) Description {
 	return description
 }
 
-// impliedByOps are the capabilities that say no more than the operation of the
-// same name among the description's operations.
+// impliedByOps lists the capabilities that a description omits, because Ops has an
+// operation of the same name.
 var impliedByOps = map[driver.Capability]bool{
 	driver.CapabilityPut: true, driver.CapabilityCreateEphemeral: true, driver.CapabilityCreateSequential: true,
 }

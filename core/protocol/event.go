@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Sink takes what a run produces, in the order in which it happens. Times count
-// from the run's zero. An error stops the run.
+// Sink receives the events of a run, in order. Times are relative to the run start. An
+// error stops the run.
 type Sink interface {
 	Started(zero time.Time, storeVersion string) error
 	PhaseStarted(phase int, at time.Duration) error
@@ -19,87 +19,87 @@ type Sink interface {
 	PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error
 	Progress(phase int, at time.Duration, ops, failed int64)
 	Incident(at time.Duration, incident driver.Incident) error
-	Verdict(phase int, v record.Verdict) error // of which the phase's name is not set
-	Failure(phase int, f record.Failure) error // likewise; it comes before the end of its phase
+	Verdict(phase int, v record.Verdict) error // the phase name in v is not set
+	Failure(phase int, f record.Failure) error // the phase name in f is not set; precedes PhaseEnded
 	Finished(f Finished) error
 }
 
-// Finished is what a plugin says at the end of a run.
+// Finished is a plugin's summary at the end of a run.
 type Finished struct {
 	Samples  int64
-	Stopped  bool // before its end, because it was asked to
+	Stopped  bool // the run was stopped early on request
 	Client   record.Client
 	Warnings []string
 	// WarningDetails has the structured forms of Warnings, matched by Text. Older plugins send none.
 	WarningDetails []record.Warning
 }
 
-// Below stand, for each method of a Sink, the event that brings it about.
+// The functions below build the event for each method of Sink.
 
-// Started is the event that fixes the run's zero.
+// Started returns the event that sets the run's start time.
 func Started(zero time.Time, storeVersion string) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Started{Started: &driverpb.Started{
 		WallUnixNs: zero.UnixNano(), StoreVersion: storeVersion,
 	}}}
 }
 
-// PhaseStarted is the event of a phase that begins.
+// PhaseStarted returns the event for the start of a phase.
 func PhaseStarted(phase int, at time.Duration) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_PhaseStarted{PhaseStarted: &driverpb.PhaseStarted{
 		Phase: int32(phase), AtNs: int64(at),
 	}}}
 }
 
-// Offered is the event that says what is to arrive in the phase that comes next.
+// Offered returns the event that announces the offered load of the next phase.
 func Offered(phase int, o record.Offered) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Offered{Offered: &driverpb.Offered{
 		Phase: int32(phase), Rate: o.Rate, Bound: string(o.Bound),
 	}}}
 }
 
-// Chunk is the event that brings samples. The data is not copied.
+// Chunk returns an event with encoded samples. It does not copy data.
 func Chunk(h sample.Header, data []byte) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Chunk{Chunk: &driverpb.Chunk{
 		Phase: int32(h.Phase), Thread: int32(h.Thread), First: h.First, Count: int32(h.Count), Data: data,
 	}}}
 }
 
-// PhaseEnded is the event that follows the last chunk of a phase.
+// PhaseEnded returns the event that follows the last chunk of a phase.
 func PhaseEnded(phase int, at time.Duration, samples, unstarted int64) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_PhaseEnded{PhaseEnded: &driverpb.PhaseEnded{
 		Phase: int32(phase), AtNs: int64(at), Samples: samples, Unstarted: unstarted,
 	}}}
 }
 
-// Progress is the event that says how far a phase is.
+// Progress returns the event that reports the progress of a phase.
 func Progress(phase int, at time.Duration, ops, failed int64) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Progress{Progress: &driverpb.Progress{
 		Phase: int32(phase), AtNs: int64(at), Ops: ops, Errors: failed,
 	}}}
 }
 
-// Incident is the event of what befell a session.
+// Incident returns the event for an incident, such as a lost connection.
 func Incident(at time.Duration, i driver.Incident) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Incident{Incident: &driverpb.Incident{
 		AtNs: int64(at), Kind: string(i.Kind), Node: i.Node, Detail: i.Detail,
 	}}}
 }
 
-// Verdict is the event of what came of checking the store.
+// Verdict returns the event for a verification result.
 func Verdict(phase int, v record.Verdict) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Verdict{Verdict: &driverpb.Verdict{
 		Phase: int32(phase), Property: v.Property, Result: string(v.Result), Checked: v.Checked, Detail: v.Detail, History: v.History,
 	}}}
 }
 
-// Failure is the event of what operations of one kind failed of.
+// Failure returns the event that summarizes the failures of one operation with one status.
 func Failure(phase int, op sample.Op, status sample.Status, f record.Failure) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Failure{Failure: &driverpb.Failure{
 		Phase: int32(phase), Op: int32(op), Status: int32(status), Count: f.Count, AtNs: int64(f.First), Error: Line(f.Error),
 	}}}
 }
 
-// End is the last event of a run.
+// End returns the last event of a run.
 func End(f Finished) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Finished{Finished: &driverpb.Finished{
 		Samples: f.Samples, Stopped: f.Stopped, CpuSeconds: f.Client.CPUSeconds, Stalls: f.Client.Stalls,
@@ -108,8 +108,8 @@ func End(f Finished) *driverpb.RunEvent {
 	}}}
 }
 
-// Hand calls the method of a sink that an event is for. An event of a kind that
-// this version does not know is none.
+// Hand calls the sink's method for an event. It ignores event kinds that are unknown to
+// this version.
 func Hand(event *driverpb.RunEvent, sink Sink) error {
 	switch e := event.Event.(type) {
 	case *driverpb.RunEvent_Started:

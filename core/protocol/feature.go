@@ -2,9 +2,9 @@ package protocol
 
 import "slices"
 
-// Feature is a group of calls that was added to version 1 of the protocol after
-// the first release. The version numbers of a plugin do not tell whether it
-// implements them, so benchctl asks: see Description.Unsupported.
+// Feature is a group of calls that was added to version 1 of the protocol after the first
+// release. A plugin's version numbers do not show whether it implements them, so benchctl
+// probes for them: see Description.Unsupported.
 type Feature string
 
 // The features.

@@ -1,44 +1,46 @@
-// Package protocol is what benchctl and its plugins say to each other: the terms
-// of the handshake, the documents, and for every message of a run the mapping in
-// both directions, so that a field that one side writes the other reads.
+// Package protocol defines the protocol between benchctl and its plugins: the handshake,
+// the JSON documents, and the encoding and decoding of every message of a run. Both
+// directions are kept together, so that the two sides cannot disagree about a field.
 //
-// The messages are in driverpb; docs/format/protocol.md can be implemented from.
+// The protobuf messages are in driverpb. docs/format/protocol.md is the full
+// specification.
 package protocol
 
-// The terms on which benchctl and a plugin meet.
+// The handshake between benchctl and a plugin.
 const (
 	Version     = 1
 	CookieKey   = "BENCHCTL_PLUGIN"
 	CookieValue = "driver"
 	// PluginName is the one service a plugin dispenses.
 	PluginName = "driver"
-	// Frames is the transport of a plugin without an engine, in place of grpc:
-	// docs/format/frames.md. FramesVariable tells the engine beside it where it listens.
+	// Frames is the transport that a plugin without an engine uses instead of gRPC: see
+	// docs/format/frames.md. The environment variable FramesVariable passes the plugin's
+	// address to its engine process.
 	Frames         = "frames"
 	FramesVariable = "BENCHCTL_FRAMES"
-	// BinaryPrefix begins the name of every plugin's binary.
+	// BinaryPrefix is the prefix of every plugin binary's name.
 	BinaryPrefix = "benchctl-plugin-"
 )
 
-// CannotServe begins what a plugin says last whose author has made a mistake that
-// it finds itself.
+// CannotServe is the prefix of the last line that a plugin prints when it finds that its
+// driver is invalid.
 const CannotServe = "cannot serve: "
 
-// What a setup may ask for at most. A thread is a session, of which no store of
-// this kind serves more.
+// Limits of a setup. Each thread has a session, and no coordination store serves more
+// sessions than MaxThreads.
 const (
 	MaxThreads = 1_000_000
 	MaxNodes   = 1000
-	MaxPorts   = 100 // of a node
+	MaxPorts   = 100 // per node
 )
 
-// MaxMessage bounds one message in bytes, either way.
+// MaxMessage is the maximum size of a message in bytes, in either direction.
 const MaxMessage = 64 << 20
 
 // Window is the HTTP/2 flow-control window, in bytes: large enough that the
 // stream of chunks does not wait for a round trip.
 const Window = 16 << 20
 
-// RecipeTimeouts is how many times the timeout of an operation one may take that is
-// made of several requests, as it waits for other sessions.
+// RecipeTimeouts is the time limit of a multi-request operation, as a multiple of the
+// operation timeout. Such operations wait for other sessions.
 const RecipeTimeouts = 12

@@ -10,27 +10,27 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// RunRequest is what a plugin executes in one run.
+// RunRequest describes one run for a plugin to execute.
 type RunRequest struct {
 	Setup        driver.Setup
 	Load         *load.Load
-	Threads      int  // of all load generators together
-	Part         Part // of them, that this one runs; zero: all
+	Threads      int  // total across all load generators
+	Part         Part // the threads that this load generator runs; zero means all
 	Seed         uint64
 	KeyPrefix    string        // every key of the run begins with it
-	SpillDir     string        // where samples wait when benchctl cannot keep up; empty: the folder of temporary files
-	StartTimeout time.Duration // to connect and open the sessions
+	SpillDir     string        // where samples spill when benchctl cannot keep up; empty means the temporary directory
+	StartTimeout time.Duration // limit for connecting and opening the sessions
 	Verify       load.Verify   // empty: VerifyNone
 }
 
-// Part is some of a run's threads: those of one of several load generators. Threads have
-// the same numbers, and execute the same operations, however they are divided.
+// Part is the range of a run's threads that one load generator runs. A thread keeps its
+// number and its operations however the threads are divided.
 type Part struct {
-	First   int // number of the first one
+	First   int // number of the first thread
 	Threads int
 }
 
-// Divide divides threads among load generators, as evenly as it can be done.
+// Divide divides threads among load generators as evenly as possible.
 func Divide(threads, generators int) []Part {
 	parts := make([]Part, generators)
 	for i := range parts {
@@ -40,8 +40,8 @@ func Divide(threads, generators int) []Part {
 	return parts
 }
 
-// Own returns the threads that the load generator runs, which are all if it is the only
-// one.
+// Own returns the threads that the load generator runs. That is all of them if the run has
+// only one load generator.
 func (r RunRequest) Own() Part {
 	if r.Alone() {
 		return Part{0, r.Threads}
@@ -49,8 +49,8 @@ func (r RunRequest) Own() Part {
 	return r.Part
 }
 
-// Watchers returns the load generator's part of the watchers: the number of the first one, and
-// how many there are. Each is beside a thread, so that they are spread as threads are.
+// Watchers returns the number of the load generator's first watcher, and how many it runs.
+// Watchers are distributed in proportion to threads.
 func (r RunRequest) Watchers() (first, n int) {
 	all, threads := r.Load.Watchers(), max(r.Threads, 1)
 	before := func(thread int) int { return (thread*all + threads - 1) / threads }
@@ -62,9 +62,9 @@ func (r RunRequest) Watchers() (first, n int) {
 // Alone reports whether the load generator is the only one of its run.
 func (r RunRequest) Alone() bool { return r.Part == Part{} }
 
-// Message returns the request as it is sent.
+// Message encodes the request.
 func (r RunRequest) Message() (*driverpb.RunRequest, error) {
-	if r.Threads < 0 || r.Threads > MaxThreads { // 0 the plugin refuses
+	if r.Threads < 0 || r.Threads > MaxThreads { // the plugin rejects 0
 		return nil, fmt.Errorf("%d threads are not within 1 to %d", r.Threads, MaxThreads)
 	}
 	if p := r.Part; p.First < 0 || p.Threads < 0 || p.First+p.Threads > MaxThreads {
@@ -85,7 +85,7 @@ func (r RunRequest) Message() (*driverpb.RunRequest, error) {
 	}, nil
 }
 
-// ReadRunRequest reads a request that was sent. It checks its form only.
+// ReadRunRequest decodes a RunRequest. It checks only the syntax.
 func ReadRunRequest(m *driverpb.RunRequest) (RunRequest, error) {
 	r := RunRequest{
 		Load: new(load.Load), Threads: int(m.Threads), Seed: m.Seed, KeyPrefix: m.KeyPrefix,

@@ -6,14 +6,13 @@ import (
 	"unicode/utf8"
 )
 
-// lineMost bounds what is kept of the text of an error, in bytes.
+// lineMost is the maximum length of a sanitized error text, in bytes.
 const lineMost = 512
 
-// Line makes one line of what a store or driver says, which may be of any length
-// and hold anything: it is valid UTF-8, has no character that a terminal would
-// obey, and is short.
+// Line sanitizes arbitrary text from a store or driver. The result is one short line of
+// valid UTF-8 without control characters.
 func Line(text string) string {
-	if len(text) > 4*lineMost { // nobody looks at all of a text of megabytes
+	if len(text) > 4*lineMost { // avoid processing megabytes of text
 		text = text[:4*lineMost]
 	}
 	text = strings.Map(func(r rune) rune {

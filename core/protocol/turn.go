@@ -11,32 +11,32 @@ import (
 // store; for each phase, execute it and then verify it; close the store. A measured phase
 // takes one turn for each slice, and only such turns use the fields.
 type Turn struct {
-	Slice time.Duration // how long threads start operations
+	Slice time.Duration // how long threads keep starting operations
 	Last  bool          // the phase ends after this slice, which may be empty
 }
 
-// Message returns the request as it is sent.
+// Message encodes the request.
 func (t Turn) Message() *driverpb.TurnRequest {
 	return &driverpb.TurnRequest{SliceNs: int64(t.Slice), Last: t.Last}
 }
 
-// ReadTurn reads a request that was sent.
+// ReadTurn decodes a Turn.
 func ReadTurn(m *driverpb.TurnRequest) Turn { return Turn{time.Duration(m.SliceNs), m.Last} }
 
 // TurnResult is the state of a load generator after a turn.
 type TurnResult struct {
-	At       time.Duration // the run's clock, which stands still until the next turn
-	Ops      int64         // executed in the turn
+	At       time.Duration // the run's clock, which is stopped until the next turn
+	Ops      int64         // operations executed in the turn
 	More     bool          // the next turn is another slice of the same phase
 	Finished bool          // the run is over; the other fields are zero
 }
 
-// Message returns the reply as it is sent.
+// Message encodes the reply.
 func (r TurnResult) Message() *driverpb.TurnReply {
 	return &driverpb.TurnReply{AtNs: int64(r.At), Ops: r.Ops, More: r.More, Finished: r.Finished}
 }
 
-// ReadTurnResult reads a reply that was sent.
+// ReadTurnResult decodes a TurnResult.
 func ReadTurnResult(m *driverpb.TurnReply) TurnResult {
 	return TurnResult{time.Duration(m.AtNs), m.Ops, m.More, m.Finished}
 }

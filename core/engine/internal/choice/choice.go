@@ -1,7 +1,6 @@
-// Package choice picks keys by their hash, so that every thread picks the same
-// ones without a word to the others, and no more than there is room for: all at
-// first, then every second, every fourth, and so on. What is picked is spread
-// over the whole run.
+// Package choice samples keys by hash, so that all threads choose the same keys without
+// communicating. A choice starts with all keys and is halved whenever memory runs out. The
+// sample is spread over the whole run.
 package choice
 
 import (
@@ -10,32 +9,32 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Choice is the keys that one thread has picked.
+// Choice is the set of keys that one thread has chosen.
 type Choice struct {
 	salt  uint64
-	limit uint64 // hashes up to it are chosen
+	limit uint64 // keys whose hash is at most limit are chosen
 }
 
-// New chooses all keys. Choices that are to be put together need the same salt.
+// New returns a choice of all keys. Choices that will be combined need the same salt.
 func New(salt uint64) Choice { return Choice{salt, math.MaxUint64} }
 
-// Below chooses the keys of which the hashes are not above a limit.
+// Below returns the choice of keys whose hash is at most limit.
 func Below(salt, limit uint64) Choice { return Choice{salt, limit} }
 
-// Terms returns what Below makes the choice of.
+// Terms returns the arguments from which Below recreates the choice.
 func (c Choice) Terms() (salt, limit uint64) { return c.salt, c.limit }
 
-// Hash returns what a key is chosen by.
+// Hash returns the salted hash of a key.
 func (c Choice) Hash(key []byte) uint64 { return xxhash.Sum64(key) ^ c.salt }
 
-// Has reports whether the keys of a hash are chosen.
+// Has reports whether keys with this hash are chosen.
 func (c Choice) Has(hash uint64) bool { return hash <= c.limit }
 
-// Half returns a choice of half of the keys that are chosen.
+// Half returns a choice of half of the chosen keys.
 func (c Choice) Half() Choice { return Choice{c.salt, c.limit / 2} }
 
-// Share returns which share of all keys is chosen.
+// Share returns the fraction of all keys that is chosen.
 func (c Choice) Share() float64 { return float64(c.limit) / math.MaxUint64 }
 
-// Common returns the keys that this thread and another have both chosen.
+// Common returns the intersection of two choices.
 func (c Choice) Common(other Choice) Choice { return Choice{c.salt, min(c.limit, other.limit)} }

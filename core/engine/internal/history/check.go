@@ -9,34 +9,33 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Result is what came of a check.
+// Result is the outcome of a check.
 type Result int
 
 // The results.
 const (
 	Held Result = iota
 	Violated
-	Undecided // it would have taken more time or memory than it may, or the values tell nothing
+	Undecided // the check ran out of time or memory, or values do not identify their writes
 )
 
-// Verdict is what came of checking the histories of all keys.
+// Verdict is the result of checking the histories of all keys.
 type Verdict struct {
 	Result     Result
-	Operations int           // that were checked
-	Ends       time.Duration // of the run, when there was no more room for operations; the largest duration if there was
+	Operations int           // number of operations checked
+	Ends       time.Duration // run time at which a recorder filled up; the largest duration if none did
 	Detail     string        // one sentence
-	History    string        // of a violation: the operations that show it, a line each
+	History    string        // for a violation, the operations that show it, one per line
 }
 
 const (
-	partLeast   = 64   // operations that are worth a search of their own
-	prefixLeast = 1000 // operations that are checked altogether or not at all
+	partLeast   = 64   // minimum number of operations in a separately checked part
+	prefixLeast = 1000 // an undecided part is not shortened once it has this few operations
 )
 
-// Check checks the histories of the keys that all recorders have chosen, one
-// key after the other, until it comes to a violation. It takes about as long as
-// it may only where many operations on one key are under way at once, or have
-// an unknown outcome.
+// Check checks the histories of the keys that all recorders have chosen, one key at a
+// time, and stops at the first violation. It approaches the time limit only if many
+// operations on one key are concurrent or have an unknown outcome.
 func Check(ctx context.Context, recorders []*Recorder, within time.Duration) Verdict {
 	c := checker{ctx, time.Now().Add(within), searchBytes}
 	keys, share, ends := collected(recorders)
@@ -68,8 +67,8 @@ type key struct {
 	unstamped bool // some of its values have no stamp
 }
 
-// collected puts together what the recorders have of the keys that all have
-// chosen, those with few operations first.
+// collected merges the recorders' operations on the keys that all of them have chosen.
+// Keys with fewer operations come first.
 func collected(recorders []*Recorder) (keys []*key, share float64, ends int64) {
 	chosen, ends := recorders[0].choice, int64(forever)
 	for _, r := range recorders {
@@ -107,9 +106,9 @@ func collected(recorders []*Recorder) (keys []*key, share float64, ends int64) {
 	return keys, chosen.Share(), ends
 }
 
-// checkKey returns the first part of a key's history that is not linearizable;
-// how many operations could not be checked, and whether a part was so tangled
-// that nothing of it could.
+// checkKey checks one key's history. left is the number of operations that could not be
+// checked, tangled reports whether some part could not be checked at all, and refused is
+// the first part that is not linearizable.
 func (c checker) checkKey(h history) (left int, tangled bool, refused *history) {
 	for i, part := range h.parts(partLeast) {
 		whole := len(part.operations)
@@ -123,7 +122,7 @@ func (c checker) checkKey(h history) (left int, tangled bool, refused *history) 
 			return left, tangled, &part
 		case Undecided:
 			tangled = true
-			left += whole - min(i, 1) // the first was counted with the part before
+			left += whole - min(i, 1) // its first operation was counted with the previous part
 		case Held:
 			left += whole - len(part.operations)
 		}
@@ -131,10 +130,10 @@ func (c checker) checkKey(h history) (left int, tangled bool, refused *history) 
 	return left, tangled, nil
 }
 
-// parts splits a history where it is known what the key has: where an operation
-// that tells it was alone. Each part but the last has at least so many
-// operations, and begins with the one that the part before ends with. The
-// history is linearizable if all parts are.
+// parts splits a history at operations that overlap no other and that determine the key's
+// value. Each part but the last has no fewer than least operations, and each part begins
+// with the last operation of the previous part. The history is linearizable if all parts
+// are.
 func (h history) parts(least int) (parts []history) {
 	operations := narrowed(h)
 	slices.SortStableFunc(operations, earlier)
@@ -150,7 +149,7 @@ func (h history) parts(least int) (parts []history) {
 	return append(parts, history{start, h.before(operations[begin:])})
 }
 
-// before returns operations as they were before they were narrowed.
+// before returns the original versions of narrowed operations.
 func (h history) before(narrowed []operation) (operations []operation) {
 	for _, o := range narrowed {
 		operations = append(operations, h.operations[o.at])
@@ -161,19 +160,20 @@ func (h history) before(narrowed []operation) (operations []operation) {
 
 func earlier(a, b operation) int { return cmp.Compare(a.from, b.from) }
 
-// until returns the history up to a time. What is under way then may have taken
-// effect or not.
+// until returns the history up to a time. Writes in flight at that time may or may not
+// have taken effect.
 func (h history) until(end int64) history {
 	return h.cut(h.start, func(o *operation) (whole, part bool) { return o.to <= end, o.from <= end })
 }
 
-// since returns the history from a time on, whatever the key had before. What
-// was under way then may have taken effect before or not.
+// since returns the history from a time onwards, with an unknown initial value. Writes in
+// flight at that time may have taken effect before it.
 func (h history) since(begin int64) history {
 	return h.cut(anything, func(o *operation) (whole, part bool) { return o.from >= begin, o.to >= begin })
 }
 
-// cut returns a history of the operations that lie in it as a whole or in part.
+// cut returns the operations that lie wholly inside a period, plus the writes that lie
+// partly inside it, which become uncertain.
 func (h history) cut(start Value, lies func(o *operation) (whole, part bool)) history {
 	cut := history{start: start}
 	for _, o := range h.operations {

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/engine/internal/choice"
 )
 
-// contents is a recorder as it is sent.
+// contents is the wire form of a recorder.
 type contents struct {
 	Salt, Limit uint64
 	Stride      int
@@ -21,7 +21,7 @@ type sent struct {
 	Operation Operation
 }
 
-// GobEncode makes bytes of what was recorded.
+// GobEncode encodes the recorded operations.
 func (r *Recorder) GobEncode() ([]byte, error) {
 	c := contents{Stride: r.stride, Ends: r.ends, Entries: make([]sent, r.kept)}
 	c.Salt, c.Limit = r.choice.Terms()
@@ -33,7 +33,7 @@ func (r *Recorder) GobEncode() ([]byte, error) {
 	return data.Bytes(), err
 }
 
-// GobDecode makes a recorder of them. Nothing more is to be recorded in it.
+// GobDecode decodes a recorder. The result must not be used for further recording.
 func (r *Recorder) GobDecode(data []byte) error {
 	var c contents
 	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&c); err != nil {
@@ -47,8 +47,8 @@ func (r *Recorder) GobDecode(data []byte) error {
 	return nil
 }
 
-// Widen has every operation begin so much earlier and end so much later, as its times are
-// not known better. What is linearizable stays so.
+// Widen extends every operation at both ends by the uncertainty of its clock. A
+// linearizable history stays linearizable.
 func (r *Recorder) Widen(by time.Duration) {
 	for i := range r.entries[:r.kept] {
 		e := &r.entries[i]

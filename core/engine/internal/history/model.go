@@ -10,32 +10,32 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// operation is one of a key's history. It takes effect at one moment of its
-// time, which is at first that from call to return, and for ever if its
-// outcome is unknown.
+// operation is an entry in a key's history. It takes effect at one instant between from
+// and to. Initially those are its call and return times, and to is forever if its outcome
+// is unknown.
 type operation struct {
 	Operation
 	thread   int
 	from, to int64
-	maybe    bool // it may have taken effect, or not
+	maybe    bool // it may or may not have taken effect
 
-	// When its history is narrowed:
-	at   int  // its place
-	seen bool // somebody read what it wrote
-	idle bool // it explains nothing
+	// Set by narrowed.
+	at   int  // index in the original history
+	seen bool // another operation read the value that it wrote
+	idle bool // no result depends on it, so it can be dropped
 }
 
 // forever is the end of an operation whose outcome is unknown.
 const forever = math.MaxInt64
 
-// history is what was asked of one key, in the order of the calls.
+// history holds the operations on one key, in call order.
 type history struct {
-	start      Value // of the key
+	start      Value // the key's initial value
 	operations []operation
 }
 
-// step returns what an operation makes of a key's value, and whether it can
-// have ended as it did. A value that is not known could be any.
+// step returns the key's value after an operation, and reports whether the operation's
+// result is possible for the given value. The value anything matches every value.
 func step(value Value, o *operation) (next Value, ok bool) {
 	is := func(v Value) bool { return value == v || value == anything }
 	present := value != Nothing
@@ -62,16 +62,16 @@ func step(value Value, o *operation) (next Value, ok bool) {
 	return o.Wrote, true
 }
 
-// state is what a key has at one moment of an order.
+// state is a key's state at one point of a linearization.
 type state struct {
 	value   Value
-	readers int // that still have to find it
+	readers int // operations that still have to read value
 }
 
-// after returns the state after an operation, and whether it can come there in
-// an order. As no two writes make the same value, a write can only come when
-// all have found what it overwrites; readers says how many there are of each
-// value, or nothing at all.
+// after returns the state after an operation, and reports whether the operation can come
+// next. Every write has a unique value, so a write is allowed only after all readers of
+// the value that it overwrites. readers counts the readers of each value; if it is nil,
+// that rule is not applied.
 func (s state) after(o *operation, readers map[Value]int) (next state, ok bool) {
 	next.value, ok = step(s.value, o)
 	next.readers = s.readers
@@ -89,12 +89,12 @@ func (s state) after(o *operation, readers map[Value]int) (next state, ok bool) 
 }
 
 const (
-	searchBytes = 128 << 20 // that one search may take
-	stateBytes  = 200       // that porcupine keeps of each state which it comes to, beside a bit for every operation
-	clockEvery  = 64        // steps between two looks at the clock
+	searchBytes = 128 << 20 // memory limit of one search
+	stateBytes  = 200       // porcupine's memory per visited state, plus one bit per operation
+	clockEvery  = 64        // steps between two deadline checks
 )
 
-// checker checks histories until ctx or its time ends.
+// checker checks histories until ctx ends or the deadline passes.
 type checker struct {
 	ctx      context.Context
 	deadline time.Time
@@ -103,9 +103,8 @@ type checker struct {
 
 func (c checker) over() bool { return c.ctx.Err() != nil || !time.Now().Before(c.deadline) }
 
-// check searches for an order of a history. It returns Undecided when it has
-// come to more states than there is memory for, or has taken a quarter of the
-// time that is left: so there is some for whatever comes next.
+// check searches for a linearization of a history. It returns Undecided if it runs out of
+// memory or uses a quarter of the remaining time, which leaves time for later checks.
 func (c checker) check(h history) Result {
 	if c.over() {
 		return Undecided
@@ -121,8 +120,7 @@ func (c checker) check(h history) Result {
 	return c.search(h, readers)
 }
 
-// search leaves it to porcupine to try the orders, until the time or the memory
-// is used up.
+// search runs porcupine on a history until time or memory runs out.
 func (c checker) search(h history, readers map[Value]int) Result {
 	left := c.memory / (len(h.operations)/8 + stateBytes)
 	steps, gaveUp := 0, false
@@ -136,7 +134,7 @@ func (c checker) search(h history, readers map[Value]int) Result {
 			next, ok := before.(state).after(o, readers)
 			switch {
 			case gaveUp || !ok && !o.maybe:
-				return nil // and so, once it gives up, the search soon ends
+				return nil // after giving up, rejecting every step ends the search quickly
 			case left == 0:
 				gaveUp = true
 				return nil

@@ -7,12 +7,11 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// narrowed returns the operations of a history with as little room for an order
-// as their answers leave: it is linearizable if, and only if, theirs is. As no
-// two writes make the same value, what was read tells which write took effect,
-// and when at the latest. Writes that explain nothing are left out. So histories
-// can be decided in which threads were held up in the midst of operations, or
-// got no answer, and which would else take longer than anybody waits.
+// narrowed returns an equivalent history that is cheaper to search: it is linearizable if
+// and only if h is. Every write has a unique value, so a read shows which write took
+// effect, and by when. narrowed shrinks the operations' intervals accordingly, and drops
+// writes on which no result depends. Without this, histories with stalled or unanswered
+// operations would take too long to decide.
 func narrowed(h history) []operation {
 	operations := slices.Clone(h.operations)
 	writers := map[Value]*operation{}
@@ -29,11 +28,11 @@ func narrowed(h history) []operation {
 			o := &operations[i]
 			w := writers[o.Read]
 			if w == nil || w == o || o.maybe || !o.reads() || w.from > o.to {
-				continue // it may not have found that, or nobody can have written it
+				continue // the read is uncertain, or no write can have produced its value
 			}
 			o.from = max(o.from, w.from)
 			w.to = min(w.to, o.to)
-			again = again || w.maybe // it may itself have read
+			again = again || w.maybe // w is now certain, so its own read can narrow others
 			w.maybe, w.seen = false, true
 		}
 	}
@@ -41,23 +40,22 @@ func narrowed(h history) []operation {
 	return slices.DeleteFunc(operations, func(o operation) bool { return o.idle })
 }
 
-// markIdle finds writes that explain nothing: nobody read what they wrote, and
-// without them all others can end as they did, as the key is present whether
-// they take effect or not. Of those that did take effect it finds the ones that
-// have a moment for that just before another write overwrites them.
+// markIdle marks the writes on which no result depends. Nobody read their value, and the
+// key is present whether or not they took effect. A write that certainly took effect is
+// idle only if it can be ordered just before another write that overwrites it.
 func markIdle(operations []operation) {
 	deletes := false
-	present := int64(forever) // from when on the key is, as long as nobody deletes it
+	present := int64(forever) // the time from which the key is present, unless it is deleted
 	for _, o := range operations {
 		if o.Status == sample.Conflict {
-			return // any write may explain it
+			return // any write may have caused the conflict
 		}
 		deletes = deletes || o.Op.Effect() == sample.EffectDelete && o.effect()
 		if o.effect() && o.Op.Effect() != sample.EffectDelete && !o.maybe {
 			present = min(present, o.to)
 		}
 	}
-	var overwrite []*operation // whatever is there
+	var overwrite []*operation // unconditional writes that took effect
 	for i := range operations {
 		o := &operations[i]
 		effect := o.Op.Effect()
@@ -65,7 +63,7 @@ func markIdle(operations []operation) {
 			continue
 		}
 		if o.Op.Requires() != sample.KeyPresent && (deletes || present >= o.from) {
-			continue // it may explain that the key is present
+			continue // it may be the reason why the key is present
 		}
 		o.idle = o.maybe
 		if effect == sample.EffectWrite && o.effect() && !o.conditional() && !o.maybe {
@@ -75,7 +73,7 @@ func markIdle(operations []operation) {
 	slices.SortFunc(overwrite, func(a, b *operation) int {
 		return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(a.to, b.to))
 	})
-	ended := int64(forever) // the first of those that began no earlier
+	ended := int64(forever) // earliest end among the writes that began no earlier than o
 	for _, o := range overwrite {
 		o.idle = !o.seen && ended <= o.to
 		ended = min(ended, o.to)

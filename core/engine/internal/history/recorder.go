@@ -1,14 +1,12 @@
-// Package history records what threads did to a choice of keys and what they
-// were answered, and checks whether it was linearizable: whether some order of
-// the operations on a key, each at one moment between its call and its return,
-// explains all answers (Herlihy and Wing, "Linearizability: A Correctness
-// Condition for Concurrent Objects", TOPLAS 1990). Linearizability is local:
-// a history is linearizable if that of every key is, so each is checked by
-// itself. Of a transaction it checks what becomes of each key, not that all
-// change at one moment.
+// Package history records the operations on a sample of keys, and checks whether they were
+// linearizable (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent
+// Objects", TOPLAS 1990). That is the case if the results can be explained by a sequential
+// order in which each operation takes effect between its call and its return.
+// Linearizability is local, so each key is checked separately. For a transaction the
+// package checks the effect on each key, but not atomicity.
 //
-// Recording bounds its memory and allocates nothing; checking bounds its memory
-// and time. The package is pure: it asks no store.
+// Recording uses bounded memory and allocates nothing. Checking uses bounded memory and
+// time. The package sends no requests to the store.
 package history
 
 import (
@@ -20,19 +18,19 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Value is what a key has: nothing, or the value of one write of the run.
+// Value identifies a key's value by the write that produced it, or is Nothing.
 type Value uint64 // the stamp + 1
 
-// Values that no write of a thread makes.
+// Special values, which no write produces.
 const (
 	Nothing   Value = 0
-	Unstamped Value = math.MaxUint64     // too short to tell which write made it
-	anything  Value = math.MaxUint64 - 1 // it is not known
+	Unstamped Value = math.MaxUint64     // too short to identify its write
+	anything  Value = math.MaxUint64 - 1 // unknown
 )
 
-const writeBits = 40 // of a value; the others number the thread
+const writeBits = 40 // bits for the write number; the rest hold the thread number
 
-// ValueOf returns which write made a value.
+// ValueOf returns the Value identified by the stamp in a stored value.
 func ValueOf(value []byte) Value {
 	thread, write, ok := load.ReadStamp(value)
 	if !ok {
@@ -41,7 +39,7 @@ func ValueOf(value []byte) Value {
 	return Made(thread, write)
 }
 
-// Made returns the value that a thread's write makes.
+// Made returns the Value that a thread's write produces.
 func Made(thread int, write int64) Value {
 	return min(Value(thread)<<writeBits|Value(write), anything-2) + 1
 }
@@ -57,15 +55,15 @@ func (v Value) String() string {
 	return fmt.Sprintf("%d:%d", (v-1)>>writeBits, (v-1)&(1<<writeBits-1))
 }
 
-// Operation is what a thread asked of a key, and what it was answered.
+// Operation is a request on one key, with its result.
 type Operation struct {
 	Op     sample.Op
 	Status sample.Status
-	// Read is what a get found, and what a compare-and-set or a
-	// read-modify-write had found when it wrote, or tried to.
+	// Read is the value that a get returned, or that a compare-and-set or
+	// read-modify-write read before it tried to write.
 	Read         Value
 	Wrote        Value
-	Call, Return int64 // nanoseconds from the run's zero
+	Call, Return int64 // nanoseconds since the run start
 }
 
 // unknown reports whether the operation may have taken effect, or may still do
@@ -74,23 +72,21 @@ func (o *Operation) unknown() bool {
 	return o.Status == sample.Timeout || o.Status == sample.Unavailable || o.Status == sample.Other
 }
 
-// failed reports whether the operation has had no effect for sure.
+// failed reports whether the operation certainly had no effect.
 func (o *Operation) failed() bool { return o.Status != sample.OK && !o.unknown() }
 
 // effect reports whether the operation changes the key, or may have.
 func (o *Operation) effect() bool { return o.Op.Effect() != sample.EffectNone && !o.failed() }
 
-// reads reports whether the operation found what it has read when it took
-// effect.
+// reads reports whether the key held o.Read at the time when the operation took effect.
 func (o *Operation) reads() bool { return o.Read != Nothing && !o.failed() }
 
-// conditional reports whether the operation writes only to a key that has what
-// it has read.
+// conditional reports whether the operation writes only if the key still holds o.Read.
 func (o *Operation) conditional() bool { return o.Op.Conditional() }
 
-// tells reports whether anything can be learnt from the operation: not from one
-// that has no key of its own, nor from a read without an answer, nor from a
-// failure that has nothing to do with what the key has.
+// tells reports whether the operation constrains the key's history. An operation without a
+// fixed key does not, nor does an unanswered read, nor a failure that is unrelated to the
+// key's state.
 func (o *Operation) tells() bool {
 	switch op := o.Op; {
 	case op.Numbered(), op.Effect() == sample.EffectNone && !op.Reads():
@@ -99,7 +95,7 @@ func (o *Operation) tells() bool {
 		return o.Status == sample.OK || o.Status == sample.NotFound
 	case o.conditional():
 		return o.Status == sample.NotFound || o.Read != Nothing && (o.effect() || o.Status == sample.Conflict)
-	case op.Several(): // which of the keys was absent is not said
+	case op.Several(): // NotFound does not say which key was absent
 		return o.effect()
 	case op.Requires() == sample.KeyAbsent:
 		return o.effect() || o.Status == sample.Exists
@@ -109,32 +105,31 @@ func (o *Operation) tells() bool {
 	return o.effect()
 }
 
-// Recorder keeps the operations of one thread on the keys that it has chosen.
-// When it is full it halves the choice and forgets what is no longer chosen, so
-// that the histories of the others are whole. When that would leave nothing,
-// they end there. It is not safe for concurrent use.
+// Recorder records one thread's operations on its chosen keys. When it is full, it halves
+// the choice and drops the keys that are no longer chosen, so that the remaining histories
+// stay complete. If halving would drop everything, recording ends instead. It is not safe
+// for concurrent use.
 type Recorder struct {
-	// WritesOnly leaves out what an answer tells that may rest on a read, which may have been
-	// late: reads, and writes that failed.
+	// WritesOnly omits reads and failed writes, whose results may be based on stale data.
 	WritesOnly bool
 
 	choice  choice.Choice
-	entries []entry // as many as there is room for
+	entries []entry // preallocated; the first kept are in use
 	kept    int
 	keys    []byte
-	stride  int   // room for a key
-	ends    int64 // when the first operation was called for which there was no room
+	stride  int   // bytes reserved per key
+	ends    int64 // call time of the first operation that did not fit
 }
 
 type entry struct {
 	Operation
 	hash uint64
-	size int // of the key
+	size int // length of the key
 }
 
-// New returns a recorder with room for a number of operations on keys of at
-// most stride bytes. Those on longer keys are not recorded. Recorders that are
-// to be put together need the same salt.
+// New returns a recorder for up to room operations on keys of at most stride bytes.
+// Operations on longer keys are not recorded. Recorders that will be merged need the same
+// salt.
 func New(salt uint64, room, stride int) *Recorder {
 	return &Recorder{
 		choice: choice.New(salt), entries: make([]entry, room),
@@ -160,7 +155,7 @@ func (r *Recorder) Record(key []byte, o Operation) {
 	}
 }
 
-// narrow halves the choice, unless nothing would be left of what is kept.
+// narrow halves the choice. It returns false instead if that would drop every entry.
 func (r *Recorder) narrow() bool {
 	half := r.choice.Half()
 	kept := 0

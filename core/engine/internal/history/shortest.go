@@ -5,10 +5,9 @@ import (
 	"sort"
 )
 
-// shortest returns the shortest history in which a violation shows: it ends
-// with the first operation that has no place in any order, has no read and no
-// write that is not needed, and begins as late as it can. It may be longer if
-// the time does not suffice to make sure of less.
+// shortest shrinks a history to a minimal one that still shows the violation. The result
+// ends with the first operation that fits no order, has no unnecessary reads or writes,
+// and begins as late as possible. It may be longer if time runs out.
 func (c checker) shortest(h history) history {
 	h = c.untilFirst(h)
 	h = c.weakened(h, unread)
@@ -17,7 +16,7 @@ func (c checker) shortest(h history) history {
 	return history{h.start, h.before(narrowed(h))}
 }
 
-// untilFirst cuts a history off as soon as it is not linearizable.
+// untilFirst returns the shortest prefix of a history that is not linearizable.
 func (c checker) untilFirst(h history) history {
 	var ends []int64
 	for _, o := range h.operations {
@@ -31,7 +30,7 @@ func (c checker) untilFirst(h history) history {
 	})])
 }
 
-// sinceLatest cuts off the beginning that is not needed.
+// sinceLatest returns the shortest suffix of a history that is not linearizable.
 func (c checker) sinceLatest(h history) history {
 	late := sort.Search(len(h.operations), func(i int) bool {
 		return c.check(h.since(h.operations[i].from)) != Violated
@@ -42,20 +41,19 @@ func (c checker) sinceLatest(h history) history {
 	return h.since(h.operations[late-1].from)
 }
 
-// unread takes an operation away that changes nothing. Without it fewer orders
-// are ruled out.
+// unread drops an operation that changes nothing. That can only allow more orders.
 func unread(o *operation) (kept, weaker bool) { return o.effect(), !o.effect() }
 
-// unsure makes as if a write might not have taken effect. So fewer orders are
-// ruled out; were it taken away there could be more.
+// unsure marks a write as uncertain, which can only allow more orders. Dropping the write
+// instead could rule some out.
 func unsure(o *operation) (kept, weaker bool) {
 	weaker = o.effect() && !o.maybe
 	o.maybe = o.maybe || weaker
 	return true, weaker
 }
 
-// weakened weakens operations as long as the history shows its violation all
-// the same: many at once, then ever fewer.
+// weakened applies weaken to as many operations as possible while the history still shows
+// a violation. It tries large groups first, and then smaller ones.
 func (c checker) weakened(h history, weaken func(o *operation) (kept, weaker bool)) history {
 	for size := len(h.operations); size > 0; size /= 2 {
 		for begin := 0; begin < len(h.operations) && !c.over(); {

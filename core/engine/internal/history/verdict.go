@@ -11,15 +11,15 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// linesMost is how many operations of a violation are listed at most.
+// linesMost is the maximum number of operations listed for a violation.
 const linesMost = 200
 
-// findings is what has been checked so far.
+// findings accumulates the results of the keys checked so far.
 type findings struct {
 	keys, operations int
 	left             int      // operations that could not be checked
-	unstamped        int      // keys whose values do not tell who wrote them
-	tangled          []string // keys of which a part could not be checked
+	unstamped        int      // keys whose values do not identify their writes
+	tangled          []string // keys with a part that could not be checked
 	share            float64
 	ends             int64
 }
@@ -54,7 +54,7 @@ func (f *findings) verdict() Verdict {
 
 // violated describes a violation.
 func (f *findings) violated(k *key, shown history) Verdict {
-	var last operation // the one that has no place
+	var last operation // the operation that fits no order
 	for _, o := range shown.operations {
 		if !o.maybe && o.to >= last.to {
 			last = o
@@ -78,8 +78,7 @@ func (f *findings) violated(k *key, shown history) Verdict {
 	}
 }
 
-// writer returns the operation that made a value, or tried to; nil if there is
-// none.
+// writer returns the operation that wrote a value or tried to, or nil if there is none.
 func (h history) writer(v Value) *operation {
 	for i := range h.operations {
 		if o := &h.operations[i]; v != Nothing && o.Wrote == v {
@@ -89,8 +88,8 @@ func (h history) writer(v Value) *operation {
 	return nil
 }
 
-// lines lists operations in the order of their calls, the last ones if there
-// are many. The writes that made the values which were read are among them.
+// lines formats operations as a table in call order, keeping only the last linesMost. The
+// caller includes the writes of the values that were read.
 func lines(key string, operations []operation) string {
 	slices.SortStableFunc(operations, func(a, b operation) int { return cmp.Compare(a.Call, b.Call) })
 	var text strings.Builder
@@ -103,13 +102,13 @@ func lines(key string, operations []operation) string {
 	for _, o := range operations {
 		fmt.Fprintf(table, "%d\t%.9f\t%.9f\t%s\t%s\t%s\t%s\n", o.thread, seconds(o.Call), seconds(o.Return), o.Op, key, o.value(), o.Status)
 	}
-	_ = table.Flush() // a builder takes all
+	_ = table.Flush() // writing to a strings.Builder cannot fail
 	return text.String()
 }
 
 func seconds(ns int64) float64 { return float64(ns) / 1e9 }
 
-// value is what an operation read or wrote, or both.
+// value formats the value that an operation read or wrote, or both.
 func (o *operation) value() string {
 	if o.conditional() && o.Status != sample.NotFound {
 		return fmt.Sprintf("%v>%v", o.Read, o.Wrote)

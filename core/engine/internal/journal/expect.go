@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Write identifies a value, which load.Generator.ValueOf can make again.
+// Write identifies a value, which load.Generator.ValueOf can regenerate.
 type Write struct {
 	Thread int
 	Number int64
@@ -16,17 +16,17 @@ type Write struct {
 // Key is the state that a key with an acknowledged write or deletion must have.
 type Key struct {
 	Name  []byte
-	Stage int // of the last acknowledged change
+	Stage int // stage of the last acknowledged change
 
-	// Values are those that the key may have. The first Acknowledged of them are the last
-	// acknowledged writes, several if they were concurrent, and none if the key was deleted.
-	// The others are uncertain writes.
+	// Values lists the values that the key may have. The first Acknowledged entries are
+	// the last acknowledged writes: several if they were concurrent, and none if the key
+	// was deleted. The remaining entries are uncertain writes.
 	Values       []Write
 	Acknowledged int
 	MayBeAbsent  bool
 
-	// Inexact is set if a limit was reached, so that the state may allow more than the
-	// store's answers do. AnyValue is set, in addition, if Values is incomplete.
+	// Inexact is set if a limit was reached, so the state may allow more values than the
+	// store's responses justify. AnyValue is also set if Values is incomplete.
 	Inexact, AnyValue bool
 }
 
@@ -53,7 +53,7 @@ type walk struct {
 	stopped  bool
 
 	Totals
-	directory *Directory // of the keys that are being visited
+	directory *Directory // the directory being visited
 	page      page
 }
 
@@ -91,7 +91,7 @@ func (w *walk) enter(thread int) {
 	w.directory = &w.Directories[len(w.Directories)-1]
 }
 
-// step counts a unit of work and reports whether to go on.
+// step counts a unit of work and reports whether to continue.
 func (w *walk) step() bool {
 	const between = 1 << 12
 	if w.steps++; w.steps%between == 0 && !w.proceed() {
@@ -129,7 +129,7 @@ func (w *walk) keys(s space) {
 	}
 }
 
-// sequentialKeys visits the keys that the store has numbered for a thread.
+// sequentialKeys visits the sequential keys that a thread has created.
 func (w *walk) sequentialKeys(thread int) {
 	s := &w.journals[thread].Sequence
 	numbers := cursor{deltas: s.Deltas}

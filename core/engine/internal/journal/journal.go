@@ -1,9 +1,9 @@
-// Package journal records the outcome of every write of a thread, and derives from the
-// journals of all threads the state that each key must have in the store.
+// Package journal records the outcome of every write of a thread. From the journals of all
+// threads it derives the state that each key must have in the store.
 //
-// A thread's operations follow from the seed alone, so a journal holds no keys or values:
-// it has the number of operations and the run lengths of their outcomes, and the generator
-// is replayed to get the rest. Recording allocates nothing. The package is pure.
+// A thread's operations depend only on the seed, so a journal holds no keys or values. It
+// stores the number of operations and their run-length encoded outcomes, and replays the
+// generator for the rest. Recording allocates nothing. The package does no I/O.
 package journal
 
 import (
@@ -28,8 +28,8 @@ const (
 	outcomeBits = 2
 )
 
-// Limits bound the journals of all threads of a run together. Their sum has to fit into one
-// message of the protocol, which passes journals between load generators.
+// Limits bounds the total size of all journals of a run. The total must fit into one
+// protocol message, because journals are sent between load generators.
 type Limits struct {
 	Outcomes int // bytes; about two for each change between success and failure
 	Numbers  int // bytes; one or two for each sequential key
@@ -40,7 +40,7 @@ type Limits struct {
 // DefaultLimits are the limits of a run.
 var DefaultLimits = Limits{Outcomes: 8 << 20, Numbers: 8 << 20, Timings: 1 << 20, Page: 1 << 19}
 
-// Run is what the operations of a run follow from.
+// Run holds the inputs that determine a run's operations.
 type Run struct {
 	Load    *load.Load
 	Seed    uint64
@@ -49,8 +49,8 @@ type Run struct {
 	Limits  Limits
 }
 
-// tracks reports whether the writes of a stage are verified. A warm-up in a key space of
-// threads has keys of its own, which no later phase touches.
+// tracks reports whether the writes of a stage are verified. With per-thread keys, a
+// warm-up uses separate keys that no later phase touches, so it is not verified.
 func (r Run) tracks(stage load.Stage) bool {
 	return !r.Load.Phases[stage.Of].Warmup || r.Load.Keys.Space == load.SpaceShared
 }
@@ -58,7 +58,7 @@ func (r Run) tracks(stage load.Stage) bool {
 // Journal is the record of one thread. It is not safe for concurrent use. Its fields are
 // exported for encoding/gob.
 type Journal struct {
-	Ops []int64 // executed, by stage
+	Ops []int64 // operations executed, by stage
 
 	// Outcomes has a varint for each finished run of writes with the same outcome. Last and
 	// Length are the open run. Once Full is set, further outcomes are forgotten.
@@ -100,8 +100,9 @@ func overwrites(op sample.Op) bool { return op.Effect() == sample.EffectWrite }
 // Begin starts a stage.
 func (j *Journal) Begin(stage int) { j.stage, j.tracked = stage, j.tracks[stage] }
 
-// Record notes the operation that g chose last. It must be called once for each of them.
-// created is the key that the store returned, if the operation creates a sequential key.
+// Record adds the operation that g generated last. It must be called exactly once per
+// operation. created is the key that the store returned, if the operation creates a
+// sequential key.
 func (j *Journal) Record(g *load.Generator, op sample.Op, outcome Outcome, start, end time.Duration, created string) {
 	j.Ops[j.stage]++
 	if !j.tracked || op.Effect() == sample.EffectNone {

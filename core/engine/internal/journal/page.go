@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// space is the keys with the numbers first, first+stride, … below end, which a range of
+// space is the set of keys numbered first, first+stride, … below end, which a range of
 // threads writes.
 type space struct {
 	thread, threads    int
@@ -20,7 +20,7 @@ const endless = math.MaxInt64
 type cell struct {
 	write         int64
 	thread, stage int32
-	flags         flags // of all changes of the key
+	flags         flags // accumulated over all changes of the key
 }
 
 type flags uint8
@@ -32,7 +32,7 @@ const (
 	maybeDeleted       // a deletion is uncertain
 	put                // a put was sent, which may create the key at any time
 	unrecorded         // the outcome of a change was forgotten
-	overflowed         // the page had no room for a value that the key may have
+	overflowed         // a possible value of the key did not fit into the page
 )
 
 // doubt is an uncertain write.
@@ -45,21 +45,21 @@ type doubt struct {
 type page struct {
 	*walk
 	space
-	offset int64 // of the first cell in the space
+	offset int64 // index of the first cell within the space
 
 	cells  []cell
-	rivals map[int][]cell // acknowledged writes of other threads that may have been last, too
+	rivals map[int][]cell // acknowledged writes of other threads that may also have been last
 	doubts map[int][]doubt
-	extras int // entries of both
+	extras int // total entries in rivals and doubts
 
 	own     []cell // the changes of one thread, before they are merged into cells
-	touched []int  // indexes of own
+	touched []int  // indexes of the cells of own that are in use
 }
 
 func (p *page) number(i int) int64 { return p.first + (p.offset+int64(i))*p.stride }
 
-// load replays the threads of a space for the keys from an offset on, and reports whether the
-// space has keys beyond the page.
+// load fills the page with the keys from offset onwards, by replaying the threads of a
+// space. It reports whether the space has keys beyond the page.
 func (p *page) load(w *walk, s space, offset int64) (more bool) {
 	*p = page{walk: w, space: s, offset: offset, cells: p.cells[:0], own: p.own, touched: p.touched, rivals: map[int][]cell{}, doubts: map[int][]doubt{}}
 	cells := &p.cells
@@ -128,8 +128,8 @@ func (p *page) apply(at *cell, i, thread int, c change) {
 	}
 }
 
-// merge adds a thread's last change of a shared key to those of the threads before it. Shared
-// keys are never deleted.
+// merge combines a thread's last change of a shared key with those of the earlier threads.
+// Shared keys are never deleted.
 func (p *page) merge(i int, c cell) {
 	at := reach(&p.cells, i)
 	all, rivals := at.flags|c.flags, p.rivals[i]
@@ -192,9 +192,10 @@ func (p *page) key(i int) Key {
 		k.Inexact = k.Inexact || !timed || !timedToo
 	}
 	k.Acknowledged = len(k.Values)
-	// An uncertain write may take effect at any later time, with two exceptions unless the key
-	// was put. An acknowledged change found the key present, so its only create has already
-	// happened; and after a deletion every other write fails.
+	// An uncertain write may take effect at any later time. There are two exceptions,
+	// unless the key received a put. An uncertain create cannot, because an acknowledged
+	// change found the key already present. No write can after a deletion, because it
+	// would fail.
 	for _, d := range p.doubts[i] {
 		if c.flags&put != 0 || !d.create && c.flags&deleted == 0 {
 			k.Values = append(k.Values, d.Write)

@@ -14,7 +14,7 @@ type change struct {
 	outcome Outcome
 	stage   int
 	key     []byte // valid until the next change
-	write   int64  // number of the value among the thread's
+	write   int64  // the value's number among the thread's writes
 }
 
 // generator returns a thread's generator, with empty values: they are costly to make and do

@@ -7,20 +7,20 @@ import (
 	"strconv"
 )
 
-// Sequence has the numbers that the store gave to a thread's sequential keys.
+// Sequence holds the numbers that the store assigned to a thread's sequential keys.
 type Sequence struct {
 	Created int64 // keys that were acknowledged
-	Last    int64 // the number of the last one
-	Digits  int   // of the first number
+	Last    int64 // number of the last key
+	Digits  int   // width of the first number
 
-	// Deltas has a varint for each number, its difference from the one before. It ends, and
-	// Closed is set, when it is full or a key is malformed.
+	// Deltas holds a varint for each number: its difference from the previous number. When
+	// it is full or a key is malformed, Closed is set and nothing more is appended.
 	Deltas []byte
 	Closed bool
 
-	Malformed string // a key that is not its prefix and a number of the same width as the first
+	Malformed string // a key that is not its prefix followed by a number of the expected width
 	Twice     string // a key that the thread was given twice in a row
-	Backwards string // a key whose number is lower than the one before, or is no number
+	Backwards string // a key whose number is invalid or lower than the previous one
 }
 
 func (s *Sequence) add(prefix []byte, key string) {
@@ -63,8 +63,8 @@ func (c *cursor) next() bool {
 	return c.valid
 }
 
-// Duplicate looks for a number that two of the threads were given. It returns -1 if there is
-// none, and how many numbers it has compared. Each thread's numbers must grow.
+// Duplicate returns a number that was assigned to two threads, or -1 if there is none, and
+// how many numbers it compared. Each thread's numbers must be increasing.
 func Duplicate(journals []*Journal) (number, compared int64) {
 	const window = 1 << 14 // numbers
 	cursors := make([]cursor, len(journals))

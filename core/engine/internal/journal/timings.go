@@ -6,15 +6,16 @@ import (
 )
 
 // Timings is a hash table of when a thread last overwrote each shared key. The times order
-// the writes of different threads. A full table updates its keys and takes no new ones.
+// the writes of different threads. A full table still updates existing keys, but accepts
+// no new ones.
 type Timings struct {
 	Slots []Timing
-	Free  int // keys that it still takes
+	Free  int // remaining capacity, in keys
 }
 
 // Timing is the interval of an acknowledged write, from the start of the run.
 type Timing struct {
-	Key        int64 // its number + 1; 0: the slot is empty
+	Key        int64 // the key's number + 1; 0 marks an empty slot
 	Start, End time.Duration
 }
 

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/engine/internal/choice"
 )
 
-// contents is a ledger as it is sent.
+// contents is the wire form of a ledger.
 type contents struct {
 	Salt, Limit uint64
 	Stride      int
@@ -22,7 +22,7 @@ type entry struct {
 	Write Write
 }
 
-// GobEncode makes bytes of what the ledger holds.
+// GobEncode encodes the ledger.
 func (l *Ledger) GobEncode() ([]byte, error) {
 	c := contents{Stride: l.stride}
 	c.Salt, c.Limit = l.choice.Terms()
@@ -36,7 +36,7 @@ func (l *Ledger) GobEncode() ([]byte, error) {
 	return data.Bytes(), err
 }
 
-// GobDecode makes a ledger of them. Nothing more is to be noted in it.
+// GobDecode decodes a ledger. The result must not be used for further recording.
 func (l *Ledger) GobDecode(data []byte) error {
 	var c contents
 	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&c); err != nil {
@@ -51,8 +51,7 @@ func (l *Ledger) GobDecode(data []byte) error {
 	return nil
 }
 
-// Widen has every write begin so much earlier and end so much later, as its times are not
-// known better.
+// Widen extends every write at both ends by the uncertainty of its clock.
 func (l *Ledger) Widen(by time.Duration) {
 	for i := range l.slots {
 		w := &l.slots[i].write

@@ -1,7 +1,6 @@
-// Package ledger remembers what each thread has written under a choice of its
-// keys, so that watchers can be checked when a phase is over. It bounds
-// its memory and allocates nothing while a run goes on. It is pure: it asks no
-// store.
+// Package ledger records each thread's last write to a sample of keys, so that watchers
+// can be verified after a phase. It uses bounded memory, allocates nothing during a run,
+// and sends no requests to the store.
 package ledger
 
 import (
@@ -17,11 +16,11 @@ import (
 // is not safe for concurrent use.
 type Ledger struct {
 	choice choice.Choice
-	slots  []slot // by hash, with open addressing
+	slots  []slot // hash table with open addressing
 	kept   int
-	stride int // room for a key
+	stride int // bytes reserved per key
 	keys   []byte
-	spare  []slot // for when the choice is narrowed
+	spare  []slot // scratch space for narrow
 	saved  []byte
 }
 
@@ -29,9 +28,9 @@ type slot struct {
 	hash  uint64
 	used  bool
 	state state
-	gone  bool  // it was deleted at some time
-	size  int   // of the key
-	write Write // the last one that was acknowledged
+	gone  bool  // the key was deleted at some point
+	size  int   // length of the key
+	write Write // the last acknowledged write
 }
 
 type state uint8
@@ -42,9 +41,8 @@ const (
 	doubtful
 )
 
-// New returns a ledger with room for a number of keys of at most stride bytes.
-// Longer keys are not remembered. Ledgers that are to be put together need the
-// same salt.
+// New returns a ledger for room keys of at most stride bytes. Longer keys are not
+// recorded. Ledgers that will be merged need the same salt.
 func New(salt uint64, room, stride int) *Ledger {
 	size := 2
 	for size < 2*room {
@@ -57,14 +55,14 @@ func New(salt uint64, room, stride int) *Ledger {
 	}
 }
 
-// Wrote notes that a value was acknowledged under a key.
+// Wrote records an acknowledged write of a key.
 func (l *Ledger) Wrote(key []byte, w Write) { l.note(key, wrote, w) }
 
-// Deleted notes that the deletion of a key was acknowledged.
+// Deleted records an acknowledged deletion of a key.
 func (l *Ledger) Deleted(key []byte) { l.note(key, deleted, Write{}) }
 
-// Doubt notes that it is not known whether a write or deletion took effect, or
-// when it will. Nothing can be said of the key from then on.
+// Doubt records a write or deletion whose outcome is unknown. It may take effect at any
+// time, so the key has no expected value from then on.
 func (l *Ledger) Doubt(key []byte) { l.note(key, doubtful, Write{}) }
 
 func (l *Ledger) note(key []byte, now state, w Write) {
@@ -108,7 +106,7 @@ func (l *Ledger) key(i int) []byte {
 	return l.keys[begin : begin+l.slots[i].size]
 }
 
-// narrow halves the choice until there is room.
+// narrow halves the choice until a new key fits.
 func (l *Ledger) narrow() {
 	for l.kept >= len(l.slots)/2 {
 		l.choice = l.choice.Half()
@@ -129,24 +127,23 @@ func (l *Ledger) narrow() {
 	}
 }
 
-// Expectation is what the store may have under a key, as the ledgers of all
-// threads know it: the value of one of the writes, each the last of its thread
-// and none over before another began, or nothing if Absent.
+// Expectation lists the possible final states of a key according to all ledgers. The key
+// holds the value of one of Writes, or may be missing if Absent is set. Writes has each
+// thread's last write, except those that ended before another one began.
 type Expectation struct {
 	Writes []Write
 	Absent bool // a deletion may have been last
 }
 
-// Write is one write of one thread. Times count from the run's zero.
+// Write is one write of one thread. Times are relative to the run start.
 type Write struct {
 	Thread   int
-	Number   int64         // among all that the thread has made
+	Number   int64         // index among the thread's writes
 	From, To time.Duration // when it was issued, and when acknowledged
 }
 
-// Expect puts the ledgers of threads together: what is to be found under each
-// key that all of them would have chosen. Keys of which nothing can be said are
-// left out.
+// Expect merges the threads' ledgers into an expectation for each key that all of them
+// have chosen. It omits keys with an uncertain write.
 func Expect(ledgers []*Ledger) map[string]Expectation {
 	chosen := common(ledgers)
 	expected := map[string]Expectation{}
@@ -183,8 +180,8 @@ func Expect(ledgers []*Ledger) map[string]Expectation {
 	return expected
 }
 
-// Latest returns the write of each key that was acknowledged last, whatever else may have had
-// an effect. Keys that were ever deleted are left out.
+// Latest returns the last acknowledged write of each key, ignoring uncertain writes. It
+// omits keys that were ever deleted.
 func Latest(ledgers []*Ledger) map[string]Write {
 	chosen := common(ledgers)
 	latest, gone := map[string]Write{}, map[string]bool{}
