@@ -24,13 +24,13 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// hostile is a plugin whose answers a test makes; nil: it hangs.
+// hostile is a misbehaving plugin whose responses a test supplies. A nil handler hangs.
 type hostile struct {
 	driverpb.UnimplementedDriverServer
 	answer func(what string) (any, error)
 	run    func(driverpb.Driver_RunServer) error
 	talk   func(driverpb.Driver_ConverseServer) error
-	deaf   bool // it does not end a run that is stopped
+	deaf   bool // it ignores Stop
 }
 
 func reply[Reply any](ctx context.Context, h *hostile, what string) (*Reply, error) {
@@ -93,8 +93,8 @@ func dial(t *testing.T, h *hostile) *Client {
 	return New("bad", conn, nil)
 }
 
-// silent is a sink that makes the client impatient after an event, so that a test
-// waits for what does not come no longer than it has to.
+// silent is a sink that shortens the client's grace period after a given event, so that a
+// test for a timeout is fast.
 type silent struct {
 	taken
 	client *Client
@@ -127,8 +127,7 @@ func (s *silent) Finished(f protocol.Finished) error {
 	return s.taken.Finished(f)
 }
 
-// A run has ended for the plugin when its last event was sent, so each case is one
-// that says nothing more after so many of a sound run.
+// In each case the plugin sends the first events of a valid run, and then stays silent.
 func TestSilentRunTimesOut(t *testing.T) {
 	for _, c := range []struct {
 		events int
@@ -167,7 +166,7 @@ func TestSilentRunTimesOut(t *testing.T) {
 	}
 }
 
-// TestUnansweredCallTimesOut asks a plugin that hangs in every call.
+// TestUnansweredCallTimesOut calls a plugin that hangs in every call.
 func TestUnansweredCallTimesOut(t *testing.T) {
 	client := dial(t, &hostile{})
 	client.grace = 20 * time.Millisecond
@@ -229,7 +228,7 @@ func TestRejectsInvalidResponses(t *testing.T) {
 	}
 }
 
-// TestInterruptEndsHungRun interrupts runs of plugins that do not heed it.
+// TestInterruptEndsHungRun interrupts runs of plugins that ignore the interrupt.
 func TestInterruptEndsHungRun(t *testing.T) {
 	endless := dial(t, &hostile{deaf: true, run: func(stream driverpb.Driver_RunServer) error {
 		err := errors.Join(stream.Send(sound()[0]), stream.Send(sound()[1]))
@@ -239,7 +238,7 @@ func TestInterruptEndsHungRun(t *testing.T) {
 		}
 		return err
 	}})
-	listener, err := net.Listen("tcp", "127.0.0.1:0") // where a connection is taken, and nobody speaks
+	listener, err := net.Listen("tcp", "127.0.0.1:0") // accepts connections, but never responds
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -260,8 +259,7 @@ func TestInterruptEndsHungRun(t *testing.T) {
 	}
 }
 
-// TestSingleOperationsOfAHostilePlugin has a store that is open answer what is no
-// answer.
+// TestSingleOperationsOfAHostilePlugin checks invalid responses from an open store.
 func TestSingleOperationsOfAHostilePlugin(t *testing.T) {
 	open := func(t *testing.T, answer func(*driverpb.Outcome)) *Session {
 		t.Helper()

@@ -16,9 +16,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// taken is a sink that notes what it is given.
+// taken is a sink that records its calls.
 type taken struct {
-	protocol.Sink // nil: what a test does not expect
+	protocol.Sink // nil, so that an unexpected call panics
 	calls         []string
 	full          error
 }
@@ -36,11 +36,11 @@ func (t *taken) Verdict(int, record.Verdict) error                 { return t.no
 func (t *taken) Failure(int, record.Failure) error                 { return t.note("failure") }
 func (t *taken) Finished(protocol.Finished) error                  { return t.note("finished") }
 
-// lasted is how long ago the run of a test was asked for.
+// lasted is how long ago a test's run was requested.
 const lasted = time.Minute
 
-// asked is a run of two threads and a watcher: creates and compare-and-sets, one of
-// each thread, and then gets that arrive for a second.
+// asked returns a run with two threads and a watcher. Each thread does one create or
+// compare-and-set, and then open-loop gets for a second.
 func asked() protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup: driver.Setup{Timeout: time.Second}, Threads: 2, StartTimeout: time.Second,
@@ -51,7 +51,7 @@ func asked() protocol.RunRequest {
 	}
 }
 
-// at is a sample that begins at some millisecond of the run and takes one.
+// at returns a sample that starts at the given millisecond of the run and takes 1 ms.
 func at(ms int64, op sample.Op, status sample.Status) sample.Sample {
 	begins := ms * int64(time.Millisecond)
 	return sample.Sample{Intended: begins, Start: begins, Latency: int64(time.Millisecond), Op: op, Status: status}
@@ -61,7 +61,7 @@ func chunk(phase, thread int, first int64, samples ...sample.Sample) *driverpb.R
 	return protocol.Chunk(sample.Header{Phase: phase, Thread: thread, First: first, Count: len(samples)}, sample.NewEncoder().Append(nil, samples))
 }
 
-// sound is a run in which all is as it should be.
+// sound returns the events of a valid run.
 func sound() []*driverpb.RunEvent {
 	return []*driverpb.RunEvent{
 		0:  protocol.Started(time.Now(), "1.2"),
@@ -77,12 +77,12 @@ func sound() []*driverpb.RunEvent {
 		10: protocol.PhaseStarted(1, 20*time.Millisecond),
 		11: chunk(1, 1, 0, at(30, sample.OpGet, sample.OK)),
 		12: protocol.PhaseEnded(1, 40*time.Millisecond, 1, 4),
-		13: protocol.Progress(1, 40*time.Millisecond, 1, 0), // which the end has overtaken
+		13: protocol.Progress(1, 40*time.Millisecond, 1, 0), // arrives after the end of its phase
 		14: protocol.End(protocol.Finished{Samples: 6, Client: record.Client{CPUSeconds: 1}}),
 	}
 }
 
-// inspected hands events to an inspector, and returns the first that is refused.
+// inspect passes events to an inspector, and returns the first error.
 func inspect(t *testing.T, sink protocol.Sink, stopped bool, events []*driverpb.RunEvent) (refused int, err error) {
 	t.Helper()
 	i := (&Client{grace: Grace}).newInspector(asked(), sink, func() bool { return stopped })
@@ -112,7 +112,7 @@ func TestValidRunReachesSinkIntact(t *testing.T) {
 
 func TestStoppedRunMayEndAtAnyEvent(t *testing.T) {
 	early := slices.Concat(sound()[:4], []*driverpb.RunEvent{
-		protocol.PhaseEnded(0, 3*time.Millisecond, 5, 0), // before a sample of a thread that hung, whose failures are not told
+		protocol.PhaseEnded(0, 3*time.Millisecond, 5, 0), // precedes a sample of a hung thread, whose failures are not reported
 		protocol.End(protocol.Finished{Samples: 5, Stopped: true}),
 	})
 	if _, err := inspect(t, &taken{}, true, early); err != nil {
@@ -123,7 +123,7 @@ func TestStoppedRunMayEndAtAnyEvent(t *testing.T) {
 	}
 }
 
-// Each case puts an event in the place of one of a sound run, or before it.
+// Each case replaces an event of a valid run, or inserts one before it.
 func TestReportsProtocolViolations(t *testing.T) {
 	const year = 365 * 24 * time.Hour
 	ok := at(0, sample.OpCreate, sample.OK)

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// What an operation needs is a capability that sessions can be asked for.
+// Every capability that an operation needs can be detected on a session.
 func TestEveryCapabilityThatOperationsNeedIsKnown(t *testing.T) {
 	known := []Capability{CapabilityProvision}
 	for _, of := range ofSessions {

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// A store that has to be put together: each node keeps its data in a database beside
-// it, the first one is started first, and the others are joined to it at the end.
+// This store needs several steps to deploy. Each node keeps its data in a helper database,
+// the first node starts before the others, and the others join it at the end.
 type joined struct{ smallest }
 
 func (joined) Ports(context.Context, driver.Setup) (int, error) { return 2, nil }
@@ -88,7 +88,7 @@ func ExampleInitiator() {
 	// <nil>
 }
 
-// An option may have another default where there are replicas to wait for.
+// An option's default can depend on the number of nodes.
 func ExampleOptionsOn() {
 	options := []driver.Option{{Name: "wait", Type: driver.Int, Default: "0", Defaults: map[int]string{3: "1", 5: "2"}}}
 	for _, nodes := range []int{1, 3, 4, 7} {

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// The smallest driver: a map behind a lock, without a single optional interface.
-// With a main that calls plugin.Serve(smallest{}) it is a whole plugin.
+// A minimal driver: a map behind a mutex, with no optional interfaces. A main function
+// that calls plugin.Serve(smallest{}) makes it a complete plugin.
 type smallest struct{}
 
 func (smallest) Info() driver.Info {
@@ -68,7 +68,7 @@ func (c *client) write(key, value []byte, may func(present bool) error) error {
 	if err := may(present); err != nil {
 		return err
 	}
-	c.values[string(key)] = bytes.Clone(value) // the slices are the caller's
+	c.values[string(key)] = bytes.Clone(value) // the caller reuses the slices
 	return nil
 }
 
@@ -132,7 +132,7 @@ func Example() {
 	// [] <nil>
 }
 
-// A store's own error is kept beneath its class, which is what is counted.
+// Classed wraps the store's own error. Failures are counted by class.
 func ExampleClassed() {
 	refused := errors.New("connection refused")
 	err := driver.Classed(driver.Unavailable, refused)
@@ -143,8 +143,7 @@ func ExampleClassed() {
 	// unavailable true true
 }
 
-// What a session can do beside the operations of every session follows from its
-// methods.
+// A session's capabilities follow from the optional methods that it has.
 func ExampleCapabilitiesOf() {
 	fmt.Println(driver.CapabilitiesOf((*client)(nil)))
 	fmt.Println(driver.CapabilitiesOf((*putting)(nil)))
@@ -159,10 +158,10 @@ func (p *putting) Put(_ context.Context, key, value []byte) error {
 	return p.write(key, value, func(bool) error { return nil })
 }
 
-// A client on a bare socket is broken off by closing the connection that it has;
-// its next operation opens another.
+// To abort a client on a plain socket, close its connection. The next operation opens a
+// new one.
 func ExampleNewGuard() {
-	here, there := net.Pipe() // there is a server that never answers
+	here, there := net.Pipe() // there plays a server that never responds
 	defer there.Close()
 	guard := driver.NewGuard(10*time.Millisecond, func(bool) { here.Close() })
 	defer guard.Release()
@@ -173,13 +172,13 @@ func ExampleNewGuard() {
 	// Output: true timeout
 }
 
-// A Guard ends an operation that takes too long, though the store never answers.
+// A Guard ends an operation that takes too long, even if the store never responds.
 func ExampleGuard() {
 	guard := driver.NewGuard(10*time.Millisecond, nil)
 	defer guard.Release()
 
 	ctx := guard.Begin(context.Background())
-	<-ctx.Done() // as a client that heeds its context does
+	<-ctx.Done() // as a client that honours its context does
 	fmt.Println(guard.End())
 	// Output: timeout
 }

@@ -89,7 +89,7 @@ func TestHoldersAreEquivalentOnSingleNode(t *testing.T) {
 		{Setup{Nodes: 1}, AllNodes, Majority},
 		{Setup{Nodes: 1}, NotKnown, NotKnown},
 		{Setup{Nodes: 3}, Primary, Primary},
-		{Setup{Nodes: 1, External: true}, Primary, Primary}, // one endpoint, of a cluster of many perhaps
+		{Setup{Nodes: 1, External: true}, Primary, Primary}, // a single endpoint may belong to a larger cluster
 	} {
 		if got := (Guarantees{HeldBy: c.holders}).Of(c.setup).HeldBy; got != c.want {
 			t.Errorf("%+v, %s: %s", c.setup, c.holders, got)

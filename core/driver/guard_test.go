@@ -41,7 +41,7 @@ func TestGuardPropagatesCancellation(t *testing.T) {
 	}
 }
 
-// A client that heeds no context is broken off, and again when that did not help.
+// A client that ignores contexts is aborted, and aborted again if it is still blocked.
 func TestGuardAbortsBlockedOperation(t *testing.T) {
 	for name, end := range map[string]func(*driver.Guard, context.Context, context.CancelFunc){
 		"too long":  func(*driver.Guard, context.Context, context.CancelFunc) {},
@@ -69,7 +69,7 @@ func TestGuardAbortsBlockedOperation(t *testing.T) {
 	}
 }
 
-// An operation that has ended is not broken off by the timer of one before it.
+// The timer of an earlier operation does not abort a later one.
 func TestGuardTimeoutDoesNotAffectNextOperation(t *testing.T) {
 	broken := make(chan bool, 10)
 	g := driver.NewGuard(100*time.Millisecond, func(again bool) { broken <- again })
@@ -77,7 +77,7 @@ func TestGuardTimeoutDoesNotAffectNextOperation(t *testing.T) {
 	for until := time.Now().Add(400 * time.Millisecond); time.Now().Before(until); {
 		g.Begin(t.Context())
 		if err := g.End(); err != nil {
-			return // this machine stood still for longer than an operation may take
+			return // the machine stalled for longer than the timeout
 		}
 	}
 	select {
@@ -87,9 +87,9 @@ func TestGuardTimeoutDoesNotAffectNextOperation(t *testing.T) {
 	}
 }
 
-// What breaks an operation off has ended when the next one begins.
+// The abort function has returned before the next operation begins.
 func TestGuardAbortsOnlyItsOwnOperation(t *testing.T) {
-	var current, other atomic.Int64 // numbers of operations
+	var current, other atomic.Int64 // sequence numbers of operations
 	g := driver.NewGuard(time.Millisecond, func(bool) {
 		mine := current.Load()
 		time.Sleep(100 * time.Microsecond)

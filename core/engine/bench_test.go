@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// reads is gets of keys that exist: the cheapest operation, so that what the
-// engine adds shows most.
+// reads returns a workload of gets on existing keys. That is the cheapest operation, so it
+// shows the engine's overhead best.
 func reads(ops int64) *load.Load {
 	return &load.Load{
 		Name: "bench", Version: 1,
@@ -51,7 +51,7 @@ func BenchmarkBareLoop(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
-	// The keys are chosen beforehand: choosing them is the engine's work.
+	// Generate the keys in advance, because generating them counts as engine overhead.
 	g.StartPhase(1)
 	keys := make([][]byte, 1<<16)
 	for i := range keys {
@@ -67,12 +67,12 @@ func BenchmarkBareLoop(b *testing.B) {
 	}
 }
 
-// BenchmarkEngine runs one thread through the whole engine, with the encoder
-// beside it and a reader that takes the chunks over gRPC.
+// BenchmarkEngine runs one thread through the whole engine, concurrently with the encoder
+// and a reader that receives the chunks over gRPC.
 func BenchmarkEngine(b *testing.B) { benchmarkRun(b, 1, nil) }
 
-// BenchmarkArchived runs the whole way of the data: threads, encoder, gRPC,
-// archive, summaries. Samples a second include the end of the run.
+// BenchmarkArchived measures the whole data path: threads, encoder, gRPC, archive and
+// summaries. The sample rate includes the time to finish the run.
 func BenchmarkArchived(b *testing.B) {
 	for name, threads := range map[string]int{"1-thread": 1, "2-threads": 2} {
 		b.Run(name, func(b *testing.B) {
@@ -89,7 +89,7 @@ func BenchmarkArchived(b *testing.B) {
 func benchmarkRun(b *testing.B, threads int, into *archive.Archive) {
 	b.ReportAllocs()
 	b.ResetTimer()
-	// All of b.N is one run, of which each thread has its share.
+	// All b.N operations are one run, divided among the threads.
 	each := int64(b.N/threads) + 1
 	seconds, samples := execute(b, memory.Driver(), reads(each), threads, into)
 	b.StopTimer()
@@ -100,8 +100,8 @@ func benchmarkRun(b *testing.B, threads int, into *archive.Archive) {
 	b.ReportMetric(seconds*1e9/float64(each), "ns/op-of-thread")
 }
 
-// execute runs a load and returns how long its last phase took and how many
-// samples arrived in all.
+// execute runs a workload and returns the duration of its last phase and the total number
+// of samples.
 func execute(b testing.TB, d driver.Driver, w *load.Load, threads int, into *archive.Archive) (seconds float64, samples int64) {
 	b.Helper()
 	s := &sink{writer: begin(b, into, w, threads)}
@@ -123,14 +123,14 @@ func execute(b testing.TB, d driver.Driver, w *load.Load, threads int, into *arc
 	return (s.ended - s.began).Seconds(), s.samples
 }
 
-// sink keeps what tests look at, and archives the rest if there is a writer.
+// sink keeps the events that tests check, and archives the rest if it has a writer.
 type sink struct {
 	writer       *archive.RunWriter
-	began, ended time.Duration // of the last phase
+	began, ended time.Duration // times of the last phase
 	samples      int64
 	unstarted    int64
 	verdicts     map[int]map[string]record.Verdict // by phase and property
-	failures     []record.Failure                  // if there is no writer
+	failures     []record.Failure                  // kept only if there is no writer
 	finished     protocol.Finished
 }
 

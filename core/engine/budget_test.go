@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// ExhaustReadBackBudget leaves the read-backs of a test no time. The test must not be parallel.
+// ExhaustReadBackBudget makes every read-back in a test run out of time. The test must not
+// be parallel.
 func ExhaustReadBackBudget(t *testing.T) {
 	budget := readBackBudget
 	readBackBudget = func(time.Duration) time.Duration { return -time.Second }

@@ -44,7 +44,8 @@ func readBacks(t testing.TB, d driver.Driver, r protocol.RunRequest) (all []reco
 	return all
 }
 
-// inOrder is a load whose phases touch each key once, so that no later write hides a loss.
+// inOrder returns a workload whose phases touch each key once, so that no later write
+// hides a loss.
 func inOrder(ops int64, of ...sample.Op) *load.Load {
 	w := phases(ops, of...)
 	w.Keys.Choose = load.ChooseSequential
@@ -113,7 +114,8 @@ func TestOneLostWriteIsFound(t *testing.T) {
 	}
 }
 
-// hooked is a store that calls a function before each Get, which may fail it.
+// hooked is a store that calls a function before each Get. The function can make the Get
+// fail.
 type hooked struct {
 	driver.Driver
 	before func(ctx context.Context, s driver.Session, key []byte) error
@@ -182,7 +184,7 @@ func TestOnlyRunsWithoutFaultsHaveATimeBudget(t *testing.T) {
 
 func TestDetectsUnexpectedKey(t *testing.T) {
 	d := hooked{memory.Driver(), func(ctx context.Context, s driver.Session, _ []byte) error {
-		_ = s.Create(ctx, []byte("/t/t000/extra"), nil) // it exists from the second time on
+		_ = s.Create(ctx, []byte("/t/t000/extra"), nil) // fails harmlessly once the key exists
 		return nil
 	}}
 	v := readBacks(t, d, verifiedRun(t, phases(10, sample.OpCreate), 1))[0]
@@ -203,7 +205,7 @@ func TestManyUnchangedKeysAreReadAfterTheLastPhase(t *testing.T) {
 	}
 }
 
-// drain hands the events of a run to a sink, up to the last.
+// drain passes all events of a run to a sink.
 func drain(t *testing.T, outbox *engine.Outbox, s protocol.Sink) {
 	t.Helper()
 	for {
@@ -232,7 +234,7 @@ func (s *progressing) Progress(int, time.Duration, int64, int64) {
 	}
 }
 
-// The read-back would take minutes. It reports progress, upon which the test interrupts it.
+// The read-back would take minutes. The test interrupts it as soon as it reports progress.
 func TestReadBackReportsProgressAndDoesNotPassIfInterrupted(t *testing.T) {
 	d := hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {
 		time.Sleep(20 * time.Millisecond)
@@ -254,7 +256,7 @@ func TestReadBackReportsProgressAndDoesNotPassIfInterrupted(t *testing.T) {
 type blank struct {
 	driver.Driver
 	values *load.Generator
-	peak   uint64 // of the live heap, bytes
+	peak   uint64 // peak live heap, in bytes
 }
 
 func (d *blank) Open(context.Context, driver.Setup) (driver.Store, error) { return d, nil }
@@ -285,7 +287,7 @@ func (s blankSession) Get(_ context.Context, key []byte) ([]byte, error) {
 	return s.store.values.ValueOf(0, number), nil
 }
 
-// BenchmarkReadBack measures the engine's own time for a key, and its live heap.
+// BenchmarkReadBack measures the engine's own time per key, and its live heap.
 func BenchmarkReadBack(b *testing.B) {
 	for _, keys := range []int64{210_000, 1_000_000, 5_000_000} {
 		b.Run(fmt.Sprint(keys, "-keys"), func(b *testing.B) {

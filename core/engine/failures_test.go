@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// unwilling is the memory store with an answer of a test's own to gets and sets,
-// and to creates where it is wanted, each of which has a number, from 1.
+// unwilling is the memory store with a test-supplied result for gets and sets, and
+// optionally for creates. The calls of each operation are numbered from 1.
 type unwilling struct {
 	driver.Driver
 	answer  func(op sample.Op, number int64) error
@@ -79,8 +79,8 @@ func (s unwillingSession) Set(ctx context.Context, key, value []byte) error {
 	return s.Session.Set(ctx, key, value)
 }
 
-// failed runs a mix of gets and sets, 20 operations of each of two threads, and
-// returns what it failed of and what the plugin warns of.
+// failed runs a mix of gets and sets on two threads with 20 operations each, and returns
+// the failures and the plugin's warnings.
 func failed(t *testing.T, answer func(op sample.Op, number int64) error) ([]record.Failure, []string) {
 	t.Helper()
 	w := reads(20)
@@ -100,7 +100,7 @@ func TestReportsFailureCauses(t *testing.T) {
 	tooLarge := errors.New("request is too large\x1b[31m")
 	cases := map[string]struct {
 		answer   func(op sample.Op, number int64) error
-		want     []record.Failure // Count 0: any
+		want     []record.Failure // a Count of 0 matches any count
 		warnings string
 	}{
 		"nothing": {func(sample.Op, int64) error { return nil }, nil, ""},
@@ -139,7 +139,7 @@ func TestReportsFailureCauses(t *testing.T) {
 		}, []record.Failure{{Op: "get", Status: "other", Count: 1, Error: "the author forgot the class"}}, ""},
 		"everything": {func(sample.Op, int64) error { return tooLarge }, []record.Failure{
 			{Op: "get", Status: "other", Error: "request is too large [31m"}, {Op: "set", Status: "other", Error: "request is too large [31m"},
-		}, ""}, // a phase without a success is benchctl's to say
+		}, ""}, // benchctl, not the plugin, reports a phase without any success
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -151,7 +151,7 @@ func TestReportsFailureCauses(t *testing.T) {
 				if i < len(c.want) && c.want[i].Count == 0 {
 					got[i].Count = 0
 				}
-				if got[i].Status == "timeout" { // which of the two was first is the threads' matter
+				if got[i].Status == "timeout" { // which error came first depends on scheduling
 					got[i].Error = ""
 				}
 			}
@@ -167,7 +167,7 @@ func TestReportsFailureCauses(t *testing.T) {
 	}
 }
 
-// What the plugin counts of failures is what is counted of the samples.
+// The plugin's failure counts match the counts in the samples.
 func TestFailuresAreReportedPerPhase(t *testing.T) {
 	a := archived(t, unwilling{memory.Driver(), func(_ sample.Op, n int64) error {
 		if n%3 == 0 {
@@ -188,8 +188,8 @@ func TestFailuresAreReportedPerPhase(t *testing.T) {
 	}
 }
 
-// A driver whose watch ends before it should leaves what came before in the
-// figures, and the verdict says why the rest is missing.
+// If a driver ends a watch early, the earlier events stay in the results, and the verdict
+// explains why the rest are missing.
 func TestWatchEndedByDriver(t *testing.T) {
 	t.Parallel()
 	w := reads(50)
@@ -221,7 +221,7 @@ func (d shortSighted) Open(ctx context.Context, setup driver.Setup) (driver.Stor
 
 type shortSightedStore struct {
 	driver.Store
-	told    int // by the one thread
+	told    int // events sent; only one thread writes
 	changes chan driver.WatchEvent
 }
 
@@ -250,8 +250,8 @@ func (s shortSightedSession) Set(ctx context.Context, key, value []byte) error {
 	return err
 }
 
-// A store that does not answer while keys are made that all threads share has
-// broken no promise: they may be there or not.
+// A store that times out while the shared keys are created has violated no guarantee. The
+// keys may or may not exist.
 func TestFailedCreatesAreNotViolations(t *testing.T) {
 	for name, class := range map[string]error{"timeout": driver.ErrTimeout, "unavailable": driver.ErrUnavailable, "refused": errors.New("no space")} {
 		answer := func(op sample.Op, number int64) error {

@@ -9,11 +9,10 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// A busy machine decides the same, if later.
+// A generous limit gives the same verdicts on a busy machine.
 func init() { historyWithin = 5 * time.Minute }
 
-// TestHistoriesAllocateNothing takes down far more operations than there is
-// room for.
+// TestHistoriesAllocateNothing records far more operations than the recorder can hold.
 func TestHistoriesAllocateNothing(t *testing.T) {
 	mixed := &load.Load{
 		Name: "test", Version: 1,

@@ -18,15 +18,15 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// versioned is the memory store with versions, transactions, and faults: each
-// befalls one of so many operations, or none if it is 0.
+// versioned is the memory store with versions, transactions and injected bugs. A bug with
+// the value n affects every nth operation, and 0 disables it.
 type versioned struct {
 	driver.Driver
-	stale      int64 // gets that return the value which the key was created with
-	late       int64 // the same, with the version that it had
-	lost       int64 // sets that are acknowledged and not made
+	stale      int64 // gets that return the key's initial value
+	late       int64 // like stale, but also with the initial version
+	lost       int64 // sets that are acknowledged but not applied
 	blind      int64 // compare-and-sets that do not compare
-	unanswered int64 // sets without an answer, of which every second is made
+	unanswered int64 // sets that get no response; every second one is applied
 
 	mu       sync.Mutex
 	versions map[string]int64
@@ -56,10 +56,10 @@ type versionedSession struct {
 	*versioned
 }
 
-// nth counts, and reports whether it is the turn of one of so many.
+// nth increments count and reports whether it is a multiple of every.
 func nth(count *atomic.Int64, every int64) bool { return every > 0 && count.Add(1)%every == 0 }
 
-// alone keeps other sessions out, and lets them come before and after.
+// alone locks out other sessions, and lets them interleave before and after.
 func (s *versionedSession) alone() (done func()) {
 	runtime.Gosched()
 	s.mu.Lock()
@@ -154,7 +154,7 @@ func (s *versionedSession) Delete(ctx context.Context, key []byte) error {
 	return s.Session.Delete(ctx, key)
 }
 
-// mixed is a load on keys that threads share.
+// mixed returns a workload on shared keys.
 func mixed(keys int, ops int64, mix map[sample.Op]float64) *load.Load {
 	w := &load.Load{
 		Name: "mixed", Version: 1,
@@ -224,9 +224,9 @@ func TestLinearizable(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			operations := int64(40_000) // all of which there is room for
+			operations := int64(40_000) // few enough to be recorded completely
 			if c.want == record.Held {
-				operations /= 4 // they are all to be searched, in the time that there is
+				operations /= 4 // the whole history must be searched within the time limit
 			}
 			verdicts, _ := verified(t, c.driver(), mixed(20, operations/int64(c.threads), c.mix), c.threads, driver.Linearizable, load.VerifyLinearizable)
 			v := verdicts[1]["linearizable"]
@@ -246,7 +246,8 @@ func TestLinearizable(t *testing.T) {
 	}
 }
 
-// TestLinearizableWritesWithStaleReads has what writes have overwritten for evidence, and no read.
+// With stale reads, the only evidence is the values that conditional writes have
+// overwritten.
 func TestLinearizableWritesWithStaleReads(t *testing.T) {
 	for name, c := range map[string]struct {
 		driver driver.Driver
@@ -265,8 +266,8 @@ func TestLinearizableWritesWithStaleReads(t *testing.T) {
 	}
 }
 
-// TestPartialLinearizabilityCheck has more operations than there is room for, so that
-// fewer keys are chosen, or less of the run.
+// TestPartialLinearizabilityCheck overflows the recorders, so that fewer keys or a shorter
+// part of the run are checked.
 func TestPartialLinearizabilityCheck(t *testing.T) {
 	verdicts, _ := verified(t, memory.Driver(), mixed(5000, 100_000, plain), 2, driver.Linearizable, load.VerifyLinearizable)
 	v := verdicts[1]["linearizable"]
@@ -288,7 +289,7 @@ func TestPartialLinearizabilityCheck(t *testing.T) {
 	}
 }
 
-// asked is a driver that declares the reads that it was asked for.
+// asked is a driver that declares whichever read consistency the setup requests.
 type asked struct{ driver.Driver }
 
 func (d asked) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
@@ -304,7 +305,7 @@ func TestLinearizableIsUndecided(t *testing.T) {
 		workload *load.Load
 		reads    driver.Consistency
 		verify   load.Verify
-		want     string // "": there is no verdict
+		want     string // empty if no verdict is expected
 	}{
 		"late reads":   {mixed(20, 1000, plain), driver.Sequential, load.VerifyLinearizable, "the driver declares only sequential reads, which may be late"},
 		"small values": {small, driver.Linearizable, load.VerifyLinearizable, "keys had values of less than 8 bytes"},
@@ -328,9 +329,8 @@ func TestLinearizableIsUndecided(t *testing.T) {
 	}
 }
 
-// BenchmarkVerified shows what it costs a thread to remember its writes, and to
-// record all operations with their answers. The check that follows the phase is
-// not in its time.
+// BenchmarkVerified measures a thread's cost of recording its writes, and of recording all
+// operations with their results. It excludes the check after the phase.
 func BenchmarkVerified(b *testing.B) {
 	for _, verify := range load.Verifications {
 		b.Run(string(verify), func(b *testing.B) {

@@ -51,7 +51,7 @@ func (s slowedSession) Get(ctx context.Context, key []byte) ([]byte, error) {
 	return s.Session.Get(ctx, key)
 }
 
-// gets is a workload that fills a key space and then gets as the phase says.
+// gets returns a workload that fills a key space and then runs phase with gets.
 func gets(phase load.Phase) *load.Load {
 	w := reads(1)
 	phase.Name, phase.Mix = "get", []load.Share{{Op: sample.OpGet, Weight: 1}}
@@ -87,9 +87,9 @@ func measured(t *testing.T, a *archive.Archive) record.Summary {
 	return summaries[i]
 }
 
-// TestAStallShowsInLatencies has a store that stalls for one second in ten, at
-// a thousand arrivals a second: a tenth of the arrivals have to wait, though
-// only four operations, one of each thread, take long.
+// TestAStallShowsInLatencies checks for coordinated omission. The store stalls for one
+// second in ten, at 1,000 arrivals a second. A tenth of the arrivals must wait, although
+// only four operations, one per thread, are slow.
 func TestAStallShowsInLatencies(t *testing.T) {
 	t.Parallel()
 	var calls atomic.Int64
@@ -109,7 +109,7 @@ func TestAStallShowsInLatencies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s.Ops < 9000 || s.Ops+phases[1].Unstarted != 10_000 { // a busy machine leaves a few
+	if s.Ops < 9000 || s.Ops+phases[1].Unstarted != 10_000 { // a busy machine leaves a few arrivals unstarted
 		t.Errorf("%d operations and %d arrivals that were not started in 10 s at 1,000 a second", s.Ops, phases[1].Unstarted)
 	}
 	if p999 := time.Duration(s.P999NS); p999 < 900*time.Millisecond {
@@ -165,7 +165,7 @@ func TestThinkTime(t *testing.T) {
 	}
 }
 
-// TestThreadRampUp has threads 0 to 3 join one after the other.
+// Threads 0 to 3 become active one after the other.
 func TestThreadRampUp(t *testing.T) {
 	t.Parallel()
 	w := gets(load.Phase{For: 4 * time.Second, Active: 1, ActiveTo: 4, Think: time.Millisecond})
@@ -192,8 +192,7 @@ func TestThreadRampUp(t *testing.T) {
 	}
 }
 
-// TestSearchEndsAtStoreCapacity has a store that serves 500 a second, so
-// that a higher rate builds up a queue.
+// The store serves 500 operations a second, so a higher rate builds up a queue.
 func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	t.Parallel()
 	d := slowed{memory.Driver(), func() { time.Sleep(2 * time.Millisecond) }}
@@ -222,7 +221,8 @@ func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	if len(tried) == 0 || len(ended) != 1 || !strings.HasPrefix(tried[0], "50 arrivals a second: ") {
 		t.Fatalf("%q, %q", tried, ended)
 	}
-	// No machine keeps the bound at 600 a second; a busy one may at no rate at all.
+	// No machine meets the target at 600 a second, and a busy one may not meet it at any
+	// rate.
 	var kept, broken float64
 	if _, err := fmt.Sscanf(ended[0], "p90 < 30ms is kept at %f arrivals a second, and broken at %f", &kept, &broken); kept >= 600 || err != nil && !strings.HasPrefix(ended[0], "no rate keeps p90 < 30ms: 50 arrivals a second, the lowest, break it") {
 		t.Errorf("%q: %v", ended, err)
@@ -236,8 +236,8 @@ func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	}
 }
 
-// BenchmarkArrivals measures how late operations start after they should, on a
-// store that answers at once, and how much of a processor that takes.
+// BenchmarkArrivals measures how long after their intended start operations begin, and the
+// CPU cost, on a store that responds immediately.
 func BenchmarkArrivals(b *testing.B) {
 	for name, threads := range map[string]int{"1-thread": 1, "10-threads": 10, "100-threads": 100} {
 		b.Run(name, func(b *testing.B) {
@@ -276,6 +276,6 @@ func BenchmarkArrivals(b *testing.B) {
 
 func processorTime() time.Duration {
 	var usage syscall.Rusage
-	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // cannot fail for itself
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // cannot fail for RUSAGE_SELF
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }

@@ -43,7 +43,7 @@ func TestOutboxKeepsOrderThroughTheFile(t *testing.T) {
 		t.Errorf("spilled %d bytes of about 90,000", o.spilledBytes())
 	}
 	takeAll(t, o, 0, 50)
-	put(100, 20) // behind what is in the file, though there is memory again
+	put(100, 20) // queued after the spilled events, although memory is free again
 	takeAll(t, o, 50, 70)
 	if !o.idle() {
 		t.Error("not idle after all was taken")
@@ -73,7 +73,7 @@ func TestOutboxReportsOverflow(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "free space there") {
 		t.Fatalf("error %v", err)
 	}
-	takeAll(t, o, 0, 1) // what it took before stays
+	takeAll(t, o, 0, 1) // earlier events are still available
 }
 
 func TestOutboxWithoutReader(t *testing.T) {

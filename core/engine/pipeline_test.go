@@ -22,12 +22,12 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// distant is the memory store as one whose driver is elsewhere. It executes some of what
-// it is sent, and notes it by thread.
+// distant is the memory store posing as a driver in another process. It executes part of
+// each batch, and records the operations by thread.
 type distant struct {
 	driver.Driver
-	ahead  int         // operations that it is sent at once
-	after  int         // of a thread, after which it fails; 0: it never does
+	ahead  int         // maximum batch size
+	after  int         // it fails after this many operations of a thread; 0 means never
 	verify load.Verify // empty: linearizable
 
 	mu       sync.Mutex
@@ -94,7 +94,7 @@ func (s *distantSession) Execute(ctx context.Context, _ time.Time) (done []engin
 	defer func() { s.sent = nil }()
 	for i, execute := range s.sent {
 		if s.rounds++; i > 0 && s.rounds%7 == 0 {
-			break // it was too late for the others
+			break // the remaining operations missed the deadline
 		}
 		if s.store.driver.after != 0 && s.rounds > s.store.driver.after {
 			fault := &engine.Fault{Text: "its process is out of luck"}
@@ -106,7 +106,7 @@ func (s *distantSession) Execute(ctx context.Context, _ time.Time) (done []engin
 	return done, nil
 }
 
-// sent runs a load by two threads on a store that is elsewhere.
+// sent runs a workload with two threads on a distant store.
 func sent(t *testing.T, d *distant, w *load.Load) (*sink, error) {
 	t.Helper()
 	d.executed = map[int][]string{}
@@ -129,7 +129,7 @@ func phases(ops int64, of ...sample.Op) *load.Load {
 	return w
 }
 
-// TestPipelinedOperations come to the same as those that wait for their turn.
+// Pipelining executes the same operations as running them one by one.
 func TestPipelinedOperations(t *testing.T) {
 	w := phases(500, sample.OpCreate, sample.OpSet, sample.OpGet, sample.OpDelete)
 	w.Phases = append(w.Phases[:3], load.Phase{Name: "mix", Ops: 500, Mix: []load.Share{
@@ -164,7 +164,7 @@ func TestPipelinedOperations(t *testing.T) {
 		if _, err := sent(t, d, w); err != nil {
 			t.Fatal(err)
 		}
-		// The last phase ends when a thread has no key left, and so for both at any time.
+		// The last phase ends when either thread runs out of keys, so its length varies.
 		for thread, executed := range d.executed {
 			if want := generated(w, thread, 4); !slices.Equal(executed[:len(want)], want) {
 				t.Errorf("thread %d executes something else than its seed gives when %d are sent at once", thread, ahead)
@@ -173,7 +173,8 @@ func TestPipelinedOperations(t *testing.T) {
 	}
 }
 
-// generated is what the first phases of a load are to execute.
+// generated returns the operations that a thread should execute in the first phases of a
+// workload.
 func generated(w *load.Load, thread, phases int) (all []string) {
 	g := load.NewGenerator(w, 1, thread, 2, "/t")
 	for phase := range phases {
@@ -186,7 +187,7 @@ func generated(w *load.Load, thread, phases int) (all []string) {
 	return all
 }
 
-// TestPipelinedArrivals are each started or counted.
+// Every pipelined arrival is either started or counted as unstarted.
 func TestPipelinedArrivals(t *testing.T) {
 	w := gets(load.Phase{For: 300 * time.Millisecond, Rate: 2000})
 	d := &distant{ahead: 64}

@@ -28,7 +28,7 @@ func (s reconnectingStore) Session(ctx context.Context, thread int) (driver.Sess
 
 type reconnectingSession struct {
 	driver.Session
-	gets, lists int // that are still to fail
+	gets, lists int // requests that will still fail
 }
 
 func (s *reconnectingSession) Set(ctx context.Context, key, value []byte) error {

@@ -8,10 +8,10 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestFullRingStallsThreadAndReportsIt lets the encoder sleep, so that a thread
-// fills its ring: it must wait, lose nothing and say for how long.
+// The encoder sleeps, so a thread fills its ring. The thread must wait, lose nothing and
+// report how long it waited.
 func TestFullRingStallsThreadAndReportsIt(t *testing.T) {
-	r := newRing(ringTotal) // the smallest, which never grows
+	r := newRing(ringTotal) // the smallest ring, which never grows
 	done := make(chan struct{})
 	const n = 5 * ringLeast
 	samples := make([]sample.Sample, chunkSamples)
@@ -40,8 +40,9 @@ func TestFullRingStallsThreadAndReportsIt(t *testing.T) {
 	}
 }
 
-// TestARingGrowsBeforeItStalls begins to take samples when a thread has filled
-// its ring again and again: it grows to its limit, and nothing is lost or moved.
+// TestARingGrowsBeforeItStalls starts taking samples only after a thread has filled its
+// ring several times. The ring must grow to its limit without losing or reordering
+// samples.
 func TestARingGrowsBeforeItStalls(t *testing.T) {
 	r := newRing(ringTotal / (64 * ringLeast))
 	if want := 64 * ringLeast; r.most != want {

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestSearchFindsQueueCapacity offers arrivals to one that serves each for 2 ms.
+// TestSearchFindsQueueCapacity simulates a single server with a service time of 2 ms.
 func TestSearchFindsQueueCapacity(t *testing.T) {
 	const serves, lasts = int64(2 * time.Millisecond), int64(400 * time.Millisecond)
 	for want, phase := range map[float64]load.Phase{
@@ -41,8 +41,8 @@ func TestSearchFindsQueueCapacity(t *testing.T) {
 	}
 }
 
-// A percentile of fewer operations than it needs is their greatest latency: what
-// lies above the bound is not left out of it.
+// With too few samples for a percentile, the search uses the maximum latency, so that a
+// latency above the target is not ignored.
 func TestFewOperationsDoNotHideMissedLatencyTarget(t *testing.T) {
 	for operations, want := range map[int]bool{50: false, 99: false, 200: true} {
 		s := newSearch(load.Phase{Rate: 100, RateTo: 200, Until: &load.Bound{Of: "p99", Below: 5 * time.Millisecond}})

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestASlowReaderSlowsNoThread takes nothing until the run is over: the chunks
-// wait in memory and then in the file, and all arrive in the end.
+// TestASlowReaderSlowsNoThread reads nothing until the run is over. The chunks wait in
+// memory and then in the spill file, and all arrive in the end.
 func TestASlowReaderSlowsNoThread(t *testing.T) {
 	const threads, ops = 2, 60_000
 	load := &load.Load{
@@ -48,7 +48,7 @@ func TestASlowReaderSlowsNoThread(t *testing.T) {
 	}
 }
 
-// instant is a driver whose sessions answer at once.
+// instant is a driver whose sessions respond immediately.
 type instant struct{}
 
 func (instant) Info() driver.Info { return driver.Info{Name: "instant", Session: instant{}} }

@@ -8,7 +8,7 @@ import (
 )
 
 // TestSpaceGuardStopsBeforeTheLimit simulates a store that grows at a constant rate, and
-// whose usage figure is updated periodically and with a delay.
+// reports its usage periodically and with a delay.
 func TestSpaceGuardStopsBeforeTheLimit(t *testing.T) {
 	const mb = 1 << 20
 	for name, c := range map[string]struct {

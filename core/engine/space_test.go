@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// quotaDriver is the memory store with a usage figure for each poll, numbered from 0.
+// quotaDriver is the memory store with a scripted usage for each poll, numbered from 0.
 type quotaDriver struct {
 	driver.Driver
 	space func(poll int64) (driver.Space, error)

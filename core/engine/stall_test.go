@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// going is operations of a thread, one each, that take a time, from one moment to
-// another.
+// going returns a thread's samples between from and until, with the interval each and the
+// latency takes.
 func going(from, until, each, takes time.Duration) (samples []sample.Sample) {
 	for at := from; at+takes <= until; at += each {
 		samples = append(samples, sample.Sample{Intended: int64(at), Start: int64(at), Latency: int64(takes)})
@@ -18,7 +18,7 @@ func going(from, until, each, takes time.Duration) (samples []sample.Sample) {
 	return samples
 }
 
-// held is an operation that lasts from one moment to another; it was due at due.
+// held returns one operation with the given intended start, start and end.
 func held(due, from, until time.Duration) []sample.Sample {
 	return []sample.Sample{{Intended: int64(due), Start: int64(from), Latency: int64(until - from)}}
 }
@@ -28,10 +28,10 @@ func TestStallIsDetectedWithoutOtherWarnings(t *testing.T) {
 		ms = time.Millisecond
 		s  = time.Second
 	)
-	// Every load begins a second after the run's zero.
+	// In every case the phase begins one second after the run start.
 	cases := map[string]struct {
 		threads [][]sample.Sample
-		late    []gap // when the encoder was not woken
+		late    []gap // periods in which the encoder overslept
 		want    string
 	}{
 		"nothing":   {[][]sample.Sample{going(1*s, 6*s, 5*ms, 5*ms)}, nil, ""},

@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// simulate feeds a warm-up with one sample a window, whose speed follows a curve over seconds
-// with noise. Each value of the noise keeps a part of the last one. It returns when the warm-up
-// ended.
+// simulate feeds a warm-up one sample per window, and returns when the warm-up ended. The
+// speed follows curve, a function of seconds, plus autocorrelated noise: each noise value
+// retains the fraction keeps of the previous one.
 func simulate(seed uint64, auto load.Auto, curve func(float64) float64, noise, keeps float64) (*warmUp, time.Duration) {
 	random := rand.New(rand.NewPCG(seed, 30))
 	ended := false
@@ -42,7 +42,7 @@ func TestSteadyStateDetection(t *testing.T) {
 		auto         load.Auto
 		curve        func(float64) float64
 		noise, keeps float64
-		early, late  time.Duration // all but a fraction of the warm-ups end between these
+		early, late  time.Duration // all but a fraction of the warm-ups end between these times
 		fraction     float64
 	}{
 		{"flat and quiet", usual, flat, 0.02, 0, 4 * s, 5 * s, 0.02},
@@ -52,7 +52,7 @@ func TestSteadyStateDetection(t *testing.T) {
 		{"ZooKeeper with 10 % noise", usual, zooKeeper, 0.1, 0, 24 * s, 50 * s, 0.04},
 		{"flat with 30 % noise", usual, flat, 0.3, 0, 4 * s, 30 * s, 0.1},
 		{"ZooKeeper with 30 % noise", usual, zooKeeper, 0.3, 0, 24 * s, 60 * s, 0.15},
-		{"ZooKeeper with correlated noise", usual, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.2}, // why drivers declare a minimum
+		{"ZooKeeper with correlated noise", usual, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.2}, // this case is why drivers declare a minimum warm-up
 		{"ZooKeeper with correlated noise and its minimum", compiled, zooKeeper, 0.1, 0.7, 24 * s, 55 * s, 0.02},
 		{"a climb of 2 % a second", usual, func(at float64) float64 { return 1000 * math.Pow(1.02, min(at, 30)) }, 0.01, 0, 30 * s, 50 * s, 0.01},
 	} {

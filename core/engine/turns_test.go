@@ -38,7 +38,7 @@ func TestSlicesExecuteEveryOperationOnceAndCountOnlyTheirOwnTime(t *testing.T) {
 	turn, wait := pairedRun(t.Context(), t, threads, ops, &s)
 	var inTurns time.Duration
 	timed := func(slice time.Duration) protocol.TurnResult {
-		time.Sleep(5 * time.Millisecond) // the turn of another side
+		time.Sleep(5 * time.Millisecond) // another run's turn
 		began := time.Now()
 		result := turn(protocol.Turn{Slice: slice})
 		if inTurns += time.Since(began); result.At > inTurns {

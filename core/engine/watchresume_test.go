@@ -17,14 +17,14 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// forgetful is the memory store with a watch that keeps some changes from its watcher.
+// forgetful is the memory store with a watch that drops some events.
 type forgetful struct {
 	driver.Driver
-	keeps     func(set int) bool // from 1
-	ends      int                // the set after which the watch ends; 0: none
-	again     int                // the set before which it can be begun anew
+	keeps     func(set int) bool // reports whether to drop the event of a set, numbered from 1
+	ends      int                // the watch ends after this set; 0 means never
+	again     int                // the watch can be re-established just before this set
 	coalesces bool
-	late      bool // the first set fails though it takes effect, and the last is told late
+	late      bool // the first set times out but takes effect, and the last event is delayed
 }
 
 func (d forgetful) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
@@ -41,10 +41,10 @@ func (d forgetful) Open(ctx context.Context, setup driver.Setup) (driver.Store, 
 type forgetfulStore struct {
 	driver.Store
 	forgetful
-	sets    int // of the one thread
+	sets    int // sets so far; only one thread writes
 	now     chan driver.WatchEvent
 	watches chan chan driver.WatchEvent
-	ready   chan struct{} // closed when a watch can be begun anew
+	ready   chan struct{} // closed when a watch can be re-established
 	begun   bool
 }
 
@@ -105,7 +105,7 @@ func TestWatchEventsMissedDuringFaults(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		store   forgetful
-		missed  int64 // of 50 changes
+		missed  int64 // out of 50 changes
 		verdict record.Result
 		detail  string
 	}{

@@ -21,13 +21,14 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// vector is an example of the page: what the plugin reads, and what it answers.
+// vector is an example from docs/format/frames.md: a request to the plugin, and its
+// response.
 type vector struct {
 	name         string
 	asks, answer []byte
 }
 
-// vectors reads the examples of the page, in their order.
+// vectors reads the examples from docs/format/frames.md, in order.
 func vectors(t testing.TB) []vector {
 	t.Helper()
 	page, err := os.ReadFile("../../docs/format/frames.md")
@@ -62,7 +63,7 @@ func vectors(t testing.TB) []vector {
 	return all
 }
 
-// read returns the bytes of the frames of a vector's answer, one after the other.
+// frames splits data into its frames.
 func frames(t testing.TB, data []byte) (all [][]byte) {
 	t.Helper()
 	for len(data) > 0 {
@@ -72,7 +73,8 @@ func frames(t testing.TB, data []byte) (all [][]byte) {
 	return all
 }
 
-// played is a connection to a process that expects a vector's question, and answers.
+// played returns a connection to a fake process that expects a vector's request and sends
+// its response.
 func played(t *testing.T, v vector) *connection {
 	t.Helper()
 	ours, theirs := net.Pipe()
@@ -83,7 +85,7 @@ func played(t *testing.T, v vector) *connection {
 		if _, err := io.ReadFull(theirs, asked); err != nil || !bytes.Equal(asked, v.asks) {
 			t.Errorf("it was sent (-want +got):\n%s", cmp.Diff(hex.Dump(v.asks), hex.Dump(asked)))
 		}
-		_, _ = theirs.Write(v.answer) // who does not read it fails
+		_, _ = theirs.Write(v.answer) // the test fails elsewhere if the response is not read
 	}()
 	t.Cleanup(func() { ours.Close(); <-done; theirs.Close() })
 	return &connection{socket: ours, in: bufio.NewReader(ours)}
@@ -181,7 +183,7 @@ func TestDocumentedFrameExamples(t *testing.T) {
 			if !ok {
 				t.Fatal("nobody plays this example")
 			}
-			// A clock that shows what the example has, so that it is just now.
+			// Set the clock so that the example's timestamps are the current time.
 			st := &store{within: time.Minute, ahead: 3, clock: clock{epoch: time.Now()}}
 			st.Notify(func(i driver.Incident) { incident = fmt.Sprint(i) })
 			c.store = st

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// answered is a session whose process answers with the given bytes, whatever it is
-// asked, and then closes the connection or, if it hangs, does nothing more.
+// answered returns a session whose process responds to any request with the given bytes.
+// The process then closes the connection, or stays silent if hangs is set.
 func answered(t *testing.T, answer []byte, hangs bool) (*session, *error) {
 	t.Helper()
 	ours, theirs := net.Pipe()
@@ -23,7 +23,7 @@ func answered(t *testing.T, answer []byte, hangs bool) (*session, *error) {
 		defer close(done)
 		buffer := make([]byte, 1<<10)
 		_, _ = theirs.Read(buffer)
-		_, _ = theirs.Write(answer) // of which some is read
+		_, _ = theirs.Write(answer) // the session may read only part of it
 		if !hangs {
 			theirs.Close()
 		}
@@ -49,8 +49,8 @@ func resultOf(status byte, start, latency int64, data string) []byte {
 	return append(order.AppendUint32(r, uint32(len(data))), data...)
 }
 
-// TestDriverProcessFailures has a process answer a batch of two operations with what is no
-// answer. Each ends the run with a sentence that says what was wrong.
+// TestDriverProcessFailures sends invalid responses to a batch of two operations. Each
+// must end the run with an error that names the problem.
 func TestDriverProcessFailures(t *testing.T) {
 	const due = int64(time.Millisecond)
 	ok := resultOf(0, due, 5, "")
@@ -94,7 +94,7 @@ func TestDriverProcessFailures(t *testing.T) {
 	}
 }
 
-// FuzzAnswers has the process answer with anything.
+// FuzzAnswers feeds arbitrary responses to a session.
 func FuzzAnswers(f *testing.F) {
 	for _, v := range vectors(f) {
 		for _, frame := range frames(f, v.answer) {

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// python starts the plugin that is a map in Python, and returns where it listens.
+// python starts the Python map plugin and returns the address on which it listens.
 func python(t *testing.T) string {
 	t.Helper()
 	program := "/usr/bin/python3" // the one on PATH may be a wrapper that is slow to start
@@ -23,7 +23,7 @@ func python(t *testing.T) string {
 		program = "python3"
 	}
 	program = testenv.NeedProgram(t, testenv.Python, program)
-	dir, err := os.MkdirTemp("", "frames") // a test's own may have too long a path for a socket
+	dir, err := os.MkdirTemp("", "frames") // t.TempDir can be too long for a socket path
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func python(t *testing.T) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		_ = cmd.Process.Kill() // it may have ended with its first connection
+		_ = cmd.Process.Kill() // it may have exited when its first connection closed
 		_ = cmd.Wait()
 		os.RemoveAll(dir)
 	})
@@ -50,8 +50,8 @@ func python(t *testing.T) string {
 	return parts[3]
 }
 
-// TestPythonMapDriver plays the page's examples of plain keys against it, and puts it through
-// the suite.
+// TestPythonMapDriver replays the documented examples for plain keys against the Python
+// plugin, and runs the conformance suite on it.
 func TestPythonMapDriver(t *testing.T) {
 	address := python(t)
 	d, err := Connect(t.Context(), address)
@@ -74,7 +74,7 @@ func TestPythonMapDriver(t *testing.T) {
 		if _, err := io.ReadFull(conn, got); err != nil {
 			t.Fatal(err)
 		}
-		if v.answer[4] == operations { // which took another time
+		if v.answer[4] == operations { // ignore the timestamps, which differ
 			copy(got[frameHead+1:frameHead+17], v.answer[frameHead+1:])
 		}
 		if string(got) != string(v.answer) {

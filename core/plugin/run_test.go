@@ -25,10 +25,10 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// scripted is a driver whose sessions do what a test says.
+// scripted is a driver whose sessions call functions that a test supplies.
 type scripted struct {
 	create func(ctx context.Context, thread int, key []byte) error
-	closed atomic.Int64 // sessions
+	closed atomic.Int64 // number of closed sessions
 }
 
 func (d *scripted) Info() driver.Info {
@@ -110,7 +110,7 @@ type result struct {
 	err      error
 }
 
-// collect reads a run to its end, and fails if a chunk does not follow the one before.
+// collect reads a run to its end, and fails the test if chunks are out of sequence.
 func collect(t *testing.T, stream driverpb.Driver_RunClient, onChunk func()) result {
 	t.Helper()
 	r := result{samples: map[string][]sample.Sample{}}
@@ -339,12 +339,12 @@ func TestRejectsInvalidRequests(t *testing.T) {
 	}
 }
 
-// TestRunWaitsUntilClusterIsHealthy has a phase with faults before another.
+// The workload has a phase with faults, followed by another phase.
 func TestRunWaitsUntilClusterIsHealthy(t *testing.T) {
 	var whole atomic.Bool
 	var early atomic.Int64
 	d := &scripted{create: func(_ context.Context, _ int, key []byte) error {
-		if strings.HasSuffix(string(key), "/00000001") && !whole.Load() { // the second of a thread
+		if strings.HasSuffix(string(key), "/00000001") && !whole.Load() { // a thread's second key
 			early.Add(1)
 		}
 		return nil
@@ -364,7 +364,7 @@ func TestRunWaitsUntilClusterIsHealthy(t *testing.T) {
 		}
 		ended = event.GetPhaseEnded() != nil
 	}
-	time.Sleep(10 * time.Millisecond) // in which a run that does not wait goes on
+	time.Sleep(10 * time.Millisecond) // long enough for a run that wrongly does not wait to continue
 	whole.Store(true)
 	if _, err := client.Proceed(t.Context(), &driverpb.ProceedRequest{}); err != nil {
 		t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// mistaken is a driver with a name that is none.
+// mistaken is a driver with an invalid name.
 type mistaken struct{ scripted }
 
 func (*mistaken) Info() driver.Info { return driver.Info{Name: "My Store"} }

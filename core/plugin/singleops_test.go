@@ -40,8 +40,8 @@ func converse(ctx context.Context, t *testing.T, d driver.Driver) driverpb.Drive
 	return stream
 }
 
-// TestBlockedInstructionsAreCancelled cancels one that is under way, and those
-// that queue behind it, however many they are.
+// TestBlockedInstructionsAreCancelled cancels an instruction in flight, and any number of
+// instructions queued behind it.
 func TestBlockedInstructionsAreCancelled(t *testing.T) {
 	const first, waiting = 3, 300
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
@@ -127,7 +127,8 @@ func TestNotifyIsCalledBeforeASessionIsOpened(t *testing.T) {
 	}
 }
 
-// TestUnsupportedOperationFails asks the scripted sessions for everything else.
+// TestUnsupportedOperationFails tries every optional operation on the scripted sessions,
+// which support none.
 func TestUnsupportedOperationFails(t *testing.T) {
 	s := &scriptedSession{}
 	tries := []*driverpb.Instruction{
@@ -139,7 +140,7 @@ func TestUnsupportedOperationFails(t *testing.T) {
 		switch v := driverpb.Instruction_Verb(verb); v {
 		case driverpb.Instruction_VERB_UNSPECIFIED, driverpb.Instruction_VERB_OPEN_STORE, driverpb.Instruction_VERB_OPEN_SESSION,
 			driverpb.Instruction_VERB_CLOSE_STORE, driverpb.Instruction_VERB_CLOSE_SESSION, driverpb.Instruction_VERB_CANCEL,
-			driverpb.Instruction_VERB_EXECUTE, driverpb.Instruction_VERB_WATCH, driverpb.Instruction_VERB_CLEAN: // of the conversation, or of every session
+			driverpb.Instruction_VERB_EXECUTE, driverpb.Instruction_VERB_WATCH, driverpb.Instruction_VERB_CLEAN: // handled elsewhere, or supported by every session
 		default:
 			tries = append(tries, &driverpb.Instruction{Verb: v})
 		}

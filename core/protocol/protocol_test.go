@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// fill gives every field of a value something that it can be told by.
+// fill sets every field of v to a distinct value.
 func fill(v reflect.Value, n *int64) {
 	*n++
 	switch v.Kind() {
@@ -60,7 +60,7 @@ func filled[T any]() T {
 	return v
 }
 
-// over sends a message as bytes.
+// over marshals and unmarshals a message.
 func over[M proto.Message](t *testing.T, m M, into M) M {
 	t.Helper()
 	data, err := proto.Marshal(m)
@@ -84,14 +84,13 @@ func TestRunRequestRoundTrip(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i := range want.Load.Phases {
-		want.Load.Phases[i].Faults = nil // are not the plugin's
+		want.Load.Phases[i].Faults = nil // faults are not sent to the plugin
 	}
 	if diff := cmp.Diff(want, got, cmp.AllowUnexported(load.Load{})); diff != "" {
 		t.Error(diff)
 	}
 }
 
-// What leads one of several load generators arrives whole in both directions.
 func TestCoordinationMessagesRoundTrip(t *testing.T) {
 	readiness, beginning := filled[protocol.Readiness](), filled[protocol.Beginning]()
 	ended, reading := filled[protocol.Over](), filled[protocol.Reading]()
@@ -148,12 +147,11 @@ func (c *calls) Verdict(phase int, v record.Verdict) error          { return c.a
 func (c *calls) Failure(phase int, f record.Failure) error          { return c.add("failure", phase, f) }
 func (c *calls) Finished(f protocol.Finished) error                 { return c.add("finished", f) }
 
-// Every event that the one side makes is handed over on the other with all that
-// is in it, and there is none that is not tried.
+// Every kind of event is tested, and reaches the sink with all of its fields.
 func TestEventsRoundTrip(t *testing.T) {
 	zero, header, incident, finished := time.Unix(1, 2), filled[sample.Header](), filled[driver.Incident](), filled[protocol.Finished]()
 	verdict, offered := filled[record.Verdict](), filled[record.Offered]()
-	verdict.RunID, verdict.Phase = 0, "" // the other side knows them
+	verdict.RunID, verdict.Phase = 0, "" // not sent, because the receiver knows them
 	failure := filled[record.Failure]()
 	failure.RunID, failure.Phase, failure.Warmup = 0, "", false
 	failure.Op, failure.Status = sample.OpPut.String(), sample.Timeout.String()
@@ -190,7 +188,8 @@ func TestEventsRoundTrip(t *testing.T) {
 	}
 }
 
-// Watchers are spread as evenly as threads are, and each is of one load generator.
+// Watchers are spread as evenly as threads, and each belongs to exactly one load
+// generator.
 func TestWatchersAreDivided(t *testing.T) {
 	for _, c := range []struct {
 		threads, generators, watchers int

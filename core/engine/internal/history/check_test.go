@@ -13,12 +13,13 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// recorded has recorders with the operations of a text, one a line, such as
+// recorded returns recorders with the operations in text, one per line:
 //
 //	0 1-2 set 0:7 ok
 //
-// thread, call and return in nanoseconds, operation, value (of conditional ones
-// what was read and what was written) and result. A line may begin with a star.
+// The fields are the thread, the call and return times in nanoseconds, the operation, the
+// value (read>written for a conditional write) and the result. A line may begin with a
+// star.
 func recorded(t testing.TB, text string) []*Recorder {
 	t.Helper()
 	var recorders []*Recorder
@@ -72,7 +73,7 @@ func made(t testing.TB, text string) Value {
 	return Made(thread, write)
 }
 
-// listed is a violation's history in the form of recorded.
+// listed converts a violation's history into the format that recorded reads.
 func listed(t testing.TB, history string) []string {
 	t.Helper()
 	var lines []string
@@ -88,7 +89,7 @@ func listed(t testing.TB, history string) []string {
 	return lines
 }
 
-// starred are the lines of a text that begin with a star.
+// starred returns the lines of text that begin with a star.
 func starred(text string) []string {
 	var lines []string
 	for line := range strings.Lines(text) {
@@ -207,8 +208,8 @@ func TestGoodHistories(t *testing.T) {
 	}
 }
 
-// TestBadHistories marks the operations that the shortest history which shows
-// the violation has, and the writes of the values that those have read.
+// In TestBadHistories, stars mark the operations of the shortest history that shows the
+// violation, and the writes whose values those operations read.
 func TestBadHistories(t *testing.T) {
 	cases := map[string]string{
 		"stale read": `
@@ -312,13 +313,14 @@ func TestUndecidableHistories(t *testing.T) {
 	testenv.WithoutRace(t)
 	// Any write may explain a conflict.
 	conflict := "0 1-2 create 0:8 ok\n0 3-4 set 0:9 ok\n0 5-6 compare-and-set 0:8>0:10 conflict\n"
-	// Writes that are all under way at once, of which two were last.
+	// Many concurrent writes, two of which appear to have been last.
 	var tangle strings.Builder
 	for i := range 24 {
 		fmt.Fprintf(&tangle, "%d 5000-6000 set %d:0 ok\n", i, i)
 	}
 	fmt.Fprint(&tangle, "24 6001-6002 get 0:0 ok\n24 6003-6004 get 1:0 ok\n")
-	// No operation is alone, as long as the deletion may still come.
+	// The uncertain deletion overlaps every later operation, so the history cannot be
+	// split.
 	long := conflict + "24 7-8 delete - timeout\n"
 	for i := range 1100 {
 		long += fmt.Sprintf("24 %d-%d set 24:%d ok\n", 9+2*i, 10+2*i, i+1)
@@ -357,7 +359,7 @@ func TestUndecidableHistories(t *testing.T) {
 
 func TestCheckRespectsTimeLimit(t *testing.T) {
 	var tangle strings.Builder
-	for i := range 40 { // any of which may explain that the key is present
+	for i := range 40 { // any of these may be the reason why the key is present
 		fmt.Fprintf(&tangle, "%d 1-100 put %d:0 ok\n", i, i)
 	}
 	fmt.Fprint(&tangle, "0 101-102 get 0:0 ok\n0 103-104 get 1:0 ok\n")
@@ -373,7 +375,7 @@ func TestCheckRespectsTimeLimit(t *testing.T) {
 	if v := Check(stopped, recorders, enough); v.Result != Undecided {
 		t.Errorf("%+v, and the run was stopped", v)
 	}
-	var long strings.Builder // of several parts, none of which is searched
+	var long strings.Builder // long enough for several parts, none of which is searched
 	for i := range 10 * partLeast {
 		fmt.Fprintf(&long, "0 %d-%d put 0:%d ok\n", 2*i, 2*i+1, i)
 	}

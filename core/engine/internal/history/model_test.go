@@ -16,9 +16,9 @@ func checkerFor(t testing.TB) checker {
 	return checker{t.Context(), time.Now().Add(time.Minute), searchBytes}
 }
 
-// agrees compares what the check of a history finds with what a plain search
-// for an order does, which neither narrows nor splits it. It returns what both
-// find, Undecided if that search takes too long.
+// agrees compares the checker's result with that of a plain search, which neither narrows
+// nor splits the history. It returns the common result, or Undecided if the plain search
+// takes too long.
 func agrees(t *testing.T, h history) Result {
 	t.Helper()
 	c := checkerFor(t)
@@ -37,7 +37,7 @@ func agrees(t *testing.T, h history) Result {
 	return plain
 }
 
-// shows demands that a violation's shortest history is one, and needs each of
+// shows checks that a violation's shortest history is still a violation, and needs each of
 // its reads.
 func shows(t *testing.T, h history) {
 	t.Helper()
@@ -54,9 +54,9 @@ func shows(t *testing.T, h history) {
 	}
 }
 
-// TestSimulatedHistories checks that whatever a correct store can answer is
-// accepted, in whole and in part, and that a history in which one read found
-// another value is refused exactly if a plain search refuses it.
+// TestSimulatedHistories checks that every history of a correct store is accepted, both
+// whole and in part. A history with one corrupted result must be rejected if and only if a
+// plain search rejects it.
 func TestSimulatedHistories(t *testing.T) {
 	var counts [3]int
 	for seed := range uint64(300) {
@@ -89,7 +89,7 @@ func TestSimulatedHistories(t *testing.T) {
 
 func FuzzSimulatedHistories(f *testing.F) {
 	f.Add(uint64(1), uint8(3), uint8(20), uint8(10))
-	f.Add(uint64(90), uint8(10), uint8(16), uint8(104)) // the value that the part begins with is none that it writes
+	f.Add(uint64(90), uint8(10), uint8(16), uint8(104)) // a part whose initial value is not written within it
 	f.Fuzz(func(t *testing.T, seed uint64, threads, operations, unknown uint8) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		h := simulated(random, 1+int(threads)%6, 1+int(operations)%40, float64(unknown%50)/100)
@@ -102,14 +102,13 @@ func FuzzSimulatedHistories(f *testing.F) {
 	})
 }
 
-// guarded is a map that is correct, or returns a value that was overwritten
-// once in a while.
+// guarded is a linearizable map that can be made to return a stale value occasionally.
 type guarded struct {
 	mu       sync.Mutex
 	values   map[string]Value
-	before   map[string]Value // that which values has overwritten
+	before   map[string]Value // the previous value of each key
 	reads    int
-	staleOne int // of so many reads; 0: none
+	staleOne int // every staleOne-th read is stale; 0 means none
 }
 
 func (g *guarded) do(key string, o *Operation) {
@@ -153,7 +152,7 @@ func executed(threads, operations, room, staleOne int) []*Recorder {
 					o.Wrote = Made(thread, int64(i))
 				}
 				if random.IntN(4) == 0 {
-					runtime.Gosched() // so that others come in between
+					runtime.Gosched() // let other threads interleave
 				}
 				g.do(key, &o)
 				if random.IntN(4) == 0 {
@@ -187,8 +186,8 @@ func TestExecutionsAgainstAMap(t *testing.T) {
 	}
 }
 
-// TestInFlightWriteNeedNotBeVisible ends a history before the creation without
-// which a write that is under way, and was read later, cannot take effect.
+// TestInFlightWriteNeedNotBeVisible cuts a history while a write is in flight. The write
+// is read later, but can take effect only after a create that lies beyond the cut.
 func TestInFlightWriteNeedNotBeVisible(t *testing.T) {
 	keys, _, _ := collected(recorded(t, `
 		0 1-2 create 0:0 ok

@@ -29,8 +29,8 @@ func TestValues(t *testing.T) {
 	}
 }
 
-// TestRetainedHistoriesAreComplete has one thread that works on many keys and one that
-// works on few of them, both far beyond their room.
+// TestRetainedHistoriesAreComplete uses one thread with many keys and one with a few of
+// those keys. Both far exceed their recorder's capacity.
 func TestRetainedHistoriesAreComplete(t *testing.T) {
 	const room, keys, each = 500, 5000, 4
 	busy, idle := New(3, room, 32), New(3, room, 32)
@@ -76,9 +76,9 @@ func TestRetainedHistoriesAreComplete(t *testing.T) {
 	}
 }
 
-// TestTheLastKeyEnds has one key with more operations than there is room for:
-// its history ends, for all threads at the same time.
-func TestTheLastKeyEnds(t *testing.T) {
+// TestRecordingEndsWhenOneKeyOverflows overflows a recorder with a single key. The key's
+// history must end at the same time for all threads.
+func TestRecordingEndsWhenOneKeyOverflows(t *testing.T) {
 	const room = 100
 	busy, idle := New(3, room, 32), New(3, room, 32)
 	key := []byte("/k")
@@ -94,7 +94,7 @@ func TestTheLastKeyEnds(t *testing.T) {
 	if len(keys) != 1 || ends != 10*room {
 		t.Fatalf("%d keys, until %d", len(keys), ends)
 	}
-	// Of what was under way at the end only the write may matter.
+	// Of the operations in flight at the end, only the write is kept.
 	if n := len(keys[0].operations); n != room+room/10+1 {
 		t.Errorf("%d operations", n)
 	}
@@ -155,7 +155,7 @@ func BenchmarkRecord(b *testing.B) {
 	}
 }
 
-// BenchmarkCheck checks all that threads can record together.
+// BenchmarkCheck checks the largest history that all threads can record together.
 func BenchmarkCheck(b *testing.B) {
 	for _, threads := range []int{4, 16} {
 		b.Run(fmt.Sprintf("%d-threads", threads), func(b *testing.B) {

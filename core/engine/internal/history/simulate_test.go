@@ -8,19 +8,19 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// simulation executes random operations of several threads on one key, each at
-// one moment between its call and its return. Some are never answered: they
-// take effect at that moment, or much later, or never.
+// simulation executes random operations of several threads on one key. Each takes effect
+// at one instant between its call and its return. Some get no response, and take effect at
+// that instant, much later or never.
 type simulation struct {
 	random   *rand.Rand
 	ops      []sample.Op
-	unknown  float64 // share of the operations without an answer
-	held     Value   // by the key
+	unknown  float64 // fraction of operations that get no response
+	held     Value   // the key's current value
 	done     []operation
-	writes   []int64 // of each thread
-	lastRead []Value // by each thread
+	writes   []int64 // write count by thread
+	lastRead []Value // last value read, by thread
 	pending  []event
-	left     int // operations
+	left     int // operations still to execute
 }
 
 type event struct {
@@ -55,7 +55,7 @@ func simulated(random *rand.Rand, threads, operations int, unknown float64) hist
 	return history{operations: s.done}
 }
 
-// in does something at a random time after another.
+// in schedules do for a random time, up to within after the time after.
 func (s *simulation) in(after, within int64, do func(at int64)) {
 	s.pending = append(s.pending, event{after + 1 + s.random.Int64N(within), do})
 }
@@ -89,7 +89,7 @@ func (s *simulation) begin(thread int, now int64) {
 	})
 }
 
-// unanswered has an operation end without an answer.
+// unanswered ends an operation without a response.
 func (s *simulation) unanswered(o operation) {
 	o.Status = sample.Timeout
 	switch s.random.IntN(3) {
@@ -112,7 +112,7 @@ func (s *simulation) end(o operation, at int64) {
 	s.in(at, 20, func(at int64) { s.begin(o.thread, at) })
 }
 
-// apply has an operation take effect, and returns how it ends.
+// apply executes an operation on the key and returns its status.
 func (s *simulation) apply(o *operation) sample.Status {
 	absent := s.held == Nothing
 	switch o.Op {
@@ -150,8 +150,8 @@ func (s *simulation) apply(o *operation) sample.Status {
 	return sample.OK
 }
 
-// corrupted has one operation of a history end in another way, or one get find
-// the value of a random write.
+// corrupted changes the status of one operation in a history, or makes one get return the
+// value of a random write.
 func corrupted(random *rand.Rand, h history) history {
 	values := []Value{Made(9, 9)}
 	for _, o := range h.operations {

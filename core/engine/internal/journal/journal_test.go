@@ -41,8 +41,8 @@ var (
 type simulation struct {
 	journals     []*Journal
 	store        map[string]Write
-	acknowledged map[string]bool // keys
-	doubted      map[string]bool // keys
+	acknowledged map[string]bool // keys with an acknowledged change
+	doubted      map[string]bool // keys with an uncertain change
 }
 
 func simulate(r Run, ops int, uncertain float64) simulation {
@@ -117,8 +117,9 @@ func expect(r Run, journals []*Journal) (keys []Key, totals Totals) {
 	return keys, totals
 }
 
-// Within its limits the expectation has every acknowledged key, and allows a single state of a
-// key without uncertain operations. Beyond them it says so, and still allows the true state.
+// Within its limits, the expectation covers every acknowledged key, and allows exactly one
+// state for a key without uncertain operations. Beyond the limits it is marked inexact,
+// and still allows the true state.
 func TestExpectationsMatchASimulatedStore(t *testing.T) {
 	fill := load.Phase{Fill: true, Warmup: true, Mix: phase(sample.OpCreate).Mix}
 	tree := ownKeys
@@ -188,7 +189,7 @@ func TestConcurrentWritesOfASharedKeyMayEachBeLast(t *testing.T) {
 	for name, c := range map[string]struct {
 		times [3][2]time.Duration
 		widen time.Duration
-		want  []int // threads
+		want  []int // threads whose write may be last
 	}{
 		"in order":         {times: [3][2]time.Duration{{10, 20}, {30, 40}, {50, 60}}, want: []int{2}},
 		"in reverse":       {times: [3][2]time.Duration{{50, 60}, {30, 40}, {10, 20}}, want: []int{0}},
@@ -222,7 +223,7 @@ func TestConcurrentWritesOfASharedKeyMayEachBeLast(t *testing.T) {
 func TestAnUncertainWriteExcusesOnlyItself(t *testing.T) {
 	const ack, doubt = Acknowledged, Uncertain
 	for name, c := range map[string]struct {
-		outcomes []Outcome // of create, set and delete
+		outcomes []Outcome // outcomes of create, set and delete
 		values   []int64
 		absent   bool
 	}{
@@ -269,7 +270,7 @@ func TestOneDuplicateNumberIsFound(t *testing.T) {
 	}
 }
 
-// Recording goes on until every part of the journal is full.
+// Recording continues until every part of the journal is full.
 func TestRecordingAllocatesNothing(t *testing.T) {
 	r := newRun(2, sharedKeys, everything)
 	r.Limits = Limits{Outcomes: 8000, Numbers: 200}

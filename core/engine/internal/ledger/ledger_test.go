@@ -20,7 +20,7 @@ func TestTheLastWriteIsExpected(t *testing.T) {
 	a.Wrote(key(4), Write{Number: 4})
 	b.Doubt(key(4))
 	b.Doubt(key(5))
-	b.Wrote(key(5), Write{Number: 1}) // a write in doubt may still arrive
+	b.Wrote(key(5), Write{Number: 1}) // the uncertain write may still take effect later
 	a.Wrote(append(key(6), "that is too long for this ledger"...), Write{Number: 5})
 	want := map[string]Expectation{
 		string(key(1)): {Writes: []Write{{Number: 1}}},
@@ -35,8 +35,8 @@ func TestTheLastWriteIsExpected(t *testing.T) {
 func TestSupersededWriteIsNotExpected(t *testing.T) {
 	a, b, c := New(7, 100, 32), New(7, 100, 32), New(7, 100, 32)
 	a.Wrote(key(1), Write{Number: 4, From: 10, To: 20})
-	b.Wrote(key(1), Write{Number: 5, From: 19, To: 30}) // beside a's
-	c.Wrote(key(1), Write{Number: 6, From: 21, To: 25}) // after a's, beside b's
+	b.Wrote(key(1), Write{Number: 5, From: 19, To: 30}) // concurrent with a's write
+	c.Wrote(key(1), Write{Number: 6, From: 21, To: 25}) // after a's write, concurrent with b's
 	want := map[string]Expectation{string(key(1)): {Writes: []Write{{1, 5, 19, 30}, {2, 6, 21, 25}}}}
 	if diff := cmp.Diff(want, Expect([]*Ledger{a, b, c})); diff != "" {
 		t.Error(diff)
@@ -59,8 +59,8 @@ func TestLatestWriteIsKnownDespiteUncertainWrites(t *testing.T) {
 	}
 }
 
-// TestTheChoiceIsTheSameForAllThreads has one thread that writes far more keys
-// than there is room for, and one that writes few of them.
+// TestTheChoiceIsTheSameForAllThreads uses one thread that writes far more keys than its
+// ledger holds, and one that writes a few of those keys.
 func TestTheChoiceIsTheSameForAllThreads(t *testing.T) {
 	const room, many = 500, 200_000
 	busy, idle := New(3, room, 32), New(3, room, 32)
@@ -110,7 +110,7 @@ func TestNothingIsAllocated(t *testing.T) {
 		k = fmt.Appendf(k[:0], "/run/t/%08d", i)
 		l.Wrote(k, Write{Number: int64(i)})
 		l.Deleted(k)
-	}); n > 1 { // the number that is formatted
+	}); n > 1 { // formatting the key's number allocates once
 		t.Errorf("%v allocations a write", n)
 	}
 }
