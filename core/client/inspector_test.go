@@ -39,8 +39,8 @@ func (t *taken) Finished(protocol.Finished) error                  { return t.no
 // lasted is how long ago a test's run was requested.
 const lasted = time.Minute
 
-// asked returns a run with two threads and a watcher. Each thread does one create or
-// compare-and-set, and then open-loop gets for a second.
+// asked returns a run with two threads and a watcher. Each thread does two writes (create
+// or compare-and-set), and then open-loop gets for a second.
 func asked() protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup: driver.Setup{Timeout: time.Second}, Threads: 2, StartTimeout: time.Second,

@@ -54,7 +54,7 @@ func (on *watching) heard() *heard {
 			violate("watcher %d: %s", w.number, w.disorder)
 		case told+missed > most:
 			violate("watcher %d was told of %d changes and %d that it missed, and there were %d", w.number, told, missed, most)
-		case on.suffers && w.broke.Load(): // the watch ended openly, and the gap is already recorded as missed events
+		case on.suffers && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
 			continue
 		case !coalesces && told+missed < least:
 			violate("watcher %d was told of %d changes and %d that it missed, and %d were acknowledged%s", w.number, told, missed, least, w.why())
