@@ -1,5 +1,6 @@
-// Command benchctl-agent lets another machine be a host of benchctl, or this one be
-// several. benchctl puts it there and starts it: see docs/hosts.md and docs/network.md.
+// Command benchctl-agent runs processes for benchctl on a remote host, or on the emulated
+// hosts of a local network. benchctl copies and starts it automatically. See docs/hosts.md
+// and docs/network.md.
 package main
 
 import (
@@ -10,6 +11,6 @@ import (
 )
 
 func main() {
-	network.Main() // does not return where a network has started this process
+	network.Main() // does not return if this process is a helper of an emulated network
 	os.Exit(agent.Main(os.Args[1:], os.Stderr))
 }

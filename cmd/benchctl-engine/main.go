@@ -1,5 +1,5 @@
-// Benchctl-engine executes the loads of plugins that have no engine of their own. benchctl
-// starts it, in a process beside such a plugin.
+// Benchctl-engine generates the load for plugins that have no engine of their own.
+// benchctl starts it as a separate process alongside such a plugin.
 package main
 
 import "github.com/benchctl/benchctl/core/foreign"

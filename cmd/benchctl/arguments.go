@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// wanted says what to write as the arguments of commands, by their paths.
+// wanted holds the advice for a wrong number of arguments, by command path.
 var wanted = map[string]string{
 	"benchctl run":             "name one workload or one file, as `benchctl run read-write` does; what else varies is given by flags",
 	"benchctl show":            "name a run by its number or as the last one, as `benchctl show last` does",
@@ -24,8 +24,8 @@ var wanted = map[string]string{
 	"benchctl plugin check":    "name the plugins, as `benchctl plugin check etcd zookeeper` does; `benchctl plugin list` lists them",
 }
 
-// checkArguments says in the words of this program what is wrong with the number
-// of arguments, if a command's own check refuses it.
+// checkArguments replaces cobra's argument count errors with messages that explain the
+// expected arguments.
 func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if check(cmd, args) == nil {

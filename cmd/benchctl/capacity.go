@@ -20,8 +20,8 @@ import (
 // the smallest ring of samples and the smallest goroutine stack.
 const threadMemory = 8<<10 + 2<<10
 
-// capacity is the most that this machine can hold, in bytes. What is unknown is infinite.
-// Every need is underestimated, so that only a run that cannot succeed is rejected.
+// capacity holds this machine's limits in bytes. Unknown limits are infinite. Requirements
+// are always underestimated, so that only a run that cannot succeed is rejected.
 type capacity struct {
 	memory  float64 // with swap
 	process float64 // memory of one process
@@ -35,7 +35,7 @@ func readCapacity(dataDir string) capacity {
 		c.memory = float64(machine.Memory()) + float64(swap.Total)
 	}
 	c.process = c.memory
-	var addressSpace syscall.Rlimit // which plugins inherit
+	var addressSpace syscall.Rlimit // plugins inherit this limit
 	if syscall.Getrlimit(syscall.RLIMIT_AS, &addressSpace) == nil {
 		c.process = min(c.memory, float64(addressSpace.Cur))
 	}
@@ -68,8 +68,8 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 	return nil
 }
 
-// checkData rejects a run whose values do not fit on this machine, if the store is here.
-// A store that does not promise durability may or may not write to disk, so data that
+// checkData rejects a run whose values do not fit on this machine, if the store is local.
+// A store that does not guarantee durability may or may not write to disk, so data that
 // exceeds only the memory gets a warning.
 func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarantees) (warning string, err error) {
 	embedded := g.Connections == 0 && g.SharedConnections == 0 && g.Durability == driver.DurableMemory

@@ -73,7 +73,7 @@ func (a *app) workloadCommand() *cobra.Command {
 	return cmd
 }
 
-// checkFile says what a file holds, if that is valid.
+// checkFile validates a workload or experiment file and prints a summary of it.
 func (a *app) checkFile(ref string, asJSON bool) error {
 	spec, fromFile, err := readSpec(ref)
 	if err != nil {
@@ -101,8 +101,8 @@ func (a *app) checkFile(ref string, asJSON bool) error {
 	return nil
 }
 
-// listWorkloads lists the shipped definitions with their summaries, or with
-// what each store's plugin lacks to execute them.
+// listWorkloads lists the built-in workloads with their summaries or, if stores are given,
+// with the features that each store does not support.
 func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFlags, format string) error {
 	if format != "table" && format != "markdown" && format != "json" {
 		return usagef("--format %q is none of table, markdown, json", format)
@@ -158,7 +158,7 @@ func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFl
 	return t.Write(a.stdout)
 }
 
-// workloadDocument is a definition as JSON.
+// workloadDocument is the JSON form of a workload definition.
 type workloadDocument struct {
 	Workload    string              `json:"workload"`
 	Version     int                 `json:"version"`
@@ -167,7 +167,7 @@ type workloadDocument struct {
 	Source      string              `json:"source"`
 	Description string              `json:"description,omitempty"`
 	Params      []paramDocument     `json:"params"`
-	Lacks       map[string][]string `json:"lacks,omitempty"` // by store, operations that it lacks
+	Lacks       map[string][]string `json:"lacks,omitempty"` // unsupported operations and faults, by store
 }
 
 type paramDocument struct {
@@ -188,7 +188,7 @@ func documentOf(d *workload.Definition) workloadDocument {
 	return document
 }
 
-// lacking lists the operations and faults that a setup lacks to execute a workload.
+// lacking lists the operations and faults of a workload that a setup does not support.
 func lacking(l *load.Load, plugin described) []string {
 	missing := []string{}
 	for _, lack := range experiment.Lacking(l, plugin.Description, *plugin.Guarantees) {

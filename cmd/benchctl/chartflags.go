@@ -14,13 +14,13 @@ import (
 
 var themes = map[string]chart.Theme{"slide": chart.Slide, "page": chart.Page}
 
-// look is what flags say of how a chart looks.
+// look holds the flags that control a chart's appearance.
 type look struct {
 	theme, size, title, yRange string
 	dark, xLog, yLog           bool
 }
 
-// lookFlags are the flags that a look has, which a chart remembers.
+// lookFlags names the appearance flags, which are recorded in the chart file.
 var lookFlags = []string{"theme", "dark", "size", "title", "x-log", "y-log", "y-range"}
 
 func (l *look) flags(flags *pflag.FlagSet) {
@@ -33,13 +33,13 @@ func (l *look) flags(flags *pflag.FlagSet) {
 	flags.StringVar(&l.yRange, "y-range", "", "limit the y axis to `FROM..TO`, such as 0..5000, or 1ms..1s for latencies")
 }
 
-// The sizes of charts, in points.
+// The limits of a chart's width and height, in points.
 var (
 	leastSize    = 240
 	greatestSize = limits.ChartSize.Int()
 )
 
-// chosen is the theme that the flags ask for.
+// chosen returns the theme that the flags select.
 func (l *look) chosen() (chart.Theme, error) {
 	theme, ok := themes[l.theme]
 	if !ok {
@@ -60,7 +60,7 @@ func (l *look) chosen() (chart.Theme, error) {
 	return theme.Sized(float64(w), float64(h)), nil
 }
 
-// apply gives a figure the title and the axes that the flags ask for.
+// apply sets a figure's title and axes from the flags.
 func (l *look) apply(figure *chart.Figure, given func(flag string) bool) error {
 	if l.title != "" {
 		figure.Title = l.title
@@ -78,7 +78,7 @@ func (l *look) apply(figure *chart.Figure, given func(flag string) bool) error {
 	return nil
 }
 
-// given are the flags that were given, as a chart remembers them.
+// given returns the flags that were set, for recording in the chart file.
 func (l *look) given(given func(flag string) bool) map[string]string {
 	values := map[string]string{
 		"theme": l.theme, "dark": strconv.FormatBool(l.dark), "size": l.size, "title": l.title,
@@ -92,10 +92,11 @@ func (l *look) given(given func(flag string) bool) map[string]string {
 	return values
 }
 
-// program names this build in what it makes.
+// program returns the name and version that are recorded in generated files.
 func program() string { return "benchctl " + buildVersion() }
 
-// made says in a figure's provenance what only the command knows of its making.
+// made adds the program version, the selection and the appearance flags to a figure's
+// provenance.
 func made(figure *chart.Figure, selection string, look map[string]string) {
 	p := &figure.Provenance
 	p.Program, p.Selection = program(), selection
@@ -107,7 +108,7 @@ func made(figure *chart.Figure, selection string, look map[string]string) {
 	}
 }
 
-// readChart reads what a chart was drawn from.
+// readChart reads the provenance recorded in a chart file.
 func readChart(path string) (chart.Provenance, error) {
 	file, err := os.Open(path)
 	if err != nil {

@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// checkFlags are the flags of plugin check as they were given.
+// checkFlags holds the flags of `plugin check`.
 type checkFlags struct {
 	setupFlags
 	prefix  string
@@ -75,7 +75,7 @@ draws them in an HTML page, and exits with code 1.`,
 	return cmd
 }
 
-// checked is what the suite showed of one plugin.
+// checked holds the conformance results of one plugin.
 type checked struct {
 	Plugin  string               `json:"plugin"`
 	Results []conformance.Result `json:"results"`
@@ -132,7 +132,7 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 	return err
 }
 
-// checkOne deploys the store of one plugin and puts it through the suite.
+// checkOne deploys a plugin's store and runs the conformance suite against it.
 func (a *app) checkOne(ctx context.Context, console *console, plugins plugins, f *checkFlags, name string) ([]conformance.Result, error) {
 	console.status("%s: launching", name)
 	launched, err := plugins.launch(ctx, nil, name, f.variables)
@@ -191,8 +191,8 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins plugins, f
 	})
 }
 
-// printResult prints what a case came to; where standard output has another
-// form, failures go to standard error.
+// printResult prints the result of one case. Unless the format is table, it prints to
+// standard error so that standard output stays valid.
 func (a *app) printResult(format, name string, r conformance.Result) {
 	out, text := a.stdout, r.Proven
 	if format != "table" {
@@ -218,7 +218,8 @@ func (a *app) printResult(format, name string, r conformance.Result) {
 	}
 }
 
-// functionsTable shows what was proven of each function for each plugin.
+// functionsTable returns the conformance results with a row per feature and a column per
+// plugin.
 func functionsTable(all []checked) report.Table {
 	t := report.Table{Columns: []report.Column{{Name: "function"}}}
 	for _, c := range all {
@@ -229,7 +230,7 @@ func functionsTable(all []checked) report.Table {
 		for _, c := range all {
 			row = append(row, conformance.Proven(c.Results, function))
 		}
-		if row[1] != "" { // else no case of it was carried out
+		if row[1] != "" { // empty if none of the feature's cases ran
 			t.Rows = append(t.Rows, row)
 		}
 	}

@@ -18,14 +18,14 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// thresholdExceeded is the error of a comparison that is worse than it may be.
+// thresholdExceeded is the error for a regression beyond a --fail-on threshold.
 type thresholdExceeded struct{ what []string }
 
 func (e *thresholdExceeded) Error() string {
 	return "a threshold is exceeded: " + strings.Join(e.what, "; ")
 }
 
-// noBaseline is the error of an archive that is not there, where another one is.
+// noBaseline is the error for a missing --baseline archive.
 type noBaseline struct {
 	error
 	file string
@@ -156,10 +156,10 @@ func criteriaOf(margin string) (comparison.Criteria, error) {
 	return criteria, nil
 }
 
-// sidesOf is what flags say of the sides.
+// sidesOf holds --by, --vs and --baseline.
 type sidesOf struct{ by, versus, baseline string }
 
-// differences compares two selections, two archives, or by keys.
+// differences compares two selections, two archives, or the groups of one selection.
 func (a *app) differences(ctx context.Context, from *archive.Archive, args []string, sides sidesOf, criteria comparison.Criteria) ([]*comparison.Differences, *comparison.Comparison, error) {
 	if sides.baseline != "" {
 		return a.against(ctx, sides.baseline, from, args, criteria)
@@ -194,14 +194,15 @@ func (a *app) differences(ctx context.Context, from *archive.Archive, args []str
 	return all, c, err
 }
 
-// sameFile reports whether two paths lead to one file.
+// sameFile reports whether two paths refer to the same file.
 func sameFile(a, b string) bool {
 	x, errX := os.Stat(a)
 	y, errY := os.Stat(b)
 	return errX == nil && errY == nil && os.SameFile(x, y)
 }
 
-// areFiles reports whether all words name files, which selections do not.
+// areFiles reports whether all words name regular files, and so are probably not
+// selections.
 func areFiles(words []string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool {
 		info, err := os.Stat(word)
@@ -209,7 +210,7 @@ func areFiles(words []string) bool {
 	})
 }
 
-// against compares the runs of another archive with those of this one.
+// against compares this archive's runs with those in a baseline archive.
 func (a *app) against(ctx context.Context, file string, from *archive.Archive, words []string, criteria comparison.Criteria) ([]*comparison.Differences, *comparison.Comparison, error) {
 	if sameFile(file, a.archivePath) {
 		return nil, nil, usagef("--baseline %s is the archive itself: name with --archive the one to compare with it", file)
@@ -242,7 +243,8 @@ func (a *app) printDifferences(all []*comparison.Differences, c *comparison.Comp
 	return report.PrintDifferences(a.stdout, all, c)
 }
 
-// sayThresholds says what is beyond a threshold, and fails where that is sure.
+// sayThresholds warns about thresholds with an inconclusive result, and returns an error
+// if any was significantly exceeded.
 func (a *app) sayThresholds(checked []comparison.Checked) error {
 	var exceeded []string
 	isExceeded := func(c comparison.Checked) bool { return len(c.Exceeded) > 0 }
@@ -253,7 +255,7 @@ func (a *app) sayThresholds(checked []comparison.Checked) error {
 		for _, what := range c.Exceeded {
 			exceeded = append(exceeded, fmt.Sprintf("%s (%s)", what, c.Threshold))
 		}
-		if c.Unjudged != "" && slices.ContainsFunc(checked, isExceeded) { // otherwise it is the error
+		if c.Unjudged != "" && slices.ContainsFunc(checked, isExceeded) { // otherwise it is reported as the command's error
 			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s cannot be judged: %s", c.Threshold, c.Unjudged)})
 		}
 		if c.Blind() {
@@ -266,7 +268,7 @@ func (a *app) sayThresholds(checked []comparison.Checked) error {
 	return nil
 }
 
-// compareSelf compares runs with those that are like them.
+// compareSelf runs an A/A test, which compares identical runs with each other.
 func (a *app) compareSelf(ctx context.Context, words []string, asJSON bool) error {
 	from, err := a.readArchive(ctx)
 	if err != nil {

@@ -12,11 +12,11 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// keepWord keeps the shell from ending a word that goes on, or with a file.
+// keepWord tells the shell not to append a space and not to complete file names.
 const keepWord = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 
-// selectWords completes a word of SELECT: a key, or a value that some run of the
-// archive has of it.
+// selectWords completes a SELECT term with a key, or with a value of that key from the
+// archive.
 func (a *app) selectWords(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 	known, done := a.known(cmd.Context())
 	defer done()
@@ -30,16 +30,17 @@ func (a *app) selectWords(cmd *cobra.Command, args []string, begun string) ([]st
 	return found, keepWord
 }
 
-// known is what the runs of the archive have, or nothing where there is none.
+// known returns the source of the archive's keys and values. It is empty if the archive
+// cannot be opened.
 func (a *app) known(ctx context.Context) (known comparison.Known, done func()) {
 	from, err := a.quietly(ctx)
 	if err != nil {
 		return known, func() {}
 	}
-	return comparison.Known{Context: ctx, From: from}, func() { _ = from.Close() } // it was only read
+	return comparison.Known{Context: ctx, From: from}, func() { _ = from.Close() } // read-only, so the error does not matter
 }
 
-// runKeys are the keys of runs, by which a comparison has sides.
+// runKeys completes --by with the keys by which runs can be grouped.
 func (a *app) runKeys(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
 	var names []string
 	for _, k := range selection.Keys {
@@ -53,7 +54,7 @@ func (a *app) runKeys(cmd *cobra.Command, _ []string, begun string) ([]string, c
 	return beginning(append(names, given...), begun), cobra.ShellCompDirectiveNoFileComp
 }
 
-// sideNames are the values of the key that --by names, if it is one.
+// sideNames completes --vs with the values of the --by key.
 func (a *app) sideNames(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
 	key, _ := cmd.Flags().GetString("by")
 	if key == "" {
@@ -68,7 +69,7 @@ func (a *app) sideNames(cmd *cobra.Command, _ []string, begun string) ([]string,
 	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
-// thresholds begin with a metric, and the direction that is worse.
+// thresholds completes --fail-on with a metric and the direction in which it regresses.
 func (a *app) thresholds(_ *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
 	var begins []string
 	for _, m := range comparison.Metrics() {

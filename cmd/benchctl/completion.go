@@ -27,21 +27,22 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-const newestShown = 30 // runs and experiments
+const newestShown = 30 // number of runs or experiments offered
 
-// describeWithin is how long completion waits for plugins, as a person waits for it.
+// describeWithin is how long completion waits for plugins. It is short because the user is
+// waiting.
 var describeWithin = 2 * time.Second
 
 type completion = cobra.CompletionFunc
 
-// words completes with words that are fixed.
+// words completes from a fixed list.
 func words(all ...string) completion {
 	return func(_ *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
 		return beginning(all, begun), cobra.ShellCompDirectiveNoFileComp
 	}
 }
 
-// nothing is for what only the person knows, such as a number.
+// nothing offers no completions, for free-form values such as numbers.
 var nothing completion = cobra.NoFileCompletions
 
 func beginning(all []string, begun string) []string {
@@ -54,7 +55,8 @@ func beginning(all []string, begun string) []string {
 	return some
 }
 
-// files completes with the names of files that end so.
+// files completes file names with the given extensions, or any file name if there are
+// none.
 func files(endings ...string) completion {
 	return func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		if len(endings) == 0 {
@@ -68,7 +70,7 @@ func folders(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirecti
 	return nil, cobra.ShellCompDirectiveFilterDirs
 }
 
-// orFiles completes with files where nothing else begins so.
+// orFiles falls back to otherwise if complete has no match.
 func orFiles(complete completion, otherwise completion) completion {
 	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 		found, directive := complete(cmd, args, begun)
@@ -79,8 +81,8 @@ func orFiles(complete completion, otherwise completion) completion {
 	}
 }
 
-// listed completes the last word of a list with commas, with what is not in it
-// yet: in this list, or in one that the flag was given before.
+// listed completes the last item of a comma-separated list. It skips items that are
+// already in the list or in an earlier use of the flag.
 func listed(flag string, complete completion) completion {
 	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 		before := begun[:strings.LastIndex(begun, ",")+1]
@@ -94,7 +96,7 @@ func listed(flag string, complete completion) completion {
 	}
 }
 
-// further are the words that can stand behind those before, each once.
+// further returns the words in found that are not taken, each prefixed with before.
 func further(before string, taken, found []string) []string {
 	var some []string
 	for _, word := range found {
@@ -105,14 +107,14 @@ func further(before string, taken, found []string) []string {
 	return some
 }
 
-// begunAlready reports whether a flag that is given several times has this name
-// before the equals sign.
+// begunAlready reports whether a repeatable flag already has a value that starts with
+// name.
 func begunAlready(cmd *cobra.Command, flag, name string) bool {
 	given, _ := cmd.Flags().GetStringArray(flag)
 	return slices.ContainsFunc(given, func(word string) bool { return strings.HasPrefix(word, name) })
 }
 
-// others completes an argument with what is not among those before it.
+// others completes an argument, skipping values that earlier arguments already have.
 func others(complete completion) completion {
 	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 		found, directive := complete(cmd, args, begun)
@@ -130,7 +132,8 @@ func first(complete completion) completion {
 	}
 }
 
-// flagCompletions are by the names of flags, which mean one thing everywhere.
+// flagCompletions returns the completions of flags that mean the same in every command, by
+// flag name.
 func (a *app) flagCompletions() map[string]completion {
 	return map[string]completion{
 		"archive": files("db"), "baseline": files("db"), "data-dir": folders, "plot": files("svg", "png", "pdf"),
@@ -144,7 +147,7 @@ func (a *app) flagCompletions() map[string]completion {
 	}
 }
 
-// ownCompletions are of flags that mean another thing in each command.
+// ownCompletions holds the completions of flags whose meaning depends on the command.
 var ownCompletions = map[string]completion{
 	"benchctl plot --output":          files("svg", "png", "pdf"),
 	"benchctl plot --format":          words("svg", "png", "pdf"),
@@ -166,7 +169,7 @@ var ownCompletions = map[string]completion{
 	"benchctl plugin new --module":    nothing,
 }
 
-// argumentCompletions are by the paths of commands.
+// argumentCompletions returns the completions of positional arguments, by command path.
 func (a *app) argumentCompletions() map[string]completion {
 	definitions := orFiles(first(shippedWorkloads), first(files("yaml", "yml")))
 	return map[string]completion{
@@ -179,7 +182,7 @@ func (a *app) argumentCompletions() map[string]completion {
 	}
 }
 
-// complete gives every flag and argument of the commands its completion.
+// complete registers the completions of all commands' flags and arguments.
 func (a *app) complete(root *cobra.Command) {
 	flags, arguments := a.flagCompletions(), a.argumentCompletions()
 	var visit func(cmd *cobra.Command)
@@ -193,7 +196,7 @@ func (a *app) complete(root *cobra.Command) {
 				complete = flags[flag.Name]
 			}
 			if complete != nil {
-				_ = cmd.RegisterFlagCompletionFunc(flag.Name, complete) // it is the command's own flag
+				_ = cmd.RegisterFlagCompletionFunc(flag.Name, complete) // cannot fail for the command's own flag
 			}
 		}
 		cmd.LocalFlags().VisitAll(register)
@@ -229,7 +232,7 @@ func shippedWorkloads(_ *cobra.Command, _ []string, begun string) ([]string, cob
 	return found, cobra.ShellCompDirectiveNoFileComp
 }
 
-// params completes name=value of the workload that is named.
+// params completes name=value for the parameters of the given workload.
 func (a *app) params(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 	spec, _, err := readSpec(workloadOf(args))
 	if err != nil {
@@ -251,8 +254,8 @@ func (a *app) params(cmd *cobra.Command, args []string, begun string) ([]string,
 	return found, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 }
 
-// options completes store.key=value of the stores that are named, else of all,
-// as far as their plugins answer in time.
+// options completes store.key=value for the given stores, or for all stores. It skips
+// plugins that do not respond in time.
 func (a *app) options(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 	names := a.storeNames()
 	if cmd.Flags().Lookup("store") == nil && len(args) > 0 {
@@ -290,8 +293,7 @@ func (a *app) options(cmd *cobra.Command, args []string, begun string) ([]string
 	return found, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 }
 
-// describeAll asks plugins side by side what they are, and leaves out those that
-// do not answer.
+// describeAll fetches the plugins' descriptions concurrently and skips plugins that fail.
 func (a *app) describeAll(ctx context.Context, names []string) []protocol.Description {
 	silent := hclog.New(&hclog.LoggerOptions{Output: io.Discard})
 	search := launch.NewSearch(a.getenv)
@@ -315,7 +317,7 @@ func (a *app) describeAll(ctx context.Context, names []string) []protocol.Descri
 	return all
 }
 
-// over completes what a sweep is drawn over.
+// over completes --over with the possible x axes of a sweep.
 func (a *app) over(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 	names := []string{"threads", "nodes"}
 	definitions, _ := workloads.All()

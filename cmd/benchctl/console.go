@@ -17,13 +17,13 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// console is standard error. On a terminal its last line is a status that is
-// written over; elsewhere there is no status.
+// console wraps standard error. On a terminal it also shows a status line, which each
+// update overwrites.
 type console struct {
 	mu    sync.Mutex
 	text  *output
-	tty   io.Writer            // the same without escapes, or nil if it is no terminal
-	width func() (columns int) // of the terminal, which may be resized
+	tty   io.Writer            // the unescaped stream; nil if it is not a terminal
+	width func() (columns int) // queried each time, since the terminal may be resized
 	shown bool                 // a status is on the screen
 }
 
@@ -41,8 +41,8 @@ func newConsole(text *output) *console {
 	return c
 }
 
-// status replaces the status line, which never wraps: of a line that has wrapped
-// only the end could be taken away again.
+// status replaces the status line. It truncates the line, because a wrapped line cannot be
+// erased completely.
 func (c *console) status(format string, args ...any) {
 	if c.tty == nil {
 		return
@@ -54,7 +54,7 @@ func (c *console) status(format string, args ...any) {
 	c.shown = true
 }
 
-// cut returns the beginning of a line that fits into columns.
+// cut truncates a line to the given number of columns.
 func cut(line string, columns int) string {
 	used := 0
 	for i, r := range line {
@@ -65,7 +65,7 @@ func cut(line string, columns int) string {
 	return line
 }
 
-// clear takes the status away.
+// clear erases the status line.
 func (c *console) clear() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -79,7 +79,7 @@ func (c *console) erase() {
 	}
 }
 
-// Write prints lines that stay, such as a plugin's log.
+// Write prints permanent output, such as a plugin's log.
 func (c *console) Write(b []byte) (int, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -87,18 +87,18 @@ func (c *console) Write(b []byte) (int, error) {
 	return c.text.Write(b)
 }
 
-// progress shows how an experiment goes.
+// progress displays an experiment's progress.
 type progress struct {
 	*console
 	plan    *experiment.Plan
-	archive string // its path
+	archive string // the archive's path
 
 	mu    sync.Mutex
 	began time.Time // when the first run began
-	runs  int       // that are to be executed
+	runs  int       // number of runs to execute
 	done  int
-	run   time.Time // when the run that is under way began
-	head  string    // of the status of the run that is under way
+	run   time.Time // when the current run began
+	head  string    // status line prefix for the current run
 	at    time.Time // when the phase began
 }
 
@@ -164,8 +164,7 @@ func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64
 		format.Integer(ops), format.Number(float64(ops)/elapsed.Seconds()), apart, p.left())
 }
 
-// locked is told that another program has locked the archive, and that it is
-// free again.
+// locked reports that another process has locked or released the archive.
 func (p *progress) locked(locked bool) {
 	if !locked {
 		fmt.Fprintf(p, "archive %s is free again\n", p.archive)
@@ -174,7 +173,7 @@ func (p *progress) locked(locked bool) {
 	fmt.Fprintf(p, "archive %s is locked by another program: what is measured waits in memory until it is free\n", p.archive)
 }
 
-// left estimates the rest of the experiment from the runs that are done.
+// left estimates the remaining time from the finished runs.
 func (p *progress) left() string {
 	if p.done == 0 {
 		return ""
@@ -195,7 +194,7 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 	defer p.mu.Unlock()
 	p.done++
 	fmt.Fprintf(p, "run %d of %s%d (archived as %d): %s: %s in %s\n", run.Position+1, atMost(p.plan), len(p.plan.Runs), id, run, state, format.Duration(took))
-	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // else it is benchctl's last word
+	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // a single run's failure is printed on exit
 		fmt.Fprintf(p, "  %s\n", hinted(failure))
 	}
 }

@@ -12,18 +12,18 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// decider looks at an experiment that runs until it is decided, and says what it
-// sees.
+// decider performs and prints the interim analyses of an experiment that uses
+// --until-decided.
 type decider struct {
 	comparison.Deciding
 	pairs []experiment.Pair
 	names []string
 	from  comparison.Source
 	says  io.Writer
-	said  []string // of each pair
+	said  []string // the last result printed for each pair
 }
 
-// newDecider is nil of a plan whose runs are all executed.
+// newDecider returns nil if the plan does not use --until-decided.
 func newDecider(plan *experiment.Plan, from comparison.Source, says io.Writer) (*decider, error) {
 	if plan.UntilDecided == 0 {
 		return nil, nil
@@ -41,7 +41,7 @@ func newDecider(plan *experiment.Plan, from comparison.Source, says io.Writer) (
 	return d, nil
 }
 
-// decided is what is archived of an experiment decides.
+// decided analyzes each pair using the experiment's archived runs.
 func (d *decider) decided(ctx context.Context, id int64) ([]comparison.Decided, error) {
 	c, err := comparison.Experiment(ctx, d.from, id, comparison.Needs{})
 	var none *comparison.NoRuns
@@ -65,8 +65,8 @@ func (d *decider) open(decided []comparison.Decided) []experiment.Pair {
 	return undecided
 }
 
-// Undecided returns the pairs that are not decided, and says what looks have come to
-// since it was last asked.
+// Undecided returns the pairs that are not yet decided, and prints the interim results
+// that have changed since the last call.
 func (d *decider) Undecided(ctx context.Context, id int64) ([]experiment.Pair, error) {
 	decided, err := d.decided(ctx, id)
 	if err != nil {
@@ -85,7 +85,7 @@ func (d *decider) Undecided(ctx context.Context, id int64) ([]experiment.Pair, e
 	return d.open(decided), nil
 }
 
-// missingOf returns the runs that an experiment which is resumed needs and has not.
+// missingOf returns the runs that a resumed experiment still needs.
 func missingOf(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier, from comparison.Source) ([]experiment.Run, error) {
 	missing := earlier.Missing(plan)
 	d, err := newDecider(plan, from, io.Discard)
@@ -96,8 +96,8 @@ func missingOf(ctx context.Context, plan *experiment.Plan, earlier experiment.Ea
 	return plan.Needed(missing, d.open(decided)), err
 }
 
-// decisionsOf returns how the pairs of an experiment were decided, and nil if all of
-// its runs are executed.
+// decisionsOf returns the decisions for an experiment's pairs, or nil if the plan does not
+// use --until-decided.
 func decisionsOf(ctx context.Context, plan *experiment.Plan, from comparison.Source, id int64) (*report.Decisions, error) {
 	d, err := newDecider(plan, from, io.Discard)
 	if err != nil || d == nil {
@@ -110,8 +110,8 @@ func decisionsOf(ctx context.Context, plan *experiment.Plan, from comparison.Sou
 	return report.NewDecisions(d.Deciding, pairs), nil
 }
 
-// foretold is how the pairs of a plan will be decided, and nil if all of its runs are
-// executed.
+// foretold describes the analyses that a plan will perform, or returns nil if the plan
+// does not use --until-decided.
 func foretold(plan *experiment.Plan) (*report.Decisions, error) {
 	d, err := newDecider(plan, nil, io.Discard)
 	if err != nil || d == nil {
@@ -120,7 +120,7 @@ func foretold(plan *experiment.Plan) (*report.Decisions, error) {
 	return report.NewDecisions(d.Deciding, d.Of(&comparison.Comparison{})), nil
 }
 
-// atMost stands before the number of runs of an experiment that may need fewer.
+// atMost returns the prefix for the run count of an experiment that may stop early.
 func atMost(plan *experiment.Plan) string {
 	if plan.UntilDecided == 0 {
 		return ""

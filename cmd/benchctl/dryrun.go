@@ -18,12 +18,12 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// perRun is what launching a plugin, starting nodes and archiving take beside
-// the load, for the expected duration of a plan.
+// perRun is the estimated overhead of a run: launching the plugin, starting nodes and
+// archiving.
 const perRun = time.Second
 
-// expected is how long runs will take, as far as their phases say, if every automatic warm-up
-// ends at its minimum, and at its maximum.
+// expected estimates the duration of runs from their timed phases. least assumes that
+// every automatic warm-up ends at its minimum, and most that it ends at its maximum.
 func expected(plan *experiment.Plan, runs []experiment.Run) (least, most time.Duration) {
 	least = slicingOverhead(plan, runs)
 	most = least
@@ -50,8 +50,8 @@ func slicingOverhead(plan *experiment.Plan, runs []experiment.Run) (total time.D
 	return total
 }
 
-// lasting says how long runs of a plan will take. How long a phase does that ends by a count
-// nobody knows.
+// lasting formats the estimated duration of runs. It is only a lower bound if a phase ends
+// after a number of operations.
 func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 	word := "about"
 	if atMost(plan) == "" && slices.ContainsFunc(runs, func(run experiment.Run) bool { _, others := run.Load().Duration(); return others }) {
@@ -64,8 +64,8 @@ func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 	return word + " " + format.ExactDuration(least)
 }
 
-// printPlan prints the runs of a plan that are to be executed. resumed is the
-// experiment that they are of, or 0.
+// printPlan prints the runs that would be executed. resumed is the id of the experiment
+// being resumed, or 0.
 func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []experiment.Run, decisions *report.Decisions, resumed int64, asJSON bool) error {
 	repeats := repeatsOf(plan)
 	foreseen, known := a.foresee(ctx, plan, repeats)
@@ -112,8 +112,7 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 	return nil
 }
 
-// faultsOf returns what runs let their stores suffer: a line for each phase, once for those
-// that are alike.
+// faultsOf returns one line for each phase with faults, without duplicates.
 func faultsOf(runs []experiment.Run) (lines []string) {
 	seen := map[string]bool{}
 	for _, run := range runs {
@@ -127,8 +126,8 @@ func faultsOf(runs []experiment.Run) (lines []string) {
 	return lines
 }
 
-// tooClose names the phases of runs with faults that come too close to each other, or to an
-// end of the phase, to tell when the rate is back.
+// tooClose returns the phases whose faults are too close to each other, or to the start or
+// end of the phase, to measure the recovery time.
 func tooClose(runs []experiment.Run) (phases []string) {
 	for _, run := range runs {
 		for _, phase := range run.Load().Phases {
@@ -140,7 +139,8 @@ func tooClose(runs []experiment.Run) (phases []string) {
 	return phases
 }
 
-// apart reports whether the faults of a phase leave time to tell when the rate is back.
+// apart reports whether a phase's faults are far enough apart to measure the recovery
+// time.
 func apart(p load.Phase) bool {
 	var moments []time.Duration
 	for _, f := range p.Faults {
@@ -164,7 +164,7 @@ func apart(p load.Phase) bool {
 	return moments[0] >= recovery.Before
 }
 
-// repeatsOf is how often each combination of a plan is run.
+// repeatsOf returns how often each combination in a plan is run.
 func repeatsOf(plan *experiment.Plan) int {
 	repeats := 0
 	for _, run := range plan.Runs {
@@ -173,8 +173,8 @@ func repeatsOf(plan *experiment.Plan) int {
 	return repeats
 }
 
-// foresee says what the repeats of a plan will show, if the archive has runs that
-// are like them. It needs none.
+// foresee estimates the plan's minimum detectable effect from similar archived runs. It
+// returns false if there are none or the archive cannot be read.
 func (a *app) foresee(ctx context.Context, plan *experiment.Plan, repeats int) (comparison.Foresight, bool) {
 	if repeats < stats.FewestEach {
 		return comparison.Foresight{}, false
@@ -197,8 +197,8 @@ func (a *app) foresee(ctx context.Context, plan *experiment.Plan, repeats int) (
 	}, repeats)
 }
 
-// alike reports whether an archived run is what is planned. Options that were not
-// given have their defaults in the archive, which another version may have changed.
+// alike reports whether an archived run matches a planned run. It compares only explicit
+// options, because defaults can differ between versions.
 func alike(p experiment.Run, r *comparison.Run) bool {
 	for name, value := range p.Options {
 		if r.Setup.Options[name] != value {
@@ -209,7 +209,7 @@ func alike(p experiment.Run, r *comparison.Run) bool {
 		maps.Equal(p.Params, r.Params) && maps.Equal(p.Env, r.Setup.Env) && slices.Equal(p.NodeHosts, r.Setup.NodeHosts) && p.Distance == r.Setup.Distance
 }
 
-// part counts the runs of a plan that are to be executed.
+// part formats the number of runs to execute, out of the plan's total.
 func part(runs, of int) string {
 	if runs == of {
 		return format.Count(runs, "run")
@@ -217,10 +217,10 @@ func part(runs, of int) string {
 	return fmt.Sprintf("%d of %s", runs, format.Count(of, "run"))
 }
 
-// planColumn is a column of the table of a plan.
+// planColumn is a column of the plan table.
 type planColumn struct {
 	report.Column
-	always bool // or only if not all runs have the same
+	always bool // if false, the column is shown only when its values differ
 	cell   func(experiment.Run) string
 }
 

@@ -10,13 +10,14 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// registerEnv adds the flag by which variables are added to the environment of
-// plugins and servers, which have few of the caller's.
+// registerEnv adds --env. Plugins and servers inherit only a few of the caller's
+// environment variables.
 func registerEnv(flags *pflag.FlagSet, into *[]string) {
 	flags.StringArrayVar(into, "env", nil, "set an environment variable for plugins and servers, as `NAME=VALUE`, or as NAME to pass on its current value; the variable is archived (repeatable)")
 }
 
-// parseEnv reads what --env was given. A name alone takes the caller's value.
+// parseEnv parses the --env values. A bare name takes its value from benchctl's
+// environment.
 func parseEnv(given []string) (map[string]string, error) {
 	env := map[string]string{}
 	for _, g := range given {

@@ -23,18 +23,18 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// execution is what executing a plan takes beside the archive.
+// execution holds everything needed to execute a plan, except the archive.
 type execution struct {
 	*app
 	plan    *experiment.Plan
 	console *console
 	plugins plugins
 	hosts   host.Pool
-	deploys bool // some of the plugins start nodes here
+	deploys bool // some plugin starts nodes on this machine
 }
 
-// newExecution prepares to execute a plan. If plugins are to be locked, one that is not
-// is refused here, before any is started.
+// newExecution prepares to execute a plan. If locked is set, it checks all plugins against
+// the lock file before any is started.
 func (a *app) newExecution(plan *experiment.Plan, locked bool) (*execution, error) {
 	console := newConsole(a.stderr)
 	e := &execution{
@@ -71,10 +71,11 @@ func (e *execution) executor(into *archive.Archive) (*experiment.Executor, error
 	}, nil
 }
 
-// finish prints what an experiment has come to, and how what is missing is run.
+// finish prints an experiment's results and, if runs are missing, the command to resume
+// it.
 func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome experiment.Outcome, err error, f *runFlags) error {
 	e.console.clear()
-	reading := context.WithoutCancel(ctx) // an interrupted experiment shows what it has
+	reading := context.WithoutCancel(ctx) // print the results even after an interrupt
 	err = e.rescue(reading, from, err)
 	switch {
 	case outcome.Experiment == 0 && ctx.Err() != nil:
@@ -112,7 +113,8 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 	return nil
 }
 
-// writeHistories writes what shows a violation into files beside the archive.
+// writeHistories writes the evidence for each violation to a file in the archive's
+// directory.
 func (e *execution) writeHistories(ctx context.Context, from *archive.Archive, id int64) error {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil || len(runs) == 0 {
@@ -140,7 +142,7 @@ func (e *execution) writeHistories(ctx context.Context, from *archive.Archive, i
 	return nil
 }
 
-// asUsage makes usage errors of what a plugin or plan refuses.
+// asUsage converts a rejection by a plugin or by the plan into a usage error.
 func asUsage(err error) error {
 	var refused *client.Refused
 	var impossible *experiment.Refused
@@ -150,10 +152,10 @@ func asUsage(err error) error {
 	return err
 }
 
-// checkRuns refuses before anything starts what some plugin cannot do, and machines that
-// cannot be reached.
+// checkRuns checks, before any run starts, that the plugins support the runs and that the
+// hosts are reachable.
 func (e *execution) checkRuns(ctx context.Context, runs []experiment.Run, earlier experiment.Earlier) error {
-	byProcess := map[string][]experiment.Run{} // that a plugin's process can serve
+	byProcess := map[string][]experiment.Run{} // runs that one plugin process can serve
 	for _, run := range runs {
 		process := fmt.Sprintf("%q %q", run.Store, run.Env)
 		byProcess[process] = append(byProcess[process], run)
@@ -172,7 +174,7 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 	if err != nil {
 		return err
 	}
-	defer func() { _ = plugin.Close() }() // nothing was run with it
+	defer func() { _ = plugin.Close() }() // no run used the plugin
 	warning, err := earlier.CheckPlugin(store, plugin.Identity)
 	if err != nil {
 		return err
@@ -194,7 +196,7 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 	prepared := map[string]known{}
 	here, warned := readCapacity(e.plan.DataHere()), false
 	for _, run := range runs {
-		run = e.plan.Runs[run.Position] // as it is now
+		run = e.plan.Runs[run.Position] // with its options resolved
 		e.deploys = e.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
 		setup, err := e.plan.DriverSetup(description, run)
 		if err != nil {
@@ -234,7 +236,7 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 	return nil
 }
 
-// resumeCommand is the command line that runs what is missing.
+// resumeCommand returns the command line that resumes an experiment.
 func (a *app) resumeCommand(id int64) string {
 	command := fmt.Sprintf("benchctl run --resume %d", id)
 	if a.archivePath != a.unnamedArchive() {
@@ -243,7 +245,7 @@ func (a *app) resumeCommand(id int64) string {
 	return command
 }
 
-// command is the command line as a shell takes it.
+// command returns benchctl's command line, quoted for a shell.
 func (a *app) command() string {
 	words := []string{"benchctl"}
 	for _, arg := range a.args {
@@ -252,7 +254,7 @@ func (a *app) command() string {
 	return strings.Join(words, " ")
 }
 
-// logger routes what plugins log to standard error by level.
+// logger returns the logger for plugin output, which goes to standard error.
 func (a *app) logger(console *console) hclog.Logger {
 	level := hclog.Warn
 	if a.verbose {

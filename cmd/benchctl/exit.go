@@ -44,7 +44,7 @@ func exitCode(ctx context.Context, err error) int {
 	switch {
 	case err == nil:
 		return exitDone
-	case ctx.Err() != nil && !errors.Is(err, archive.ErrArchive): // which says that something is lost
+	case ctx.Err() != nil && !errors.Is(err, archive.ErrArchive): // an archive error takes precedence, because data may be lost
 		return exitInterrupted
 	case errors.As(err, &usage):
 		return exitUsage

@@ -46,7 +46,7 @@ docs/format/export.md lists the columns and units.`,
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if as == "" { // the file's name may say it
+			if as == "" { // infer the format from the file extension
 				as = strings.TrimPrefix(filepath.Ext(output), ".")
 			}
 			if as == "" {
@@ -91,7 +91,7 @@ func exportFormats() []string {
 	return names
 }
 
-// export is what is to be written, and where.
+// export holds the options of the export command.
 type export struct {
 	*app
 	format  exchange.Format
@@ -101,7 +101,7 @@ type export struct {
 	output  string   // empty: standard output
 }
 
-// check refuses what makes no sense, before anything is read.
+// check validates the options before the archive is opened.
 func (e *export) check() error {
 	if err := e.format.Check(e.of); err != nil {
 		return &usageError{err}
@@ -138,7 +138,7 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 		return err
 	}
 	e.warnOf(ctx, from, missing)
-	if ids == nil { // all of them
+	if ids == nil { // nil means all runs
 		if err := from.Values(ctx, nil, func(run int64, _ []string) { ids = append(ids, run) }); err != nil {
 			return err
 		}
@@ -170,8 +170,8 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 	})
 }
 
-// benchfmt writes the runs that tables and charts compare. What weakens their figures
-// has no place in the format, and is said beside it.
+// benchfmt exports the same runs that tables and charts compare. The format cannot hold
+// warnings, so they go to standard error.
 func (e *export) benchfmt(ctx context.Context, from *archive.Archive, expression *selection.Expression) error {
 	c, err := comparison.Select(ctx, from, expression, comparison.Criteria{Metrics: e.metrics}.Needs())
 	if err != nil {
@@ -195,7 +195,7 @@ func (e *export) benchfmt(ctx context.Context, from *archive.Archive, expression
 	return nil
 }
 
-// put writes into the file, or to standard output until nobody reads it any more.
+// put writes to the output file, or to standard output until the reader closes it.
 func (e *export) put(write func(io.Writer) error) error {
 	if e.output != "" {
 		if err := stream(e.output, write); err != nil {
@@ -206,7 +206,7 @@ func (e *export) put(write func(io.Writer) error) error {
 	}
 	err := write(untilGone{e.data})
 	if errors.Is(err, errGone) {
-		return nil // printed says it, if it is a fault
+		return nil // app.printed reports a real write error
 	}
 	return err
 }

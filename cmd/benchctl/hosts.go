@@ -39,7 +39,7 @@ be restarted.`,
 	return cmd
 }
 
-// removedDocument is a program that was removed from a machine.
+// removedDocument is the JSON form of a program that was removed from a host.
 type removedDocument struct {
 	Host    string `json:"host"`
 	Program string `json:"program"`
@@ -63,7 +63,7 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 		}
 		targets = append(targets, h.ssh)
 	}
-	var failed error // one that cannot be reached keeps no other from being cleaned and listed
+	var failed error // an unreachable host must not stop the others from being cleaned
 	for i, name := range names {
 		programs, err := ssh.Clean(ctx, targets[i])
 		if failed = errors.Join(failed, err); err != nil && ctx.Err() != nil {
@@ -86,20 +86,20 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 	return errors.Join(failed, t.Write(a.stdout))
 }
 
-// hosts are what the name of some stands for: one machine that ssh reaches, pods, or hosts of
-// this machine, which each run makes for itself.
+// hosts is a parsed host name: one SSH host, a number of pods, or the emulated local
+// network that each run creates.
 type hosts struct {
 	ssh     ssh.Target
-	pods    int // 0: they are none
+	pods    int // 0 unless the hosts are pods
 	network bool
 }
 
-// parseHosts reads the name of hosts, which says how they are reached.
+// parseHosts parses a host name such as ssh:n1, kube:3 or network.
 func parseHosts(name string) (h hosts, err error) {
 	kind, of, _ := strings.Cut(name, ":")
 	switch kind {
 	case "ssh":
-		if strings.HasPrefix(of, "//") { // ssh's own form of a destination
+		if strings.HasPrefix(of, "//") { // an ssh:// URL
 			of = name
 		}
 		if h.ssh, err = ssh.Parse(of); err != nil {
@@ -121,7 +121,7 @@ func parseHosts(name string) (h hosts, err error) {
 	return h, usagef("%q names no host: write ssh:NAME, of a machine that `ssh NAME` reaches, kube:3 for three pods, or %s for hosts of this machine", name, selection.OnNetwork)
 }
 
-// reach reaches hosts for nodes.
+// reach connects to an SSH host or creates pods.
 func (a *app) reach(ctx context.Context, name string) ([]host.Host, error) {
 	h, err := parseHosts(name)
 	if err != nil {
@@ -137,10 +137,10 @@ func (a *app) reach(ctx context.Context, name string) ([]host.Host, error) {
 	return []host.Host{machine}, nil
 }
 
-// architectures are Go's names of what uname calls otherwise.
+// architectures maps uname's machine names to GOARCH values.
 var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64"}
 
-// agent finds the program that serves a machine of some system and architecture.
+// agent finds the benchctl-agent binary for an operating system and architecture.
 func (a *app) agent(system, machine string) (*host.Program, error) {
 	system = strings.ToLower(system)
 	if goarch := architectures[machine]; goarch != "" {
@@ -157,11 +157,11 @@ func (a *app) agent(system, machine string) (*host.Program, error) {
 	return &host.Program{Name: name, Path: path}, nil
 }
 
-// checkHosts reaches the machines that the load and the nodes of runs are to be on.
+// checkHosts connects to the hosts of the runs' load generators and nodes.
 func (e *execution) checkHosts(ctx context.Context, runs []experiment.Run) error {
 	generators := 0
 	for _, name := range e.plan.Hosts {
-		h, _ := parseHosts(name) // a name that is none is refused below
+		h, _ := parseHosts(name) // invalid names are rejected below
 		generators += max(h.pods, 1)
 	}
 	for _, run := range runs {
@@ -193,7 +193,7 @@ func (e *execution) checkHosts(ctx context.Context, runs []experiment.Run) error
 	return nil
 }
 
-// leaveHosts ends what is left on them.
+// leaveHosts releases the hosts and stops anything still running on them.
 func (e *execution) leaveHosts() {
 	if err := e.hosts.Close(); err != nil {
 		report.Notes(e.console, "!", []string{err.Error()})

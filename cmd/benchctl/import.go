@@ -21,7 +21,6 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// importCommand brings in figures that benchctl did not measure.
 func (a *app) importCommand() *cobra.Command {
 	var as, source string
 	var asJSON bool
@@ -85,11 +84,11 @@ func workloadsOf(runs []archive.External) []record.Workload {
 	return loads
 }
 
-// imported is what an import has changed.
+// imported is the result of an import.
 type imported struct {
 	Archive string  `json:"archive"`
-	Runs    []int64 `json:"runs"`  // that were brought in
-	Known   int     `json:"known"` // how many others were there
+	Runs    []int64 `json:"runs"`  // ids of the new runs
+	Known   int     `json:"known"` // number of runs that were already in the archive
 }
 
 func (i imported) String() string {
@@ -156,8 +155,8 @@ func addImportFile(importer *exchange.Importer, file string, as exchange.Format,
 	return err
 }
 
-// readKnownNames collects the archive's workloads by name@version, and tells the importer
-// the archive's names. It does nothing if there is no archive yet.
+// readKnownNames collects the archive's workloads by name@version, and passes the
+// archive's names to the importer. It does nothing if there is no archive yet.
 func (a *app) readKnownNames(ctx context.Context, archived map[string]record.Workload, importer *exchange.Importer) error {
 	from, err := a.readArchive(ctx)
 	if errors.Is(err, archive.ErrMissing) {

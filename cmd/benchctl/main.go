@@ -1,5 +1,5 @@
-// Benchctl benchmarks coordination stores: it runs versioned workloads against
-// real clusters, keeps every operation in one archive and draws what it found.
+// Benchctl benchmarks coordination stores. It runs versioned workloads against real
+// clusters, records every operation in one archive and charts the results.
 package main
 
 import (
@@ -21,9 +21,9 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), endings()...)
 	go func() {
 		<-ctx.Done()
-		stop() // a second Ctrl-C ends the process at once
+		stop() // a second Ctrl-C kills the process immediately
 	}()
-	// A closed pipe is an error of a write, and not the end of an experiment.
+	// Make a closed pipe a write error instead of a signal that kills the experiment.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	os.Exit(run(ctx, environment{
 		args:   os.Args[1:],
@@ -33,8 +33,8 @@ func main() {
 	}))
 }
 
-// absoluteTemporary makes the folder of temporary files absolute: plugins and
-// servers that are told of it run elsewhere.
+// absoluteTemporary makes $TMPDIR absolute, because the plugins and servers that inherit
+// it have other working directories.
 func absoluteTemporary() {
 	if dir := os.Getenv("TMPDIR"); dir != "" {
 		if abs, err := filepath.Abs(dir); err == nil {
@@ -43,13 +43,13 @@ func absoluteTemporary() {
 	}
 }
 
-// endings are the signals that end benchctl in good order. One that whoever
-// started it had ignored, as nohup does, stays ignored.
+// endings returns the signals that shut benchctl down gracefully. A signal that the parent
+// process ignored, as nohup does, stays ignored.
 func endings() []os.Signal {
 	return slices.DeleteFunc([]os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP}, signal.Ignored)
 }
 
-// environment is what the command sees of the world.
+// environment holds the process's arguments, output streams and environment variables.
 type environment struct {
 	args           []string
 	stdout, stderr io.Writer

@@ -51,13 +51,13 @@ directory, for packaging.`,
 
 func manualPage(of *cobra.Command) ([]byte, error) {
 	var page bytes.Buffer
-	// A date that stays: the same source gives the same page.
+	// A fixed date makes the output reproducible.
 	date := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	err := doc.GenMan(of, &doc.GenManHeader{Section: "1", Source: "benchctl " + buildVersion(), Manual: "benchctl", Date: &date}, &page)
 	return page.Bytes(), err
 }
 
-// writeManual writes the pages of a command and of all below it.
+// writeManual writes the man pages of a command and all its subcommands.
 func (a *app) writeManual(of *cobra.Command, folder string) error {
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return fmt.Errorf("make the folder of the pages: %w", err)

@@ -32,7 +32,7 @@ same command again.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			others, err := a.others(cmd.Context(), args)
 			defer func() {
-				for _, other := range slices.Backward(others) { // the first has found files beside it, or not
+				for _, other := range slices.Backward(others) { // if a file is open twice, only the first open knows whether to remove its side files
 					other.Close()
 				}
 			}()
@@ -67,7 +67,7 @@ same command again.`,
 	return cmd
 }
 
-// others opens the archives that are to come, before anything is changed.
+// others opens all source archives before the destination is modified.
 func (a *app) others(ctx context.Context, paths []string) ([]*archive.Archive, error) {
 	into, _ := os.Stat(a.archivePath)
 	var others []*archive.Archive
@@ -88,7 +88,7 @@ func (a *app) others(ctx context.Context, paths []string) ([]*archive.Archive, e
 	return others, nil
 }
 
-// lacking asks what would come into the archive, which there may not be yet.
+// lacking performs a dry run of the merge. The destination need not exist.
 func (a *app) lacking(ctx context.Context, others []*archive.Archive) ([]archive.Merged, error) {
 	if err := archive.CheckWritable(ctx, a.archivePath); err != nil {
 		return nil, err
@@ -129,7 +129,7 @@ func (a *app) merge(ctx context.Context, others []*archive.Archive) ([]archive.M
 	return all, nil
 }
 
-// sayLocked says why a command that changes the archive waits.
+// sayLocked returns a callback that reports when the command waits for a locked archive.
 func (a *app) sayLocked(line *console) func(locked bool) {
 	return func(locked bool) {
 		if locked {
@@ -158,7 +158,7 @@ func (a *app) printMerged(all []archive.Merged) error {
 	return nil
 }
 
-// leftOut says which runs did not come, once for all that have the same reason.
+// leftOut returns notes about the skipped runs, grouped by reason.
 func leftOut(m archive.Merged) []string {
 	runs := map[string][]string{}
 	var reasons []string

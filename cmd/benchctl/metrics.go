@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// metricFlag adds --metric. verb says what the command does with the metrics.
+// metricFlag adds --metric. verb begins the flag's help text.
 func metricFlag(cmd *cobra.Command, metrics *[]string, verb string) {
 	cmd.Flags().StringSliceVar(metrics, "metric", nil, verb+" these `METRICS`, such as p95,error-rate (see benchctl compare --help)")
 }

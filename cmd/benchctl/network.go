@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 )
 
-// hub finds the program that holds networks on this machine, and serves their hosts.
+// hub returns the path of benchctl-agent, which runs the emulated network and its hosts.
 func (a *app) hub() (path string, err error) {
 	agent, err := a.agent(runtime.GOOS, runtime.GOARCH)
 	if err != nil {
@@ -19,7 +19,7 @@ func (a *app) hub() (path string, err error) {
 	return agent.Path, nil
 }
 
-// makeNetwork makes hosts of this machine for a run.
+// makeNetwork creates the emulated network for a run.
 func (a *app) makeNetwork(ctx context.Context, names []string) (experiment.Network, error) {
 	hub, err := a.hub()
 	if err != nil {
@@ -32,7 +32,7 @@ func (a *app) makeNetwork(ctx context.Context, names []string) (experiment.Netwo
 	return n, nil
 }
 
-// checkNetwork refuses runs whose network this user cannot make.
+// checkNetwork returns an error if this user cannot create an emulated network.
 func (a *app) checkNetwork(ctx context.Context) error {
 	hub, err := a.hub()
 	if err != nil {
@@ -41,7 +41,7 @@ func (a *app) checkNetwork(ctx context.Context) error {
 	return network.Check(ctx, hub)
 }
 
-// networkCost measures what a network costs by itself.
+// networkCost measures the overhead of the emulated network.
 func (a *app) networkCost(ctx context.Context) (cost network.Cost, err error) {
 	hub, err := a.hub()
 	if err != nil {

@@ -12,9 +12,8 @@ import (
 	"strings"
 )
 
-// create writes a file in one piece: until write has succeeded and everything is
-// in place, the file that was there stays as it is. What is no file, such as a
-// pipe or a terminal, is written to.
+// create writes a file atomically: an existing file is unchanged until the new content is
+// complete. Pipes, terminals and other special files are written directly.
 func create(path string, write func(io.Writer) error) error {
 	var content bytes.Buffer
 	err := write(&content)
@@ -27,8 +26,8 @@ func create(path string, write func(io.Writer) error) error {
 	return nil
 }
 
-// stream is create for more than memory should hold: where nothing can be written
-// beside a file it fails.
+// stream is like create, but does not buffer the content in memory. It therefore fails if
+// it cannot create a temporary file in the target's directory.
 func stream(path string, write func(io.Writer) error) error {
 	target, plain := plainFile(path)
 	put := overwrite
@@ -41,7 +40,7 @@ func stream(path string, write func(io.Writer) error) error {
 	return nil
 }
 
-// replace puts content in the place of a file.
+// replace sets the content of a file.
 func replace(path string, content []byte) error {
 	target, plain := plainFile(path)
 	write := func(w io.Writer) error {
@@ -58,12 +57,12 @@ func replace(path string, content []byte) error {
 	return err
 }
 
-// errBeside is the error of a file that may be written in a folder that may not.
+// errBeside is the error for an existing file in a directory that is not writable.
 var errBeside = errors.New("its folder takes no second file, which becomes this one when it is whole: name a file in another folder")
 
-// renamed writes a file beside the one that it then becomes.
+// renamed writes a temporary file and renames it to target.
 func renamed(target string, write func(io.Writer) error) error {
-	mode := fs.FileMode(0o666) // less what the umask takes
+	mode := fs.FileMode(0o666) // before the umask
 	old, err := os.Stat(target)
 	if err == nil {
 		mode = old.Mode().Perm()
@@ -80,7 +79,7 @@ func renamed(target string, write func(io.Writer) error) error {
 	if old != nil {
 		err = errors.Join(err, f.Chmod(mode))
 	}
-	if err == nil { // a filesystem may find only now that it has no room
+	if err == nil { // a full disk may be reported only by Sync
 		err = f.Sync()
 	}
 	if err = errors.Join(err, f.Close()); err == nil {
@@ -93,8 +92,9 @@ func renamed(target string, write func(io.Writer) error) error {
 	return nil
 }
 
-// writeOver writes a file where no other can lie beside it. What was there is
-// written back if the new content does not fit: its room is kept until then.
+// writeOver overwrites a file in place, for when no temporary file can be created. If the
+// write fails, it restores the old content. It truncates last, so that the space for the
+// old content stays allocated.
 func writeOver(path string, content []byte) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
@@ -115,7 +115,7 @@ func writeOver(path string, content []byte) error {
 	return unwrapped(f.Truncate(int64(len(content))))
 }
 
-// overwrite writes to what is there.
+// overwrite writes directly to an existing file or device.
 func overwrite(path string, write func(io.Writer) error) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_TRUNC, 0)
 	if err != nil {
@@ -124,8 +124,8 @@ func overwrite(path string, write func(io.Writer) error) error {
 	return unwrapped(errors.Join(write(f), f.Close()))
 }
 
-// unwrapped is an error without the path that it names: it may be another one
-// than was asked for.
+// unwrapped strips the path from an error, since it may name a temporary file or the
+// target of a link.
 func unwrapped(err error) error {
 	var of *fs.PathError
 	if errors.As(err, &of) {
@@ -138,9 +138,9 @@ func unwrapped(err error) error {
 	return err
 }
 
-// plainFile follows symbolic links to what is to be written, and reports whether
-// it is a file, or may become one. What lies in /dev and /proc stands for
-// something that is open already.
+// plainFile resolves symbolic links and reports whether the target is a regular file or
+// does not exist yet. Paths under /dev and /proc never count, because they can refer to
+// open file descriptors.
 func plainFile(path string) (target string, plain bool) {
 	for range 40 {
 		if of, err := filepath.Abs(path); err != nil || strings.HasPrefix(of, "/dev/") || strings.HasPrefix(of, "/proc/") {

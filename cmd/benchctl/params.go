@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/internal/input"
 )
 
-// param is a parameter as it was given at the command line.
+// param is a workload parameter from the command line.
 type param struct {
-	flag   string // up to its value, such as "--param size"
+	flag   string // the text before the value, such as "--param size"
 	values []string
 }
 
@@ -57,8 +57,7 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 	return nil
 }
 
-// checkParams refuses parameters that a workload does not have, and values of
-// another type.
+// checkParams rejects unknown parameters and values of the wrong type.
 func (f *runFlags) checkParams(d *workload.Definition) error {
 	for _, name := range slices.Sorted(maps.Keys(f.given)) {
 		p := f.given[name]
@@ -79,8 +78,8 @@ func (f *runFlags) checkParams(d *workload.Definition) error {
 	return nil
 }
 
-// blamed says of what is wrong with a workload which value at the command line
-// makes it so, if one does on its own: the place in the definition is right.
+// blamed attributes a workload error to the flag that caused it, if there is one.
+// Otherwise the error would point to a correct line in the workload definition.
 func (f *runFlags) blamed(spec experiment.Spec, err error) error {
 	var mistake, same *workload.Error
 	if !errors.As(err, &mistake) {
@@ -96,13 +95,14 @@ func (f *runFlags) blamed(spec experiment.Spec, err error) error {
 				}
 			}
 		}
-		// Or one beside the others, such as a fault that comes after the phase's end.
+		// A value may be invalid only in combination with others, such as a fault after
+		// the end of the phase.
 		all := map[string]string{}
 		for name, p := range f.given {
 			all[name] = p.values[0]
 		}
 		if _, _, together := w.Definition.Bind(all); !errors.As(together, &same) || *same != *mistake {
-			continue // it is the experiment's file that is wrong
+			continue // the error is in the experiment file
 		}
 		for _, name := range slices.Backward(names) {
 			others := maps.Clone(all)

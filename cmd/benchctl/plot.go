@@ -48,7 +48,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 		Annotations: map[string]string{selects: "yes"},
 		Args: func(cmd *cobra.Command, args []string) error {
 			if from != "" {
-				return nil // which RunE says more of
+				return nil // RunE checks the arguments
 			}
 			return cobra.MinimumNArgs(1)(cmd, args)
 		},
@@ -145,7 +145,8 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	return cmd
 }
 
-// figureOf makes a figure of a kind, if the runs can have it.
+// figureOf builds a figure of the given kind, or returns a usage error if the kind does
+// not apply to the runs.
 func figureOf(ctx context.Context, from *archive.Archive, kind kinds.Kind, load *comparison.Workload, options kinds.Options) (chart.Figure, error) {
 	if err := kind.Fits(load); err != nil {
 		return chart.Figure{}, &usageError{err}
@@ -160,8 +161,8 @@ func figureOf(ctx context.Context, from *archive.Archive, kind kinds.Kind, load 
 	return figure, nil
 }
 
-// toDraw compares what a chart is to be drawn of: what is selected, or of a chart
-// that is drawn again the same runs.
+// toDraw loads the runs for a chart: the selected runs or, when redrawing a chart file,
+// the runs recorded in it.
 func (a *app) toDraw(ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs) (*comparison.Workload, error) {
 	expression, err := selected(ctx, from, []string{of.Selection})
 	if err != nil {
@@ -204,7 +205,7 @@ func kindsHelp() string {
 	return b.String()
 }
 
-// checkKindFlags refuses flags that belong to other kinds.
+// checkKindFlags rejects flags that apply only to other kinds of chart.
 func checkKindFlags(kind kinds.Kind, given func(flag string) bool) error {
 	for _, other := range kinds.All {
 		for _, flag := range other.Flags {
@@ -227,8 +228,8 @@ func kindsWith(flag string) string {
 	return strings.Join(names, ", ")
 }
 
-// setAgain sets flags as they were when a chart was drawn, but for those that are
-// given now.
+// setAgain restores the flags recorded in a chart file, except those given on the command
+// line.
 func setAgain(flags *pflag.FlagSet, options map[string]string) error {
 	for name, value := range options {
 		known := slices.Contains(lookFlags, name) || slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
@@ -245,8 +246,8 @@ func setAgain(flags *pflag.FlagSet, options map[string]string) error {
 	return nil
 }
 
-// onlyWorkload returns what is to be drawn. It refuses to draw runs of different
-// workloads as if they were one.
+// onlyWorkload returns the comparison's single workload. Runs of different workloads
+// cannot share a chart.
 func onlyWorkload(c *comparison.Comparison) (*comparison.Workload, error) {
 	switch len(c.Workloads) {
 	case 0:
@@ -257,12 +258,12 @@ func onlyWorkload(c *comparison.Comparison) (*comparison.Workload, error) {
 	return nil, usagef("the selected runs are of different workloads, %s: add workload:NAME to the selection", c.Refs())
 }
 
-// emptyError is that of a chart that has nothing to show.
+// emptyError is the error for a chart with no data.
 type emptyError struct{ why string }
 
 func (e *emptyError) Error() string { return "there is nothing to draw: " + e.why }
 
-// draw writes a picture of a figure.
+// draw renders a figure to a file.
 func (a *app) draw(figure chart.Figure, file string, picture chart.Format, look chart.Theme) error {
 	err := create(file, func(w io.Writer) error { return figure.Render(w, picture, look) })
 	if errors.Is(err, chart.ErrEmpty) {

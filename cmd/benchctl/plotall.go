@@ -18,14 +18,14 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// everyKind stands in the place of a kind for all of them.
+// everyKind is the KIND argument that selects all charts.
 const everyKind = "all"
 
-// forOneChart are flags that make sense for one chart only.
+// forOneChart lists the flags that `plot all` does not accept.
 var forOneChart = []string{"title", "x-log", "y-log", "y-range"}
 
-// plotAll draws every chart that the selected runs can have into a folder, and says why
-// there is none of the others.
+// plotAll draws every applicable chart into a directory, and explains why it skipped the
+// others.
 func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *look) error {
 	ctx, given := cmd.Context(), cmd.Flags().Changed
 	if err := checkKindFlags(kinds.Kind{Name: everyKind}, given); err != nil {
@@ -99,14 +99,14 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *l
 	return nil
 }
 
-// cannot reports whether an error says that the runs cannot have a chart.
+// cannot reports whether err means that a chart does not apply to the runs.
 func cannot(err error) bool {
 	var usage *usageError
 	var empty *emptyError
 	return errors.As(err, &usage) || errors.As(err, &empty) || errors.Is(err, chart.ErrSmall) || errors.Is(err, archive.ErrPruned)
 }
 
-// newestAlone is the newest of some runs alone, for a kind that shows one.
+// newestAlone loads only the newest of the runs, for charts that show a single run.
 func newestAlone(ctx context.Context, from *archive.Archive, load *comparison.Workload, selection string, kind kinds.Kind) (*comparison.Workload, error) {
 	expression, err := selected(ctx, from, []string{selection})
 	if err != nil {

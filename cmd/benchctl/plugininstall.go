@@ -50,7 +50,8 @@ benchctl looks for plugins.`,
 	return cmd
 }
 
-// install puts a plugin into the user's folder once it has been seen to be one.
+// install checks that a binary works as a plugin and then moves it into the user's plugin
+// directory.
 func (a *app) install(ctx context.Context, what, sum string) (pluginDocument, error) {
 	var none pluginDocument
 	folder := launch.Installed(a.getenv)
@@ -81,8 +82,7 @@ func (a *app) install(ctx context.Context, what, sum string) (pluginDocument, er
 	return staged, os.Rename(binary, staged.Path)
 }
 
-// stage copies a file, or builds a package, into a folder, and returns the path of the
-// binary there.
+// stage copies a file or builds a package into a directory, and returns the binary's path.
 func (a *app) stage(ctx context.Context, what, folder string) (string, error) {
 	info, err := os.Stat(what)
 	if err == nil && info.Mode().IsRegular() {

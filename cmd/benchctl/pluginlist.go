@@ -16,17 +16,17 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// pluginDocument is a plugin that was found as JSON.
+// pluginDocument is the JSON form of a discovered plugin.
 type pluginDocument struct {
 	Plugin       string              `json:"plugin"`
 	Version      string              `json:"version,omitempty"`
-	Summary      string              `json:"summary"` // or why it is not used
+	Summary      string              `json:"summary"` // for an unusable plugin, the reason
 	Path         string              `json:"path"`
 	Usable       bool                `json:"usable"`
 	Protocol     int                 `json:"protocol,omitempty"`
 	Capabilities []driver.Capability `json:"capabilities"`
 	SHA256       string              `json:"sha256,omitempty"`
-	Locked       bool                `json:"locked"` // with this SHA-256
+	Locked       bool                `json:"locked"` // the lock file has this SHA-256
 }
 
 func (a *app) pluginListCommand() *cobra.Command {
@@ -56,7 +56,7 @@ func (a *app) pluginListCommand() *cobra.Command {
 	return cmd
 }
 
-// listed asks a plugin that was found what it is.
+// listed launches a discovered plugin and fetches its description.
 func (a *app) listed(ctx context.Context, f launch.Found, lock launch.Lock) pluginDocument {
 	p := pluginDocument{Plugin: f.Name, Path: f.Path, Capabilities: []driver.Capability{}}
 	if f.Hidden {
@@ -79,7 +79,8 @@ func (a *app) listed(ctx context.Context, f launch.Found, lock launch.Lock) plug
 	return p
 }
 
-// printPlugins prints those that can be used, and beneath why others cannot.
+// printPlugins prints a table of the usable plugins, followed by notes on the unusable
+// ones.
 func printPlugins(out io.Writer, found []pluginDocument) error {
 	t := report.Table{Columns: []report.Column{{Name: "plugin"}, {Name: "version"}, {Name: "protocol", Right: true}, {Name: "locked"}, {Name: "capabilities"}, {Name: "path"}}}
 	var notes []string
@@ -89,7 +90,7 @@ func printPlugins(out io.Writer, found []pluginDocument) error {
 			continue
 		}
 		var capabilities []string
-		for some := range slices.Chunk(p.Capabilities, 3) { // in a line
+		for some := range slices.Chunk(p.Capabilities, 3) { // three per line
 			capabilities = append(capabilities, strings.Trim(strings.ReplaceAll(fmt.Sprint(some), " ", ", "), "[]"))
 		}
 		locked := map[bool]string{true: "yes", false: "no"}[p.Locked]

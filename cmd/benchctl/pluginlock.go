@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// lockedDocument is a plugin that was locked, as JSON.
+// lockedDocument is the JSON form of a locked plugin.
 type lockedDocument struct {
 	Plugin string `json:"plugin"`
 	SHA256 string `json:"sha256"`
@@ -66,8 +66,8 @@ rejects any other binary. The file's entries for other plugins are kept.`,
 	return cmd
 }
 
-// lock has only plugins run that the lock file of this folder has, and refuses the
-// others of some stores at once.
+// lock restricts plugins to those in the working directory's lock file. It fails early if
+// the plugin of any given store is not allowed.
 func (l *plugins) lock(stores []string) error {
 	lock, err := launch.ReadLock(launch.LockFile)
 	if errors.Is(err, launch.ErrNoLock) {

@@ -66,15 +66,15 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 	return cmd
 }
 
-const unpublished = "v0.0.0" // stands for whatever is in a folder
+const unpublished = "v0.0.0" // placeholder version for a local source directory
 
 var (
 	release  = regexp.MustCompile(`^v\d+\.\d+\.\d+$`)
 	ofModule = regexp.MustCompile(`(?m)^module github\.com/benchctl/benchctl$`)
 )
 
-// required returns how a plugin's module requires benchctl: a version that is
-// published, or a folder with its source.
+// required returns how a new plugin's go.mod refers to benchctl: by a released version or
+// by a source directory.
 func required(source string) (version, folder string, err error) {
 	if version = buildVersion(); source == "" && release.MatchString(version) {
 		return version, "", nil

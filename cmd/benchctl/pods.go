@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/kube"
 )
 
-// registerKube adds the flags that say what hosts such as kube:3 are.
+// registerKube adds the flags that configure Kubernetes hosts such as kube:3.
 func (a *app) registerKube(flags *pflag.FlagSet) {
 	flags.StringVar(&a.kube.Context, "kube-context", "", "the kubeconfig `CONTEXT` for hosts such as kube:3 (default: the current context)")
 	flags.StringVar(&a.kube.Namespace, "kube-namespace", "", "the `NAMESPACE` of the pods (default: the context's namespace)")
@@ -22,7 +22,7 @@ func (a *app) registerKube(flags *pflag.FlagSet) {
 	flags.DurationVar(&a.kube.Patience, "kube-patience", kube.Patience, "wait up to `DURATION` for pods to be scheduled and to pull their image")
 }
 
-// makePods makes the pods that a name such as kube:3 stands for.
+// makePods creates the pods for a host name such as kube:3.
 func (a *app) makePods(ctx context.Context, name string, pods int) ([]host.Host, error) {
 	if a.kube.Image == "" && a.kube.Patch == "" {
 		return nil, usagef("%s needs an image for its pods: add --kube-image, with one that has benchctl-agent (docs/hosts.md says how to make it)", name)
@@ -45,11 +45,12 @@ func (a *app) makePods(ctx context.Context, name string, pods int) ([]host.Host,
 	return nil, err
 }
 
-// reachWithin is for an address to answer, in whatever way.
+// reachWithin is the timeout for probing a pod's address.
 const reachWithin = 5 * time.Second
 
-// reachable refuses a pod that plugins of this machine have no way to: often only machines and
-// pods of a cluster reach its pods. Nobody listens at the port, and that is an answer too.
+// reachable returns an error if this machine has no route to a pod, which is common
+// outside the cluster. Nothing listens on the probed port, so a refused connection counts
+// as success.
 func reachable(ctx context.Context, pod host.Host) error {
 	about := pod.About()
 	asking, cancel := context.WithTimeout(ctx, reachWithin)

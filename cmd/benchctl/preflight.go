@@ -21,11 +21,11 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// answerWithin is how long an endpoint has to take a connection.
+// answerWithin is the timeout for connecting to an endpoint.
 const answerWithin = 2 * time.Second
 
-// checkPlot finds what would keep the chart of a run from being written, before
-// hours are spent on it.
+// checkPlot checks that the --plot file can be written, before hours are spent on the
+// runs.
 func checkPlot(file string) error {
 	if file == "" {
 		return nil
@@ -38,13 +38,13 @@ func checkPlot(file string) error {
 		return errors.Join(probe.Close(), os.Remove(probe.Name()))
 	}
 	if existing, openErr := os.OpenFile(file, os.O_WRONLY, 0); errors.Is(err, fs.ErrPermission) && openErr == nil {
-		return existing.Close() // it is written over
+		return existing.Close() // the file can be overwritten in place
 	}
 	return usagef("--plot %s: %v: name a file in a folder that can be written to", file, unwrapped(err))
 }
 
-// checkPlaces finds what a run would stumble over when it begins: an archive that
-// takes nothing, a data folder, a store that does not answer.
+// checkPlaces finds problems that would make a run fail at its start: an unwritable
+// archive, an unusable data directory or an unreachable external cluster.
 func (e *execution) checkPlaces(ctx context.Context, runs []experiment.Run) error {
 	if err := archive.CheckWritable(ctx, e.archivePath); err != nil {
 		return err
@@ -74,8 +74,8 @@ func (e *execution) checkPlaces(ctx context.Context, runs []experiment.Run) erro
 	return nil
 }
 
-// checkOpen opens the external cluster of a run and one session. Only the driver can tell
-// whether the protocol, the TLS settings and the credentials are right.
+// checkOpen opens the external cluster of a run and one session. Only the driver can check
+// the protocol, the TLS settings and the credentials.
 func (e *execution) checkOpen(ctx context.Context, run experiment.Run) error {
 	plugin, err := e.plugins.launch(ctx, nil, run.Store, run.Env)
 	if err != nil {
@@ -132,8 +132,8 @@ func (e *execution) checkStart(ctx context.Context, from *archive.Archive, serve
 	return e.checkDataFolder(ctx)
 }
 
-// checkEndpoints asks each endpoint of a store for a connection. A store may do
-// without some of them, and not without all.
+// checkEndpoints connects to each endpoint of a store. It warns if some are unreachable,
+// and fails if all are.
 func (e *execution) checkEndpoints(ctx context.Context, store string, endpoints []string) error {
 	failures := make([]error, len(endpoints))
 	done := make(chan int)
@@ -157,14 +157,14 @@ func (e *execution) checkEndpoints(ctx context.Context, store string, endpoints 
 	return nil
 }
 
-// answers returns why an endpoint takes no connection.
+// answers returns an error if an endpoint does not accept a TCP connection.
 func answers(ctx context.Context, endpoint string) error {
 	address := endpoint
 	if u, err := url.Parse(endpoint); err == nil && u.Host != "" {
 		address = u.Host
 	}
 	if _, _, err := net.SplitHostPort(address); err != nil {
-		return nil // its driver knows the port
+		return nil // only the driver knows the default port
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()

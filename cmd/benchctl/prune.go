@@ -43,7 +43,7 @@ selects the runs.`,
 			} else if len(args) == 0 {
 				return usagef("say which runs are to lose their samples: with SELECT, with --older-than, or with both")
 			}
-			from, err := a.readArchive(cmd.Context()) // to write would make an archive where there is none
+			from, err := a.readArchive(cmd.Context()) // opening it for writing would create a missing archive
 			if err != nil {
 				return err
 			}
@@ -70,7 +70,7 @@ selects the runs.`,
 	return cmd
 }
 
-// parseAge reads hours, days or weeks. What a duration has in minutes is refused: who
+// parseAge parses a number of hours, days or weeks. It rejects minutes, because a user who
 // writes 6m means months.
 func parseAge(text string) (time.Duration, error) {
 	const day = 24 * time.Hour

@@ -96,7 +96,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	return cmd
 }
 
-// writeReport writes the page and its charts into a folder.
+// writeReport writes the report and its charts to a directory.
 func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, versus, margin, metrics string, c *comparison.Comparison) error {
 	criteria, err := criteriaOf(margin)
 	if err != nil {
@@ -136,7 +136,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	return nil
 }
 
-// reportAgain is the command that writes a page again.
+// reportAgain returns the command line that reproduces a report.
 func (a *app) reportAgain(dir, title, versus, margin, metrics, selection string) string {
 	words := []string{"benchctl", "report"}
 	if selection != "" {

@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// resumeFlags are those that go with --resume: none that changes the plan.
+// resumeFlags lists the flags allowed with --resume. None of them changes the plan.
 var resumeFlags = []string{"resume", "allow-changed-plugin", "trust-plan", "locked", "dry-run", "json", "plot", "serve", "archive", "verbose",
 	"kube-context", "kube-namespace", "kube-image", "kube-patch", "kube-patience"}
 
@@ -35,9 +35,9 @@ func checkResumeFlags(flags *pflag.FlagSet, args []string) error {
 	return err
 }
 
-// resume runs what is missing of an experiment.
+// resume executes the missing runs of an experiment.
 func (a *app) resume(ctx context.Context, f *runFlags) error {
-	from, err := a.readArchive(ctx) // to write would make an archive where there is none
+	from, err := a.readArchive(ctx) // opening it for writing would create a missing archive
 	if err != nil {
 		return err
 	}
@@ -89,9 +89,9 @@ func (a *app) resume(ctx context.Context, f *runFlags) error {
 	return a.printPlan(ctx, plan, missing, decisions, f.resume, f.asJSON)
 }
 
-// checkTrust refuses a plan that reaches out to what it names itself, unless it
-// is of this machine: the archive may have come from anybody, and to resume it
-// starts programs and sends passwords.
+// checkTrust rejects a plan that names files, programs or endpoints, unless the experiment
+// last ran on this machine since its last boot or --trust-plan is set. The archive may be
+// untrusted, and resuming starts programs and sends credentials.
 func checkTrust(ctx context.Context, from *archive.Archive, plan *experiment.Plan, f *runFlags) error {
 	outside := plan.Outside()
 	if f.trustPlan || len(outside) == 0 {
@@ -112,8 +112,8 @@ func (a *app) sayComplete(plan *experiment.Plan, earlier experiment.Earlier) {
 	fmt.Fprintf(a.stderr, "experiment %d is complete: none of its %s is missing\n", earlier.Experiment, format.Count(len(plan.Runs), "run"))
 }
 
-// resumePlan checks the experiment in the read-only archive, and only then opens the archive
-// for writing and runs what is missing.
+// resumePlan checks the experiment in the read-only archive, and only then opens the
+// archive for writing and executes the missing runs.
 func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *experiment.Plan, f *runFlags) error {
 	if err := from.CheckResumable(ctx, f.resume); err != nil {
 		return err
@@ -171,8 +171,8 @@ func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *exper
 	return e.finish(ctx, into, outcome, err, f)
 }
 
-// archivedPlan reads the plan of an experiment. Its workloads are those that
-// were archived, whatever has become of their files.
+// archivedPlan reads an experiment's plan. It uses the archived workloads, even if their
+// files have changed.
 func archivedPlan(ctx context.Context, from *archive.Archive, id int64) (*experiment.Plan, error) {
 	archived, err := from.Experiment(ctx, id)
 	if err != nil {
@@ -198,8 +198,8 @@ func archivedPlan(ctx context.Context, from *archive.Archive, id int64) (*experi
 	return plan, nil
 }
 
-// plannedWorkload finds the workload that a plan names. Where archives were put together, there
-// may be several under one name and version: the experiment's runs say which it is.
+// plannedWorkload finds the workload that a plan names. After a merge, several workloads
+// can have the same name and version, so the experiment's runs decide.
 func plannedWorkload(ref string, definitions []record.Workload, runs []record.Run) (*workload.Definition, error) {
 	var named []record.Workload
 	for _, w := range definitions {

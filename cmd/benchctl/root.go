@@ -15,17 +15,17 @@ import (
 // defaultArchive is used when neither --archive nor $BENCHCTL_ARCHIVE names one.
 const defaultArchive = "benchctl.db"
 
-// app is what all commands share.
+// app holds the state that all commands share.
 type app struct {
 	environment
-	stdout, stderr *output // text for people
-	json, data     *output // standard output for programs
+	stdout, stderr *output // human-readable output
+	json, data     *output // machine-readable standard output
 	archivePath    string
 	verbose        bool
-	kube           kube.Options // of pods that are hosts
+	kube           kube.Options // for Kubernetes hosts
 }
 
-// unnamedArchive is the archive that is used without --archive.
+// unnamedArchive returns the archive path that applies without --archive.
 func (a *app) unnamedArchive() string {
 	if path := a.getenv("BENCHCTL_ARCHIVE"); path != "" {
 		return path
@@ -33,7 +33,7 @@ func (a *app) unnamedArchive() string {
 	return defaultArchive
 }
 
-// printed is why standard output did not take everything.
+// printed returns the first error from writing to standard output.
 func (a *app) printed() error {
 	for _, o := range []*output{a.stdout, a.json, a.data} {
 		if err := o.failure(); err != nil {
@@ -43,7 +43,7 @@ func (a *app) printed() error {
 	return nil
 }
 
-// newRoot returns the command, and what its subcommands share.
+// newRoot returns the root command and the state that its subcommands share.
 func newRoot(env environment) (*cobra.Command, *app) {
 	a := &app{
 		environment: env,
@@ -134,12 +134,12 @@ func flagMeant(cmd *cobra.Command, err error) string {
 	return ""
 }
 
-// jsonFlag adds the one way to ask for JSON.
+// jsonFlag adds the standard --json flag.
 func jsonFlag(cmd *cobra.Command, asJSON *bool) {
 	cmd.Flags().BoolVar(asJSON, "json", false, "print JSON (see docs/format/json.md)")
 }
 
-// usageArgs turns a command's complaints about its arguments into usage errors.
+// usageArgs turns the argument errors of a command and its subcommands into usage errors.
 func usageArgs(cmd *cobra.Command) {
 	check := cmd.Args
 	if check == nil {

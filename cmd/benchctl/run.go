@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// runFlags are the flags of run as they were given.
+// runFlags holds the flags of `run`.
 type runFlags struct {
 	stores       []string
 	nodes        []int
@@ -25,7 +25,7 @@ type runFlags struct {
 	hosts        []string
 	params       []string
 	faults       []string
-	given        map[string]param // with --duration, --warmup and --fault
+	given        map[string]param // parsed from --param, --duration, --warmup and --fault
 	options      []string
 	labels       []string
 	env          []string
@@ -117,7 +117,7 @@ to --resume. Only the missing runs are executed.`,
 	return cmd
 }
 
-// workloadOf is the workload that arguments name.
+// workloadOf returns the workload argument, or the default workload.
 func workloadOf(args []string) string {
 	if len(args) == 0 {
 		return "create-set-delete"
@@ -125,7 +125,7 @@ func workloadOf(args []string) string {
 	return args[0]
 }
 
-// experimentNumber is a flag with the number of an experiment, or last.
+// experimentNumber is a flag value: an experiment's number or "last".
 type experimentNumber int64
 
 func (n *experimentNumber) Set(text string) error {
@@ -189,11 +189,11 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")
 }
 
-// run plans, checks that every plugin can execute the plan, and executes it.
+// run builds the plan, checks that the plugins support it, and executes it.
 func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec) error {
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
-		return &usageError{f.blamed(spec, err)} // files have been read without a mistake
+		return &usageError{f.blamed(spec, err)} // the files have already been validated
 	}
 	e, err := a.newExecution(plan, f.locked)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// printExperiment prints the tables of what an experiment has measured.
+// printExperiment prints an experiment's results.
 func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *experiment.Plan, id int64, asJSON bool) error {
 	decisions, err := decisionsOf(ctx, plan, from, id)
 	if err != nil {
@@ -25,7 +25,7 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *
 	c, err := comparison.Experiment(ctx, from, id, comparison.Needs{Lost: true})
 	var none *comparison.NoRuns
 	if errors.As(err, &none) {
-		return nil // it ended before the first one began
+		return nil // the experiment ended before its first run
 	}
 	if err != nil {
 		return err
@@ -61,8 +61,8 @@ func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int
 	})
 }
 
-// plotExperiment draws what an experiment has measured, as fits what varies in
-// it.
+// plotExperiment draws an experiment's results, choosing the kind of chart by which
+// settings vary.
 func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int64, file string) error {
 	picture, err := chart.ParseFormat(file)
 	if err != nil {

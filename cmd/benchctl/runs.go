@@ -16,8 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// readArchive opens the archive for reading, which changes nothing in it. Runs that are
-// damaged are named, and the others read all the same.
+// readArchive opens the archive read-only. Reads warn about corrupt runs and skip them.
 func (a *app) readArchive(ctx context.Context) (*archive.Archive, error) {
 	return a.openToRead(ctx, a.archivePath)
 }
@@ -40,8 +39,8 @@ func (a *app) sayLost(from *archive.Archive) {
 	}
 }
 
-// quietly opens the archive for those who say themselves what is damaged, or nothing, as
-// while somebody types.
+// quietly opens the archive read-only without printing warnings. It is for callers that
+// report corruption themselves, and for shell completion.
 func (a *app) quietly(ctx context.Context) (*archive.Archive, error) {
 	return archive.OpenReadOnly(ctx, a.archivePath)
 }
@@ -109,8 +108,8 @@ docs/command.md lists the keys.`,
 	return cmd
 }
 
-// sayUncounted says of runs why they have no figures: their benchctl was killed, and who
-// reads an archive changes nothing in it.
+// sayUncounted explains why runs have no results: their process was killed, and a
+// read-only command cannot summarize them.
 func (a *app) sayUncounted(runs ...int64) {
 	var numbers []string
 	for _, id := range runs {
@@ -122,10 +121,10 @@ func (a *app) sayUncounted(runs ...int64) {
 	}
 }
 
-// newest stands for the newest run or experiment in the place of its number.
+// newest is the id that stands for the newest run or experiment.
 const newest = -1
 
-// parseNumber reads the number of a run or experiment, or last.
+// parseNumber parses the number of a run or experiment, or "last".
 func parseNumber(text string) (int64, error) {
 	if text == selection.Last {
 		return newest, nil
@@ -179,7 +178,7 @@ func (a *app) showCommand() *cobra.Command {
 	return cmd
 }
 
-// writeJSON prints everything about runs that was read of them.
+// writeJSON prints the details of runs as JSON.
 func (a *app) writeJSON(accounts []record.Account) error {
 	return report.WriteJSON(a.json, report.Document{
 		Version: report.DocumentVersion, Archive: a.archivePath, Runs: accounts,

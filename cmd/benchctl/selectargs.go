@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// selects marks commands that take the words of SELECT.
+// selects is the annotation on commands that take SELECT arguments.
 const selects = "select"
 
 var (
@@ -15,9 +15,9 @@ var (
 	asTerm = regexp.MustCompile(`^[\w.-]+:`)
 )
 
-// checkWords refuses words of SELECT that begin with a hyphen, before they are
-// taken for flags: -op:delete would be -o with the file p:delete. What stands
-// after -- is no flag.
+// checkWords rejects SELECT terms that begin with a hyphen before they are parsed as
+// flags. Otherwise -op:delete would mean -o with the file p:delete. Arguments after -- are
+// not checked.
 func checkWords(root *cobra.Command, args []string) error {
 	cmd, _, err := root.Find(args)
 	if err != nil || cmd.Annotations[selects] == "" {
@@ -34,7 +34,7 @@ func checkWords(root *cobra.Command, args []string) error {
 	return nil
 }
 
-// checkOutput refuses the name of a file that is rather a word of SELECT.
+// checkOutput rejects an output file name that looks like a SELECT term.
 func checkOutput(flag, name string) error {
 	if asTerm.MatchString(name) && !strings.ContainsAny(name, `/\`) {
 		return usagef("%s %s looks like a part of SELECT: write ./%s if it is the name of a file, and NOT key:value to leave something out", flag, name, name)

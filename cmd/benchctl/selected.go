@@ -16,13 +16,13 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// selected reads the expression that the words of a command line make.
+// selected parses command-line arguments as a selection.
 func selected(ctx context.Context, from *archive.Archive, words []string) (*selection.Expression, error) {
 	text := strings.Join(words, " ")
 	expression, err := selection.Parse(text)
 	var unknown *selection.UnknownKey
 	if errors.As(err, &unknown) {
-		if keys, err := from.GivenKeys(ctx); err == nil { // else it is said without
+		if keys, err := from.GivenKeys(ctx); err == nil { // otherwise report the error without a suggestion
 			unknown.Meant(keys)
 			return nil, usagef("selection %q: %w", text, unknown)
 		}
@@ -33,8 +33,8 @@ func selected(ctx context.Context, from *archive.Archive, words []string) (*sele
 	return expression, nil
 }
 
-// warnOf says of what a selection names that no run has it: it is misspelt
-// perhaps, though enough is selected by the rest.
+// warnOf warns about selection terms that match no run. They may be misspelled even if
+// other terms match.
 func (a *app) warnOf(ctx context.Context, from *archive.Archive, missing []selection.Missing) {
 	var notes []string
 	for _, m := range missing {
@@ -47,17 +47,17 @@ func (a *app) warnOf(ctx context.Context, from *archive.Archive, missing []selec
 	report.Notes(a.stderr, "!", notes)
 }
 
-// meant is what was probably meant by something that no run has, or empty.
+// meant suggests a correction for a term that matches no run, or returns "".
 func meant(ctx context.Context, from *archive.Archive, m selection.Missing) string {
 	if m.Key == "" {
 		return m.Meant
 	}
-	keys, _ := from.GivenKeys(ctx) // without them there is no guess
+	keys, _ := from.GivenKeys(ctx) // on error there is no suggestion
 	return nearestKey(m.Key, keys)
 }
 
-// nearestKey returns the key of the same kind that differs least from one that no
-// run has, or else one of another kind with the same name.
+// nearestKey returns the closest key with the same prefix, or else a key with the same
+// name under another prefix.
 func nearestKey(key string, keys []string) string {
 	name := selection.Short(key)
 	kind := strings.TrimSuffix(key, name)
@@ -76,7 +76,7 @@ func nearestKey(key string, keys []string) string {
 	return ""
 }
 
-// explained says what to do about a selection of which there is nothing.
+// explained adds advice to the error for a selection that matches no runs.
 func (a *app) explained(ctx context.Context, from *archive.Archive, err error) error {
 	var none *comparison.NoRuns
 	switch {

@@ -23,8 +23,7 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// nearby is where pages are shown unless somebody asks for another address: nobody else
-// can reach it.
+// nearby is the default address of the web UI. Only this machine can reach it.
 const nearby = "127.0.0.1:7070"
 
 func (a *app) serveCommand() *cobra.Command {
@@ -58,14 +57,14 @@ machines can reach, they need the access token in the printed URL.`,
 	return cmd
 }
 
-// showing is a server of pages.
+// showing is a running web UI server.
 type showing struct {
-	address string // with / at its end
-	token   string // that others need; empty: none
+	address string // base URL, ending in /
+	token   string // access token for remote clients; may be empty
 	ended   chan error
 }
 
-// page is the address of a page to open in a browser.
+// page returns the URL of a page, including the access token.
 func (s showing) page(name string) string {
 	if s.token == "" {
 		return s.address + name
@@ -73,7 +72,7 @@ func (s showing) page(name string) string {
 	return s.address + name + "?token=" + s.token
 }
 
-// wait returns when the server has ended, which it does with its context.
+// wait blocks until the server stops, which happens when its context ends.
 func (s showing) wait() error { return <-s.ended }
 
 // listenAt opens the port of the web UI.
@@ -97,7 +96,7 @@ func listenAt(ctx context.Context, address string) (net.Listener, error) {
 	return listener, nil
 }
 
-// show serves the pages of an archive until the context ends.
+// show starts the web UI for an archive. The server runs until ctx ends.
 func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (showing, error) {
 	listener, err := listenAt(ctx, listen)
 	if err != nil {
@@ -132,7 +131,7 @@ func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (s
 			ending, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 			defer cancel()
 			if server.Shutdown(ending) != nil {
-				_ = server.Close() // who has not read until then has no more use for it
+				_ = server.Close() // disconnect clients that are too slow
 			}
 			shown.ended <- nil
 		}
@@ -140,8 +139,9 @@ func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (s
 	return shown, nil
 }
 
-// showMeanwhile shows the archive at an address until done is called; at none if that is
-// empty. It reads what the runs commit, as any other process would.
+// showMeanwhile serves the web UI during an experiment, until done is called. It does
+// nothing if listen is empty. The UI reads only committed data, as a separate process
+// would.
 func (a *app) showMeanwhile(ctx context.Context, listen string) (done func(), err error) {
 	if listen == "" {
 		return func() {}, nil
@@ -159,15 +159,15 @@ func (a *app) showMeanwhile(ctx context.Context, listen string) (done func(), er
 	fmt.Fprintf(a.stderr, "the runs are shown at %s while they happen\n", shown.page("live"))
 	return func() {
 		cancel()
-		_ = shown.wait() // whoever looked has seen it
-		_ = from.Close() // it was only read
+		_ = shown.wait() // an error in the UI does not affect the experiment
+		_ = from.Close() // read-only, so the error does not matter
 	}, nil
 }
 
-// namesOf are the names by which this machine may be asked beside its addresses.
+// namesOf returns the host names that the web UI accepts in addition to IP addresses.
 func namesOf(host string) []string {
 	var names []string
-	if host != "" { // else it listens at all addresses
+	if host != "" { // empty means all interfaces
 		names = []string{strings.ToLower(host)}
 	}
 	if name, err := os.Hostname(); err == nil {
@@ -176,8 +176,7 @@ func namesOf(host string) []string {
 	return names
 }
 
-// reached is a name of this machine that others may know, where it listens at all of its
-// addresses.
+// reached returns the host name to print when the server listens on all interfaces.
 func reached(host string) string {
 	if name, err := os.Hostname(); err == nil {
 		return name
@@ -185,7 +184,7 @@ func reached(host string) string {
 	return host
 }
 
-// commands writes the commands that do what pages show.
+// commands builds the command lines that are equivalent to the web UI's pages.
 type commands struct{ *app }
 
 func (c commands) line(words ...string) string {

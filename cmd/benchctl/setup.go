@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// setupFlags say how a store is deployed of which something is asked beside runs.
+// setupFlags describes a store's setup for commands other than `run`.
 type setupFlags struct {
 	nodes     int
 	reads     string
@@ -27,7 +27,7 @@ type setupFlags struct {
 	env       []string
 	endpoints []string
 
-	byStore   map[string]map[string]string // the options
+	byStore   map[string]map[string]string // parsed options
 	variables map[string]string
 }
 
@@ -51,7 +51,7 @@ func parseKeyPrefix(text string) (string, error) {
 	return prefix, nil
 }
 
-// read checks what was given for so many stores.
+// read parses and validates the flags for the given number of stores.
 func (f *setupFlags) read(stores int) error {
 	options, err := parseOptions(f.options)
 	if err != nil {
@@ -100,14 +100,14 @@ func (f *setupFlags) of(plugin protocol.Description, timeout time.Duration) (dri
 	return setup, nil
 }
 
-// described is a plugin with what it says of a setup.
+// described is a plugin's description plus its guarantees for one setup.
 type described struct {
 	protocol.Description
 	Guarantees *driver.Guarantees `json:"guarantees,omitempty"`
-	Impossible string             `json:"impossible,omitempty"` // why there can be no such setup here
+	Impossible string             `json:"impossible,omitempty"` // why the plugin rejects the setup
 }
 
-// ask launches a plugin and asks what it can do, and what it guarantees.
+// ask launches a plugin and fetches its description and guarantees.
 func (f *setupFlags) ask(ctx context.Context, plugins plugins, store string) (d described, err error) {
 	launched, err := plugins.launch(ctx, nil, store, f.variables)
 	if err != nil {
@@ -130,7 +130,7 @@ func (f *setupFlags) ask(ctx context.Context, plugins plugins, store string) (d 
 	return d, err
 }
 
-// promises are the facts of the setup.
+// promises returns the setup's guarantees and limits as table rows.
 func (d described) promises() [][2]string {
 	if d.Guarantees == nil {
 		return [][2]string{{"no such setup", d.Impossible}}
@@ -156,7 +156,7 @@ func (d described) promises() [][2]string {
 	return facts
 }
 
-// plugins are those that are found, logging to standard error.
+// plugins returns a plugin launcher that logs to standard error.
 func (a *app) plugins() plugins {
 	return plugins{search: launch.NewSearch(a.getenv), log: a.logger(newConsole(a.stderr))}
 }

@@ -11,16 +11,17 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// isFile tells the name of a file from that of a shipped workload.
+// isFile reports whether ref names a file rather than a built-in workload.
 func isFile(ref string) bool {
 	return strings.ContainsAny(ref, "/\\") || strings.HasSuffix(ref, ".yaml") || strings.HasSuffix(ref, ".yml")
 }
 
-// standardInput is how commands often name it, and not this one.
+// standardInput is the conventional name for standard input. benchctl rejects it with a
+// hint.
 const standardInput = "-"
 
-// readSource reads a file that people write. It is read once, as it may be a
-// pipe, and no further than such a file can be.
+// readSource reads a workload or experiment file, up to the size limit. It reads the file
+// only once, because it may be a pipe.
 func readSource(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -41,7 +42,7 @@ func readSource(path string) ([]byte, error) {
 func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 	folder := filepath.Dir(path)
 	if strings.HasPrefix(path, "/dev/") || strings.HasPrefix(path, "/proc/") {
-		folder = "." // what comes through a pipe lies nowhere
+		folder = "." // a pipe has no directory
 	}
 	return experiment.ParseFile(path, source, func(named string) (*workload.Definition, error) {
 		if isFile(named) && !filepath.IsAbs(named) {
@@ -54,7 +55,7 @@ func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 	})
 }
 
-// findWorkload reads a definition from a file, or finds a shipped one.
+// findWorkload reads a workload from a file or finds a built-in one.
 func findWorkload(ref string) (*workload.Definition, error) {
 	if ref == standardInput {
 		return nil, usagef("%s is no workload: name /dev/stdin to read one from standard input", ref)

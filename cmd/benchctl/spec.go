@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/input"
 )
 
-// spec makes of the argument and the flags what an experiment is asked for.
+// spec builds an experiment specification from the argument and the flags.
 func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Spec, error) {
 	spec, fromFile, err := readSpec(ref)
 	if err != nil {
@@ -61,7 +61,7 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 	return spec, f.applyParams(spec.Workloads, given)
 }
 
-// readSpec reads an experiment file, or makes the spec of a workload.
+// readSpec reads an experiment file, or returns the default specification for a workload.
 func readSpec(ref string) (spec experiment.Spec, fromFile bool, err error) {
 	var definition *workload.Definition
 	if isFile(ref) {
@@ -86,7 +86,7 @@ func readSpec(ref string) (spec experiment.Spec, fromFile bool, err error) {
 	return spec, false, nil
 }
 
-// applyTerms sets what holds for all runs.
+// applyTerms applies the flags that are the same for all runs.
 func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) bool) error {
 	if given("seed") {
 		spec.Seed = f.seed
@@ -135,7 +135,7 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 		spec.Labels[name] = value
 	}
 	if given("data-dir") {
-		dir, err := filepath.Abs(f.dataDir) // it is resumed from elsewhere perhaps
+		dir, err := filepath.Abs(f.dataDir) // the experiment may be resumed from another directory
 		if err != nil {
 			return usagef("--data-dir %s: %v", f.dataDir, err)
 		}
@@ -145,8 +145,8 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 	return nil
 }
 
-// replaceStores takes away the options and endpoints of those that are left
-// out, too.
+// replaceStores sets the list of stores, and deletes the options and endpoints of other
+// stores.
 func replaceStores(spec *experiment.Spec, stores []string) {
 	left := func(store string) bool { return slices.Contains(stores, store) }
 	spec.Stores = stores
@@ -174,7 +174,7 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile, nodes bool) e
 	return nil
 }
 
-// applySetup sets what a flag says of a setup in all of them.
+// applySetup applies the setup flags to every setup.
 func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string) bool) error {
 	reads := driver.Consistency(f.reads)
 	if !slices.Contains(driver.ReadConsistencies, reads) {
@@ -248,10 +248,9 @@ func parseOptions(given []string) (map[string]map[string][]string, error) {
 	return options, nil
 }
 
-// swept splits a list of values at its commas. One that belongs to a value stands
-// behind a backslash.
+// swept splits a list of values at commas. A backslash escapes a literal comma.
 func swept(text string) []string {
-	const kept = "\x00" // which no argument can have
+	const kept = "\x00" // cannot occur in an argument
 	values := strings.Split(strings.ReplaceAll(text, `\,`, kept), ",")
 	for i := range values {
 		values[i] = strings.ReplaceAll(values[i], kept, ",")

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// rowsOutput is where rows are printed in a format.
+// rowsOutput returns the output stream for a format.
 func (a *app) rowsOutput(format string) io.Writer {
 	switch format {
 	case "json":
@@ -85,7 +85,7 @@ functions such as sqrt, pow, exp, ln and log.`,
 	return cmd
 }
 
-// answer prints what a query comes to.
+// answer runs a query and prints its result.
 func (a *app) answer(ctx context.Context, from *archive.Archive, query, format string) error {
 	rows, err := from.Query(ctx, query)
 	if err != nil {
@@ -94,7 +94,7 @@ func (a *app) answer(ctx context.Context, from *archive.Archive, query, format s
 	defer rows.Close()
 	err = report.WriteRows(a.rowsOutput(format), rows, format)
 	if errors.Is(err, errGone) {
-		return nil // printed says it, if it is a fault
+		return nil // app.printed reports a real write error
 	}
 	return err
 }

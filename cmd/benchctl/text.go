@@ -15,27 +15,27 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// output writes text that holds what others have written: names, errors, logs,
-// whatever stands in an archive. No character of it steers a terminal: those that
-// would are written as an escape.
+// output writes text that may contain untrusted data, such as names, errors, logs and
+// archive contents. It escapes characters that could control a terminal.
 //
-// A write that fails ends nothing: whoever does not want the output any more has
-// closed it, and an experiment goes on without. The first error is kept.
+// Write never fails, so that an experiment continues after the reader has closed the
+// output. The first error is saved for later.
 type output struct {
 	mu      sync.Mutex
 	out     io.Writer
 	escape  func(rune) string
-	pending []byte // the beginning of a character
+	pending []byte // an incomplete UTF-8 sequence
 	err     error
 }
 
-// newText writes text for people.
+// newText returns an output for human-readable text.
 func newText(out io.Writer) *output { return &output{out: out, escape: format.Escape} }
 
-// newJSON writes JSON, in which an escape is the character itself.
+// newJSON returns an output that uses JSON escapes, which preserve the decoded value.
 func newJSON(out io.Writer) *output { return &output{out: out, escape: inJSON} }
 
-// newData writes data for other programs as it is, and to a terminal as text.
+// newData returns an output for machine-readable data. It escapes only when writing to a
+// terminal.
 func newData(out io.Writer) *output {
 	if f, ok := out.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		return newText(out)
@@ -56,7 +56,7 @@ func (o *output) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// failure is why the output did not take everything, unless nobody wants it.
+// failure returns the first write error, unless the reader simply closed the output.
 func (o *output) failure() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -68,10 +68,11 @@ func (o *output) failure() error {
 	return o.err
 }
 
-// errGone is the error of an output that takes no more.
+// errGone is the error for an output that accepts no more data.
 var errGone = errors.New("nobody reads it any more")
 
-// untilGone is an output that ends what is written to it when it takes no more.
+// untilGone is an output whose Write returns errGone after a write error, so that the
+// producer stops.
 type untilGone struct{ *output }
 
 func (u untilGone) Write(b []byte) (int, error) {

@@ -11,12 +11,13 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// writeArchive opens the archive for writing, makes it where there is none, and
-// says what that has changed for others.
+// writeArchive opens the archive for writing, creates it if necessary, and reports a
+// schema upgrade.
 //
-// An upgrade locks older releases out, so a command that is rejected must not cause one. If
-// the archive needs an upgrade, preflight first gets it read-only and returns the error that
-// the command would meet later. It is nil if the caller has checked everything already.
+// An upgrade locks older releases out, so a command that is rejected must not cause one.
+// If the archive needs an upgrade, preflight first receives it read-only and returns any
+// error that the command would hit later. preflight is nil if the caller has already
+// checked everything.
 func (a *app) writeArchive(ctx context.Context, preflight func(old *archive.Archive) error) (*archive.Archive, error) {
 	if preflight != nil {
 		if err := a.beforeUpgrade(ctx, preflight); err != nil {
@@ -62,7 +63,7 @@ Every command that writes to the archive does this automatically. Commands that
 only read leave the file unchanged. Older versions of benchctl cannot open a
 migrated archive.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			from, err := a.readArchive(cmd.Context()) // to write would make an archive where there is none
+			from, err := a.readArchive(cmd.Context()) // opening it for writing would create a missing archive
 			if err != nil {
 				return err
 			}
@@ -78,7 +79,7 @@ migrated archive.`,
 				return report.WriteJSON(a.json, struct {
 					Archive  string  `json:"archive"`
 					Schema   int64   `json:"schema"`
-					Finished []int64 `json:"finished"` // runs, as interrupted
+					Finished []int64 `json:"finished"` // runs that were marked as interrupted
 				}{a.archivePath, archive.Schema, append([]int64{}, into.Changes().Settled...)})
 			}
 			finished := ""

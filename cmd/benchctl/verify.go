@@ -80,17 +80,18 @@ func (a *app) verified(ctx context.Context, progress func(done, total int64)) (a
 	if err != nil {
 		return found, err
 	}
-	found.Problems = append([]archive.Problem{}, found.Problems...) // lists, if empty ones
+	found.Problems = append([]archive.Problem{}, found.Problems...) // never nil, so that JSON shows empty lists
 	found.Notes = append([]string{}, found.Notes...)
 	loads, err := from.Workloads(ctx)
 	if err != nil {
-		return found, nil // which was found already
+		return found, nil // Verify has already reported this
 	}
 	for _, w := range loads {
 		if w.Version == 0 {
-			continue // of another tool, whose load has no definition
+			continue // imported from another tool, so there is no definition
 		}
-		// The definition was executed; the source is what people read of it.
+		// Runs execute the canonical definition, but users read the source, so the two
+		// must match.
 		if d, err := workload.Parse(w.Name, []byte(w.Source)); err != nil || d.SHA256() != w.SHA256 {
 			found.Notes = append(found.Notes, fmt.Sprintf("the source of workload %s@%d does not say what its definition does, which was executed", w.Name, w.Version))
 		}
@@ -119,7 +120,7 @@ func (a *app) printRepaired(done archive.Repaired) {
 	}
 }
 
-// runNumbers names runs.
+// runNumbers formats a list of run ids.
 func runNumbers(ids []int64) string {
 	word := "runs "
 	if len(ids) == 1 {

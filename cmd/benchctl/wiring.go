@@ -12,14 +12,14 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// plugins are those that host finds and launches.
+// plugins finds and launches plugins.
 type plugins struct {
 	search launch.Search
 	log    hclog.Logger
-	locked launch.Lock // nil: any may run
+	locked launch.Lock // nil allows any plugin
 }
 
-// launch launches a plugin on a host; nil: this machine.
+// launch starts a plugin on a host, or on this machine if the host is nil.
 func (l plugins) launch(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
 	path, err := l.search.Find(store)
 	if err != nil {
@@ -37,7 +37,7 @@ func (l plugins) Launch(ctx context.Context, store string, env map[string]string
 	return l.LaunchOn(ctx, nil, store, env)
 }
 
-// LaunchOn launches it on another host.
+// LaunchOn is like Launch, but starts the plugin on the given host.
 func (l plugins) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (experiment.Plugin, error) {
 	p, err := l.launch(ctx, on, store, env)
 	if err != nil {
@@ -49,7 +49,7 @@ func (l plugins) LaunchOn(ctx context.Context, on host.Host, store string, env m
 	}, nil
 }
 
-// keeper is the archive of an experiment.
+// keeper adapts an archive to the interface that package experiment needs.
 type keeper struct{ *archive.Archive }
 
 func (k keeper) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (experiment.RunWriter, error) {

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// The histograms of summaries.
+// The range and precision of the summaries' HDR histograms.
 const (
 	hdrLowest  = 1
 	hdrHighest = int64(time.Hour)
@@ -23,16 +23,16 @@ const (
 
 const second = int64(time.Second)
 
-// aggregate computes summaries and thread-seconds from chunks, while a run
-// goes on and again from an archive. It keeps the latencies of the current
-// second of each thread and one histogram for each phase and operation.
+// aggregate computes summaries and thread-seconds from chunks, both during a run and when
+// the chunks are read back. It keeps each thread's latencies for the current second, and
+// one histogram per phase and operation.
 type aggregate struct {
 	runID   int64
 	threads int
-	numbers int // of threads and watchers
+	numbers int // count of threads plus watchers
 	phases  []*phaseTotals
-	rows    []record.ThreadSecond // finished seconds that nobody has taken yet
-	faults  []record.Fault        // with what they cost, which is known when all samples are committed
+	rows    []record.ThreadSecond // finished seconds, until takeRows collects them
+	faults  []record.Fault        // their impact is computed once all samples are committed
 	sealed  tally
 	decoder *sample.Decoder
 	samples []sample.Sample
@@ -40,11 +40,11 @@ type aggregate struct {
 
 type phaseTotals struct {
 	record.Phase
-	threads map[int]*threadTotals // by number, which may be any
+	threads map[int]*threadTotals // by thread number, which may be arbitrarily large
 	ops     []*opTotals           // by operation; nil for those that did not occur
 	first   int64                 // start of the earliest operation
-	last    int64                 // end of the latest one
-	over    bool                  // no chunk may follow
+	last    int64                 // end of the latest operation
+	over    bool                  // the phase has ended and accepts no more chunks
 	present presence
 
 	failures map[failureKind]*failureTotals
@@ -52,15 +52,15 @@ type phaseTotals struct {
 
 type threadTotals struct {
 	samples int64
-	end     int64 // of its latest operation
-	until   int64 // when the second under way ends
+	end     int64 // end of the thread's latest operation
+	until   int64 // end of the current second
 	cells   []*cell
 }
 
-// cell holds what one thread did of one operation in the second under way.
+// cell holds one thread's results for one operation in the current second.
 type cell struct {
-	latencies []int64 // of those that succeeded, from their intended start
-	services  []int64 // the same from their start; empty while there is no difference
+	latencies []int64 // of successful operations, measured from the intended start
+	services  []int64 // measured from the actual start; empty while equal to latencies
 	errors    int64
 	errorSum  int64
 	errorMax  int64
@@ -70,10 +70,10 @@ type opTotals struct {
 	ops                        int64
 	errors, errorSum, errorMax int64
 	latency                    spread
-	service                    *spread // nil while no operation started late
+	service                    *spread // nil until an operation starts late
 }
 
-// spread is durations as a summary shows them.
+// spread is a distribution of durations.
 type spread struct {
 	sum, max  int64
 	histogram *hdrhistogram.Histogram
@@ -92,7 +92,7 @@ func (s *spread) take(durations []int64) int64 {
 	for _, d := range durations {
 		sum += d
 		largest = max(largest, d)
-		// It cannot fail: the value is neither negative nor above the range.
+		// RecordValue cannot fail, because the value is within the histogram's range.
 		_ = s.histogram.RecordValue(min(d, hdrHighest))
 	}
 	s.sum += sum
@@ -100,7 +100,7 @@ func (s *spread) take(durations []int64) int64 {
 	return sum
 }
 
-// percentiles returns the 50th, 90th, 95th, 99th and 99.9th.
+// percentiles returns the reported percentiles, capped at the exact maximum.
 func (s *spread) percentiles() (p50, p90, p95, p99, p999 int64) {
 	values := s.histogram.ValueAtPercentilesSlice([]float64{50, 90, 95, 99, 99.9})
 	for i := range values {
@@ -118,9 +118,9 @@ func newAggregate(run record.Run, phases []record.Phase) *aggregate {
 	return a
 }
 
-// add takes one chunk. The chunks of a thread and phase must come in order.
+// add aggregates one chunk. The chunks of a thread and phase must arrive in order.
 func (a *aggregate) add(h sample.Header, data []byte) error {
-	if err := a.sealed.addChunk(h, data); err != nil { // whatever it holds
+	if err := a.sealed.addChunk(h, data); err != nil { // the seal covers invalid chunks too
 		return err
 	}
 	if h.Phase < 0 || h.Phase >= len(a.phases) || h.Thread < 0 || h.Thread >= a.numbers {
@@ -155,8 +155,8 @@ func (a *aggregate) add(h sample.Header, data []byte) error {
 	return nil
 }
 
-// disorder returns the index of the first sample that no thread could have
-// executed after one that ended at end, or -1.
+// disorder returns the index of the first sample that has a negative latency or ends
+// before its predecessor, or -1. end is the end time of the sample before samples[0].
 func disorder(samples []sample.Sample, end int64) int {
 	for i := range samples {
 		s := &samples[i]
@@ -230,7 +230,7 @@ func (p *phaseTotals) op(op sample.Op) *opTotals {
 	return p.ops[op]
 }
 
-// endSecond moves what the thread's cells hold into the phase's totals and a row.
+// endSecond flushes the thread's cells to the phase totals and to thread-second rows.
 func (a *aggregate) endSecond(phase *phaseTotals, thread *threadTotals, number int) {
 	for op, c := range thread.cells {
 		if c == nil || len(c.latencies) == 0 && c.errors == 0 {
@@ -269,7 +269,7 @@ func (o *opTotals) take(c *cell) int64 {
 	return o.latency.take(c.latencies)
 }
 
-// endPhase ends the second that each of the phase's threads was in.
+// endPhase flushes the last second of each of the phase's threads.
 func (a *aggregate) endPhase(index int) {
 	phase := a.phases[index]
 	phase.over = true
@@ -287,8 +287,8 @@ func (a *aggregate) takeRows() []record.ThreadSecond {
 	return rows
 }
 
-// summaries ends every phase and returns the run's summaries, by phase and
-// number of the operation.
+// summaries ends every phase and returns the run's summaries, ordered by phase and
+// operation code.
 func (a *aggregate) summaries() ([]record.Summary, error) {
 	var summaries []record.Summary
 	for index, phase := range a.phases {
@@ -349,8 +349,8 @@ func (o *opTotals) summary(seconds float64, threads int) (record.Summary, error)
 // divide rounds to the nearest integer.
 func divide(sum, count int64) int64 { return (sum + count/2) / count }
 
-// ranks returns the 50th and 99th percentile and the greatest of latencies,
-// exactly, by the nearest-rank rule of the histograms. It reorders latencies.
+// ranks returns the exact p50, p99 and maximum, using the same nearest-rank rule as the
+// histograms. It reorders latencies.
 func ranks(latencies []int64) (p50, p99, largest int64) {
 	n := len(latencies)
 	at := func(percent int) int { return max((n*percent+50)/100, 1) - 1 }
@@ -369,7 +369,7 @@ func ranks(latencies []int64) (p50, p99, largest int64) {
 func selectRank(values []int64, k int) int64 {
 	low, high := 0, len(values)-1
 	for depth := 0; high-low > 16; depth++ {
-		if depth == 64 { // hostile order
+		if depth == 64 { // worst-case input: fall back to sorting
 			break
 		}
 		pivot := median(values[low], values[low+(high-low)/2], values[high])

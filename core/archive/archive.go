@@ -1,14 +1,13 @@
-// Package archive keeps runs and every one of their samples in one SQLite
-// file. It is the only package that knows SQL.
+// Package archive stores runs and all of their samples in one SQLite file. It is the only
+// package that uses SQL.
 //
-// It promises that what a chunk or event was accepted for is in the file at
-// most CommitInterval later even if the process is killed, that a finished run
-// is on disk, that summaries follow from the samples that are kept and from
-// nothing else, and that several processes may use one archive at a time.
-// docs/format/archive.md describes the file.
+// It guarantees that an accepted chunk or event reaches the file within CommitInterval and
+// then survives a killed process, that a finished run is synced to disk, that summaries
+// are derived only from the stored samples, and that several processes can use one archive
+// concurrently. docs/format/archive.md describes the file.
 //
-// It does not interpret setups, guarantees or plans: those are JSON documents
-// here. It does not select or compare runs.
+// Setups, guarantees and plans are opaque JSON documents here. Other packages select and
+// compare runs.
 package archive
 
 import (
@@ -28,8 +27,7 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// CommitInterval is the longest that what is known of a run waits to be
-// committed.
+// CommitInterval is the longest time that a run's data is buffered before it is committed.
 const CommitInterval = 200 * time.Millisecond
 
 // Archive is an open archive. It is safe for concurrent use.
@@ -39,9 +37,9 @@ type Archive struct {
 	reader  *sql.DB
 	changes Changes
 	old     bool // opened read-only with an older schema
-	tidy    bool // readers may have made files beside the archive
+	tidy    bool // readers may have created -wal and -shm files
 	tell    func(locked bool)
-	alive   io.Closer // the lock by which other containers know that this process lives
+	alive   io.Closer // the lock that shows other containers that this process is alive
 	lost    string
 	watched *watchedFile // nil until WatchFile
 
@@ -49,18 +47,17 @@ type Archive struct {
 
 	mu   sync.Mutex
 	open map[*RunWriter]struct{}
-	left []int64 // runs that are damaged and left out
+	left []int64 // corrupt runs that reads skip
 }
 
-// Changes is what Open has done to an archive to bring it up to date.
+// Changes describes how Open modified an archive.
 type Changes struct {
-	From    int64   // the schema that it had; 0 if there was no archive
-	Settled []int64 // runs whose process was gone, which are interrupted now
+	From    int64   // the previous schema version; 0 for a new archive
+	Settled []int64 // runs that were marked as interrupted because their process had died
 }
 
-// Open opens the archive at path for reading and writing. It makes the file if
-// there is none, brings its schema up to date, and settles runs whose process
-// is gone.
+// Open opens the archive at path for reading and writing. It creates the file if
+// necessary, migrates its schema, and marks runs whose process has died as interrupted.
 func Open(ctx context.Context, path string) (*Archive, error) {
 	a, err := openWriter(ctx, path)
 	if err != nil {
@@ -81,7 +78,8 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 	if err := checkWritable(path); err != nil {
 		return nil, err
 	}
-	// Whoever writes to it next takes away what says that something is lost.
+	// Check the write-ahead log first, because the next write destroys the evidence of
+	// lost transactions.
 	log, err := readLog(path)
 	if err != nil {
 		return nil, explain(path, "open", err)
@@ -99,14 +97,14 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 		return nil, errors.Join(explain(path, "open", err), writer.Close())
 	}
 	a := &Archive{path: path, writer: writer, reader: reader, changes: Changes{From: from}, lost: log.lostSome(), open: map[*RunWriter]struct{}{}}
-	if me, _, err := self(ctx); err == nil { // else it is said when a run begins
+	if me, _, err := self(ctx); err == nil { // BeginRun reports the error
 		a.alive = me.holdLock(filepath.Dir(path))
 	}
 	return a, nil
 }
 
-// CheckWritable returns why runs could not be archived at path, and makes no
-// archive where there is none.
+// CheckWritable returns an error if runs cannot be written to path. It does not create an
+// archive.
 func CheckWritable(ctx context.Context, path string) error {
 	if err := checkWritable(path); err != nil {
 		return err
@@ -133,9 +131,9 @@ func CheckWritable(ctx context.Context, path string) error {
 	return explain(path, "open", err)
 }
 
-// OpenReadOnly opens the archive at path for reading, whatever the schema it
-// has. It leaves the file as it is: no schema is brought up to date and no run
-// settled. On an older schema every query sees tables as of the current one.
+// OpenReadOnly opens the archive at path for reading. It never modifies the file, so it
+// neither migrates the schema nor finishes orphaned runs. Queries on an older schema see
+// the tables as they are in the current schema.
 func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 	if err := samplestable.Register(); err != nil {
 		return nil, err
@@ -147,8 +145,7 @@ func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 	}
 	mode, alone := "mode=ro", !beside(path, "-wal")
 	if alone && !writable(filepath.Dir(path)) {
-		// Nobody can be writing it, and SQLite could not make the files that
-		// readers and writers share.
+		// There can be no writer, and SQLite cannot create its -wal and -shm files here.
 		mode += "&immutable=1"
 	}
 	reader, err := connectReaders(path, mode)
@@ -156,7 +153,7 @@ func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 		return nil, unopened(path, err)
 	}
 	a := &Archive{path: path, reader: reader, tidy: alone}
-	if log, err := os.Stat(path + "-wal"); err == nil && log.Size() <= small { // else it would take long
+	if log, err := os.Stat(path + "-wal"); err == nil && log.Size() <= small { // scanning a large log takes too long
 		found, err := readLog(path)
 		if err != nil {
 			return nil, errors.Join(unopened(path, err), a.Close())
@@ -187,11 +184,12 @@ func beside(path, suffix string) bool {
 	return err == nil
 }
 
-// Changes returns what Open has done.
+// Changes returns the modifications that Open made.
 func (a *Archive) Changes() Changes { return a.changes }
 
-// Lost says what was committed and cannot be read any more, as a damaged log shows it;
-// mostly it is empty. Whoever opens the archive to write is the last who knows.
+// Lost describes the committed transactions that a corrupt write-ahead log has lost. It is
+// normally empty. The loss cannot be detected again once the archive has been opened for
+// writing.
 func (a *Archive) Lost() string { return a.lost }
 
 // Path returns the path that the archive was opened under.
@@ -204,8 +202,8 @@ func (a *Archive) Close() error {
 	for _, w := range a.unfinished() {
 		errs = append(errs, w.Finish(context.Background(), record.Interrupted, "the archive was closed while the run was under way"))
 	}
-	moved := a.CheckFile() != nil // while the side files are open, and can be told from others
-	// The writer goes last, for the last connection tidies up.
+	moved := a.CheckFile() != nil // check while the side files are open and can be identified
+	// Close the writer last, because the last connection removes the side files.
 	errs = append(errs, a.reader.Close())
 	if a.writer != nil {
 		errs = append(errs, a.writer.Close())
@@ -235,8 +233,7 @@ func (a *Archive) commit(ctx context.Context, doing string, change func(*sql.Tx)
 	return a.commitTelling(ctx, doing, nil, change)
 }
 
-// commitTelling is commit that calls locked when it has to wait for another
-// program.
+// commitTelling is like commit, but calls locked if it has to wait for another process.
 func (a *Archive) commitTelling(ctx context.Context, doing string, locked func(), change func(*sql.Tx) error) error {
 	tx, err := a.begin(ctx, a.writer, locked)
 	if err != nil {
@@ -248,7 +245,7 @@ func (a *Archive) commitTelling(ctx context.Context, doing string, locked func()
 	return explain(a.path, doing, tx.Commit())
 }
 
-// commitDurably is commit for what must survive a power failure too.
+// commitDurably is like commit, but the transaction also survives a power failure.
 func (a *Archive) commitDurably(ctx context.Context, doing string, change func(*sql.Tx) error) (err error) {
 	conn, err := a.writer.Conn(ctx)
 	if err != nil {

@@ -15,25 +15,24 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrExists is returned for a backup whose name is taken.
+// ErrExists is returned if the destination of a backup already exists.
 var ErrExists = errors.New("file exists")
 
-// backupPages are copied at once, between two looks at whether to go on.
-var backupPages = 1024 // tests make it less
+// backupPages is the number of pages copied between checks for cancellation.
+var backupPages = 1024 // tests lower it
 
-// Backup writes a copy of the archive, as it is at one moment, to a file that has its
-// name only when all of it is on disk. It copies pages and does not look into them:
-// runs that are recorded meanwhile wait for nothing, and lose the least processor time
-// to it. A file that is there is replaced only if that is asked for. progress is told
-// how many pages are copied, and of how many.
+// Backup writes a consistent snapshot of the archive to path. The file appears under that
+// name only once it is complete and synced. Backup copies raw pages without checking them,
+// so it never blocks runs in progress and uses little CPU. An existing file is overwritten
+// only if replace is set. progress receives the number of pages copied and the total.
 func (a *Archive) Backup(ctx context.Context, path string, replace bool, progress func(done, total int)) (err error) {
 	if replace {
-		tidy(path) // a reader of it may have been killed
+		tidy(path) // a killed reader may have left side files
 	}
 	if err := a.vacant(path, replace); err != nil {
 		return err
 	}
-	owned.Sweep(filepath.Dir(path)) // what a backup that was killed has left
+	owned.Sweep(filepath.Dir(path)) // remove the leftovers of killed backups
 	folder, err := owned.Make(filepath.Dir(path), "backup")
 	if err != nil {
 		return fmt.Errorf("back up archive %s: %w", a.path, err)
@@ -43,7 +42,7 @@ func (a *Archive) Backup(ctx context.Context, path string, replace bool, progres
 	if err := a.copyTo(ctx, copied, progress); err != nil {
 		return a.explainBackup(path, err)
 	}
-	if err := errors.Join(a.confined(copied), synced(copied), a.vacant(path, replace)); err != nil { // it may have taken long
+	if err := errors.Join(a.confined(copied), synced(copied), a.vacant(path, replace)); err != nil { // path may have been created during the copy
 		return err
 	}
 	if err := os.Rename(copied, path); err != nil {
@@ -52,7 +51,7 @@ func (a *Archive) Backup(ctx context.Context, path string, replace bool, progres
 	return synced(filepath.Dir(path))
 }
 
-// confined lets nobody read a copy who cannot read the archive.
+// confined gives the copy the archive's permissions.
 func (a *Archive) confined(copied string) error {
 	if a.CheckFile() != nil {
 		return os.Chmod(copied, a.watched.file.Mode().Perm())
@@ -64,7 +63,7 @@ func (a *Archive) confined(copied string) error {
 	return os.Chmod(copied, info.Mode().Perm())
 }
 
-// vacant returns why there can be no backup at path.
+// vacant returns an error if a backup cannot be written to path.
 func (a *Archive) vacant(path string, replace bool) error {
 	if folder, err := os.Stat(filepath.Dir(path)); err != nil || !folder.IsDir() {
 		return fmt.Errorf("there is no folder %s: make it, or name a file elsewhere", filepath.Dir(path))
@@ -112,7 +111,7 @@ func (a *Archive) explainBackup(path string, err error) error {
 	return err
 }
 
-// copyTo copies all pages into a new file, which is of no use until that has succeeded.
+// copyTo copies all pages to a new file. The file is unusable if copyTo fails.
 func (a *Archive) copyTo(ctx context.Context, path string, progress func(done, total int)) (err error) {
 	into, err := connect(path, "mode=rwc&_journal_mode=off&_synchronous=off", 1)
 	if err != nil {
@@ -137,8 +136,8 @@ func (a *Archive) copyTo(ctx context.Context, path string, progress func(done, t
 }
 
 func copyPages(ctx context.Context, from, to *sqlite3.SQLiteConn, progress func(done, total int)) (err error) {
-	// Until this has been read to its end its connection sees one moment. Without it
-	// SQLite would begin anew whenever somebody has written.
+	// An unfinished query holds a read snapshot on the connection. Without it, SQLite
+	// would restart the backup after every write.
 	rows, err := from.Query("select name from main.sqlite_schema", nil)
 	if err != nil {
 		return err

@@ -15,7 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Environment archives a machine unless the same one is there, and returns its id.
+// Environment stores a machine description, unless an equal one exists, and returns its
+// id.
 func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int64, err error) {
 	e.ID = 0
 	err = a.commit(ctx, "archive the environment", func(tx *sql.Tx) error {
@@ -35,9 +36,8 @@ func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int
 	return id, err
 }
 
-// Workload archives a workload unless it is there. One whose content differs
-// from what is archived under its name and version is refused with
-// ErrWorkloadChanged.
+// Workload stores a workload unless it already exists. It returns ErrWorkloadChanged if
+// the archive has different content under the same name and version.
 func (a *Archive) Workload(ctx context.Context, w record.Workload) error {
 	doing := fmt.Sprintf("archive workload %s@%d", w.Name, w.Version)
 	return a.commit(ctx, doing, func(tx *sql.Tx) error { return a.addWorkload(ctx, tx, w) })
@@ -77,7 +77,7 @@ func (a *Archive) hasWorkload(ctx context.Context, from queryer, w record.Worklo
 	})
 }
 
-// BeginExperiment archives that an experiment starts now, and returns its id.
+// BeginExperiment records the start of an experiment and returns its id.
 func (a *Archive) BeginExperiment(ctx context.Context, e record.Experiment) (int64, error) {
 	_, identity, err := self(ctx)
 	if err == nil {
@@ -94,15 +94,15 @@ func (a *Archive) BeginExperiment(ctx context.Context, e record.Experiment) (int
 	return e.ID, err
 }
 
-// newUID makes an identity that holds in every archive: a UUID of version 7,
-// whose order is that of time.
+// newUID returns an identifier that is unique across archives: a version 7 UUID, which
+// sorts by time.
 func newUID() (string, error) {
 	uid, err := uuid.NewV7()
 	return uid.String(), err
 }
 
-// ResumeExperiment takes an experiment over from the process that executed it.
-// If that one is alive it fails with ErrUnderWay.
+// ResumeExperiment makes this process the owner of an experiment. It returns ErrUnderWay
+// if the previous owner is still alive.
 func (a *Archive) ResumeExperiment(ctx context.Context, id int64) error {
 	doing := fmt.Sprintf("resume experiment %d", id)
 	me, identity, err := self(ctx)
@@ -136,7 +136,7 @@ func (a *Archive) checkOwner(ctx context.Context, from queryer, id int64, me own
 		return err
 	case len(documents) == 0:
 		return a.noExperiment(id)
-	case documents[0] == "": // schema 1 did not archive it
+	case documents[0] == "": // schema 1 did not record the owner
 		return nil
 	}
 	var before owner
@@ -153,8 +153,8 @@ func (a *Archive) checkOwner(ctx context.Context, from queryer, id int64, me own
 	}
 }
 
-// BeginRun archives that a run of the given phases starts now. The experiment,
-// the workload and the environment must have been archived.
+// BeginRun records the start of a run with the given phases. The run's experiment,
+// workload and environment must already be in the archive.
 func (a *Archive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (*RunWriter, error) {
 	if err := a.CheckFile(); err != nil {
 		return nil, err

@@ -17,8 +17,8 @@ import (
 const (
 	busyTimeout = 30 * time.Second
 	readers     = 4
-	// A scan reads a page once: SQLite's own cache of 2 MiB would be filled for
-	// nothing, and the system has one.
+	// A scan reads each page once and the OS caches the file, so SQLite's default cache of
+	// 2 MiB would be wasted.
 	cacheKiB = 512
 )
 
@@ -31,14 +31,14 @@ type connector struct {
 func (c connector) Connect(context.Context) (driver.Conn, error) { return c.lite.Open(c.name) }
 func (c connector) Driver() driver.Driver                        { return c.lite }
 
-// connect opens a pool. The settings are part of the name, so that each of its
-// connections has them.
+// connect opens a connection pool. The settings go into the data source name so that they
+// apply to every connection.
 func connect(path, settings string, connections int) (*sql.DB, error) {
 	return connectWith(&sqlite3.SQLiteDriver{ConnectHook: distrust}, path, settings, connections)
 }
 
-// connectReaders opens a pool whose connections see an archive of any schema as
-// one of the current, and can change nothing.
+// connectReaders opens a pool of read-only connections that present any schema as the
+// current one.
 func connectReaders(path, settings string) (*sql.DB, error) {
 	lite := &sqlite3.SQLiteDriver{ConnectHook: func(c *sqlite3.SQLiteConn) error {
 		for _, step := range []func(*sqlite3.SQLiteConn) error{distrust, showCurrent, addFunctions, confine} {
@@ -56,15 +56,15 @@ func connectWith(lite *sqlite3.SQLiteDriver, path, settings string, connections 
 	if err != nil {
 		return nil, err
 	}
-	db := sql.OpenDB(connector{lite, fmt.Sprintf("file:%s?%s&_busy_timeout=%d&_synchronous=normal&_stmt_cache_size=32&_cache_size=-%d&_mutex=no", // database/sql locks connections
+	db := sql.OpenDB(connector{lite, fmt.Sprintf("file:%s?%s&_busy_timeout=%d&_synchronous=normal&_stmt_cache_size=32&_cache_size=-%d&_mutex=no", // database/sql already serializes each connection
 		(&url.URL{Path: absolute}).EscapedPath(), settings, busyTimeout.Milliseconds(), cacheKiB)})
 	db.SetMaxOpenConns(connections)
 	db.SetMaxIdleConns(connections)
 	return db, nil
 }
 
-// addition is what a schema added to the one before it: columns, as expressions of the older
-// columns, and statements that create its new tables empty.
+// addition describes the changes in one schema version: new columns, as expressions over
+// the older columns, and statements that create empty stand-ins for new tables.
 type addition struct {
 	schema  int64
 	columns map[string][]string
@@ -108,23 +108,23 @@ var since = withRunColumns([]addition{
 	}, nil},
 })
 
-// born is the schema that made a table to which a later one added columns.
+// born holds the schema version that created each table that later gained columns.
 var born = map[string]int64{"faults": 8, "hosts": 9}
 
-// uidOf is the uid that migration 4 gives a row that has none: so who refers to the
-// row is right before and after.
+// uidOf returns an SQL expression for the uid that migration 4 assigns to a row, so that
+// the row has the same uid before and after the upgrade.
 func uidOf(variant, began, told string) string {
 	began = "cast(round(unixepoch(" + began + ", 'subsec') * 1000) as integer)"
 	return "format('%08x-%04x-8%03x-" + variant + "%03x-%012x', " + began + " >> 16, " + began + " & 0xffff, id >> 12 & 0xfff, id & 0xfff, " +
 		told + " & 0xffffffffffff)"
 }
 
-// showCurrent makes a connection's own views of the tables of an older schema,
-// with the columns that they lack.
+// showCurrent creates temporary views and tables that add the columns and tables missing
+// from an older schema.
 func showCurrent(c *sqlite3.SQLiteConn) error {
 	version, err := versionOf(c)
 	if err != nil || version == 0 {
-		return err // which the first query meets again, and explains
+		return err // the first query hits the same error and explains it
 	}
 	added := map[string][]string{}
 	for _, s := range since {
@@ -132,7 +132,7 @@ func showCurrent(c *sqlite3.SQLiteConn) error {
 			continue
 		}
 		for table, columns := range s.columns {
-			if born[table] <= version { // else it is made below, with all of them
+			if born[table] <= version { // otherwise the table is created with all its columns
 				added[table] = append(added[table], columns...)
 			}
 		}
@@ -151,7 +151,7 @@ func showCurrent(c *sqlite3.SQLiteConn) error {
 	return nil
 }
 
-// versionOf returns the schema of an archive, and 0 if it is none.
+// versionOf returns the schema version, or 0 if the database is not an archive.
 func versionOf(c *sqlite3.SQLiteConn) (int64, error) {
 	rows, err := c.Query("select max(version_id) from goose_db_version where is_applied", nil)
 	if err != nil {
@@ -166,9 +166,9 @@ func versionOf(c *sqlite3.SQLiteConn) (int64, error) {
 	return version, nil
 }
 
-// tidy takes away the files beside an archive that only its readers have made.
-// They cannot do it themselves: it takes somebody who may write. Nothing is
-// written, for there is nothing to merge; files that stay do no harm.
+// tidy removes the empty -wal and -shm files that read-only connections leave behind. Only
+// a writable connection can remove them. The log is empty, so the archive does not change.
+// Errors are ignored because the files are harmless.
 func tidy(path string) {
 	waiting, err := os.Stat(path + "-wal")
 	if err != nil || waiting.Size() > 0 || !writable(path) || !writable(filepath.Dir(path)) {
@@ -180,5 +180,5 @@ func tidy(path string) {
 	}
 	defer db.Close()
 	var n int
-	_ = db.QueryRow("select count(*) from sqlite_schema").Scan(&n) // the last to close takes them away
+	_ = db.QueryRow("select count(*) from sqlite_schema").Scan(&n) // the last connection to close removes the files
 }

@@ -12,7 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// archivedEnvironment is an environment with what only rows of schema 1 to 4 have.
+// archivedEnvironment is an environment plus fsync_ns, which only rows from schemas 1 to 4
+// have.
 type archivedEnvironment struct {
 	record.Environment
 	fsync sql.NullInt64
@@ -33,13 +34,13 @@ var wholeEnvironmentTable = func() table[archivedEnvironment] {
 	return whole
 }()
 
-// archivedChunk is a chunk as it stands in the file.
+// archivedChunk is a row of the chunks table, without its data.
 type archivedChunk struct {
 	run int64
 	sample.Header
 }
 
-// checked is for a chunk's bytes, of which only the checksum is looked at.
+// checked scans a chunk's data only to verify its checksum.
 type checked struct{}
 
 func (checked) Scan(value any) error {
@@ -61,7 +62,8 @@ type bringer interface {
 	bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx, given map[string]any, rest string, args ...any) (last int64, err error)
 }
 
-// ofRun are the tables with the rows of a run, and the order in which they are to stand.
+// ofRun lists the tables that hold a run's rows, with the order in which the rows are
+// copied.
 var ofRun = []struct {
 	table bringer
 	order string
@@ -71,7 +73,7 @@ var ofRun = []struct {
 	{hostTable, "process"}, {clockTable, "process, at_ns"}, {chunkTable, "phase, thread, first"},
 }
 
-// theirs is an error of the other archive, explained as such.
+// theirs is an error in the source archive of a merge.
 type theirs struct{ explained, cause error }
 
 func (t *theirs) Error() string { return t.explained.Error() }
@@ -84,21 +86,21 @@ func (m *merger) theirs(err error) error {
 	return &theirs{explain(m.from.path, "merge", err), err}
 }
 
-// bring brings in one run with all its rows, or leaves it out if it is damaged.
+// bring copies one run with all its rows, or skips the run if it is corrupt.
 func (m *merger) bring(ctx context.Context, into *Archive, id int64) error {
 	conn, err := m.from.reader.Conn(ctx)
 	if err != nil {
 		return m.theirs(err)
 	}
 	defer conn.Close()
-	// Until this has been read to its end, all that its connection reads is of one moment.
+	// The unfinished query holds a read snapshot for all other reads on this connection.
 	rows, err := conn.QueryContext(ctx, "select uid, experiment, environment from runs where id = ?", id)
 	if err != nil {
 		return m.theirs(err)
 	}
 	defer rows.Close()
 	if !rows.Next() {
-		return m.theirs(rows.Err()) // or somebody has taken it away meanwhile
+		return m.theirs(rows.Err()) // nil if the run was deleted in the meantime
 	}
 	var uid string
 	var experiment, environment int64
@@ -110,7 +112,7 @@ func (m *merger) bring(ctx context.Context, into *Archive, id int64) error {
 	present := false
 	err = into.commitDurably(ctx, fmt.Sprintf("merge run %d of %s", id, m.from.path), func(tx *sql.Tx) error {
 		err := tx.QueryRowContext(ctx, "select exists (select 1 from runs where uid = ?)", uid).Scan(&present)
-		if err != nil || present { // another merge was first
+		if err != nil || present { // a concurrent merge has copied the run
 			return err
 		}
 		run, err := runTable.bring(ctx, m, conn, tx,
@@ -142,8 +144,8 @@ func (m *merger) bring(ctx context.Context, into *Archive, id int64) error {
 	return nil
 }
 
-// whole returns how many samples have come of a run, or what it lacks: a page that is
-// damaged may have lost rows, and nothing says so when the others are read.
+// whole checks that a copied run is complete and returns its number of samples. A corrupt
+// page can lose rows without causing a read error.
 func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int64, err error) {
 	var said, summarised int64
 	var dropped bool
@@ -165,7 +167,7 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 		return 0, m.theirs(err)
 	case err != nil:
 		return 0, err
-	case other != nil && other.shared: // which may have been here before
+	case other != nil && other.shared: // the row may have been in the destination already
 		return 0, m.theirs(unreadablef("what %s has of it was changed, there or here, after it had ended", other.table))
 	case other != nil:
 		return 0, m.theirs(unreadablef("what %s has of it was changed after it had ended", other.table))
@@ -178,8 +180,9 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	return samples, err
 }
 
-// bring copies rows of another archive as they are, but for columns that are given
-// values, and returns the id of the last. One that nobody could read here is refused.
+// bring copies rows from another archive and returns the id of the last one. Columns in
+// given get those values, and the others are copied unchanged. It rejects rows that cannot
+// be read back.
 func (t table[T]) bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx, given map[string]any, rest string, args ...any) (last int64, err error) {
 	rows, err := from.QueryContext(ctx, "select "+t.names()+" from "+t.name+" "+rest, args...)
 	if err != nil {

@@ -6,11 +6,11 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Sampled returns, for those of the given runs (or of all) in which read-back has checked only
-// a sample of the values, the coverage summed over the phases in which it did so.
+// Sampled returns the read-back coverage of runs in which only a sample of the values was
+// checked, summed over the sampled phases. With no ids, it considers all runs.
 func (a *Archive) Sampled(ctx context.Context, ids ...int64) (map[int64]record.Coverage, error) {
 	const doing = "read verdicts"
-	// The condition only skips the full passes cheaply: Verdict.Sample decides.
+	// The SQL condition is only a cheap filter for full passes. Verdict.Sample decides.
 	query := "select run_id, property, result, detail from verdicts" + amongAnd("run_id", ids) +
 		" property = 'read-back' and (result = 'undecided' or detail not like 'checked %')"
 	rows, err := a.reader.QueryContext(ctx, query, values(ids)...)

@@ -12,20 +12,19 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// SQLite says when a page makes no sense. It does not when a page lacks rows, as
-// one of an index may: so what is read is compared with what another part of the
-// file says.
+// SQLite reports malformed pages, but not a well-formed page that has lost rows, such as
+// an index page. Reads are therefore cross-checked against another part of the file.
 
-// disagree is the error of a read that lacks something, or has too much.
+// disagree returns the corruption error for a failed cross-check.
 func (a *Archive) disagree(doing, format string, args ...any) error {
 	return damaged(a.path, doing, fmt.Errorf(format, args...))
 }
 
-// countRuns counts the runs by an index, which does not look at their table.
+// countRuns counts runs through an index, without reading the table.
 const countRuns = "select count(*) from main.runs indexed by runs_experiment"
 
-// runsFound compares how many runs were found with how many there are: of those
-// with the given ids, or of all.
+// runsFound checks the number of runs read against the number that exist with the given
+// ids. No ids means all runs.
 func (a *Archive) runsFound(ctx context.Context, doing string, ids []int64, found int) error {
 	want, query := len(ids), countRuns
 	if len(ids) > 0 && found == want {
@@ -37,14 +36,14 @@ func (a *Archive) runsFound(ctx context.Context, doing string, ids []int64, foun
 	if err := a.reader.QueryRowContext(ctx, query, values(ids)...).Scan(&want); err != nil {
 		return explain(a.path, doing, err)
 	}
-	// Of all, some may have begun since they were read.
+	// When all runs are counted, new ones may have started since the read.
 	if found > want || len(ids) > 0 && found < want {
 		return a.disagree(doing, "%d runs can be read, and there are %d", found, want)
 	}
 	return nil
 }
 
-// runsBefore counts all runs before they are read: as many must be found.
+// runsBefore counts the runs before a read. check fails if the read found fewer.
 func (a *Archive) runsBefore(ctx context.Context, doing string, ids []int64) (before int, check func(found int) error, err error) {
 	if len(ids) > 0 {
 		return len(ids), func(found int) error { return a.runsFound(ctx, doing, ids, found) }, nil
@@ -60,10 +59,11 @@ func (a *Archive) runsBefore(ctx context.Context, doing string, ids []int64) (be
 	}, nil
 }
 
-// counted is how many samples a run is said to have.
+// counted is the number of samples that a run's phases record.
 type counted struct{ all, measured int64 }
 
-// counts returns what the phases of the given runs, or of all, say.
+// counts returns the sample counts in the phases table for the given runs, or for all
+// runs.
 func (a *Archive) counts(ctx context.Context, doing string, ids []int64) (map[int64]counted, error) {
 	rows, err := a.reader.QueryContext(ctx,
 		"select run_id, sum(samples), sum(samples * (1 - warmup)), count(*), max(phase) + 1 from phases"+among("run_id", ids)+" group by run_id", values(ids)...)
@@ -86,7 +86,7 @@ func (a *Archive) counts(ctx context.Context, doing string, ids []int64) (map[in
 	return said, explain(a.path, doing, rows.Err())
 }
 
-// countsMeanwhile is counts beside what the caller reads. stop must be called.
+// countsMeanwhile runs counts in the background. The caller must call stop.
 func (a *Archive) countsMeanwhile(ctx context.Context, doing string, ids []int64) (said func() (map[int64]counted, error), stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var counts map[int64]counted
@@ -103,8 +103,8 @@ func (a *Archive) countsMeanwhile(ctx context.Context, doing string, ids []int64
 	return said, func() { cancel(); <-done }
 }
 
-// agree compares the operations of summaries, which were added up by run, with
-// what the phases of these runs say.
+// agree checks each run's operation count from the summaries (found) against its sample
+// count from the phases (said).
 func (a *Archive) agree(ctx context.Context, doing string, said map[int64]counted, found map[int64]int64, of func(counted) int64) error {
 	for run, c := range said {
 		if of(c) != found[run] {
@@ -126,11 +126,11 @@ func (a *Archive) agree(ctx context.Context, doing string, said map[int64]counte
 func all(c counted) int64      { return c.all }
 func measured(c counted) int64 { return c.measured }
 
-// agreed compares summaries and phases of one run at one moment: it may have
-// ended, or ended again, between two queries.
+// agreed compares a run's summaries and phases in a single query, because the run may have
+// been finished, or finished again, between two queries.
 func (a *Archive) agreed(ctx context.Context, doing string, run int64) error {
 	var said, found counted
-	var measured bool // by benchctl; others leave no samples
+	var measured bool // false for imported runs, which have no samples
 	err := a.reader.QueryRowContext(ctx, `
 		select p.samples, p.measured, s.samples, s.measured, not exists (select 1 from runs where id = ?1 and origin is not null)
 		from (select coalesce(sum(samples), 0) as samples, coalesce(sum(samples * (1 - warmup)), 0) as measured from phases where run_id = ?1) p,
@@ -145,14 +145,14 @@ func (a *Archive) agreed(ctx context.Context, doing string, run int64) error {
 	return nil
 }
 
-// sound has SQLite check the pages of a table that has few rows, and its indexes:
-// nothing else says how many there should be.
+// sound runs SQLite's integrity check on a small table and its indexes. It is for tables
+// whose row count cannot be cross-checked.
 func (a *Archive) sound(ctx context.Context, doing, table string) error {
 	var found string
 	if err := a.reader.QueryRowContext(ctx, "pragma main.integrity_check("+table+")").Scan(&found); err != nil {
 		var lite sqlite3.Error
 		if errors.As(err, &lite) && lite.Code == sqlite3.ErrError {
-			return nil // an archive of a schema that has no such table
+			return nil // this schema version has no such table
 		}
 		return explain(a.path, doing, err)
 	}
@@ -162,11 +162,12 @@ func (a *Archive) sound(ctx context.Context, doing, table string) error {
 	return nil
 }
 
-// small is the size of an archive of which checking a whole table is no delay.
+// small is the largest archive size at which checking a whole table causes no noticeable
+// delay.
 const small = 32 << 20
 
-// soundIfSmall is sound for tables that may have many rows. Of a large archive
-// only Verify checks them.
+// soundIfSmall calls sound only if the archive is small. In a large archive, only Verify
+// checks the big tables.
 func (a *Archive) soundIfSmall(ctx context.Context, doing, table string) error {
 	if info, err := os.Stat(a.path); err != nil || info.Size() > small {
 		return nil
@@ -174,7 +175,7 @@ func (a *Archive) soundIfSmall(ctx context.Context, doing, table string) error {
 	return a.sound(ctx, doing, table)
 }
 
-// operations adds up summaries by run.
+// operations returns the total operation count of each run, including errors.
 func operations(summaries []record.Summary) map[int64]int64 {
 	sums := map[int64]int64{}
 	for i := range summaries {
@@ -183,12 +184,12 @@ func operations(summaries []record.Summary) map[int64]int64 {
 	return sums
 }
 
-// plausible returns what no summary can be.
+// plausible returns an error if a summary has impossible values.
 func plausible(s *record.Summary) error {
 	if s.Ops < 0 || s.Errors < 0 || !(s.Seconds >= 0) || math.IsInf(s.Seconds, 0) || !(s.Throughput >= 0) || math.IsInf(s.Throughput, 0) {
 		return unreadablef("run %d, phase %s, %s: %d operations, %d errors, %v a second in %v seconds", s.RunID, s.Phase, s.Op, s.Ops, s.Errors, s.Throughput, s.Seconds)
 	}
-	// What it was computed of stands beside it.
+	// Throughput must match the count and the duration that it was computed from.
 	if rate := float64(s.Ops) / s.Seconds; s.Seconds > 0 && math.Abs(rate-s.Throughput) > 1e-6*rate {
 		return unreadablef("run %d, phase %s, %s: %d operations in %v seconds are not %v a second", s.RunID, s.Phase, s.Op, s.Ops, s.Seconds, s.Throughput)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/migrations"
 )
 
-// definition is a table or index as a schema has it.
+// definition is a table or index in a schema.
 type definition struct{ kind, name, statement string }
 
 var (
@@ -20,7 +20,7 @@ var (
 	definitionsOf   = map[int64][]definition{} // by schema
 )
 
-// definitions returns what the migrations up to a schema make of an empty database.
+// definitions returns the tables and indexes that the migrations up to schema create.
 func definitions(ctx context.Context, schema int64) ([]definition, error) {
 	definitionsMade.Lock()
 	defer definitionsMade.Unlock()
@@ -29,7 +29,7 @@ func definitions(ctx context.Context, schema int64) ([]definition, error) {
 	}
 	db := sql.OpenDB(connector{&sqlite3.SQLiteDriver{}, ":memory:"})
 	defer db.Close()
-	db.SetMaxOpenConns(1) // another one would have a memory of its own
+	db.SetMaxOpenConns(1) // each connection would get its own in-memory database
 	provider, err := goose.NewProvider(goose.DialectSQLite3, db, migrations.FS, goose.WithDisableGlobalRegistry(true))
 	if err != nil {
 		return nil, err
@@ -52,8 +52,8 @@ func readDefinitions(ctx context.Context, db queryer) ([]definition, error) {
 	return collect(rows, func(d *definition) error { return readRow(rows, &d.kind, &d.name, &d.statement) })
 }
 
-// definitions checks that the tables are those that this benchctl's migrations make.
-// What others have put beside them does no harm.
+// definitions checks that the tables and indexes match the migrations. It ignores objects
+// that users have added.
 func (v *verifier) definitions(ctx context.Context) error {
 	schema, err := appliedSchema(ctx, v.archive.reader)
 	if err != nil {

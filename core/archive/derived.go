@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// follows compares what was derived of a run with what its samples come to. rows are the
-// thread-seconds that were finished before their end.
+// follows checks a run's derived rows against totals recomputed from its samples. rows
+// holds the thread-seconds already taken from totals.
 func (v *verifier) follows(ctx context.Context, runID int64, phases []record.Phase, totals *aggregate, rows []record.ThreadSecond) error {
 	summaries, err := totals.summaries()
 	if err != nil {
@@ -31,21 +31,21 @@ func (v *verifier) follows(ctx context.Context, runID int64, phases []record.Pha
 	return v.derived(ctx, runID, summaries, append(rows, totals.takeRows()...))
 }
 
-// failures compares what is counted of failures with the samples. Runs that ended
-// before there was such a table have none.
+// failures checks the failure counts against the samples. Runs that predate the failures
+// table have no counts.
 func (v *verifier) failures(ctx context.Context, runID int64, totals *aggregate) error {
 	archived, err := v.archive.Failures(ctx, runID)
 	if err != nil || len(archived) == 0 {
 		return err
 	}
 	compare(v, runID, "failures", archived, totals.failures(), failureName, func(a, b record.Failure) bool {
-		a.Error = "" // is in no sample
+		a.Error = "" // samples do not contain the error text
 		return a == b
 	})
 	return nil
 }
 
-// faults compares what is archived of the cost of faults with the samples.
+// faults checks the stored fault impact against the samples.
 func (v *verifier) faults(ctx context.Context, runID int64) error {
 	archived, err := v.archive.Faults(ctx, runID)
 	if err != nil || len(archived) == 0 {
@@ -70,14 +70,14 @@ func (v *verifier) faults(ctx context.Context, runID int64) error {
 	return nil
 }
 
-// skip makes the aggregate go on behind a chunk that it could not add.
+// skip advances the aggregate past a chunk that it could not add.
 func (a *aggregate) skip(h sample.Header) {
 	if h.Phase >= 0 && h.Phase < len(a.phases) && h.Thread >= 0 && h.Thread < a.numbers {
 		a.phases[h.Phase].thread(h.Thread).samples = h.First + int64(h.Count)
 	}
 }
 
-// derived compares what is archived with what the samples come to.
+// derived compares the stored summaries and thread-seconds with the recomputed ones.
 func (v *verifier) derived(ctx context.Context, runID int64, summaries []record.Summary, rows []record.ThreadSecond) error {
 	var archived []record.Summary
 	err := v.archive.Histograms(ctx, func(s record.Summary) error { archived = append(archived, s); return nil }, runID)
@@ -98,8 +98,8 @@ func (v *verifier) derived(ctx context.Context, runID int64, summaries []record.
 	return nil
 }
 
-// sameSummary compares histograms by what they hold: their compressed form may
-// differ from one version of the compressor to the next.
+// sameSummary compares two summaries. It decodes the histograms, because their compressed
+// form can differ between versions of the compressor.
 func sameSummary(a, b record.Summary) bool {
 	if (a.Ops > 0) != (b.Ops > 0) {
 		return false
@@ -115,7 +115,7 @@ func sameSummary(a, b record.Summary) bool {
 	return reflect.DeepEqual(a, b)
 }
 
-// compare finds the rows of a derived table that should be others.
+// compare reports the extra, incorrect and missing rows of a derived table.
 func compare[T any](v *verifier, runID int64, table string, archived, right []T, name func(T) string, same func(a, b T) bool) {
 	before := len(v.Problems)
 	defer func() { v.named[table] = len(v.Problems) > before }()

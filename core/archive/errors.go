@@ -17,12 +17,12 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrArchive matches every error that is the archive's own: it is missing,
-// foreign, damaged, too new, or cannot be written. Mistakes in a query and
-// refused runs do not match it.
+// ErrArchive matches every error about the archive file itself: it is missing, not an
+// archive, corrupt, too new or not writable. Invalid queries and rejected runs do not
+// match it.
 var ErrArchive = errors.New("archive error")
 
-// What can be wrong with an archive. Each of these errors matches ErrArchive too.
+// The kinds of archive error. An error that matches one of them also matches ErrArchive.
 var (
 	ErrMissing    = errors.New("no such archive")
 	ErrNotArchive = errors.New("not an archive")
@@ -43,13 +43,13 @@ var ErrNoRun = errors.New("no such run")
 // ErrNoExperiment is returned for an experiment that is not in the archive.
 var ErrNoExperiment = errors.New("no such experiment")
 
-// ErrUnderWay is returned for an experiment that another process executes.
+// ErrUnderWay is returned for an experiment that another process is running.
 var ErrUnderWay = errors.New("experiment under way")
 
-// ErrQuery is returned for a query that SQLite refuses.
+// ErrQuery is returned for a query that SQLite rejects.
 var ErrQuery = errors.New("bad query")
 
-// fault is an error with a sentence for people and kinds for programs.
+// fault is an error with a message for the user and sentinel errors for errors.Is.
 type fault struct {
 	text  string
 	kinds []error
@@ -64,8 +64,8 @@ func faultf(kind error, format string, args ...any) error {
 	return &fault{text: fmt.Sprintf(format, args...), kinds: []error{ErrArchive, kind}}
 }
 
-// explain turns what SQLite says into a sentence about the archive at path.
-// doing says what failed, as in "begin run".
+// explain translates an SQLite error into a message about the archive at path. doing names
+// the failed operation, such as "begin run".
 func explain(path, doing string, err error) error {
 	var known *fault
 	if err == nil || errors.As(err, &known) {
@@ -92,7 +92,7 @@ func explain(path, doing string, err error) error {
 	case sqlite3.ErrNotADB:
 		return hint.With(hint.OtherArchive, faultf(ErrNotArchive, "%s is not a benchctl archive: it is not an SQLite database", path))
 	case sqlite3.ErrCorrupt, sqlite3.ErrError, sqlite3.ErrFormat, sqlite3.ErrTooBig, sqlite3.ErrMismatch:
-		// Of its own queries none is wrong, unless tables or documents are.
+		// This package's own queries fail only if a table or a JSON document is corrupt.
 		return damaged(path, doing, lite)
 	case sqlite3.ErrBusy, sqlite3.ErrLocked:
 		return faultf(ErrBusy, "%s: another program has locked archive %s for %v; close it and run again", doing, path, busyTimeout)
@@ -116,8 +116,8 @@ func damaged(path, doing string, what error) error {
 	}
 }
 
-// unopened is explain for an archive that is not even opened for reading, so that nothing
-// can say more of it, or repair it.
+// unopened is like explain, but for an archive that cannot even be opened for reading, and
+// so cannot be verified or repaired.
 func unopened(path string, err error) error {
 	err = explain(path, "open", err)
 	if !errors.Is(err, ErrDamaged) {
@@ -130,7 +130,7 @@ func unopened(path string, err error) error {
 	return faultf(ErrDamaged, "archive %s is too corrupt to open or repair (%v); restore a backup", path, err)
 }
 
-// reason returns what is damaged, without what to do about it.
+// reason describes the corruption in err, without the advice on how to fix it.
 func reason(err error) string {
 	var known *fault
 	if errors.As(err, &known) && known.cause != nil {
@@ -139,10 +139,10 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// inColumn is how database/sql begins what it says of a value.
+// inColumn matches the prefix of database/sql's scan errors.
 var inColumn = regexp.MustCompile(`^sql: Scan error on column index \d+, name "([^"]*)": `)
 
-// unreadable is a row that does not hold what its table does.
+// unreadable is the error for a row with invalid values.
 type unreadable struct{ err error }
 
 func (u *unreadable) Error() string {
@@ -152,7 +152,7 @@ func (u *unreadable) Unwrap() error { return u.err }
 
 func unreadablef(format string, args ...any) error { return &unreadable{fmt.Errorf(format, args...)} }
 
-// readRow reads the columns of a row.
+// readRow scans a row and treats a scan error as corruption.
 func readRow(rows *sql.Rows, fields ...any) error {
 	if err := rows.Scan(fields...); err != nil {
 		return &unreadable{err}
@@ -160,7 +160,7 @@ func readRow(rows *sql.Rows, fields ...any) error {
 	return nil
 }
 
-// checkWritable returns why the archive at path cannot be written, or nil.
+// checkWritable returns an error if the archive at path cannot be written.
 func checkWritable(path string) error {
 	folder := filepath.Dir(path)
 	info, err := os.Stat(folder)
@@ -183,7 +183,7 @@ func checkWritable(path string) error {
 	return nil
 }
 
-// checkFile returns why there can be no archive at path.
+// checkFile returns an error if path is inaccessible or is a directory.
 func checkFile(path string) error {
 	info, err := os.Stat(path)
 	if err == nil && info.IsDir() {

@@ -13,17 +13,17 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// External is figures that benchctl did not measure: a run with its origin, its
-// machine, its phases and their summaries.
+// External is a run to import, with its origin, machine, phases and summaries but no
+// samples.
 type External struct {
 	record.Account
 	Load   record.Workload
-	Copied string // the UID of the run whose summaries these are, if benchctl measured it elsewhere
+	Copied string // UID of the original run, if another benchctl measured these summaries
 }
 
-// Import archives runs that benchctl did not measure, all or none, as one experiment,
-// and returns their numbers. Those that the archive has, by their UID or as what they were
-// copied from, are left out. command is what brought them in.
+// Import atomically stores external runs as one experiment and returns their ids. It skips
+// a run if the archive already has its UID or the UID that it was copied from. command is
+// the command line of the import.
 func (a *Archive) Import(ctx context.Context, command string, runs []External) (ids []int64, err error) {
 	const doing = "import runs"
 	_, identity, err := self(ctx)
@@ -189,7 +189,8 @@ func (r External) insert(ctx context.Context, tx *sql.Tx, identity string) (int6
 	return id, seal(ctx, tx, id, nil)
 }
 
-// silences make latencies null that a source does not give.
+// silences is an SQL set clause that turns zero latencies, which the source did not
+// report, into null.
 var silences = func() string {
 	var all []string
 	for _, c := range summaryTable.columns {

@@ -17,10 +17,10 @@ type failureKind struct {
 	status sample.Status
 }
 
-// failureTotals is what the failed samples of a kind come to.
+// failureTotals aggregates the failed samples of one kind.
 type failureTotals struct {
 	count int64
-	first int64 // when the first of them ended
+	first int64 // end time of the first failure
 }
 
 func (p *phaseTotals) countFailure(s *sample.Sample) {
@@ -37,8 +37,8 @@ func (p *phaseTotals) countFailure(s *sample.Sample) {
 	known.first = min(known.first, s.End())
 }
 
-// failures returns what the operations of the run failed of. What they said is
-// not in the samples.
+// failures returns the run's failure counts. The error texts are empty, because samples do
+// not contain them.
 func (a *aggregate) failures() []record.Failure {
 	var all []record.Failure
 	for _, p := range a.phases {
@@ -56,12 +56,12 @@ func (a *aggregate) failures() []record.Failure {
 	return all
 }
 
-// failureName tells the failures of a run apart.
+// failureName returns a key that is unique among a run's failures.
 func failureName(f record.Failure) string { return f.Phase + ", " + f.Op + ", " + f.Status }
 
-// Failure archives what operations of one kind failed of in a phase, as the
-// plugin says it. The error is kept; how many there were, and when the first
-// was, follows from the samples when the run ends.
+// Failure records the error text that the plugin reported for one kind of failure in a
+// phase. The count and the time of the first failure are computed from the samples when
+// the run ends.
 func (w *RunWriter) Failure(phase int, f record.Failure) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
@@ -72,8 +72,8 @@ func (w *RunWriter) Failure(phase int, f record.Failure) error {
 	}})
 }
 
-// replaceFailures archives what the samples say of failures, with the errors
-// that stand there.
+// replaceFailures stores the failure counts from the samples, keeping the error texts
+// already recorded.
 func replaceFailures(ctx context.Context, tx *sql.Tx, runID int64, failures []record.Failure) error {
 	said := map[string]string{}
 	err := failureTable.each(ctx, tx, "where run_id = ?", []any{runID}, func(f *record.Failure) error {
@@ -92,8 +92,8 @@ func replaceFailures(ctx context.Context, tx *sql.Tx, runID int64, failures []re
 	return failureTable.insertAll(ctx, tx, failures)
 }
 
-// Failures returns what the operations of the given runs, or of all, failed of,
-// in the order of time. Of runs that ended before schema 5 there is nothing.
+// Failures returns the failures of the given runs, or of all runs, in chronological order.
+// Runs that ended before schema 5 have none.
 func (a *Archive) Failures(ctx context.Context, ids ...int64) ([]record.Failure, error) {
 	const doing = "read failures"
 	found, err := read(ctx, a, doing, failureTable, among("run_id", ids)+" order by run_id, first_ns, op, status", ids)

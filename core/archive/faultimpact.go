@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// costs returns the faults of a run with what each cost, from the samples that are
-// committed. They are read again for it, as it is known only in the end when faults came.
+// costs returns a run's faults with their impact. It rereads the committed samples,
+// because the fault times are known only at the end of the run.
 func (a *Archive) costs(ctx context.Context, id int64) ([]record.Fault, error) {
 	return a.costsBy(ctx, id, recovery.Of)
 }
@@ -57,8 +57,8 @@ func (a *Archive) costsBy(ctx context.Context, id int64, impact impactFunc) ([]r
 	return faults, nil
 }
 
-// inPhase hands the samples of a phase to take, a chunk at a time, those of a thread in
-// their order. The slice is valid until take returns.
+// inPhase calls take for each chunk of a phase, in order within each thread. The slice is
+// valid until take returns.
 func (a *Archive) inPhase(ctx context.Context, id int64, phase int, take func(thread int, chunk []sample.Sample)) error {
 	decoder := sample.NewDecoder()
 	var samples []sample.Sample

@@ -20,7 +20,7 @@ type ending struct {
 	failure string
 }
 
-// write archives the ending and what the samples come to, and seals the run.
+// write stores the final state and the aggregated results, and seals the run.
 func (e ending) write(ctx context.Context, tx *sql.Tx, totals *aggregate) error {
 	summaries, err := totals.summaries()
 	if err != nil {
@@ -53,7 +53,7 @@ func (e ending) write(ctx context.Context, tx *sql.Tx, totals *aggregate) error 
 	return seal(ctx, tx, totals.runID, totals.sealed)
 }
 
-// settle archives how a run ended from what was committed of it.
+// settle finishes a run, recomputing its results from the committed chunks.
 func (a *Archive) settle(ctx context.Context, runID int64, e ending) error {
 	run, err := a.Run(ctx, runID)
 	if err != nil {
@@ -68,7 +68,7 @@ func (a *Archive) settle(ctx context.Context, runID int64, e ending) error {
 	})
 }
 
-// replace writes an ending in the place of whatever stands there.
+// replace is like write, but overwrites any results already stored for the run.
 func (e ending) replace(ctx context.Context, tx *sql.Tx, run record.Run, totals *aggregate, damage error) error {
 	if _, err := tx.ExecContext(ctx, "delete from thread_seconds where run_id = ?", run.ID); err != nil {
 		return err
@@ -85,9 +85,8 @@ func (e ending) replace(ctx context.Context, tx *sql.Tx, run record.Run, totals 
 	return e.write(ctx, tx, totals)
 }
 
-// recount computes a run's totals from its chunks. damage is what is wrong
-// with the first chunk that cannot be counted: then only the seal's part of all is
-// right.
+// recount computes a run's totals from its chunks. damage is the error from the first
+// corrupt chunk. If it is not nil, only totals.sealed is valid.
 func (a *Archive) recount(ctx context.Context, run record.Run) (totals *aggregate, damage, err error) {
 	phases, err := a.Phases(ctx, run.ID)
 	if err != nil {
@@ -115,11 +114,10 @@ func (a *Archive) recount(ctx context.Context, run record.Run) (totals *aggregat
 	return totals, nil, err
 }
 
-// orphaned is the error of a run that was left behind.
+// orphaned is the error text of a run whose process died.
 const orphaned = "benchctl ended without finishing the run"
 
-// orphans returns the runs that are archived as running but whose process is
-// gone.
+// orphans returns the runs that are marked as running but whose process has died.
 func (a *Archive) orphans(ctx context.Context) ([]int64, error) {
 	rows, err := a.reader.QueryContext(ctx, "select id, owner from runs where state = 'running' order by id")
 	if err != nil {
@@ -135,7 +133,7 @@ func (a *Archive) orphans(ctx context.Context) ([]int64, error) {
 		}
 		dead, err := a.gone(ctx, owner)
 		var damaged *unreadable
-		if err != nil && !errors.As(err, &damaged) { // which whoever reads it says
+		if err != nil && !errors.As(err, &damaged) { // corruption is reported when the run is read
 			return nil, fmt.Errorf("run %d: %w", id, err)
 		}
 		if dead {
@@ -145,8 +143,8 @@ func (a *Archive) orphans(ctx context.Context) ([]int64, error) {
 	return found, rows.Err()
 }
 
-// settleOrphans archives the runs that nobody finishes any more as interrupted. One that
-// is damaged stays as it is, and does not keep others from being archived.
+// settleOrphans marks orphaned runs as interrupted. It skips corrupt runs, so that they do
+// not block the others.
 func (a *Archive) settleOrphans(ctx context.Context) error {
 	orphans, err := a.orphans(ctx)
 	if err != nil {
@@ -187,10 +185,10 @@ func (a *Archive) settleOrphan(ctx context.Context, id int64) error {
 	return err
 }
 
-// errSettled is the error of a run of which another process has said how it ended.
+// errSettled means that another process has already finished the run.
 var errSettled = errors.New("another process was first")
 
-// claim makes a transaction the one that says how a run ended.
+// claim gives tx the exclusive right to finish a run, or returns errSettled.
 func claim(ctx context.Context, tx *sql.Tx, runID int64) error {
 	result, err := tx.ExecContext(ctx, "update runs set state = ? where id = ? and state = ?", record.Interrupted, runID, record.Running)
 	if err != nil {
@@ -202,7 +200,7 @@ func claim(ctx context.Context, tx *sql.Tx, runID int64) error {
 	return nil
 }
 
-// lastSign is the last moment at which a run is known to have been alive.
+// lastSign returns the last time at which a run is known to have been alive.
 func lastSign(run record.Run, totals *aggregate) time.Time {
 	last := int64(math.MinInt64)
 	for _, p := range totals.phases {

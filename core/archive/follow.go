@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// UnderWay returns the run that began last of those that are under way, or 0.
+// UnderWay returns the id of the newest run in progress, or 0 if there is none.
 func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
 	const doing = "look for runs that are under way"
 	rows, err := a.reader.QueryContext(ctx, "select id, owner from runs where state = 'running' order by id desc")
@@ -32,8 +32,8 @@ func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
 	return 0, nil
 }
 
-// LoadSeconds returns what all threads together finished in the seconds of a run from
-// one on. The last of them is not whole while the run is under way.
+// LoadSeconds returns a run's operations per second, summed over all threads, starting at
+// second from. The last second is incomplete while the run is in progress.
 func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]record.LoadSecond, error) {
 	const doing = "read the seconds of a run"
 	rows, err := a.reader.QueryContext(ctx, "select second, sum(ops), sum(errors) from thread_seconds where run_id = ? and second >= ? group by second order by second", run, from)
@@ -44,7 +44,8 @@ func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]recor
 	return found, explain(a.path, doing, err)
 }
 
-// NodeSecondsFrom returns what the processes of a run used in its seconds from one on.
+// NodeSecondsFrom returns the per-second resource usage of a run's processes, starting at
+// second from.
 func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]record.NodeSecond, error) {
 	var found list[record.NodeSecond]
 	err := nodeSecondTable.each(ctx, a.reader, "where run_id = ? and second >= ? order by second, node", []any{run, from}, func(s *record.NodeSecond) error {
@@ -54,12 +55,13 @@ func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]r
 	return found.all(), explain(a.path, "read node-seconds", err)
 }
 
-// Glimpse hands samples of a run to take that were archived after a chunk: all, or about as
-// many as are wanted at most, of chunks that lie evenly among all. It returns the last chunk
-// that there is, for the next time.
+// Glimpse calls take with the samples in a run's chunks whose id is greater than after. If
+// there are more than most samples, it picks evenly spaced chunks that hold about that
+// many. It returns the last chunk id, to pass as after in the next call.
 func (a *Archive) Glimpse(ctx context.Context, run, after, most int64, take func([]sample.Sample)) (last int64, err error) {
 	const doing = "read the samples of a run"
-	// The index of runs finds the first chunks, and those that follow stand at the table's end.
+	// The unary + selects the index. The first call searches by run, and later calls scan
+	// the end of the table by id.
 	query := "select id, count from chunks where id > ? and +run_id = ? order by id"
 	if after == 0 {
 		query = "select id, count from chunks where +id > ? and run_id = ? order by id"
@@ -79,7 +81,7 @@ func (a *Archive) Glimpse(ctx context.Context, run, after, most int64, take func
 	}
 	decoder := sample.NewDecoder()
 	var samples []sample.Sample
-	due := int64(0) // samples that may be taken by now, times total
+	due := int64(0) // budget of samples so far, multiplied by total
 	for _, c := range chunks {
 		if due += c.count * most; total > most && due < c.count*total {
 			continue

@@ -9,7 +9,8 @@ import (
 	"github.com/mattn/go-sqlite3"
 )
 
-// addFunctions gives a connection what SQLite lacks for asking about numbers.
+// addFunctions registers the mathematical and statistical functions that SQLite does not
+// have.
 func addFunctions(c *sqlite3.SQLiteConn) error {
 	var errs []error
 	for name, f := range ofNumber {
@@ -37,7 +38,7 @@ var ofNumber = map[string]func(float64) float64{
 
 var ofNumbers = map[string]func(x, y float64) float64{"pow": math.Pow, "power": math.Pow, "mod": math.Mod}
 
-// applied is f of a value, and null where that is no number, as with SQLite's
+// applied returns f(x), or null if x or the result is not a finite number, like SQLite's
 // own functions.
 func applied(f func(float64) float64, x any) any {
 	v, ok := number(x)
@@ -56,7 +57,7 @@ func appliedToBoth(f func(x, y float64) float64, x, y any) any {
 	return known(f(a, b))
 }
 
-// logarithm is log(X), to the base 10, or log(B, X), as SQLite has it.
+// logarithm implements SQLite's log(X), in base 10, and log(B, X).
 func logarithm(values ...any) (any, error) {
 	switch len(values) {
 	case 1:
@@ -74,8 +75,8 @@ func known(v float64) any {
 	return v
 }
 
-// null reports whether a function was given null, which the driver hands over
-// as bytes that are not there.
+// null reports whether an argument is SQL null, which the driver passes as a nil byte
+// slice.
 func null(x any) bool {
 	b, ok := x.([]byte)
 	return ok && b == nil
@@ -91,17 +92,17 @@ func number(x any) (float64, bool) {
 	return 0, false
 }
 
-// percentile is the value at rank n·p/100, rounded to the nearest and at least
-// 1, in ascending order: as the percentiles of seconds and summaries. Values
-// that are null do not count.
+// percentile is an SQL aggregate that returns the value at rank n·p/100, rounded to the
+// nearest integer and at least 1. Thread-seconds and summaries use the same rule. It
+// ignores nulls.
 type percentile struct {
-	whole   []int64 // while all are integers
+	whole   []int64 // used while all values are integers
 	values  []float64
 	percent float64
 	told    bool
 }
 
-// Step takes a value.
+// Step adds a value.
 func (p *percentile) Step(x, percent any) error {
 	q, ok := number(percent)
 	if !ok || q < 0 || q > 100 {
@@ -147,11 +148,11 @@ func (p *percentile) Done() any {
 	return p.values[rank-1]
 }
 
-// middle is the median as comparisons have it: of an even number of values the mean of the
-// two in the middle.
+// middle is the SQL aggregate median. As in comparisons, the median of an even number of
+// values is the mean of the middle two.
 type middle struct{ percentile }
 
-// Step takes a value.
+// Step adds a value.
 func (m *middle) Step(x any) error { return m.percentile.Step(x, 50.0) }
 
 // Done returns the median, and null if there were no values.
@@ -171,13 +172,13 @@ func (m *middle) Done() any {
 	return (m.values[n/2-1] + m.values[n/2]) / 2
 }
 
-// deviation is the standard deviation of a sample: over n − 1.
+// deviation is an SQL aggregate for the sample standard deviation (divisor n − 1).
 type deviation struct {
 	n       int64
 	mean, m float64
 }
 
-// Step takes a value, as Welford did.
+// Step adds a value using Welford's algorithm.
 func (d *deviation) Step(x any) error {
 	if null(x) {
 		return nil
@@ -193,7 +194,7 @@ func (d *deviation) Step(x any) error {
 	return nil
 }
 
-// Done returns the deviation, and null of less than two values.
+// Done returns the standard deviation, or null for fewer than two values.
 func (d *deviation) Done() any {
 	if d.n < 2 {
 		return nil

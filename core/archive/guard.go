@@ -6,19 +6,19 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// longest is the most bytes that one value or row of a query may have. The
-// longest that benchctl writes, a chunk, has two million.
+// longest is the size limit in bytes for one value or row of a query. The largest value
+// that benchctl writes is a chunk of about 2 MB.
 var longest = limits.SQLValueSize.Int()
 
-// distrust makes a connection one that runs nothing of what stands in the
-// file's own schema but what cannot do harm: it may come from anybody.
+// distrust stops a connection from running unsafe functions in the file's views and
+// triggers, because the file may come from an untrusted source.
 func distrust(c *sqlite3.SQLiteConn) error {
 	_, err := c.Exec("pragma trusted_schema = off", nil)
 	return err
 }
 
-// confine makes a connection one that only reads this archive, whatever it is
-// asked: SQLite refuses all else before it begins with it.
+// confine restricts a connection to reading this archive. SQLite rejects any other
+// statement before executing it.
 func confine(c *sqlite3.SQLiteConn) error {
 	if _, err := c.Exec("pragma query_only = true", nil); err != nil {
 		return err
@@ -29,11 +29,11 @@ func confine(c *sqlite3.SQLiteConn) error {
 	return nil
 }
 
-// recursive is what SQLite asks about a common table expression that refers to
-// itself; the driver has no name for it.
+// recursive is the authorizer code SQLITE_RECURSIVE, for recursive common table
+// expressions. The driver does not define it.
 const recursive = 33
 
-// allow decides on each thing that a statement would do.
+// allow is the SQLite authorizer callback.
 func allow(action int, object, argument, _ string) int {
 	switch action {
 	case sqlite3.SQLITE_SELECT, sqlite3.SQLITE_READ, recursive:
@@ -50,9 +50,9 @@ func allow(action int, object, argument, _ string) int {
 	return sqlite3.SQLITE_DENY
 }
 
-// pragmas are those that only say something. What those that are true here take
-// is the name of a table or index, or a number of lines; to the others a value
-// would be a new one.
+// pragmas lists the allowed read-only pragmas. true means that the pragma may take an
+// argument (a table, an index or a row limit). For the others, an argument would change a
+// setting.
 var pragmas = map[string]bool{
 	"application_id": false, "collation_list": false, "compile_options": false, "data_version": false, "database_list": false,
 	"encoding": false, "freelist_count": false, "function_list": false, "journal_mode": false, "module_list": false,

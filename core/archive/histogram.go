@@ -10,21 +10,21 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 )
 
-// distribution counts values in buckets that end at 1, 2, 5, 10, 20, 50, …: three a
-// decade, as people draw them.
+// distribution is an SQL aggregate that counts values in buckets with upper bounds 1, 2,
+// 5, 10, 20, 50 and so on.
 type distribution struct {
-	below  int64 // zero, and what lies below
+	below  int64 // count of values <= 0
 	counts map[bucket]int64
 }
 
-// bucket ends at steps[step]·10^decade.
+// bucket has the upper bound steps[step]·10^decade.
 type bucket struct{ decade, step int }
 
 var steps = [...]float64{1, 2, 5}
 
 func newDistribution() *distribution { return &distribution{counts: map[bucket]int64{}} }
 
-// Step takes a value.
+// Step adds a value.
 func (d *distribution) Step(x any) error {
 	if null(x) {
 		return nil
@@ -41,10 +41,10 @@ func (d *distribution) Step(x any) error {
 	return nil
 }
 
-// bucketOf returns the first bucket that ends at a value or behind it.
+// bucketOf returns the first bucket whose upper bound is at least v.
 func bucketOf(v float64) bucket {
 	b := bucket{decade: int(math.Floor(math.Log10(v)))}
-	for b.end() < v { // the logarithm may be off by one in its last place
+	for b.end() < v { // also corrects rounding errors in the logarithm
 		if b.step++; b.step == len(steps) {
 			b = bucket{decade: b.decade + 1}
 		}
@@ -54,13 +54,13 @@ func bucketOf(v float64) bucket {
 
 func (b bucket) end() float64 {
 	if b.decade < 0 {
-		return steps[b.step] / math.Pow10(-b.decade) // exact, as 0.2 is not 2·0.1
+		return steps[b.step] / math.Pow10(-b.decade) // division gives the closest float to the decimal value
 	}
 	return steps[b.step] * math.Pow10(b.decade)
 }
 
-// Done returns a JSON object: the ends of the buckets in ascending order, from the first
-// that has a value to the last, and how many lie in each.
+// Done returns a JSON object that maps upper bounds to counts, in ascending order from the
+// first non-empty bucket to the last.
 func (d *distribution) Done() any {
 	var members []string
 	add := func(end float64, count int64) {
@@ -95,14 +95,14 @@ func (d *distribution) first() bucket {
 	return least
 }
 
-// merged is a percentile of the operations of many summaries, by their histograms: as
-// those of the summaries themselves.
+// merged is an SQL aggregate that merges the histograms of several summaries and returns a
+// percentile, by the same rule as in a single summary.
 type merged struct {
 	sum     *hdrhistogram.Histogram
 	percent float64
 }
 
-// Step takes a histogram of the column hdr.
+// Step adds a histogram from the hdr column.
 func (m *merged) Step(hdr, percent any) error {
 	q, ok := number(percent)
 	if !ok || q < 0 || q > 100 {

@@ -4,8 +4,8 @@ import "context"
 
 var identityTable = runTable.only("id", "uid")
 
-// Identified returns the ids of the runs with some identities, in ascending order,
-// and the identities that no run has.
+// Identified returns the ids of the runs with the given UIDs, in ascending order, and the
+// UIDs that match no run.
 func (a *Archive) Identified(ctx context.Context, uids []string) (ids []int64, missing []string, err error) {
 	found := make(map[string]bool, len(uids))
 	for _, uid := range uids {

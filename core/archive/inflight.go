@@ -5,20 +5,20 @@ import (
 	"time"
 )
 
-// presence is when operations of a phase were on their way, in steps of
-// presenceStep from the run's zero. Threads may come in any order.
+// presence is a bitmap of the times at which a phase had operations in flight, with one
+// bit per presenceStep since the run start. Threads can be added in any order.
 type presence struct {
 	marks []uint64
 	last  int64 // the step that was marked last
-	over  bool  // there is no room for all
+	over  bool  // the run is too long for the bitmap
 }
 
 const (
 	presenceStep = int64(10 * time.Millisecond)
-	presenceMost = 1 << 23 // steps, which are 23 hours
+	presenceMost = 1 << 23 // steps, about 23 hours
 )
 
-// mark takes an operation from its start to its end.
+// mark records an operation that was in flight from start to end.
 func (p *presence) mark(start, end int64) {
 	from, to := max(start, 0)/presenceStep, end/presenceStep
 	if from == to && to == p.last && len(p.marks) > 0 {
@@ -44,8 +44,8 @@ func (p *presence) mark(start, end int64) {
 	p.last = to
 }
 
-// idle is the longest time from a moment on in which no operation was on its
-// way, in whole steps, before the last of them ended; 0: not known, or none.
+// idle returns the longest gap with no operation in flight between from and the last
+// operation, in whole steps. It returns 0 if there was no gap or the bitmap overflowed.
 func (p *presence) idle(from time.Duration) time.Duration {
 	if p.over {
 		return 0

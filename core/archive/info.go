@@ -9,16 +9,16 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Info is what an archive holds.
+// Info summarizes the contents of an archive.
 type Info struct {
 	Path        string                 `json:"archive"`
-	Bytes       int64                  `json:"bytes"` // of the file and what waits beside it to be merged into it
+	Bytes       int64                  `json:"bytes"` // size of the file plus its write-ahead log
 	Schema      int64                  `json:"schema"`
 	Experiments int64                  `json:"experiments"`
 	Runs        map[record.State]int64 `json:"runs"`
 	Samples     int64                  `json:"samples"`
 	Pruned      int64                  `json:"pruned"`             // runs whose samples were dropped
-	First       time.Time              `json:"first_run,omitzero"` // when it began
+	First       time.Time              `json:"first_run,omitzero"` // start time of the earliest run
 	Last        time.Time              `json:"last_run,omitzero"`
 	Tables      []TableInfo            `json:"tables"`
 }
@@ -27,10 +27,10 @@ type Info struct {
 type TableInfo struct {
 	Name  string `json:"table"`
 	Rows  int64  `json:"rows"`
-	Bytes int64  `json:"bytes"` // of what its columns hold: 8 for a number, without indexes and structure
+	Bytes int64  `json:"bytes"` // column data only, at 8 bytes per number; excludes indexes and overhead
 }
 
-// Info counts what the archive holds.
+// Info returns the archive's row counts and sizes.
 func (a *Archive) Info(ctx context.Context) (Info, error) {
 	info, err := a.info(ctx)
 	return info, explain(a.path, "read archive info", err)
@@ -82,7 +82,7 @@ func (a *Archive) tables(ctx context.Context) ([]TableInfo, error) {
 	var parts []string
 	for _, s := range sources {
 		parts = append(parts, fmt.Sprintf("select '%s', count(*), coalesce(sum(%s), 0) from main.\"%s\"",
-			strings.ReplaceAll(s.name, "'", "''"), s.size, strings.ReplaceAll(s.name, `"`, `""`))) // others name theirs as they like
+			strings.ReplaceAll(s.name, "'", "''"), s.size, strings.ReplaceAll(s.name, `"`, `""`))) // user tables can have any name
 	}
 	if rows, err = a.reader.QueryContext(ctx, strings.Join(parts, " union all ")); err != nil {
 		return nil, err

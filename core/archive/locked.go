@@ -9,13 +9,12 @@ import (
 	"github.com/mattn/go-sqlite3"
 )
 
-// lockPoll is how long SQLite itself waits for another writer, which is done
-// after milliseconds. What takes longer holds the archive: it is said, and
-// waited for.
+// lockPoll is SQLite's busy timeout. A normal writer needs only milliseconds, so a longer
+// wait is reported as a locked archive before the transaction is retried.
 const lockPoll = time.Second
 
-// OnLock sets what is told when a change has to wait because another program has
-// locked the archive, and when it goes on.
+// OnLock sets a callback that receives true when a write has to wait because another
+// process has locked the archive, and false when the write proceeds.
 func (a *Archive) OnLock(tell func(locked bool)) { a.tell = tell }
 
 // begin begins a transaction. If another program has locked the archive it calls
@@ -45,8 +44,8 @@ func (a *Archive) begin(ctx context.Context, on interface {
 	}
 }
 
-// lock is told that another program has the archive, and wakes those who wait
-// for room: there may be none for long.
+// lock records that another process has locked the archive. It wakes producers that are
+// waiting for queue space, because none may be freed for a long time.
 func (w *RunWriter) lock() {
 	w.mu.Lock()
 	w.locked = true
@@ -54,7 +53,7 @@ func (w *RunWriter) lock() {
 	w.room.Broadcast()
 }
 
-// lockedTooLong is why no more is taken of a run.
+// lockedTooLong returns the error for a queue that filled up while the archive was locked.
 func (w *RunWriter) lockedTooLong() error {
 	return faultf(ErrBusy, "archive run %d: another program kept archive %s locked until the %d MB that can wait for it were full; what was measured until then is kept: close that program, then run what is missing",
 		w.id, w.archive.path, heldBytes>>20)

@@ -10,27 +10,27 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Merged is what came of another archive into this one, or would come.
+// Merged describes the result of a merge, or of a dry run.
 type Merged struct {
 	From         string    `json:"from"`
-	Runs         int       `json:"runs"`    // that were lacking here
-	Samples      int64     `json:"samples"` // of these
-	Present      int       `json:"present"` // runs that were here already
+	Runs         int       `json:"runs"`    // runs added
+	Samples      int64     `json:"samples"` // samples in the added runs
+	Present      int       `json:"present"` // runs that the destination already had
 	Experiments  int       `json:"experiments"`
 	Workloads    int       `json:"workloads"`
 	Environments int       `json:"environments"`
 	LeftOut      []LeftOut `json:"left_out"`
 }
 
-// LeftOut is a run of another archive that does not come.
+// LeftOut is a run that a merge skipped.
 type LeftOut struct {
-	RunID   int64  `json:"run"` // its number there
+	RunID   int64  `json:"run"` // id in the source archive
 	Why     string `json:"why"`
 	damaged bool
 }
 
-// Err returns nil unless runs were left out because they are damaged: then an error
-// that matches ErrDamaged.
+// Err returns an error that matches ErrDamaged if any run was skipped as corrupt, and
+// otherwise nil.
 func (m Merged) Err() error {
 	n := 0
 	for _, l := range m.LeftOut {
@@ -44,11 +44,10 @@ func (m Merged) Err() error {
 	return faultf(ErrDamaged, "archive %s is damaged, and %d of its runs could not come; `benchctl archive verify` says what is affected", m.From, n)
 }
 
-// Merge brings in the runs of another archive that this one lacks, with all that they
-// refer to, and changes nothing there. Runs and experiments are known by their uid,
-// workloads by their SHA-256. Each run comes whole or not at all, so that a merge which
-// was interrupted is carried on by another one. progress is told how many runs have
-// come, and of how many.
+// Merge copies the runs that this archive is missing from another archive, with all rows
+// that they refer to. The source is not modified. Runs and experiments are matched by UID,
+// and workloads by SHA-256. Each run is copied atomically, so repeating an interrupted
+// merge resumes it. progress receives the number of runs copied and the total.
 func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, total int)) (Merged, error) {
 	m := newMerger(from)
 	err := a.commitDurably(ctx, "merge "+from.path, func(tx *sql.Tx) error {
@@ -74,8 +73,8 @@ func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, 
 	return m.Merged, nil
 }
 
-// Lacking returns what Merge would bring into an archive of each of others, one after
-// the other. into may be nil, where there is no such archive yet.
+// Lacking is a dry run of merging each source archive in turn. into is nil if the
+// destination does not exist yet.
 func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, error) {
 	here := newIndex()
 	if into != nil {
@@ -100,8 +99,9 @@ func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, er
 	return all, nil
 }
 
-// makeWay leaves the archive to others for a while, after what began at some moment.
-// SQLite has no queue: who comes back at once may always be first.
+// makeWay sleeps for a quarter of the time elapsed since the given time, so that other
+// writers get the lock. SQLite's locks are not fair: a writer that returns immediately can
+// starve the others.
 func makeWay(ctx context.Context, since time.Time) error {
 	select {
 	case <-time.After(time.Since(since) / 4):
@@ -111,12 +111,12 @@ func makeWay(ctx context.Context, since time.Time) error {
 	}
 }
 
-// index is what tells the rows of an archive apart from those of others.
+// index identifies an archive's rows by keys that are the same in every archive.
 type index struct {
 	runs         map[string]archivedRun        // by uid
-	experiments  map[string]int64              // numbers, by uid
-	workloads    map[string]int64              // by SHA-256; they have no numbers
-	environments map[archivedEnvironment]int64 // numbers, by all else
+	experiments  map[string]int64              // ids, by uid
+	workloads    map[string]int64              // by SHA-256; workloads have no ids
+	environments map[archivedEnvironment]int64 // ids, by all other fields
 }
 
 func newIndex() *index {
@@ -134,12 +134,12 @@ func (x *index) read(ctx context.Context, from queryer) error {
 	)
 }
 
-// merger brings what another archive has into one.
+// merger holds the state of a merge from one source archive.
 type merger struct {
 	Merged
 	from         *Archive
-	lacking      []int64         // runs that are to come
-	experiments  map[int64]int64 // numbers here, by those there
+	lacking      []int64         // runs to copy
+	experiments  map[int64]int64 // maps source ids to destination ids
 	environments map[int64]int64
 }
 
@@ -147,8 +147,8 @@ func newMerger(from *Archive) *merger {
 	return &merger{Merged: Merged{From: from.path, LeftOut: []LeftOut{}}, from: from, experiments: map[int64]int64{}, environments: map[int64]int64{}}
 }
 
-// compare finds out which runs are lacking here, and brings in what runs refer to. To
-// here it adds all that comes. Without a transaction it only counts.
+// compare finds the runs that the destination is missing and copies the shared rows that
+// runs refer to. It adds both to here. If tx is nil, it only counts.
 func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err error) {
 	err = foreignRunTable.each(ctx, m.from.reader, "order by id", nil, func(r *archivedRun) error {
 		known, present := here.runs[r.UID]
@@ -183,11 +183,11 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	return err
 }
 
-// differ reports whether two archives say different things of one run, as that of a copy
-// does which was made while the run was recorded.
+// differ reports whether two archives disagree about a finished run. This happens if an
+// archive was copied while the run was in progress.
 func differ(a, b *archivedRun) bool {
 	if a.State == record.Running || b.State == record.Running {
-		return false // for now
+		return false // not known until both have finished
 	}
 	return a.State != b.State || a.seal != "" && b.seal != "" && a.seal != b.seal
 }
@@ -196,8 +196,8 @@ func (m *merger) leave(run int64, why string) {
 	m.LeftOut = append(m.LeftOut, LeftOut{RunID: run, Why: why})
 }
 
-// leaveRunning leaves a run out that has not ended, or so the file says. One whose
-// process is gone may be a copy that was made while it was on, and the rest elsewhere.
+// leaveRunning skips a run that is marked as running. Even if its process has died, the
+// file may be a copy made during the run, with the remaining data in the original.
 func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
 	dead, err := m.from.gone(ctx, r.owner)
 	if dead {
@@ -208,9 +208,9 @@ func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
 	return err
 }
 
-// bringShared brings in the rows that are lacking here of a table that runs refer to,
-// and returns how many these are. tell returns where a row has its number, and what
-// tells it apart. numbers gets the numbers here, by those there.
+// bringShared copies the missing rows of a table that runs refer to, and returns their
+// number. tell returns a pointer to a row's id, and the row's key. numbers receives the
+// mapping from source ids to destination ids.
 func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx, from table[T], here map[K]int64, numbers map[int64]int64, tell func(*T) (*int64, K)) (lacking int, err error) {
 	var rows []T
 	err = from.each(ctx, m.from.reader, "", nil, func(row *T) error {

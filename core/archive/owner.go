@@ -16,16 +16,15 @@ import (
 	"github.com/shirou/gopsutil/v4/process"
 )
 
-// owner is the process that writes a run or executes an experiment. A pid alone
-// would be mistaken for another process sooner or later, so its start and the
-// boot stand beside it.
+// owner identifies the process that writes a run or runs an experiment. PIDs are reused,
+// so it includes the process's start time and the boot ID.
 type owner struct {
-	Boot    string `json:"boot"` // of the machine or container that the pid belongs to
+	Boot    string `json:"boot"` // identifies the boot and container in which PID is valid
 	PID     int    `json:"pid"`
-	Started int64  `json:"started"` // in the system's own unit
+	Started int64  `json:"started"` // process start time, in an OS-specific unit
 }
 
-// self returns the owner that this process is, and its document.
+// self returns this process's identity and its JSON encoding.
 func self(ctx context.Context) (me owner, document string, err error) {
 	boot, err := bootIdentity(ctx)
 	if err != nil {
@@ -43,8 +42,7 @@ func self(ctx context.Context) (me owner, document string, err error) {
 	return me, string(data), err
 }
 
-// gone reports whether the process that is named by the document is surely not
-// alive any more.
+// gone reports whether the process described by the JSON document is known to have died.
 func (a *Archive) gone(ctx context.Context, document string) (bool, error) {
 	var o owner
 	if err := json.Unmarshal([]byte(document), &o); err != nil {
@@ -53,8 +51,8 @@ func (a *Archive) gone(ctx context.Context, document string) (bool, error) {
 	return o.gone(ctx, filepath.Dir(a.path))
 }
 
-// gone looks for a process of another boot or container in the folder of the archive,
-// where it holds a lock while it lives.
+// gone reports whether the owner has died. A process from another boot or container counts
+// as alive while it holds its lock on the archive's directory.
 func (o owner) gone(ctx context.Context, folder string) (bool, error) {
 	boot, err := bootIdentity(ctx)
 	if err != nil {
@@ -67,14 +65,15 @@ func (o owner) gone(ctx context.Context, folder string) (bool, error) {
 	return err == nil && (!alive || started != o.Started), err
 }
 
-// BegunHere reports whether an experiment was last executed by a process of this
-// boot of this machine or container. Nobody else can know what names it.
+// BegunHere reports whether an experiment was last run on this machine or container since
+// its last boot. The boot ID cannot be guessed, so an archive from elsewhere cannot forge
+// this.
 func (a *Archive) BegunHere(ctx context.Context, experiment int64) (bool, error) {
 	const doing = "read who executed the experiment"
 	here := false
 	err := experimentTable.each(ctx, a.reader, "where id = ?", []any{experiment}, func(e *archivedExperiment) error {
 		if e.owner == "" {
-			return nil // of a benchctl that did not archive it
+			return nil // an older release did not record the owner
 		}
 		var o owner
 		if err := json.Unmarshal([]byte(e.owner), &o); err != nil {
@@ -87,8 +86,8 @@ func (a *Archive) BegunHere(ctx context.Context, experiment int64) (bool, error)
 	return here, explain(a.path, doing, err)
 }
 
-// bootIdentity tells boots and containers apart: a pid means something only
-// within one. On Linux both have names of their own.
+// bootIdentity identifies the boot and the container, since a PID is valid only within
+// them. On Linux it consists of the boot ID and the PID namespace.
 func bootIdentity(ctx context.Context) (string, error) {
 	if runtime.GOOS == "linux" {
 		if err := prereq.Proc(); err != nil {
@@ -111,16 +110,16 @@ func bootIdentity(ctx context.Context) (string, error) {
 	return fmt.Sprintf("%s %d", info.HostID, info.BootTime), nil
 }
 
-// processStart returns when a process started, and whether it is alive: one
-// that has ended but was not waited for is not. On Linux the start is read in
-// ticks since boot, for gopsutil adds a boot time that moves with the clock.
+// processStart returns a process's start time and whether it is alive. A zombie is not
+// alive. On Linux the time is read in ticks since boot, because gopsutil adds a boot time
+// that shifts when the clock is set.
 func processStart(ctx context.Context, pid int) (started int64, alive bool, err error) {
 	if runtime.GOOS == "linux" {
 		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 		if err != nil {
 			return 0, false, nil
 		}
-		// The name, in parentheses, may hold anything.
+		// The command name, in parentheses, can contain any character.
 		fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
 		if len(fields) < 20 {
 			return 0, false, fmt.Errorf("read /proc/%d/stat: %d fields", pid, len(fields))

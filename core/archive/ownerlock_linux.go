@@ -10,18 +10,19 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A process that writes an archive holds a lock on its folder, at a place that follows
-// from who it is. Those in other containers, who cannot see the process, see the lock.
-// The system gives it up with the process, whatever ends that, and nothing is written.
+// A process that writes an archive locks one byte of the archive's directory, at an offset
+// derived from its identity. Other containers cannot see the process, but they can see the
+// lock. The kernel releases the lock however the process ends, and nothing is written to
+// disk.
 
-// holdLock shows that the process which o is lives, until the lock is closed. On a
-// filesystem without such locks it shows nothing, and returns nil.
+// holdLock takes the lock that shows that o is alive, until the result is closed. It
+// returns nil if the filesystem does not support such locks.
 func (o owner) holdLock(folder string) io.Closer {
 	f, err := os.Open(folder)
 	if err != nil {
 		return nil
 	}
-	lock := o.place(unix.F_RDLCK) // which several archives in one folder can have
+	lock := o.place(unix.F_RDLCK) // shared, since a process may open several archives in one directory
 	if err := unix.FcntlFlock(f.Fd(), unix.F_OFD_SETLK, &lock); err != nil {
 		f.Close()
 		return nil
@@ -29,14 +30,14 @@ func (o owner) holdLock(folder string) io.Closer {
 	return f
 }
 
-// holdsLock reports whether the process which o is shows that it lives.
+// holdsLock reports whether o still holds its lock.
 func (o owner) holdsLock(folder string) bool {
 	f, err := os.Open(folder)
 	if err != nil {
 		return false
 	}
 	defer f.Close()
-	lock := o.place(unix.F_WRLCK) // asked for, not taken
+	lock := o.place(unix.F_WRLCK) // only tested, not acquired
 	err = unix.FcntlFlock(f.Fd(), unix.F_OFD_GETLK, &lock)
 	return err == nil && lock.Type != unix.F_UNLCK
 }

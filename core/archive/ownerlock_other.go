@@ -4,7 +4,7 @@ package archive
 
 import "io"
 
-// Only on Linux may another container use the same folder as this process.
+// The owner lock is needed only on Linux, where containers can share a directory.
 
 func (o owner) holdLock(string) io.Closer { return nil }
 

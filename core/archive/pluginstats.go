@@ -6,8 +6,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Proven returns the plugins that runs were executed with, by store and the last run, and
-// what the checks of these runs have come to.
+// Proven returns the run counts and verification results of each plugin binary, ordered by
+// store and then by most recent run.
 func (a *Archive) Proven(ctx context.Context) ([]record.Proof, error) {
 	const doing = "read what was proven of plugins"
 	rows, err := a.reader.QueryContext(ctx, `
@@ -27,7 +27,7 @@ func (a *Archive) Proven(ctx context.Context) ([]record.Proof, error) {
 	return found, explain(a.path, doing, err)
 }
 
-// Uses returns how many runs each store had of each workload.
+// Uses returns the number of runs for each workload and store.
 func (a *Archive) Uses(ctx context.Context) ([]record.Use, error) {
 	const doing = "read who used workloads"
 	rows, err := a.reader.QueryContext(ctx, "select workload_sha256, store, count(*) from runs group by 1, 2 order by 1, 2")

@@ -14,18 +14,18 @@ import (
 // ErrPruned is returned for samples that were dropped.
 var ErrPruned = errors.New("samples dropped")
 
-// Pruned is what Prune has dropped, or would drop.
+// Pruned describes the samples that Prune has deleted, or would delete.
 type Pruned struct {
 	Runs    []int64 `json:"runs"`
 	Samples int64   `json:"samples"`
-	Bytes   int64   `json:"bytes"`  // that these samples took
-	Freed   int64   `json:"freed"`  // bytes that the file system got back
-	Unused  int64   `json:"unused"` // bytes that stay in the file, for what is archived later
+	Bytes   int64   `json:"bytes"`  // size of the samples
+	Freed   int64   `json:"freed"`  // bytes returned to the filesystem
+	Unused  int64   `json:"unused"` // free bytes left in the file for later runs
 }
 
-// Prunable returns what Prune would drop: the samples of those of the given runs, or of
-// all, that have ended and began before a moment. One that was never summarised, as a
-// part of it is damaged, keeps what there is.
+// Prunable returns the samples that Prune would delete: those of finished runs that
+// started before the given time. With no ids, it considers all runs. A run that has no
+// summaries, because it is partly corrupt, keeps its samples.
 func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) (Pruned, error) {
 	const doing = "look for samples to drop"
 	p := Pruned{Runs: []int64{}}
@@ -47,9 +47,9 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 	return p, explain(a.path, doing, rows.Err())
 }
 
-// Prune drops what Prunable has found, and gives its room back to the file system. All
-// else of the runs stays. Each run loses all its samples or none, so that one that was
-// interrupted is carried on by another. progress is told what it is at, and how far.
+// Prune deletes the samples that Prunable found and returns their space to the filesystem.
+// The runs' other data is kept. Each run is pruned atomically, so repeating an interrupted
+// prune resumes it. progress receives the current step and its progress.
 func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing string, done, total int)) (Pruned, error) {
 	before := a.size()
 	for i, run := range p.Runs {
@@ -78,7 +78,7 @@ func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing strin
 	return p, err
 }
 
-// size is that of the file, with what waits beside it to be merged into it.
+// size returns the size of the file plus its write-ahead log.
 func (a *Archive) size() (bytes int64) {
 	for _, suffix := range []string{"", "-wal"} {
 		if file, err := os.Stat(a.path + suffix); err == nil {
@@ -95,11 +95,12 @@ func (a *Archive) freePages(ctx context.Context) (pages, size int64, err error) 
 
 const shrinking = "give room back"
 
-// vacuumPages are given back in one transaction, which takes some milliseconds.
-var vacuumPages = 1000 // tests make it less
+// vacuumPages is the number of pages released per transaction, which takes a few
+// milliseconds.
+var vacuumPages = 1000 // tests lower it
 
-// shrink gives the free pages of the file back, a few at a time: who records or reads
-// meanwhile hardly notices.
+// shrink releases the file's free pages in small batches, so that concurrent readers and
+// writers are barely delayed.
 func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, total int)) error {
 	if err := a.rewrite(ctx); err != nil {
 		return err
@@ -111,7 +112,7 @@ func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, 
 			return err
 		}
 		if left, _, err = a.freePages(ctx); left >= before {
-			break // it could not be rewritten
+			break // incremental vacuum is off, because rewrite was skipped
 		}
 		progress("giving room back", int(all-left), int(all))
 		if err := makeWay(ctx, began); err != nil {
@@ -121,14 +122,14 @@ func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, 
 	if err != nil {
 		return err
 	}
-	// The file itself gets smaller only now, or if somebody reads what was before, when
-	// he has ended.
+	// The file shrinks only at the checkpoint or, if a reader still holds an older
+	// snapshot, after that reader has finished.
 	var busy, frames, moved int
 	err = a.writer.QueryRowContext(ctx, "pragma wal_checkpoint(truncate)").Scan(&busy, &frames, &moved)
 	return explain(a.path, shrinking, err)
 }
 
-// vacuum gives some pages back: one for each row.
+// vacuum releases up to vacuumPages pages. SQLite releases one for each row that is read.
 func vacuum(ctx context.Context, tx *sql.Tx) error {
 	rows, err := tx.QueryContext(ctx, fmt.Sprintf("pragma incremental_vacuum(%d)", vacuumPages))
 	if err != nil {
@@ -140,11 +141,11 @@ func vacuum(ctx context.Context, tx *sql.Tx) error {
 	return rows.Err()
 }
 
-// rewrite writes an archive anew that was made before free pages could be given back a
-// few at a time, as they can be from then on. That takes long, and nobody else can write
-// meanwhile: while a run is recorded the pages stay, and later runs use them.
+// rewrite enables incremental vacuum in an archive that was created without it. That needs
+// a full VACUUM, which is slow and blocks other writers. It is therefore skipped while a
+// run is in progress, and later runs reuse the free pages.
 func (a *Archive) rewrite(ctx context.Context) (err error) {
-	db, err := connect(a.path, "mode=rw", 1) // one that is open may not know that it was done
+	db, err := connect(a.path, "mode=rw", 1) // an open connection may have cached the old mode
 	if err != nil {
 		return explain(a.path, shrinking, err)
 	}
@@ -167,7 +168,8 @@ func (a *Archive) rewrite(ctx context.Context) (err error) {
 	return err
 }
 
-// incomplete is why there are fewer samples of a run than it had.
+// incomplete returns the error for a run with missing samples: they were pruned, or the
+// archive is corrupt.
 func (a *Archive) incomplete(ctx context.Context, doing string, run, had, found int64) error {
 	var at time.Time
 	if err := a.reader.QueryRowContext(ctx, "select pruned_at from runs where id = ?", run).Scan(moment{&at}); err != nil {

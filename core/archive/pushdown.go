@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// SQLite takes longer to step to a sample than it takes to decode it. A query that only
-// counts samples and asks for their latencies, of runs, phases and threads as a whole, is
-// therefore answered from what each chunk comes to: see samplestable.
+// Stepping SQLite to a sample costs more than decoding the sample. A query that only
+// counts samples or aggregates their latencies per run, phase or thread is therefore
+// rewritten to use the per-chunk totals of package samplestable.
 
 var (
 	overSamples = regexp.MustCompile(`(?is)^(\s*select\s)(.+?)(\sfrom\s+samples\b)(.*)$`)
@@ -17,7 +17,8 @@ var (
 	call        = regexp.MustCompile(`\b\w+\s*\(`)
 	word        = regexp.MustCompile(`\b[a-zA-Z_]\w*`)
 	strange     = regexp.MustCompile(`[^\w\s*/+<>=!.,()?\x{E000}-\x{E0FF}-]|--|/\*`)
-	// What stands aside while the rest is looked at: texts, and queries of other tables.
+	// String literals and subqueries of other tables are replaced by placeholders while
+	// the query is analyzed.
 	aside = []*regexp.Regexp{
 		regexp.MustCompile(`'[^']*'`),
 		regexp.MustCompile(`(?i)\(\s*select\b[^()]*(?:\([^()]*\)[^()]*)*\)`),
@@ -25,7 +26,8 @@ var (
 )
 
 var (
-	// besideChunks may stand beside what is added up: everything else needs samples.
+	// besideChunks lists the words that a rewritable query may contain in addition to the
+	// aggregates.
 	besideChunks = strings.Fields("run_id phase thread where and or not in between is null group order by having asc desc limit offset as round")
 	ofSamples    = strings.Fields("samples seq op status intended_ns start_ns latency_ns")
 	fromChunks   = map[string]string{
@@ -34,8 +36,8 @@ var (
 	}
 )
 
-// byChunk returns a query in the form that is answered from whole chunks, or as it is if
-// there is none.
+// byChunk rewrites a query to use per-chunk totals. If that is not possible, it returns
+// the query unchanged.
 func byChunk(query string) string {
 	var held []string
 	plain := query
@@ -57,7 +59,7 @@ func byChunk(query string) string {
 		if as := renamed.FindStringSubmatch(column); as != nil {
 			known = append(slices.Clip(known), strings.ToLower(as[1]))
 		} else if addedUp.MatchString(column) {
-			columns[i] = column + ` as "` + strings.TrimSpace(column) + `"` // as SQLite names it
+			columns[i] = column + ` as "` + strings.TrimSpace(column) + `"` // keep SQLite's default column name
 		}
 	}
 	rest := addedUp.ReplaceAllString(parts[2]+parts[4], " ")
@@ -73,7 +75,7 @@ func byChunk(query string) string {
 	return plain
 }
 
-// isOf reports whether a word, or the name of a call, is one of some.
+// isOf returns a function that reports whether a word or function name is in some.
 func isOf(some []string) func(string) bool {
 	return func(word string) bool {
 		return slices.Contains(some, strings.ToLower(strings.TrimRight(word, "( \t\r\n")))
@@ -84,7 +86,8 @@ func every(words []string, is func(string) bool) bool {
 	return !slices.ContainsFunc(words, func(word string) bool { return !is(word) })
 }
 
-// ofChunks puts what chunks come to in the place of what samples do, but for headings.
+// ofChunks replaces aggregates over samples with aggregates over chunks, except inside
+// quoted column names.
 func ofChunks(text string) string {
 	quoted := strings.Split(text, `"`)
 	for i := 0; i < len(quoted); i += 2 {
@@ -96,7 +99,7 @@ func ofChunks(text string) string {
 	return strings.Join(quoted, `"`)
 }
 
-// splitColumns splits at the commas that stand in no brackets.
+// splitColumns splits a select list at the commas outside parentheses.
 func splitColumns(list string) []string {
 	var columns []string
 	depth, begin := 0, 0

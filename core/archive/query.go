@@ -12,16 +12,15 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// Rows is the answer to a query.
+// Rows is the result of a query.
 type Rows struct {
 	*sql.Rows
 	path string
 }
 
-// Query runs one SQL query, which can also read the table samples and use the
-// functions of docs/format/archive.md. It can change nothing, neither the
-// archive nor another file. An error that is the query's own matches ErrQuery;
-// one may also come up later, from Err.
+// Query runs one read-only SQL query, which cannot modify the archive or any other file.
+// The query can use the samples table and the functions in docs/format/archive.md. Errors
+// caused by the query match ErrQuery, and can also come later from Rows.Err.
 func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, error) {
 	query, rest := first(query)
 	switch {
@@ -44,16 +43,16 @@ func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, 
 	return &Rows{Rows: rows, path: a.path}, nil
 }
 
-// Err returns what ended the rows early, or nil.
+// Err returns the error that ended the iteration, if any.
 func (r *Rows) Err() error { return explainQuery(r.path, r.Rows.Err()) }
 
-// quotes end what begins with them: texts, names and comments.
+// quotes lists the delimiters of string literals, quoted names and comments.
 var quotes = []struct{ begin, end string }{
 	{"'", "'"}, {`"`, `"`}, {"`", "`"}, {"[", "]"}, {"--", "\n"}, {"/*", "*/"},
 }
 
-// first returns the first statement that is not empty, and what stands behind
-// it: the driver would execute all of them and answer the last.
+// first splits off the first non-empty statement. The driver would execute every statement
+// and return only the last result.
 func first(text string) (statement, rest string) {
 	begin := 0
 	for i := 0; i < len(text); i++ {
@@ -71,8 +70,8 @@ func first(text string) (statement, rest string) {
 	return text[begin:], ""
 }
 
-// quoted returns how many bytes of a quoted part follow on its first one, and 0
-// if none begins here.
+// quoted returns the offset of the last byte of the literal, quoted name or comment that
+// text starts with, or 0 if there is none.
 func quoted(text string) int {
 	for _, q := range quotes {
 		if !strings.HasPrefix(text, q.begin) {

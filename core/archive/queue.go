@@ -34,7 +34,7 @@ func (w *RunWriter) put(e entry) error {
 	return nil
 }
 
-// work counts entries as they come and commits them in batches.
+// work aggregates entries as they arrive and commits them in batches.
 func (w *RunWriter) work() {
 	defer close(w.done)
 	var (
@@ -90,8 +90,8 @@ func (w *RunWriter) count(e entry) error {
 	return nil
 }
 
-// commit archives a batch. After a failure there is nothing to add: what was
-// counted and what was committed are no longer the same.
+// commit writes a batch. After a failure it discards all batches, because the totals no
+// longer match the committed data.
 func (w *RunWriter) commit(batch []entry, size int) {
 	if len(batch) > 0 && w.failure() == nil {
 		doing := fmt.Sprintf("archive run %d", w.id)
@@ -132,7 +132,7 @@ func (w *RunWriter) failure() error {
 	return w.err
 }
 
-// fail keeps the first error and wakes those who wait for room.
+// fail records the first error and wakes producers that are waiting for queue space.
 func (w *RunWriter) fail(err error) {
 	if err == nil {
 		return

@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Newest returns the numbers of the run that began last, and of the last experiment that
-// benchctl has executed, 0 where there is none. They need not be the highest, where
-// archives were merged.
+// Newest returns the ids of the most recently started run and of the most recent
+// experiment that is not an import. An id is 0 if there is none. After a merge, these need
+// not be the highest ids.
 func (a *Archive) Newest(ctx context.Context) (run, experiment int64, err error) {
 	err = a.reader.QueryRowContext(ctx, `select
 		coalesce((select id from runs order by started_at desc, id desc limit 1), 0),
@@ -23,15 +23,15 @@ func (a *Archive) Newest(ctx context.Context) (run, experiment int64, err error)
 	return run, experiment, explain(a.path, "read the newest run", err)
 }
 
-// Runs returns the runs with the given ids, or all of them, in the order of
-// their ids. A run whose process is gone is shown as interrupted although
-// nobody has archived that. Runs that have the same documents share them: they
-// must not be changed.
+// Runs returns the runs with the given ids, or all runs, ordered by id. A run whose
+// process has died is returned as interrupted even if the file still marks it as running.
+// Runs share equal JSON documents, so the caller must not modify them.
 func (a *Archive) Runs(ctx context.Context, ids ...int64) ([]record.Run, error) {
 	return readSound(ctx, a, ids, a.wholeRuns)
 }
 
-// wholeRuns is Runs that fails if one of them is damaged, as all that are called so.
+// wholeRuns is like Runs, but fails if any run is corrupt. So do the other methods with
+// the prefix "whole".
 func (a *Archive) wholeRuns(ctx context.Context, ids ...int64) ([]record.Run, error) {
 	const doing = "read runs"
 	_, check, err := a.runsBefore(ctx, doing, ids)
@@ -54,7 +54,7 @@ func (a *Archive) RunsOf(ctx context.Context, experiment int64) ([]record.Run, e
 	if err := a.reader.QueryRowContext(ctx, query, experiment).Scan(&before); err != nil {
 		return nil, explain(a.path, doing, err)
 	}
-	found, err := a.runs(ctx, doing, "where +experiment = ? order by id", []any{experiment}) // not by that index
+	found, err := a.runs(ctx, doing, "where +experiment = ? order by id", []any{experiment}) // the + avoids the index that countRuns uses
 	if err != nil {
 		return nil, err
 	}
@@ -127,8 +127,8 @@ func (a *Archive) noExperiment(id int64) error {
 	}
 }
 
-// Offered returns what arrived in the measured phases of open loops of the given
-// runs, or of all, by run and name of the phase.
+// Offered returns the offered load of the measured open-loop phases, by run id and phase
+// name. With no ids, it covers all runs.
 func (a *Archive) Offered(ctx context.Context, ids ...int64) (map[int64]map[string]record.Offered, error) {
 	found := map[int64]map[string]record.Offered{}
 	err := phaseTable.each(ctx, a.reader, amongAnd("run_id", ids)+" offered_rate is not null and not warmup", values(ids), func(p *record.Phase) error {
@@ -141,13 +141,12 @@ func (a *Archive) Offered(ctx context.Context, ids ...int64) (map[int64]map[stri
 	return found, explain(a.path, "read what arrived", err)
 }
 
-// Environments returns the environments with the given ids, which runs name,
-// or all of them, in the order of their ids.
+// Environments returns the environments with the given ids, or all of them, ordered by id.
 func (a *Archive) Environments(ctx context.Context, ids ...int64) ([]record.Environment, error) {
 	return read(ctx, a, "read environments", environmentTable, among("id", ids)+" order by id", ids)
 }
 
-// EnvironmentOf returns one environment by the id that runs name.
+// EnvironmentOf returns the environment with the given id.
 func (a *Archive) EnvironmentOf(ctx context.Context, id int64) (record.Environment, error) {
 	found, err := a.Environments(ctx, id)
 	if err == nil && len(found) == 0 {
@@ -159,24 +158,23 @@ func (a *Archive) EnvironmentOf(ctx context.Context, id int64) (record.Environme
 	return found[0], nil
 }
 
-// Workloads returns the workloads that the archive has, by name and version.
+// Workloads returns all archived workloads, ordered by name and version.
 func (a *Archive) Workloads(ctx context.Context) ([]record.Workload, error) {
 	const doing = "read workloads"
 	found, err := read(ctx, a, doing, workloadTable, "order by name, version, sha256", nil)
 	if err != nil {
 		return nil, err
 	}
-	// They are few, and only ever added.
+	// The table is small and append-only, so it is always checked.
 	return found, a.sound(ctx, doing, "workloads")
 }
 
-// Phases returns the phases of the given runs, or of all, in their order.
+// Phases returns the phases of the given runs, or of all runs, in execution order.
 func (a *Archive) Phases(ctx context.Context, ids ...int64) ([]record.Phase, error) {
 	return read(ctx, a, "read phases", phaseTable, among("run_id", ids)+" order by run_id, phase", ids)
 }
 
-// summaryOrder is by run, and in it by phase and operation, in the order in
-// which they were archived.
+// summaryOrder sorts by run and then in insertion order, which is by phase and operation.
 const summaryOrder = " order by run_id, rowid"
 
 // Summaries returns the summaries of the given runs, or of all, by run, phase
@@ -203,8 +201,8 @@ func (a *Archive) wholeSummaries(ctx context.Context, ids ...int64) ([]record.Su
 	return found, a.agree(ctx, doing, said, operations(found), all)
 }
 
-// Histograms hands the summaries of the given runs, or of all, to take, with
-// their histograms, one at a time and in the order of Summaries.
+// Histograms calls take for each summary of the given runs, or of all runs, in the same
+// order as Summaries. The summaries include their histograms.
 func (a *Archive) Histograms(ctx context.Context, take func(record.Summary) error, ids ...int64) error {
 	var taken error
 	err := summaryTable.each(ctx, a.reader, among("run_id", ids)+summaryOrder, values(ids), func(s *record.Summary) error {
@@ -217,8 +215,8 @@ func (a *Archive) Histograms(ctx context.Context, take func(record.Summary) erro
 	return explain(a.path, "read histograms", err)
 }
 
-// Histogram reads the latencies of a summary that Histograms gave. They are
-// nanoseconds to three digits, and 1 h for those that took longer.
+// Histogram decodes the latency histogram of a summary from Histograms. Values are in
+// nanoseconds, have three significant digits and are capped at one hour.
 func Histogram(s record.Summary) (*hdrhistogram.Histogram, error) {
 	h, err := hdrhistogram.Decode([]byte(base64.StdEncoding.EncodeToString(s.HDR)))
 	if err != nil {
@@ -227,8 +225,8 @@ func Histogram(s record.Summary) (*hdrhistogram.Histogram, error) {
 	return h, nil
 }
 
-// ThreadSeconds returns what the threads of the given runs, or of all, did in
-// each second.
+// ThreadSeconds returns the per-second results of each thread of the given runs, or of all
+// runs.
 func (a *Archive) ThreadSeconds(ctx context.Context, ids ...int64) ([]record.ThreadSecond, error) {
 	const doing = "read thread-seconds"
 	said, err := a.counts(ctx, doing, ids)
@@ -244,14 +242,14 @@ func (a *Archive) ThreadSeconds(ctx context.Context, ids ...int64) ([]record.Thr
 		sums[found[i].RunID] += found[i].Ops + found[i].Errors
 	}
 	for run, c := range said {
-		if c.all > 0 && sums[run] != c.all { // one that is under way says 0
+		if c.all > 0 && sums[run] != c.all { // the count is 0 while a run is in progress
 			return nil, a.disagree(doing, "run %d has %d samples, and its seconds have %d", run, c.all, sums[run])
 		}
 	}
 	return found, nil
 }
 
-// NodeSeconds returns what the processes of a run used in each second.
+// NodeSeconds returns the per-second resource usage of a run's processes.
 func (a *Archive) NodeSeconds(ctx context.Context, id int64) ([]record.NodeSecond, error) {
 	const doing = "read node-seconds"
 	found, err := read(ctx, a, doing, nodeSecondTable, "where run_id = ? order by node, second", []int64{id})
@@ -261,7 +259,7 @@ func (a *Archive) NodeSeconds(ctx context.Context, id int64) ([]record.NodeSecon
 	return found, a.soundIfSmall(ctx, doing, "node_seconds")
 }
 
-// Processes returns what the processes of a run used in all of it, by name.
+// Processes returns the total resource usage of each process of a run, ordered by name.
 func (a *Archive) Processes(ctx context.Context, id int64) ([]record.Process, error) {
 	const doing = "read the processes of a run"
 	found, err := read(ctx, a, doing, processTable, "where run_id = ? group by node order by node", []int64{id})
@@ -283,7 +281,7 @@ var processTable = table[record.Process]{"node_seconds", []column[record.Process
 	{"sum(received_bytes)", func(p *record.Process) any { return &p.ReceivedBytes }},
 }}
 
-// Events returns what happened during a run, in the order of time.
+// Events returns a run's events in chronological order.
 func (a *Archive) Events(ctx context.Context, id int64) ([]record.Event, error) {
 	const doing = "read events"
 	found, err := read(ctx, a, doing, eventTable, "where run_id = ? order by at_ns, id", []int64{id})
@@ -304,7 +302,8 @@ func (a *Archive) Faults(ctx context.Context, ids ...int64) ([]record.Fault, err
 	return found, a.soundIfSmall(ctx, doing, "faults")
 }
 
-// Hosts returns where the processes of the given runs were, or of all, by run and process.
+// Hosts returns the host of each process of the given runs, or of all runs, ordered by run
+// and process.
 func (a *Archive) Hosts(ctx context.Context, ids ...int64) ([]record.Host, error) {
 	const doing = "read hosts"
 	found, err := read(ctx, a, doing, hostTable, among("run_id", ids)+" order by run_id, process", ids)
@@ -314,8 +313,8 @@ func (a *Archive) Hosts(ctx context.Context, ids ...int64) ([]record.Host, error
 	return found, a.soundIfSmall(ctx, doing, "hosts")
 }
 
-// Clocks returns by how much times of load generators may be off in the given runs, or in
-// all, by run, process and time.
+// Clocks returns the clock offset bounds of the load generators of the given runs, or of
+// all runs, ordered by run, process and time.
 func (a *Archive) Clocks(ctx context.Context, ids ...int64) ([]record.Clock, error) {
 	const doing = "read clocks"
 	found, err := read(ctx, a, doing, clockTable, among("run_id", ids)+" order by run_id, process, at_ns", ids)
@@ -325,8 +324,8 @@ func (a *Archive) Clocks(ctx context.Context, ids ...int64) ([]record.Clock, err
 	return found, a.soundIfSmall(ctx, doing, "clocks")
 }
 
-// Verdicts returns what came of checking the given runs, or all, by run, phase
-// and property.
+// Verdicts returns the verification results of the given runs, or of all runs, ordered by
+// run, phase and property.
 func (a *Archive) Verdicts(ctx context.Context, ids ...int64) ([]record.Verdict, error) {
 	const doing = "read verdicts"
 	found, err := read(ctx, a, doing, verdictTable, among("run_id", ids)+` order by run_id,
@@ -334,14 +333,14 @@ func (a *Archive) Verdicts(ctx context.Context, ids ...int64) ([]record.Verdict,
 	if err != nil {
 		return nil, err
 	}
-	if err := a.soundIfSmall(ctx, doing, "phases"); err != nil { // whose index orders them
+	if err := a.soundIfSmall(ctx, doing, "phases"); err != nil { // the order depends on this table's index
 		return nil, err
 	}
 	return found, a.soundIfSmall(ctx, doing, "verdicts")
 }
 
-// Samples hands every sample of a run to take, a chunk at a time, by phase,
-// thread and position. The slice is valid until take returns.
+// Samples calls take with the samples of each chunk of a run, ordered by phase, thread and
+// position. The slice is valid until take returns.
 func (a *Archive) Samples(ctx context.Context, id int64, take func(sample.Header, []sample.Sample) error) error {
 	doing := fmt.Sprintf("read the samples of run %d", id)
 	said, err := a.counts(ctx, doing, []int64{id})
@@ -368,13 +367,13 @@ func (a *Archive) Samples(ctx context.Context, id int64, take func(sample.Header
 	return err
 }
 
-// chunks hands every chunk of a run to take, by phase, thread and position.
-// data is valid until take returns.
+// chunks calls take for each encoded chunk of a run, ordered by phase, thread and
+// position. data is valid until take returns.
 func (a *Archive) chunks(ctx context.Context, id int64, take func(chunk int64, h sample.Header, data []byte) error) error {
 	return a.someChunks(ctx, id, "", nil, take)
 }
 
-// someChunks is chunks of those that a condition behind that of the run selects.
+// someChunks is like chunks, but appends the SQL text in and to the where clause.
 func (a *Archive) someChunks(ctx context.Context, id int64, and string, args []any, take func(chunk int64, h sample.Header, data []byte) error) error {
 	doing := fmt.Sprintf("read the samples of run %d", id)
 	rows, err := a.reader.QueryContext(ctx,
@@ -397,7 +396,8 @@ func (a *Archive) someChunks(ctx context.Context, id int64, and string, args []a
 	return explain(a.path, doing, rows.Err())
 }
 
-// read returns the rows that the rest of a query over ids selects.
+// read returns the rows of a table that match rest, the SQL text after the from clause.
+// ids is the query's parameter.
 func read[T any](ctx context.Context, a *Archive, doing string, from table[T], rest string, ids []int64) ([]T, error) {
 	var found list[T]
 	err := from.each(ctx, a.reader, rest, values(ids), func(t *T) error {
@@ -413,7 +413,7 @@ func collect[T any](rows *sql.Rows, scan func(*T) error) ([]T, error) {
 	return found.all(), err
 }
 
-// among is the condition that column is one of ids, or none if there are none.
+// among returns a where clause that restricts column to ids, or "" if ids is empty.
 func among(column string, ids []int64) string {
 	if len(ids) == 0 {
 		return ""
@@ -421,8 +421,8 @@ func among(column string, ids []int64) string {
 	return " where " + column + " in (select value from json_each(?))"
 }
 
-// values returns ids as among and single conditions want them: one id as
-// itself, which is JSON too.
+// values returns ids as a query parameter for among: a JSON array, or a single id as an
+// integer, which is valid JSON and also works with "= ?".
 func values(ids []int64) []any {
 	if len(ids) == 0 {
 		return nil
@@ -432,7 +432,7 @@ func values(ids []int64) []any {
 	}
 	document, err := json.Marshal(ids)
 	if err != nil {
-		panic(fmt.Sprintf("archive: encode ids: %v", err)) // integers always can be
+		panic(fmt.Sprintf("archive: encode ids: %v", err)) // encoding integers cannot fail
 	}
 	return []any{string(document)}
 }

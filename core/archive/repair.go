@@ -16,19 +16,19 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Repaired is what Repair has done.
+// Repaired is the result of Repair.
 type Repaired struct {
-	Kept     string  `json:"kept"`                // the archive as it was, which has everything
-	Runs     int64   `json:"runs"`                // that are left
-	SetAside []int64 `json:"set_aside,omitempty"` // runs that are only there
-	Warned   []int64 `json:"warned,omitempty"`    // runs that stay, and say in a warning what was changed of what they share with others
-	From     int64   `json:"-"`                   // the schema that the archive had
+	Kept     string  `json:"kept"`                // path of the copy of the original archive
+	Runs     int64   `json:"runs"`                // runs that remain
+	SetAside []int64 `json:"set_aside,omitempty"` // runs that exist only in the copy
+	Warned   []int64 `json:"warned,omitempty"`    // remaining runs with a warning that a shared row was modified
+	From     int64   `json:"-"`                   // schema version before the repair
 }
 
-// Repair keeps the archive at path as it is under another name, and leaves of it the runs
-// that are sound: what is left verifies. A run of which only something is changed that it
-// shares with others, such as what is archived of its machine, stays with a warning. Tables
-// and views of others are in the file that is kept alone.
+// Repair saves a copy of the archive at path and then removes the corrupt runs, so that
+// the archive passes Verify. If only a shared row of a run was modified, such as its
+// environment, the run is kept with a warning. Tables and views that users added remain
+// only in the copy.
 func Repair(ctx context.Context, path string, progress func(done, total int64)) (Repaired, error) {
 	var done Repaired
 	if err := idle(ctx, path); err != nil {
@@ -44,7 +44,7 @@ func Repair(ctx context.Context, path string, progress func(done, total int64)) 
 	return done, nil
 }
 
-// idle returns an error if somebody writes a run: it would be lost.
+// idle returns an error if a run is in progress, since the repair would lose it.
 func idle(ctx context.Context, path string) error {
 	a, err := OpenReadOnly(ctx, path)
 	if err != nil {
@@ -60,7 +60,7 @@ func idle(ctx context.Context, path string) error {
 	}))
 }
 
-// keep copies an archive, with what waits beside it, to a name that is free.
+// keep copies an archive and its write-ahead log to an unused name.
 func keep(path string) (kept string, err error) {
 	for n := 1; ; n++ {
 		kept = path + ".damaged"
@@ -99,7 +99,7 @@ func copyFile(from, to string) error {
 	return errors.Join(err, out.Sync(), out.Close())
 }
 
-// remove takes away a database with what SQLite has made beside it.
+// remove deletes a database and its -wal and -shm files.
 func remove(path string) error {
 	var errs []error
 	for _, suffix := range []string{"", "-wal", "-shm"} {
@@ -110,9 +110,10 @@ func remove(path string) error {
 	return errors.Join(errs...)
 }
 
-// rebuild makes an archive of what is sound in the one at path, and writes it in its place.
+// rebuild copies the intact runs to a new archive and overwrites the archive at path with
+// it.
 func (done *Repaired) rebuild(ctx context.Context, path string, progress func(done, total int64)) (err error) {
-	from, err := openWriter(ctx, path) // which brings the schema up to date
+	from, err := openWriter(ctx, path) // migrates the schema
 	if err != nil {
 		return err
 	}
@@ -127,7 +128,7 @@ func (done *Repaired) rebuild(ctx context.Context, path string, progress func(do
 		return err
 	}
 	made := path + ".repaired"
-	if err := remove(made); err != nil { // of a repair that was killed
+	if err := remove(made); err != nil { // left by a repair that was killed
 		return err
 	}
 	defer func() { err = errors.Join(err, remove(made)) }()
@@ -156,13 +157,13 @@ func (done *Repaired) rebuild(ctx context.Context, path string, progress func(do
 	return explain(path, "repair", overwrite(ctx, from, made))
 }
 
-// version changes when somebody else writes to the archive.
+// version returns a number that changes whenever another connection writes to the archive.
 func (a *Archive) version(ctx context.Context) (version int64, err error) {
 	err = a.writer.QueryRowContext(ctx, "pragma data_version").Scan(&version)
 	return version, explain(a.path, "repair", err)
 }
 
-// copySound copies the runs that no problem is of.
+// copySound copies the runs that have no problems, or have problems only in shared rows.
 func (done *Repaired) copySound(ctx context.Context, from *Archive, made string, problems []Problem) (err error) {
 	if _, err := prepare(ctx, made); err != nil {
 		return err
@@ -196,7 +197,7 @@ func (done *Repaired) copySound(ctx context.Context, from *Archive, made string,
 			return ctx.Err()
 		case errors.Is(explain(from.path, "read", err), ErrFull):
 			return explain(made, "copy what is sound", err)
-		case err != nil: // it cannot be read whole, or what it refers to is not there
+		case err != nil: // the run is partly unreadable, or refers to a missing row
 			done.SetAside = append(done.SetAside, id)
 		case len(concerned[id]) > 0:
 			done.Warned = append(done.Warned, id)
@@ -216,7 +217,7 @@ func transact(ctx context.Context, db *sql.DB, change func(*sql.Tx) error) error
 	return tx.Commit()
 }
 
-// copyRun copies the rows of a run, as they are, with those that it refers to.
+// copyRun copies a run's rows unchanged, along with the rows that they refer to.
 func copyRun(ctx context.Context, from queryer, tx *sql.Tx, id int64) error {
 	for _, p := range parts {
 		rows, err := tx.QueryContext(ctx, "select name from pragma_table_info(?)", p.table)
@@ -267,7 +268,7 @@ func copyRows(ctx context.Context, from queryer, insert *sql.Stmt, columns int, 
 	return rows.Err()
 }
 
-// warn notes in a run what was changed of what it shares with others, and seals it anew.
+// warn adds a warning to a run for each modified shared row, and reseals the run.
 func warn(ctx context.Context, tx *sql.Tx, id int64, problems []Problem) error {
 	run := record.Run{ID: id}
 	row := tx.QueryRowContext(ctx, "select warnings, warning_details from runs where id = ?", id)
@@ -283,8 +284,8 @@ func warn(ctx context.Context, tx *sql.Tx, id int64, problems []Problem) error {
 	return seal(ctx, tx, id, nil)
 }
 
-// overwrite writes the database at made in the place of an archive, in one transaction
-// that others see as any: who has it open reads on.
+// overwrite replaces the archive's contents with the database at made. It uses one
+// ordinary transaction, so other processes can keep the archive open.
 func overwrite(ctx context.Context, archive *Archive, made string) error {
 	source, err := connect(made, "mode=ro", 1)
 	if err != nil {
@@ -297,7 +298,7 @@ func overwrite(ctx context.Context, archive *Archive, made string) error {
 			if err != nil {
 				return err
 			}
-			for done := false; !done && err == nil; err = errors.Join(err, ctx.Err()) { // again if the archive is locked
+			for done := false; !done && err == nil; err = errors.Join(err, ctx.Err()) { // retry while the archive is locked
 				done, err = backup.Step(-1)
 			}
 			return errors.Join(err, backup.Finish())
@@ -305,7 +306,7 @@ func overwrite(ctx context.Context, archive *Archive, made string) error {
 	})
 }
 
-// raw lends a connection as the driver has it.
+// raw calls use with one of the pool's driver connections.
 func raw(ctx context.Context, db *sql.DB, use func(*sqlite3.SQLiteConn) error) error {
 	conn, err := db.Conn(ctx)
 	if err != nil {

@@ -6,9 +6,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Costs returns what the nodes of the given runs, or of all, used in the whole
-// seconds of their measured phases, by run and phase. A phase that lasted no whole
-// second, or whose nodes have no process of their own, is not among them.
+// Costs returns the nodes' resource usage during the whole seconds of each measured phase,
+// ordered by run and phase. With no ids, it covers all runs. It omits phases that span no
+// whole second or whose nodes are not separate processes.
 func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error) {
 	const doing = "read what nodes used"
 	rows, err := a.reader.QueryContext(ctx, `

@@ -8,11 +8,11 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// archivedRun is a run with what only the archive needs to know of it.
+// archivedRun is a run plus the columns that are internal to the archive.
 type archivedRun struct {
 	record.Run
-	owner string // document of the process that writes it
-	seal  string // SHA-256 of its rows, from when it ended
+	owner string // JSON identity of the process that writes the run
+	seal  string // checksums of the run's rows, set when it ends
 }
 
 // runColumn is everything that this package knows about a column of runs. A new column

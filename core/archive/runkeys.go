@@ -5,11 +5,11 @@ import (
 	"strings"
 )
 
-// GivenKeys returns the keys of parameters, options, variables and labels that any
-// run has, such as param.size, in their order.
+// GivenKeys returns the sorted keys of all parameters, options, environment variables and
+// labels that any run has, such as param.size.
 func (a *Archive) GivenKeys(ctx context.Context) ([]string, error) {
 	const doing = "read what runs were given"
-	var documents []string // each document once, as many runs have the same
+	var documents []string // union removes duplicates, since many runs share a document
 	for prefix, at := range keyDocuments {
 		documents = append(documents, "select '"+prefix+".' as prefix, "+at.column+" -> '"+strings.TrimSuffix(at.path, ".")+"' as document from runs r")
 	}

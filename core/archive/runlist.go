@@ -8,13 +8,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// worst orders the results of verdicts.
+// worst is an SQL aggregate for the most severe verdict, as an index into results.
 const worst = "max(case result when 'violated' then 3 when 'undecided' then 2 else 1 end)"
 
 var results = []record.Result{"", record.Held, record.Undecided, record.Violated}
 
-// Lines returns the given runs, or all, as a list shows them, in the order of
-// their ids.
+// Lines returns the run list entries of the given runs, or of all runs, ordered by id.
 func (a *Archive) Lines(ctx context.Context, ids ...int64) ([]record.Line, error) {
 	return readSound(ctx, a, ids, a.wholeLines)
 }
@@ -40,7 +39,7 @@ func (a *Archive) wholeLines(ctx context.Context, ids ...int64) ([]record.Line, 
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
-	known := map[string]map[string]string{} // few documents, and many runs have the same
+	known := map[string]map[string]string{} // a cache, since many runs share a document
 	found := roomFor[record.Line](before)
 	err = found.collect(rows, func(l *record.Line) error {
 		var owner, started, params, options, env, labels string
@@ -89,7 +88,7 @@ func (a *Archive) wholeLines(ctx context.Context, ids ...int64) ([]record.Line, 
 	return lines, a.soundIfSmall(ctx, doing, "verdicts")
 }
 
-// texts decodes an object of strings, once for all that are the same.
+// texts decodes a JSON object of strings and caches the result in known.
 func texts(known map[string]map[string]string, document string) (map[string]string, error) {
 	if object, ok := known[document]; ok {
 		return object, nil
@@ -102,8 +101,8 @@ func texts(known map[string]map[string]string, document string) (map[string]stri
 	return object, nil
 }
 
-// Verified returns what came of checking the given runs, or all: the worst of
-// their verdicts. Runs of which nothing was checked are not there.
+// Verified returns the worst verdict of each of the given runs, or of all runs. It omits
+// runs that have no verdicts.
 func (a *Archive) Verified(ctx context.Context, ids ...int64) (map[int64]record.Result, error) {
 	const doing = "read verdicts"
 	rows, err := a.reader.QueryContext(ctx, "select run_id, "+worst+" from verdicts"+among("run_id", ids)+" group by run_id", values(ids)...)

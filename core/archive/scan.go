@@ -10,17 +10,16 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// packed is a chunk on its way to who decodes it.
+// packed is a chunk that is waiting to be decoded.
 type packed struct {
 	id     int64
 	header sample.Header
 	data   []byte
 }
 
-// Scan hands every sample of a run to one of several takers, a chunk at a time, for
-// what does not depend on the order of chunks. Takers work side by side: one is
-// called by one goroutine only. The slice is valid until take returns. No more chunks
-// than twice the takers are kept at once.
+// Scan decodes a run's chunks in parallel and passes each chunk to one of the takers, in
+// no particular order. Each taker is called from its own goroutine. The slice is valid
+// until the taker returns. At most two chunks per taker are buffered.
 func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Header, []sample.Sample)) error {
 	doing := fmt.Sprintf("read the samples of run %d", id)
 	said, err := a.counts(ctx, doing, []int64{id})
@@ -39,7 +38,7 @@ func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Heade
 			count += int64(h.Count)
 			select {
 			case room := <-free:
-				filled <- packed{chunk, h, append(room[:0], data...)} // there is room for all that are not free
+				filled <- packed{chunk, h, append(room[:0], data...)} // never blocks: filled has a slot for every buffer
 				return nil
 			case <-ctx.Done():
 				return ctx.Err()
@@ -73,9 +72,10 @@ func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Heade
 	return nil
 }
 
-// Quantiles hands the summaries of measured phases of the given runs, or of all, that
-// have latencies to take, with these at percentiles in ascending order. They are
-// nanoseconds to three digits, and 1 h for those that took longer.
+// Quantiles calls take for each measured summary that has latencies, with its latencies at
+// the given percentiles, which must be in ascending order. With no ids, it covers all
+// runs. Values are in nanoseconds, have three significant digits and are capped at one
+// hour.
 func (a *Archive) Quantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error {
 	return a.Histograms(ctx, func(s record.Summary) error {
 		if s.Warmup || s.Ops == 0 {
@@ -83,7 +83,7 @@ func (a *Archive) Quantiles(ctx context.Context, percentiles []float64, take fun
 		}
 		h, err := Histogram(s)
 		if err != nil && len(s.HDR) == 0 {
-			var elsewhere bool // where nobody has counted latencies
+			var elsewhere bool // imported runs have no histograms
 			asked := a.reader.QueryRowContext(ctx, "select exists (select 1 from runs where id = ? and origin is not null)", s.RunID).Scan(&elsewhere)
 			if asked != nil || elsewhere {
 				return explain(a.path, "read histograms", asked)

@@ -23,7 +23,7 @@ import (
 // the last migration.
 var Schema = lastMigration()
 
-// applicationID stands in the header of every archive.
+// applicationID is the SQLite application_id in the header of every archive.
 const applicationID = 0x626e6368
 
 func lastMigration() int64 {
@@ -38,10 +38,11 @@ func lastMigration() int64 {
 	return last
 }
 
-// prepare makes an archive if there is none and applies the migrations that
-// another one lacks. It returns the schema that the archive had.
+// prepare creates the archive if necessary and applies any missing migrations. It returns
+// the previous schema version.
 func prepare(ctx context.Context, path string) (from int64, err error) {
-	// What refers to a table must stay while a migration makes it anew.
+	// Foreign keys are off so that referring rows survive when a migration recreates a
+	// table.
 	db, err := connect(path, "mode=rwc&_txlock=immediate&_foreign_keys=false", 1)
 	if err != nil {
 		return 0, err
@@ -76,7 +77,7 @@ func identify(ctx context.Context, path string, db *sql.DB) (int64, error) {
 			return 0, faultf(ErrTooNew, "archive %s was written by a newer benchctl (schema %d, this one knows %d); upgrade benchctl to use it", path, version, Schema)
 		}
 		wrong, looked := checkSchema(ctx, db, version), version
-		// Another process may bring it up to date between the two looks.
+		// Another process may have migrated the archive between the two queries.
 		if version, err = appliedSchema(ctx, db); err == nil && version == looked {
 			return version, wrong
 		}
@@ -91,8 +92,8 @@ func appliedSchema(ctx context.Context, db database.DBTxConn) (int64, error) {
 	return version.Int64, err
 }
 
-// checkSchema returns what of the tables is not as it is in archives of that
-// schema. A file that comes from others may have anything under their names.
+// checkSchema returns an error if the tables do not match the schema version. An untrusted
+// file may have arbitrary objects under their names.
 func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	tables := []string{"environments", "workloads", "experiments", "runs", "phases", "chunks", "summaries", "thread_seconds", "node_seconds", "events"}
 	var found, others int
@@ -109,7 +110,7 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	case found != len(tables):
 		return unreadablef("of its %d tables %d are there", len(tables), found)
 	}
-	// Each schema has columns that those before it lack.
+	// Check for one column that each schema version added.
 	var query []string
 	var args []any
 	for _, s := range since {
@@ -138,15 +139,16 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	return rows.Err()
 }
 
-// migrate upgrades an archive, or sets up an empty file. Two processes may get here at
-// once, and SQLite does not wait for the other one when the journal mode changes.
+// migrate upgrades an archive or initializes an empty file. It locks the directory,
+// because two processes may get here concurrently and SQLite does not wait for its lock
+// when it changes the journal mode.
 func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	unlock, err := lockFolder(ctx, filepath.Dir(path))
 	if err != nil {
 		return err
 	}
 	defer unlock()
-	// Of an archive that has tables this changes nothing.
+	// This has no effect if the archive already has tables.
 	if _, err := db.ExecContext(ctx, "pragma auto_vacuum = incremental"); err != nil {
 		return err
 	}
@@ -191,7 +193,7 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 		}
 	}
 	from, err := appliedSchema(ctx, tx)
-	if err != nil || from >= Schema { // another process was first
+	if err != nil || from >= Schema { // another process has migrated the archive
 		return err
 	}
 	saved, err := saveUserObjects(ctx, tx, from)
@@ -217,9 +219,9 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 	return saved.restore(ctx, tx)
 }
 
-// lockFolder waits until no other process holds the lock of the folder. It
-// locks the folder and not the archive, because closing a second descriptor of
-// an SQLite file would release SQLite's own locks.
+// lockFolder takes an exclusive lock on a directory, waiting if necessary. It does not
+// lock the archive itself, because closing a second descriptor of an SQLite file would
+// release SQLite's own locks.
 func lockFolder(ctx context.Context, folder string) (unlock func(), err error) {
 	f, err := os.Open(folder)
 	if err != nil {

@@ -16,24 +16,26 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// A run is sealed when it ends: runs.seal has a digest of its rows in each table, so
-// that what somebody has changed since is told from what was measured. Numbers that
-// hold in one file only are no part of it, nor is what may change later.
-// docs/format/archive.md says how to compute it.
+// The seal is a run's checksum. When a run ends, runs.seal receives a digest of the run's
+// rows in each table, so that later modifications can be detected. The seal excludes ids
+// that are local to one file and columns that may legitimately change.
+// docs/format/archive.md describes the computation.
 
 // part is a table that seals cover.
 type part struct {
 	table   string
-	rows    string   // which of them belong to run ?1, in the order that readers keep
-	shared  bool     // with other runs
-	but     []string // columns that are no part of the seal
-	columns string   // empty: all
+	rows    string   // SQL that selects the rows of run ?1, in the order that readers expect
+	shared  bool     // other runs refer to the same rows
+	but     []string // columns excluded from the seal
+	columns string   // select list; empty means all columns
 }
 
-// parts stand in a seal in this order, in which rows also refer to those before them.
+// parts lists the tables in the order of their digests in a seal. Rows refer only to
+// earlier tables.
 var parts = []part{
 	{table: "environments", rows: "id = (select environment from runs where id = ?1)", shared: true, but: []string{"id"}},
-	// Of two sources with the same content an archive keeps the first.
+	// source is excluded because an archive keeps only the first source of equivalent
+	// workloads.
 	{table: "workloads", rows: "sha256 = (select workload_sha256 from runs where id = ?1)", shared: true, but: []string{"source"}},
 	{table: "experiments", rows: "id = (select experiment from runs where id = ?1)", shared: true, but: []string{"id", "owner"}},
 	{table: "runs", rows: "id = ?1", but: []string{"id", "experiment", "environment", "seal", "pruned_at"}},
@@ -44,7 +46,7 @@ var parts = []part{
 	{table: "failures", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "events", rows: "run_id = ?1", but: []string{"run_id", "id"}},
 	{table: "verdicts", rows: "run_id = ?1 order by rowid", but: []string{"run_id"}},
-	{table: "chunks", rows: "run_id = ?1", columns: "phase, thread, first, count, substr(data, 1, 5) as data"}, // which has the checksum
+	{table: "chunks", rows: "run_id = ?1", columns: "phase, thread, first, count, substr(data, 1, 5) as data"}, // the first bytes hold the chunk's checksum
 	{table: "faults", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "hosts", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "clocks", rows: "run_id = ?1", but: []string{"run_id"}},
@@ -53,10 +55,10 @@ var parts = []part{
 // firstParts is how many parts the seals of schema 7 have.
 const firstParts = 12
 
-// digits are those of a part in a seal.
+// digits is the number of hex digits per part in a seal.
 const digits = 16
 
-// seal archives the digests of a run whose rows are all there.
+// seal stores a run's digests. All of the run's rows must have been written.
 func seal(ctx context.Context, tx *sql.Tx, run int64, counted tally) error {
 	var text strings.Builder
 	for _, p := range parts {
@@ -70,8 +72,8 @@ func seal(ctx context.Context, tx *sql.Tx, run int64, counted tally) error {
 	return err
 }
 
-// changed returns the first part of a run that is not what was sealed; nil: all of it is,
-// or nobody has sealed it. Samples that were dropped are no change.
+// changed returns the first part of a run that no longer matches its seal, or nil if the
+// run is intact or unsealed. Pruned samples do not count as a change.
 func changed(ctx context.Context, tx *sql.Tx, run int64, sealed string, pruned bool) (*part, error) {
 	if sealed == "" {
 		return nil, nil
@@ -92,8 +94,8 @@ func changed(ctx context.Context, tx *sql.Tx, run int64, sealed string, pruned b
 	return nil, nil
 }
 
-// digestsOf returns the digest of each part in a seal. One of an older schema has none of
-// tables that came later: its run had no rows there.
+// digestsOf parses a seal into one digest per part. Tables that are newer than the seal
+// get 0, the digest of no rows.
 func digestsOf(seal string) (digests []uint64, ok bool) {
 	if len(seal) < digits*firstParts || len(seal) > digits*len(parts) || len(seal)%digits != 0 {
 		return nil, false
@@ -109,8 +111,8 @@ func digestsOf(seal string) (digests []uint64, ok bool) {
 	return digests, true
 }
 
-// digest adds up the digests of a run's rows, in which their order has no part. It reads
-// them, unless they are counted.
+// digest returns the sum of the digests of a run's rows, so row order does not matter. It
+// reads the rows unless counted already has the sum.
 func (p part) digest(ctx context.Context, db queryer, run int64, counted tally) (sum uint64, err error) {
 	if c := counted[p.table]; c != nil {
 		return c.sum, nil
@@ -138,10 +140,10 @@ func (p part) digest(ctx context.Context, db queryer, run int64, counted tally) 
 	return sum, rows.Err()
 }
 
-// rowForm writes rows of a table in the form of which digests are made.
+// rowForm encodes a table's rows for hashing.
 type rowForm struct {
 	names []string
-	order []int // the columns that count, by name
+	order []int // indexes of the hashed columns, sorted by name
 	text  []byte
 }
 
@@ -156,8 +158,8 @@ func newRowForm(names []string, but ...string) *rowForm {
 	return f
 }
 
-// digest returns that of a row. What is null is left out, so that a column which a
-// later schema adds changes no seal.
+// digest hashes a row. It omits nulls, so that adding a column to the schema does not
+// change existing seals.
 func (f *rowForm) digest(row []any) uint64 {
 	f.text = f.text[:0]
 	for _, i := range f.order {
@@ -186,8 +188,8 @@ func (f *rowForm) digest(row []any) uint64 {
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-// tally has the digests of tables that grow with a run, by table. They are added up while
-// the rows are written: the longer a run, the longer it would take to read them again.
+// tally holds running digests, by table name, for the tables that grow during a run.
+// Summing them as rows are written avoids rereading a long run when it ends.
 type tally map[string]*counter
 
 type counter struct {
@@ -196,7 +198,7 @@ type counter struct {
 	sum  uint64
 }
 
-// add counts a row. Its fields are as they are given to the database.
+// add adds a row to the digest. fields are the arguments of the insert statement.
 func (t tally) add(table, columns string, fields ...any) error {
 	c := t[table]
 	if c == nil {
@@ -219,7 +221,8 @@ func (t tally) addChunk(h sample.Header, data []byte) error {
 	return t.add("chunks", "phase, thread, first, count, data", h.Phase, h.Thread, h.First, h.Count, data[:min(len(data), 5)])
 }
 
-// insertSealed adds rows and counts them. One whose key is there already is left out.
+// insertSealed inserts rows and adds them to the tally. It skips rows whose key already
+// exists.
 func insertSealed[T any](ctx context.Context, tx *sql.Tx, into table[T], rows []T, sealed tally) error {
 	if len(rows) == 0 {
 		return nil

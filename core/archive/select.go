@@ -34,11 +34,12 @@ var keyColumns = withRunKeys(map[string]string{
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 })
 
-// unchecked was noted of servers that others had started, beside what the setup's
-// options said of them. core/driver reads guarantees of before in the same way.
+// unchecked is the note that older releases added to the guarantees of an external
+// cluster, whose durability came from the setup's options. core/driver interprets the note
+// in the same way.
 const unchecked = "whether the servers sync their logs is as they were started, not checked"
 
-// keyDocuments are where keys with these prefixes stand.
+// keyDocuments maps each key prefix to the JSON column and path that hold its values.
 var keyDocuments = map[string]struct{ column, path string }{
 	"param":  {"r.params", "$."},
 	"option": {"r.setup", "$.options."},
@@ -46,8 +47,8 @@ var keyDocuments = map[string]struct{ column, path string }{
 	"label":  {"r.labels", "$."},
 }
 
-// keyColumn returns the expression of a key, and the path in a document if it
-// has one.
+// keyColumn returns the SQL expression for a key, and the JSON path argument if the
+// expression needs one.
 func keyColumn(key string) (expression string, path []any, err error) {
 	if column, ok := keyColumns[key]; ok {
 		return column, nil, nil
@@ -60,10 +61,9 @@ func keyColumn(key string) (expression string, path []any, err error) {
 	return document.column + " ->> ?", []any{document.path + `"` + name + `"`}, nil
 }
 
-// Values hands the values of keys to take, "" for those that are not there, in
-// the order of the runs' ids: of every run, or where a key is of operations, of
-// every operation of every run and of runs without any. values changes with the
-// next call.
+// Values calls take with each run's values for the given keys, in order of run id. A
+// missing value is "". If any key is phase or op, take is called once per summary, and
+// once for a run that has no summaries. The values slice is reused between calls.
 func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64, values []string)) error {
 	usable, err := a.usable(ctx, nil)
 	if err != nil {
@@ -81,7 +81,8 @@ func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64
 	if !apart {
 		return err
 	}
-	// What is read of runs that were handed over already leaves the damaged ones out.
+	// Do not repeat runs that take has already received. Later reads skip the corrupt ones
+	// among them.
 	rest = slices.DeleteFunc(rest, func(id int64) bool { return id <= last })
 	if len(rest) == 0 {
 		return nil
@@ -113,7 +114,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 	if err != nil {
 		return err
 	}
-	var said map[int64]counted // if operations are read
+	var said map[int64]counted // set only if summaries are read
 	if from != "runs r" {
 		if said, err = a.counts(ctx, doing, ids); err != nil {
 			return err
@@ -158,8 +159,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 	return check(runs)
 }
 
-// settled corrects the state of a run that is shown as running although its
-// process is gone.
+// settled sets state to interrupted if the run's process has died.
 func (a *Archive) settled(ctx context.Context, run int64, owner string, state *record.State) error {
 	dead, err := a.gone(ctx, owner)
 	if err != nil {
@@ -171,9 +171,8 @@ func (a *Archive) settled(ctx context.Context, run int64, owner string, state *r
 	return nil
 }
 
-// Compared returns the given runs, or all, with what comparisons look at, in the
-// order of their ids. Runs that have the same documents share them: they must
-// not be changed.
+// Compared returns the given runs, or all runs, ordered by id, with only the fields that
+// comparisons need. Runs share equal JSON documents, so the caller must not modify them.
 func (a *Archive) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
 	return readSound(ctx, a, ids, a.wholeCompared)
 }
@@ -196,7 +195,7 @@ func (a *Archive) wholeCompared(ctx context.Context, ids ...int64) ([]record.Run
 	return runs, check(len(runs))
 }
 
-// amongAnd is among with room for a condition behind it.
+// amongAnd is like among, but must be followed by another condition.
 func amongAnd(column string, ids []int64) string {
 	if len(ids) == 0 {
 		return " where"
@@ -204,9 +203,9 @@ func amongAnd(column string, ids []int64) string {
 	return among(column, ids) + " and"
 }
 
-// Figures returns the summaries of the measured phases of the given runs, or of
-// all, in the order in which they were archived: counts and throughput, and if
-// latency is asked for, its percentiles.
+// Figures returns the summaries of the measured phases of the given runs, or of all runs,
+// in insertion order. It reads counts and throughput, plus the latency percentiles if
+// latency is true.
 func (a *Archive) Figures(ctx context.Context, latency bool, ids ...int64) ([]record.Summary, error) {
 	if latency {
 		return a.FiguresWith(ctx, metric.Percentiles, ids...)
@@ -248,7 +247,7 @@ func (a *Archive) wholeFigures(ctx context.Context, more table[record.Summary], 
 	var s record.Summary
 	var phase, op sql.RawBytes
 	fields := append([]any{&s.RunID, &phase, &op, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, more.fields(&s)...)
-	words := map[string]string{} // few, and many summaries have the same
+	words := map[string]string{} // interned phase and operation names
 	for rows.Next() {
 		if err := readRow(rows, fields...); err != nil {
 			return nil, explain(a.path, doing, err)
@@ -270,8 +269,8 @@ func (a *Archive) wholeFigures(ctx context.Context, more table[record.Summary], 
 	return figures, a.agree(ctx, doing, said, operations(figures), measured)
 }
 
-// roomForSummaries has room for all summaries that were ever archived: they are
-// too many to be copied. Those of some runs are fewer.
+// roomForSummaries returns a list for the summaries of the given runs. For all runs it
+// preallocates the list, which would be too large to copy as it grows.
 func (a *Archive) roomForSummaries(ctx context.Context, ids []int64) (list[record.Summary], error) {
 	if len(ids) > 0 {
 		return list[record.Summary]{}, nil
@@ -290,8 +289,7 @@ func interned(words map[string]string, text []byte) string {
 	return word
 }
 
-// Accounts returns the accounts of the given runs, or of all, with their
-// summaries, verdicts and faults.
+// Accounts returns the given runs, or all runs, with their summaries, verdicts and faults.
 func (a *Archive) Accounts(ctx context.Context, ids ...int64) ([]record.Account, error) {
 	return readSound(ctx, a, ids, a.wholeAccounts)
 }
@@ -316,12 +314,12 @@ func (a *Archive) wholeAccounts(ctx context.Context, ids ...int64) ([]record.Acc
 	accounts := make([]record.Account, len(runs))
 	at := make(map[int64]*record.Account, len(runs))
 	for i, run := range runs {
-		run.Warnings = append([]string{}, run.Warnings...) // an empty list where there are none
+		run.Warnings = append([]string{}, run.Warnings...) // never nil, so that JSON shows an empty list
 		accounts[i] = record.Account{Run: run, Summaries: []record.Summary{}}
 		at[run.ID] = &accounts[i]
 	}
 	for _, s := range summaries {
-		if of := at[s.RunID]; of != nil { // else the run has begun since
+		if of := at[s.RunID]; of != nil { // nil if the run started after the runs were read
 			of.Summaries = append(of.Summaries, s)
 		}
 	}
@@ -338,7 +336,7 @@ func (a *Archive) wholeAccounts(ctx context.Context, ids ...int64) ([]record.Acc
 	return accounts, nil
 }
 
-// Account returns the whole account of one run, or ErrNoRun.
+// Account returns all details of one run, or ErrNoRun.
 func (a *Archive) Account(ctx context.Context, id int64) (record.Account, error) {
 	accounts, err := a.Accounts(ctx, id)
 	if err != nil {

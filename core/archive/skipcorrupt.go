@@ -6,20 +6,19 @@ import (
 	"slices"
 )
 
-// OnDamage sets what is told when a run is damaged and left out: what is asked of
-// several runs, or of all, is then answered by the others. Without it, it fails. tell must
-// not ask the archive anything.
+// OnDamage makes reads of several runs skip corrupt runs instead of failing. tell is
+// called once for each skipped run, and must not call the archive.
 func (a *Archive) OnDamage(tell func(Problem)) { a.onDamage = tell }
 
-// LeftOut returns the runs that were left out so far.
+// LeftOut returns the corrupt runs that have been skipped so far.
 func (a *Archive) LeftOut() []int64 {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.left
 }
 
-// readSound returns what read does of the given runs, or of all. Those of which it fails
-// are told and left out, now and from now on, if somebody listens and there are others.
+// readSound calls read for the given runs, or for all runs. If OnDamage is set and only
+// some runs are corrupt, it reports those runs and skips them in this and all later reads.
 func readSound[T any](ctx context.Context, a *Archive, ids []int64, read func(ctx context.Context, ids ...int64) (T, error)) (T, error) {
 	usable, err := a.usable(ctx, ids)
 	if err != nil {
@@ -36,8 +35,8 @@ func readSound[T any](ctx context.Context, a *Archive, ids []int64, read func(ct
 	return read(ctx, rest...)
 }
 
-// usable returns the given runs, or all, without those that are left out, unless these are
-// all that is asked for.
+// usable removes the known corrupt runs from ids, where no ids means all runs. If no run
+// would remain, it returns ids unchanged.
 func (a *Archive) usable(ctx context.Context, ids []int64) ([]int64, error) {
 	left := a.LeftOut()
 	if len(left) == 0 || len(ids) == 1 {
@@ -56,8 +55,8 @@ func (a *Archive) usable(ctx context.Context, ids []int64) ([]int64, error) {
 	return rest, nil
 }
 
-// leaveOut leaves out those of the given runs, or of all, of which read fails, and returns
-// the others. It reports whether that is all that there is to it.
+// leaveOut finds and reports the runs for which read fails, and returns the rest. No ids
+// means all runs. apart is false if the failure cannot be isolated to some of the runs.
 func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...int64) error) (rest []int64, apart bool) {
 	if len(ids) == 0 {
 		var err error
@@ -65,7 +64,7 @@ func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...in
 			return nil, false
 		}
 	}
-	const nobody = 0 // of whom nothing can be damaged
+	const nobody = 0 // no run has this id, so a failure is not specific to any run
 	if read(nobody) != nil {
 		return nil, false
 	}
@@ -86,8 +85,8 @@ func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...in
 	return ids, true
 }
 
-// faulty finds the runs of which read fails, by halves: most often it is one of many. It
-// gives up after some tries, and if it fails for other reasons.
+// faulty finds the corrupt runs by bisection, since there is usually only one. It gives up
+// when tries runs out or read fails for a reason other than corruption.
 func faulty(ids []int64, read func(ids ...int64) error, tries *int) (damaged []Problem, ok bool) {
 	if *tries--; *tries < 0 {
 		return nil, false
@@ -111,8 +110,8 @@ func faulty(ids []int64, read func(ids ...int64) error, tries *int) (damaged []P
 	return damaged, true
 }
 
-// numbers returns the ids of all runs, in ascending order, also of those that are
-// only in the table or only in its index.
+// numbers returns the ids of all runs in ascending order, including ids that appear only
+// in the table or only in its index.
 func (a *Archive) numbers(ctx context.Context) (ids []int64, err error) {
 	var errs []error
 	for _, from := range []string{"not indexed", "indexed by runs_experiment"} {

@@ -6,8 +6,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Unsettled returns those of the given runs (or of all) that are known not to have been measured
-// at steady state.
+// Unsettled returns the runs that are known to have been measured before reaching steady
+// state. With no ids, it considers all runs.
 func (a *Archive) Unsettled(ctx context.Context, ids ...int64) (map[int64]bool, error) {
 	const kinds = " kind in ('" + record.WarmUpNotSteady + "', '" + record.StillWarming + "')"
 	found := map[int64]bool{}

@@ -7,15 +7,15 @@ import (
 	"strings"
 )
 
-// table is a table and those of its columns that stand in a record: one list
-// for writing and reading, so that nothing is lost between the two.
+// table maps the columns of an SQL table to the fields of a record. Reads and writes share
+// the mapping, so they cannot diverge.
 type table[T any] struct {
 	name    string
 	columns []column[T]
 }
 
-// column is the name of a column and where its value is in a record: a pointer
-// to it, or what scans and writes it in another form.
+// column maps a column name to a record's field. field returns either a pointer to the
+// field or an adapter that implements sql.Scanner and driver.Valuer.
 type column[T any] struct {
 	name  string
 	field func(*T) any
@@ -43,7 +43,7 @@ func (t table[T]) only(names ...string) table[T] {
 	return table[T]{t.name, columns}
 }
 
-// fields returns where the values of all columns are in a record.
+// fields returns the scan targets for all columns of a record.
 func (t table[T]) fields(record *T) []any {
 	fields := make([]any, len(t.columns))
 	for i, c := range t.columns {
@@ -69,7 +69,7 @@ func (t table[T]) insert(ctx context.Context, tx *sql.Tx, record T) (int64, erro
 	return result.LastInsertId()
 }
 
-// insertAll adds rows, in the place of those that have the same key.
+// insertAll inserts rows, replacing any that have the same key.
 func (t table[T]) insertAll(ctx context.Context, tx *sql.Tx, records []T) error {
 	if len(records) == 0 {
 		return nil
@@ -94,7 +94,7 @@ func (t table[T]) insertion(verb string) string {
 	return verb + " into " + t.name + " (" + t.names() + ") values (" + marks + ")"
 }
 
-// each hands the rows that the rest of a query selects to take, one at a time.
+// each calls take for each row that matches rest, the SQL text after the from clause.
 func (t table[T]) each(ctx context.Context, db queryer, rest string, args []any, take func(*T) error) error {
 	rows, err := db.QueryContext(ctx, "select "+t.names()+" from "+t.name+" "+rest, args...)
 	if err != nil {
@@ -120,8 +120,8 @@ type queryer interface {
 	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
 }
 
-// list grows by blocks: a slice of tens of thousands of records that grows by
-// itself is copied again and again.
+// list is a sequence that grows in blocks, to avoid repeatedly copying a slice of tens of
+// thousands of records.
 type list[T any] struct {
 	full  [][]T
 	block []T
@@ -129,10 +129,9 @@ type list[T any] struct {
 
 const blockSize = 1024
 
-// roomFor is a list that holds so many records without a copy, if there are no
-// more than that.
+// roomFor returns a list with preallocated capacity for the given number of records.
 func roomFor[T any](records int) list[T] {
-	const most = 1 << 20 // a number that a damaged file says asks for no more
+	const most = 1 << 20 // limits the allocation if the count comes from a corrupt file
 	return list[T]{block: make([]T, 0, min(max(records, 0), most))}
 }
 
@@ -144,7 +143,7 @@ func (l *list[T]) add(t T) {
 	l.block = append(l.block, t)
 }
 
-// all returns what was added.
+// all returns the records as one slice.
 func (l *list[T]) all() []T {
 	if len(l.full) == 0 {
 		return l.block
@@ -152,7 +151,7 @@ func (l *list[T]) all() []T {
 	return slices.Concat(append(l.full, l.block)...)
 }
 
-// collect adds what scan makes of each row.
+// collect scans all rows into the list and closes rows.
 func (l *list[T]) collect(rows *sql.Rows, scan func(*T) error) error {
 	defer rows.Close()
 	var t, empty T

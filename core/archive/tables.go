@@ -9,7 +9,7 @@ import (
 // archivedExperiment is an experiment with the process that executes it.
 type archivedExperiment struct {
 	record.Experiment
-	owner string // its document; empty: of a benchctl that did not archive it
+	owner string // JSON; empty if an older release wrote the row
 }
 
 var experimentTable = table[archivedExperiment]{"experiments", []column[archivedExperiment]{
@@ -102,7 +102,7 @@ var summaryTable = table[record.Summary]{"summaries", []column[record.Summary]{
 	{"hdr", func(s *record.Summary) any { return &s.HDR }},
 }}
 
-// figureTable is summaries without the histograms, which take most of their room.
+// figureTable is summaryTable without the histograms, which make up most of its size.
 var figureTable = summaryTable.without("hdr")
 
 var threadSecondTable = table[record.ThreadSecond]{"thread_seconds", []column[record.ThreadSecond]{
@@ -208,12 +208,13 @@ var clockTable = table[record.Clock]{"clocks", []column[record.Clock]{
 	{"round_trip_ns", func(c *record.Clock) any { return &c.RoundTrip }},
 }}
 
-// recovered is a column for a number of what a fault cost.
+// recovered maps a column to a fault impact metric.
 func recovered[T int64 | float64 | time.Duration](at func(*record.Recovery) *T) func(*record.Fault) any {
 	return func(f *record.Fault) any { return within[record.Recovery, T]{&f.Recovery, at} }
 }
 
-// recoveredIf is a column for what is null where there was none, though the rest is known.
+// recoveredIf maps a column to a fault impact metric that can be null even if the other
+// metrics are known.
 func recoveredIf[T comparable](at func(*record.Recovery) *T) func(*record.Fault) any {
 	return func(f *record.Fault) any { return optionalWithin[record.Recovery, T]{&f.Recovery, at} }
 }

@@ -168,7 +168,8 @@ func compile(ctx context.Context, tx *sql.Tx, statement string) error {
 	return prepared.Close()
 }
 
-// isStatementError tells a fault of the SQL text from one of the file or the disk.
+// isStatementError reports whether err was caused by the SQL text rather than by the file
+// or the disk.
 func isStatementError(err error) bool {
 	var lite sqlite3.Error
 	return errors.As(err, &lite) && lite.Code == sqlite3.ErrError

@@ -10,15 +10,15 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// The types of this file scan and write values that stand in the archive in
-// another form than in a record. A query scans all its rows into the same ones.
+// The types in this file convert between record fields and their SQL representation. A
+// query reuses the same adapters for all of its rows.
 
-// timeLayout is how moments stand in the archive: RFC 3339, in UTC.
+// timeLayout is the format of timestamps in the archive: RFC 3339 in UTC.
 const timeLayout = "2006-01-02T15:04:05.000Z"
 
 func stamp(t time.Time) string { return t.UTC().Format(timeLayout) }
 
-// moment is text, and null if it has not come.
+// moment stores a time as text, and the zero time as null.
 type moment struct{ *time.Time }
 
 func (m moment) Value() (driver.Value, error) {
@@ -40,7 +40,7 @@ func (m moment) Scan(value any) (err error) {
 	return err
 }
 
-// nanoseconds is a moment as nanoseconds since 1970, and null if it has not come.
+// nanoseconds stores a time as Unix nanoseconds, and the zero time as null.
 type nanoseconds struct{ *time.Time }
 
 func (n nanoseconds) Value() (driver.Value, error) {
@@ -60,7 +60,7 @@ func (n nanoseconds) Scan(value any) error {
 	return err
 }
 
-// unsigned is an integer that SQLite shows as negative above 2⁶³ − 1.
+// unsigned stores a uint64 as an int64, so SQLite shows values above 2⁶³ − 1 as negative.
 type unsigned struct{ *uint64 }
 
 func (u unsigned) Value() (driver.Value, error) { return int64(*u.uint64), nil }
@@ -71,7 +71,7 @@ func (u unsigned) Scan(value any) error {
 	return err
 }
 
-// optional is null where it is absent, which none that are there can be.
+// optional stores the sentinel value absent as null.
 type optional[T comparable] struct {
 	at     *T
 	absent T
@@ -92,7 +92,7 @@ func (o optional[T]) Scan(value any) error {
 	return scan(o.at, value)
 }
 
-// scan converts what the database holds into the types of optional columns.
+// scan assigns a non-null database value to the field of an optional column.
 func scan(at, value any) error {
 	if text, ok := at.(*string); ok {
 		if *text, ok = value.(string); !ok {
@@ -118,7 +118,7 @@ func scan(at, value any) error {
 	return err
 }
 
-// integer is a value of a column that holds nothing else, unless it is damaged.
+// integer converts the value of an integer column. Any other type means corruption.
 func integer(value any) (int64, error) {
 	v, ok := value.(int64)
 	if !ok {
@@ -127,7 +127,7 @@ func integer(value any) (int64, error) {
 	return v, nil
 }
 
-// duration is a time of which it is known apart whether it has come.
+// duration stores a duration, or null if a separate flag marks it as unset.
 type duration struct {
 	at   *time.Duration
 	come *bool
@@ -150,7 +150,7 @@ func (d duration) Scan(value any) error {
 	return err
 }
 
-// latency is a value of operations, and null if there were none.
+// latency stores a latency, or null if there were no operations.
 type latency struct{ at, operations *int64 }
 
 func (l latency) Value() (driver.Value, error) {
@@ -170,7 +170,7 @@ func (l latency) Scan(value any) error {
 	return err
 }
 
-// document is JSON. Rows that have the same share it.
+// document stores raw JSON. Rows with equal text share one slice.
 type document struct {
 	at    *json.RawMessage
 	known map[string]json.RawMessage
@@ -197,10 +197,10 @@ func (d document) Scan(value any) error {
 	return nil
 }
 
-// encoded is a value as JSON. Rows that have the same share it.
+// encoded stores a value as JSON. Rows with equal text share one decoded value.
 type encoded[T any] struct {
 	at    *T
-	empty T // in the place of nil
+	empty T // stored instead of nil
 	known map[string]T
 }
 
@@ -230,8 +230,8 @@ func (e encoded[T]) Scan(value any) error {
 	return nil
 }
 
-// bound is what became of the bound of a search, and null where there was none. It
-// stands behind the rate that was offered.
+// bound stores whether a search met its latency target, or null if there was no target.
+// Its column must be scanned after offered_rate.
 type bound struct{ offered **record.Offered }
 
 func (b bound) Value() (driver.Value, error) {
@@ -248,7 +248,7 @@ func (b bound) Scan(value any) error {
 	return nil
 }
 
-// within is a number in a part of a record, and null if that part is not known.
+// within stores a number from an optional nested struct, or null if the struct is nil.
 type within[P any, T int | int64 | float64 | time.Duration] struct {
 	part **P
 	at   func(*P) *T
@@ -283,8 +283,8 @@ func (w within[P, T]) Scan(value any) error {
 	return nil
 }
 
-// optionalWithin is an optional value in a part of a record. It stands behind a column
-// that is null only if that part is not known.
+// optionalWithin stores an optional value from an optional nested struct. Its column must
+// be scanned after a within column, which allocates the struct.
 type optionalWithin[P any, T comparable] struct {
 	part **P
 	at   func(*P) *T
@@ -304,7 +304,7 @@ func (w optionalWithin[P, T]) Scan(value any) error {
 	return optional[T]{at: w.at(*w.part)}.Scan(value)
 }
 
-// encodedIf is JSON, and null where there is nothing.
+// encodedIf stores a value as JSON, and nil as SQL null.
 type encodedIf[T any] struct{ at *T }
 
 func (e encodedIf[T]) Value() (driver.Value, error) {

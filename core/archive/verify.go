@@ -12,21 +12,21 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Verification is what Verify found.
+// Verification is the result of Verify.
 type Verification struct {
 	Runs     int64     `json:"runs"`
 	Chunks   int64     `json:"chunks"`
 	Samples  int64     `json:"samples"`
-	Notes    []string  `json:"notes"` // what is to be known, and is no damage
+	Notes    []string  `json:"notes"` // findings that are not corruption
 	Problems []Problem `json:"problems"`
 }
 
-// Problem is one thing that is wrong.
+// Problem is one instance of corruption.
 type Problem struct {
 	RunID int64  `json:"run,omitempty"` // 0 if it concerns the whole file
 	Text  string `json:"text"`
 
-	shared string // the table of what the run has in common with others, if only that is concerned
+	shared string // the table's name, if the problem is only in a row that several runs share
 }
 
 // String returns the problem as one line.
@@ -45,12 +45,16 @@ func (v Verification) Err(path string) error {
 	return hint.With(hint.RepairArchive, faultf(ErrDamaged, "archive %s is corrupt in %d places, and intact everywhere else", path, len(v.Problems)))
 }
 
-// Verify checks the file's structure and its references, that its tables are those of
-// its schema, that each row holds what its table does, the checksum, the samples and the
-// order of every chunk, that summaries, thread-seconds, what is counted of failures and
-// what faults cost follow from the samples, that nothing of a run was changed since it was sealed, and
-// that nothing is lost of the log beside it. progress, if not nil, is told how many
-// chunks are done and how many there are.
+// Verify checks the archive's integrity:
+//
+//   - SQLite's file structure and foreign keys
+//   - the table definitions, and the values in each row
+//   - the checksum, samples and order of every chunk
+//   - that summaries, thread-seconds, failure counts and fault impact match the samples
+//   - that no run has been modified since it was sealed
+//   - that the write-ahead log has lost no transactions
+//
+// If progress is not nil, it receives the number of chunks checked and the total.
 func (a *Archive) Verify(ctx context.Context, progress func(done, total int64)) (Verification, error) {
 	v := &verifier{archive: a, progress: progress, digests: map[string]uint64{}}
 	if progress == nil {
@@ -69,11 +73,11 @@ type verifier struct {
 	archive  *Archive
 	progress func(done, total int64)
 	total    int64             // chunks
-	unsealed int               // runs that have ended
+	unsealed int               // finished runs without a seal
 	pruned   int               // runs whose samples were dropped
-	digests  map[string]uint64 // of what runs share
+	digests  map[string]uint64 // cached digests of shared rows
 	whole    []int64           // runs whose rows can be read
-	named    map[string]bool   // tables in which something of the run that is checked is named
+	named    map[string]bool   // tables that already have a reported problem for the current run
 }
 
 func (v *verifier) found(runID int64, format string, args ...any) {
@@ -84,8 +88,8 @@ func (v *verifier) note(format string, args ...any) {
 	v.Notes = append(v.Notes, fmt.Sprintf(format, args...))
 }
 
-// damage takes an error that says that something is damaged, which hides nothing else,
-// and returns any other.
+// damage records a corruption error as a problem, so that verification can continue. It
+// returns any other error.
 func (v *verifier) damage(runID int64, err error) error {
 	err = explain(v.archive.path, "verify", err)
 	if errors.Is(err, ErrDamaged) {
@@ -95,7 +99,7 @@ func (v *verifier) damage(runID int64, err error) error {
 	return err
 }
 
-// log looks at what stands beside the file.
+// log checks the write-ahead log.
 func (v *verifier) log(context.Context) error {
 	found, err := readLog(v.archive.path)
 	if found.last {
@@ -139,8 +143,8 @@ func (v *verifier) references(ctx context.Context) error {
 	return err
 }
 
-// states finds runs whose columns contradict each other in how far they have come. What
-// a seal covers is left to it.
+// states finds runs whose state contradicts their other columns. Sealed values are left to
+// the seal check.
 func (v *verifier) states(ctx context.Context) error {
 	rows, err := v.archive.reader.QueryContext(ctx, `
 		select id, wrong from (select id, case
@@ -162,7 +166,7 @@ func (v *verifier) states(ctx context.Context) error {
 
 // runs checks the runs one by one: one that cannot be read does not hide the others.
 func (v *verifier) runs(ctx context.Context) error {
-	// Without it, progress does not know its end.
+	// The total is only for progress reports, so an error can be ignored.
 	_ = v.archive.reader.QueryRowContext(ctx, "select count(*) from chunks").Scan(&v.total)
 	ids, err := v.archive.numbers(ctx)
 	if err := v.damage(0, err); err != nil {
@@ -183,8 +187,8 @@ func (v *verifier) runs(ctx context.Context) error {
 	return nil
 }
 
-// run checks the chunks of a run and, if it has ended, what was derived of them and
-// whether anything was changed since.
+// run checks a run's chunks. For a finished run it also checks the derived rows and the
+// seal.
 func (v *verifier) run(ctx context.Context, id int64) error {
 	v.named = map[string]bool{}
 	run, err := v.row(ctx, id)
@@ -211,7 +215,7 @@ func (v *verifier) run(ctx context.Context, id int64) error {
 			totals.skip(h)
 		}
 		rows = append(rows, totals.takeRows()...)
-		v.progress(v.Chunks, max(v.total, v.Chunks)) // a run may be under way
+		v.progress(v.Chunks, max(v.total, v.Chunks)) // a run in progress may have added chunks
 		return nil
 	})
 	if err != nil || run.State == record.Running {
@@ -229,8 +233,8 @@ func (v *verifier) run(ctx context.Context, id int64) error {
 	return v.seal(ctx, run, totals.sealed)
 }
 
-// row reads the row of a run. If that cannot be done, it reads what the rest of the run
-// is checked by.
+// row reads a run's row. If the row is corrupt, it reads only the columns needed to check
+// the rest of the run.
 func (v *verifier) row(ctx context.Context, id int64) (run archivedRun, err error) {
 	take := func(r *archivedRun) error { run = *r; return nil }
 	err = runTable.each(ctx, v.archive.reader, "where id = ?", []any{id}, take)
@@ -249,7 +253,7 @@ func (v *verifier) row(ctx context.Context, id int64) (run archivedRun, err erro
 	return run, err
 }
 
-// seal compares what was sealed of a run with what is there.
+// seal compares a run's seal with its current rows.
 func (v *verifier) seal(ctx context.Context, run archivedRun, counted tally) error {
 	if run.seal == "" {
 		v.unsealed++
@@ -278,7 +282,8 @@ func (v *verifier) seal(ctx context.Context, run archivedRun, counted tally) err
 	return nil
 }
 
-// digest returns that of a run's rows in a table. Rows that many runs share are read once.
+// digest returns the digest of a run's rows in one table. Digests of shared rows are
+// cached.
 func (v *verifier) digest(ctx context.Context, p part, run archivedRun, counted tally) (uint64, error) {
 	if !p.shared || run.Experiment == 0 {
 		return p.digest(ctx, v.archive.reader, run.ID, counted)
@@ -295,15 +300,15 @@ func (v *verifier) digest(ctx context.Context, p part, run archivedRun, counted 
 	return digest, nil
 }
 
-// others reads what is not derived: each row must hold what its table does.
+// others checks that every row of the remaining tables is readable.
 func (v *verifier) others(ctx context.Context) error {
 	a := v.archive
-	var whole []int64 // all, unless some are named already
+	var whole []int64 // nil means all runs; excludes runs already reported as unreadable
 	if int64(len(v.whole)) < v.Runs {
 		whole = v.whole
 	}
 	for _, read := range []func() error{
-		func() error { _, err := a.wholeLines(ctx, whole...); return err }, // also what must agree
+		func() error { _, err := a.wholeLines(ctx, whole...); return err }, // also runs the cross-checks
 		func() error { _, err := a.Experiments(ctx); return err },
 		func() error { _, err := a.Environments(ctx); return err },
 		func() error { _, err := a.Workloads(ctx); return err },
@@ -324,8 +329,8 @@ func (v *verifier) others(ctx context.Context) error {
 
 func ignore[T any](*T) error { return nil }
 
-// gaps notes numbers of runs that were given and are not there: benchctl takes away none,
-// but for those that Repair sets aside.
+// gaps adds a note for each gap in the run ids. benchctl itself removes runs only in
+// Repair.
 func (v *verifier) gaps(ctx context.Context) error {
 	rows, err := v.archive.reader.QueryContext(ctx, `
 		select first, last from (select lag(id, 1, 0) over (order by id) + 1 as first, id - 1 as last from runs) where first <= last`)

@@ -9,21 +9,21 @@ import (
 	"os"
 )
 
-// What was committed last stands in a log beside the archive (SQLite's -wal file). SQLite
-// reads it until the first frame that is not as it was written, and takes what follows for
-// left over from before. So damage takes committed runs away without a word; but frames
-// behind it that belong to the same log are still there to be counted.
+// The latest commits are in SQLite's write-ahead log (the -wal file). SQLite reads the log
+// up to the first invalid frame and treats the rest as stale, so corruption silently
+// discards committed runs. The later frames of the same log are still in the file, and
+// this code counts them.
 
 const (
 	logHeader   = 32
 	frameHeader = 24
 )
 
-// logDamage is what is wrong with a log.
+// logDamage describes corruption in a write-ahead log.
 type logDamage struct {
-	header bool  // it cannot be read at all
-	lost   int64 // transactions that were committed behind the first damaged frame, or in it
-	last   bool  // the transaction that was written last is not whole
+	header bool  // the header is invalid, so the whole log is unreadable
+	lost   int64 // transactions committed in or after the first corrupt frame
+	last   bool  // the last transaction is incomplete
 }
 
 func (b logDamage) String() string {
@@ -40,7 +40,7 @@ func (b logDamage) String() string {
 	return ""
 }
 
-// lostSome says what is lost, if something surely is.
+// lostSome describes the lost transactions, or returns "" if no loss is certain.
 func (b logDamage) lostSome() string {
 	if b.last {
 		return ""
@@ -48,8 +48,8 @@ func (b logDamage) lostSome() string {
 	return b.String()
 }
 
-// readLog looks at the log beside the archive at path. Somebody may be writing it: only
-// what it finds twice in a row is so.
+// readLog checks the write-ahead log of the archive at path. Another process may be
+// writing the log, so it reports corruption only if two consecutive scans agree.
 func readLog(path string) (logDamage, error) {
 	before, err := scanLog(path + "-wal")
 	for before != (logDamage{}) && err == nil {
@@ -90,7 +90,7 @@ func scanLog(name string) (found logDamage, err error) {
 	}
 	frame := make([]byte, frameHeader+size)
 	whole, finished := true, true
-	commits := int64(0) // of the first frame that is not whole
+	commits := int64(0) // 1 if the first invalid frame is a commit
 	for {
 		if _, err := io.ReadFull(in, frame); err != nil {
 			found.last = found.last || !finished && found.lost == 0
@@ -111,7 +111,7 @@ func scanLog(name string) (found logDamage, err error) {
 			}
 			found.last, commits = ours, commit
 		case ours:
-			if found.last { // it was not the last, so it had been written whole
+			if found.last { // another frame follows, so the invalid frame was not a torn write
 				found.last, found.lost = false, commits
 			}
 			found.lost += commit
@@ -126,7 +126,7 @@ func unlessEnded(err error) error {
 	return err
 }
 
-// checksum is that of SQLite's logs: it goes on from one frame to the next.
+// checksum is SQLite's write-ahead log checksum, which is cumulative across frames.
 type checksum [2]uint32
 
 func (c *checksum) add(order binary.ByteOrder, data []byte) {

@@ -13,51 +13,52 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// heldBytes is what may wait to be committed.
-var heldBytes = 64 << 20 // tests make it less
+// heldBytes is the limit on a run's uncommitted data in memory.
+var heldBytes = 64 << 20 // tests lower it
 
 const (
-	batchBytes = 4 << 20 // what is committed at once, about
-	entryBytes = 256     // what an entry counts for beside its chunk
+	batchBytes = 4 << 20 // approximate size of one transaction
+	entryBytes = 256     // assumed size of an entry, excluding its chunk
 )
 
-// RunWriter archives one run. Its methods but Finish put what they are given
-// into a queue and return; they wait only while the queue is full. An error of
-// theirs means that the archive takes no more: Finish then archives what was
-// committed. While another program has locked the archive, the queue waits for
-// it; if the queue is full by then no more is taken, and what is in it is kept.
-// It is safe for concurrent use.
+// RunWriter writes one run to the archive. It is safe for concurrent use.
+//
+// All methods except Finish enqueue their data and block only while the queue is full. An
+// error from them means that the writer accepts no more data, and Finish then saves the
+// run with the data committed so far. While another process has the archive locked, data
+// stays in the queue. If the queue fills up during that time, further data is rejected but
+// the queued data is kept.
 type RunWriter struct {
 	archive *Archive
 	id      int64
 	wake    chan struct{}
 	stop    chan struct{}
 	done    chan struct{}
-	waiting context.Context // ends when the queue shall wait no longer
+	waiting context.Context // cancelled to stop waiting for a locked archive
 	giveUp  context.CancelFunc
 
-	// The worker's until it is done.
+	// Only the worker goroutine uses these fields until done is closed.
 	totals   *aggregate
-	executed map[int]int64 // samples that each phase is said to have had
+	executed map[int]int64 // sample count that PhaseEnded reported for each phase
 
 	mu     sync.Mutex
 	room   *sync.Cond
 	queue  []entry
 	held   int // bytes in the queue and in the worker's batch
 	closed bool
-	locked bool      // another program has the archive
-	full   bool      // it was locked until there was no room: no more is taken
-	lost   int64     // samples that were taken and not committed
-	began  time.Time // by the monotonic clock too, where that is known
+	locked bool      // another process has locked the archive
+	full   bool      // the queue filled up while the archive was locked
+	lost   int64     // samples that were accepted but not committed
+	began  time.Time // includes a monotonic clock reading if available
 	err    error
 	warned record.Run // only its warnings are set
 }
 
-// entry is something to archive: a chunk, the end of a phase, or any change.
+// entry is a queued write: a chunk, the end of a phase or another change.
 type entry struct {
 	header sample.Header
 	data   []byte
-	ended  bool                                 // the phase of the header
+	ended  bool                                 // marks the end of header.Phase
 	change func(context.Context, *sql.Tx) error // nil for a chunk
 }
 
@@ -87,7 +88,7 @@ func (a *Archive) newRunWriter(r record.Run, phases []record.Phase) *RunWriter {
 // ID returns the run's number.
 func (w *RunWriter) ID() int64 { return w.id }
 
-// Started archives the run's zero, from which every other time of it counts.
+// Started records the run's start time, which all other times in the run are relative to.
 func (w *RunWriter) Started(zero time.Time, storeVersion string) error {
 	w.mu.Lock()
 	w.began = zero
@@ -100,7 +101,7 @@ func (w *RunWriter) Started(zero time.Time, storeVersion string) error {
 	}})
 }
 
-// PhaseStarted archives that a phase began.
+// PhaseStarted records the start of a phase.
 func (w *RunWriter) PhaseStarted(phase int, at time.Duration) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
@@ -113,7 +114,7 @@ func (w *RunWriter) PhaseStarted(phase int, at time.Duration) error {
 	}})
 }
 
-// Offered archives what is to arrive in a phase.
+// Offered records the offered load of a phase.
 func (w *RunWriter) Offered(phase int, o record.Offered) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
@@ -124,14 +125,14 @@ func (w *RunWriter) Offered(phase int, o record.Offered) error {
 	}})
 }
 
-// Chunk archives a chunk. The archive keeps data; it must not be changed.
+// Chunk stores a chunk. It retains data, so the caller must not modify it afterwards.
 func (w *RunWriter) Chunk(h sample.Header, data []byte) error {
 	return w.put(entry{header: h, data: data})
 }
 
-// PhaseEnded archives that a phase ended, after its last chunk. samples is how
-// many operations were executed in it, unstarted how many arrivals were due and
-// were not started.
+// PhaseEnded records the end of a phase. Call it after the phase's last chunk. samples is
+// the number of operations executed, and unstarted is the number that were due but never
+// started.
 func (w *RunWriter) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
@@ -143,7 +144,7 @@ func (w *RunWriter) PhaseEnded(phase int, at time.Duration, samples, unstarted i
 	}})
 }
 
-// Surroundings archives what the machine did while a phase was on.
+// Surroundings records the interference on the local host during a phase.
 func (w *RunWriter) Surroundings(phase int, s record.Surroundings) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
@@ -157,7 +158,7 @@ func (w *RunWriter) Surroundings(phase int, s record.Surroundings) error {
 	}})
 }
 
-// OtherHosts archives what other hosts did while a phase was on, by their names.
+// OtherHosts records the interference on remote hosts during a phase, by host name.
 func (w *RunWriter) OtherHosts(phase int, did map[string]record.Surroundings) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
@@ -175,7 +176,7 @@ func (w *RunWriter) checkPhase(phase int) error {
 	return nil
 }
 
-// Event archives that something happened.
+// Event records an event.
 func (w *RunWriter) Event(e record.Event) error {
 	e.RunID = w.id
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
@@ -184,8 +185,8 @@ func (w *RunWriter) Event(e record.Event) error {
 	}})
 }
 
-// Fault archives a fault that was injected, in the place of what was said of the one with
-// its number: it may be said when it begins, and again when it is over.
+// Fault records an injected fault. It replaces any earlier record with the same number, so
+// a fault can be recorded when it starts and again when it ends.
 func (w *RunWriter) Fault(f record.Fault) error {
 	f.RunID = w.id
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
@@ -193,7 +194,7 @@ func (w *RunWriter) Fault(f record.Fault) error {
 	}})
 }
 
-// Host archives where a process of the run is.
+// Host records the host of one of the run's processes.
 func (w *RunWriter) Host(h record.Host) error {
 	h.RunID = w.id
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
@@ -201,7 +202,7 @@ func (w *RunWriter) Host(h record.Host) error {
 	}})
 }
 
-// Clock archives by how much the times of a load generator may be off.
+// Clock records the bounds on a load generator's clock offset.
 func (w *RunWriter) Clock(c record.Clock) error {
 	c.RunID = w.id
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
@@ -209,7 +210,7 @@ func (w *RunWriter) Clock(c record.Clock) error {
 	}})
 }
 
-// LostNodes archives how many nodes have ended by themselves so far.
+// LostNodes records how many nodes have exited unexpectedly so far.
 func (w *RunWriter) LostNodes(n int) error {
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
 		_, err := tx.ExecContext(ctx, "update runs set lost_nodes = ? where id = ?", n, w.id)
@@ -217,7 +218,7 @@ func (w *RunWriter) LostNodes(n int) error {
 	}})
 }
 
-// NodeSecond archives what a process used within a second.
+// NodeSecond records a process's resource usage during one second.
 func (w *RunWriter) NodeSecond(s record.NodeSecond) error {
 	s.RunID = w.id
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
@@ -225,7 +226,7 @@ func (w *RunWriter) NodeSecond(s record.NodeSecond) error {
 	}})
 }
 
-// Verdict archives what came of a check.
+// Verdict records the result of a verification check.
 func (w *RunWriter) Verdict(v record.Verdict) error {
 	v.RunID = w.id
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
@@ -234,7 +235,7 @@ func (w *RunWriter) Verdict(v record.Verdict) error {
 	}})
 }
 
-// Client archives what the load generator said of itself.
+// Client records the load generator's own statistics.
 func (w *RunWriter) Client(c record.Client) error {
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
 		_, err := tx.ExecContext(ctx, "update runs set client_cpu_seconds = ?, client_stalls = ?, client_stalled_ns = ?, client_spilled_bytes = ?, client_hop_ns = nullif(?, 0) where id = ?",
@@ -243,11 +244,10 @@ func (w *RunWriter) Client(c record.Client) error {
 	}})
 }
 
-// Finish archives how the run ended and what its samples come to. failure says
-// why it failed. If the archive had stopped taking samples, or fewer came than
-// were executed, the run is archived as failed and the error returned. It waits
-// for an archive that another program has locked until ctx ends. More calls do
-// nothing.
+// Finish stores the run's final state and its aggregated results. failure is the reason
+// for a failed run. If the writer had stopped accepting samples, or received fewer than
+// were executed, Finish marks the run as failed and returns the error. If another process
+// has locked the archive, Finish waits until ctx ends. Further calls do nothing.
 func (w *RunWriter) Finish(ctx context.Context, state record.State, failure string) error {
 	w.mu.Lock()
 	if w.closed {
@@ -283,7 +283,7 @@ func (w *RunWriter) Finish(ctx context.Context, state record.State, failure stri
 				return e.write(ctx, tx, w.totals)
 			})
 		}
-		if errors.Is(written, errSettled) { // who took this process for dead has counted what was there by then
+		if errors.Is(written, errSettled) { // another process presumed this one dead and stored partial results
 			written = w.archive.settle(ctx, w.id, e)
 		}
 		if written == nil {
@@ -304,14 +304,14 @@ func (w *RunWriter) Finish(ctx context.Context, state record.State, failure stri
 	return err
 }
 
-// now is what the wall clock would say if nobody had set it since the run began.
+// now returns the wall-clock time, ignoring any clock adjustments since the run started.
 func (w *RunWriter) now() time.Time {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.began.Add(time.Since(w.began))
 }
 
-// missing returns an error if a complete run lacks samples.
+// missing returns an error if a complete run is missing samples.
 func (w *RunWriter) missing(state record.State) error {
 	if state != record.Complete {
 		return nil

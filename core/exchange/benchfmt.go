@@ -18,7 +18,7 @@ const unitTime = "ns/op"
 
 var unitFailed = units["error-rate"]
 
-// units are what benchfmt calls metrics: Go's tools know ns and B in them.
+// units maps metric names to benchfmt units. Go's tools recognize ns and B in a unit.
 var units = func() map[string]string {
 	units := map[string]string{}
 	for _, m := range metric.All() {
@@ -27,10 +27,10 @@ var units = func() map[string]string {
 	return units
 }()
 
-// WriteBenchfmt writes what is compared as lines that benchstat reads, one for each
-// operation of a run, and returns how many there are. Above them stand, as its
-// configuration, the workload and the keys that tell series apart: benchstat takes lines
-// for repeats that agree in all of them.
+// WriteBenchfmt writes a comparison as benchstat input, with one line per operation of
+// each run, and returns the number of lines. Configuration lines give the workload and the
+// keys that distinguish series, because benchstat treats lines with equal configuration as
+// repeats.
 func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err error) {
 	out := bufio.NewWriter(to)
 	w := benchfmt.NewWriter(out)
@@ -75,8 +75,8 @@ func exportedOf(l *comparison.Workload) []comparison.Metric {
 	})
 }
 
-// results are the lines of an operation, one a run. A metric that any run lacks is in
-// none of them: the others would be chosen by what they came to.
+// results returns one line per run for an operation. A metric is omitted if any run has no
+// value for it, because using only the other runs would bias the result.
 func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Result {
 	name := benchfmt.Name(escape.BenchfmtName(o.Phase, o.Op))
 	all := make([]*benchfmt.Result, len(o.Rows))
@@ -98,7 +98,7 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 	return all
 }
 
-// configOf is what stands above the lines of a series.
+// configOf returns the configuration lines of a series.
 func configOf(l *comparison.Workload, s *comparison.Series) []benchfmt.Config {
 	config := []benchfmt.Config{{Key: "workload", Value: []byte(escape.BenchfmtValue(l.Ref())), File: true}}
 	taken := map[string]bool{"workload": true}

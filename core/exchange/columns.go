@@ -9,12 +9,12 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// value is one of a row. The zero value is none.
+// value is one cell of a row. The zero value is null.
 type value struct {
 	kind kind
-	n    int64   // of an integer; of a moment, milliseconds since 1970
-	x    float64 // of a float
-	text string  // of a text, or JSON
+	n    int64   // an integer, or a timestamp in Unix milliseconds
+	x    float64 // a float
+	text string  // text or JSON
 }
 
 type kind uint8
@@ -24,7 +24,7 @@ const (
 	integer
 	float
 	text
-	moment // UTC, to the millisecond
+	moment // a UTC timestamp with millisecond precision
 )
 
 func integerOf[T ~int | ~int64](n T) value { return value{kind: integer, n: int64(n)} }
@@ -45,7 +45,7 @@ func truth(is bool) value {
 	return integerOf(0)
 }
 
-// given is a value that there may not be.
+// given returns v if the condition holds, and otherwise null.
 func given(v value, is bool) value {
 	if !is {
 		return value{}
@@ -53,7 +53,7 @@ func given(v value, is bool) value {
 	return v
 }
 
-// document is a value as JSON, as the archive has it.
+// document encodes a value as JSON text, as the archive does.
 func document(of any) value {
 	data, err := json.Marshal(of)
 	if err != nil {
@@ -62,13 +62,13 @@ func document(of any) value {
 	return value{kind: text, text: string(data)}
 }
 
-// described is what writers know of a column.
+// described is the name and type of a column.
 type described struct {
 	name string
 	kind kind
 }
 
-// column is one of a table: its name, which is that of the archive, and its value.
+// column extracts one column's value from a row. Its name matches the archive's column.
 type column[R any] struct {
 	described
 	of func(*R) value
@@ -83,7 +83,7 @@ func (t table[R]) describe(all []described) []described {
 	return all
 }
 
-// append adds the values of a row. They have the columns' kinds, or are absent.
+// append appends a row's values. Each value is null or has its column's kind.
 func (t table[R]) append(values []value, row *R) []value {
 	for i := range t {
 		values = append(values, t[i].of(row))
@@ -91,14 +91,14 @@ func (t table[R]) append(values []value, row *R) []value {
 	return values
 }
 
-// run is one with its machine and its summaries.
+// run is a run with its machine and summaries.
 type run struct {
 	*record.Run
 	machine   record.Environment
 	summaries []record.Summary
 }
 
-// values adds what stands of the run beside each of its rows.
+// values appends the run's columns, which are repeated in each of its rows.
 func (r *run) values(values []value, of Of) []value {
 	values = runColumns.append(values, r)
 	if of == Summaries {
@@ -107,7 +107,7 @@ func (r *run) values(values []value, of Of) []value {
 	return values
 }
 
-// columnsOf are the columns of what is written.
+// columnsOf returns the columns of an export.
 func columnsOf(of Of) []described {
 	all := runColumns.describe(nil)
 	switch of {
@@ -119,7 +119,7 @@ func columnsOf(of Of) []described {
 	return sampleColumns.describe(all)
 }
 
-// runColumns stand beside every row.
+// runColumns are included in every row.
 var runColumns = table[run]{
 	{described{"uid", text}, func(r *run) value { return given(textOf(r.UID), r.UID != "") }},
 	{described{"run_id", integer}, func(r *run) value { return integerOf(r.ID) }},
@@ -135,7 +135,8 @@ var runColumns = table[run]{
 	{described{"origin", text}, func(r *run) value { return given(document(r.Origin), r.Origin != nil) }},
 }
 
-// setupColumns stand beside summaries: what else decides how a figure is to be taken.
+// setupColumns are included only with summaries. They give the context needed to interpret
+// the results.
 var setupColumns = table[run]{
 	{described{"experiment", integer}, func(r *run) value { return integerOf(r.Experiment) }},
 	{described{"repeat", integer}, func(r *run) value { return integerOf(r.Repeat) }},
@@ -160,7 +161,8 @@ func orEmpty(m map[string]string) map[string]string {
 	return m
 }
 
-// summary is one with whether it comes from elsewhere, where 0 is what is not known.
+// summary is a summary plus whether it was imported. In an imported summary, 0 means
+// unknown.
 type summary struct {
 	*record.Summary
 	elsewhere bool
@@ -171,7 +173,7 @@ func (s *summary) number(n int64) value { return given(integerOf(n), n != 0 || !
 // errorsKnown reports whether the number of failed operations is known.
 func (s *summary) errorsKnown() bool { return s.Ops+s.Errors > 0 || !s.elsewhere }
 
-// latency is that of operations that succeeded.
+// latency returns a latency value, or null if no operation succeeded.
 func (s *summary) latency(ns int64) value {
 	return given(s.number(ns), s.Ops > 0)
 }
@@ -217,7 +219,7 @@ var secondColumns = table[record.ThreadSecond]{
 	{described{"max_ns", integer}, func(s *record.ThreadSecond) value { return given(integerOf(s.MaxNS), s.Ops > 0) }},
 }
 
-// executed is a sample with where it stands.
+// executed is a sample with its phase, thread and sequence number.
 type executed struct {
 	phase  *record.Phase
 	thread int

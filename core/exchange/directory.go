@@ -16,31 +16,31 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// partitions are the columns that the folders of a run are named after, which its file
-// lacks: store=etcd/uid=….
+// partitions are the columns that go into the directory names, as in store=etcd/uid=…,
+// instead of into the file.
 var partitions = []string{"store", "uid"}
 
-// Laid is what became of the runs that were to be laid out.
+// Laid is the result of Lay.
 type Laid struct {
-	Written int   // files
-	Kept    int   // that were there
-	Running int   // runs that have not ended, so that there is no file yet
-	Nothing int   // runs that have nothing of what was asked for
-	Unnamed int   // runs of an old archive, which have no UID yet
-	Rows    int64 // that were written
+	Written int   // files written
+	Kept    int   // files that already existed
+	Running int   // runs skipped because they have not ended
+	Nothing int   // runs without the requested data
+	Unnamed int   // runs skipped because their old schema has no UID
+	Rows    int64 // rows written
 }
 
-// Lay writes what is wanted of each run into a Parquet file of its own, below folder:
+// Lay exports each run to its own Parquet file under the directory folder:
 //
 //	samples/store=etcd/uid=0198…/samples.parquet
 //
-// A run that has ended does not change, so a file that is there is left alone. Each has
-// its name only when it is whole and on disk.
+// Finished runs never change, so existing files are kept. A file appears under its name
+// only once it is complete and synced.
 func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, folder string, progress Progress) (laid Laid, err error) {
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return laid, fmt.Errorf("make the folder %s: %w", folder, cause(err))
 	}
-	owned.Sweep(folder) // what an export has left that was killed
+	owned.Sweep(folder) // remove the leftovers of killed exports
 	begun, err := owned.Make(folder, "export")
 	if err != nil {
 		return laid, fmt.Errorf("write into %s: %w", folder, cause(err))
@@ -79,7 +79,7 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, folder 
 	return laid, err
 }
 
-// cause is an error without the path that it names, which is that of a beginning.
+// cause strips the path from an error, since that path names a temporary file.
 func cause(err error) error {
 	var of *fs.PathError
 	if errors.As(err, &of) {
@@ -88,12 +88,12 @@ func cause(err error) error {
 	return err
 }
 
-// fileOf is where the file of a run lies.
+// fileOf returns the path of a run's file.
 func fileOf(r *record.Run, of Of, folder string) string {
 	return filepath.Join(folder, string(of), escape.Partition("store", r.Store), escape.Partition("uid", r.UID), string(of)+".parquet")
 }
 
-// writeRun writes the file of one run, until it is on disk.
+// writeRun writes and syncs the file of one run.
 func writeRun(ctx context.Context, from *archive.Archive, id int64, of Of, path string, m *meter) (rows int64, err error) {
 	f, err := os.Create(path)
 	if err != nil {
@@ -105,11 +105,11 @@ func writeRun(ctx context.Context, from *archive.Archive, id int64, of Of, path 
 	if err := writeRows(ctx, from, []int64{id}, of, true, part, m); err != nil {
 		return 0, err
 	}
-	m.done = before.done // of which this is a part
+	m.done = before.done // the caller counts this run
 	return m.rows - before.rows, errors.Join(part.close(), f.Sync())
 }
 
-// partWriter leaves out the columns that the folders have.
+// partWriter omits the partition columns.
 type partWriter struct {
 	writer
 	kept []int

@@ -1,8 +1,9 @@
-// Package exchange writes what an archive has in the formats of other programs, and
-// reads the figures of other tools.
+// Package exchange exports archived runs in the formats of other programs, and imports the
+// results of other tools.
 //
-// What is written is streamed: no more is kept at once than the summaries of some runs,
-// the seconds of one or a chunk of samples. docs/format/export.md lists the columns.
+// Exports are streamed. They hold at most the summaries of one batch of runs, the
+// per-second rows of one run, or one chunk of samples in memory. docs/format/export.md
+// lists the columns.
 package exchange
 
 import (
@@ -20,17 +21,17 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// Of is what is written of runs.
+// Of selects which data of a run is exported.
 type Of string
 
-// What there is of them.
+// The kinds of exported data.
 const (
 	Summaries Of = "summaries"
 	Seconds   Of = "seconds"
 	Samples   Of = "samples"
 )
 
-// Format is that of another program.
+// Format is a file format for export or import.
 type Format string
 
 // The formats.
@@ -43,7 +44,7 @@ const (
 	HDRLog      Format = "hdrlog"
 )
 
-// Formats are all of them, with what each can have.
+// Formats lists each format with the kinds of data that it supports.
 var Formats = []struct {
 	Name Format
 	Of   []Of
@@ -56,19 +57,19 @@ var Formats = []struct {
 	{HDRLog, []Of{Summaries, Seconds}},
 }
 
-// Binary reports whether the format is none that a terminal shows.
+// Binary reports whether the format is unsuitable for a terminal.
 func (f Format) Binary() bool { return f == Parquet }
 
-// LeavesWarmups reports whether phases that warm up are left out unless they are asked for.
+// LeavesWarmups reports whether the format omits warm-up phases by default.
 func (f Format) LeavesWarmups(of Of) bool {
 	return of == Summaries && (f == CSV || f == JSONLines)
 }
 
-// ErrFormat is the kind of error of a format that there is not, or that cannot have
-// what is asked of it.
+// ErrFormat matches the error for an unknown format, or for a format that does not support
+// the requested data.
 var ErrFormat = errors.New("format")
 
-// Check refuses what makes no sense.
+// Check returns an error unless f is a known format that supports the data.
 func (f Format) Check(of Of) error {
 	var names []string
 	for _, known := range Formats {
@@ -91,15 +92,16 @@ func (f Format) Check(of Of) error {
 	return errkind.Errorf(ErrFormat, "format %q is none of %s%s", f, strings.Join(names, ", "), spelling.Meant(string(f), names))
 }
 
-// Progress is told how many of the runs are done, and how many rows are written.
+// Progress receives the number of runs finished, the total number of runs and the number
+// of rows written.
 type Progress func(done, of int, rows int64)
 
-// meter counts what is done.
+// meter tracks the progress of an export.
 type meter struct {
-	tell   Progress // nil: nobody wants to know
+	tell   Progress // may be nil
 	done   int
-	of     int // runs
-	passes int // how often each is read
+	of     int // total number of runs
+	passes int // times that each run is read
 	rows   int64
 }
 
@@ -107,7 +109,7 @@ func newMeter(tell Progress, runs, passes int) *meter {
 	return &meter{tell: tell, of: runs, passes: passes}
 }
 
-// run counts a run that is done, and row a row.
+// run counts a finished run.
 func (m *meter) run() {
 	m.done++
 	m.say()
@@ -125,10 +127,10 @@ func (m *meter) say() {
 	}
 }
 
-// Write writes what is wanted of the runs with these ids in a format, and returns how
-// many rows, lines or intervals that are. Summaries as text, of which people take averages,
-// have phases that warm up only if warmups says so. Benchfmt is made of a comparison
-// instead: see WriteBenchfmt.
+// Write exports the runs with the given ids and returns the number of rows, lines or
+// intervals written. CSV and JSON Lines summaries include warm-up phases only if warmups
+// is set, because users tend to average them. For benchfmt, which needs a comparison, use
+// WriteBenchfmt.
 func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, format Format, warmups bool, to io.Writer, progress Progress) (int64, error) {
 	if err := format.Check(of); err != nil {
 		return 0, err
@@ -153,9 +155,9 @@ func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, forma
 	return m.rows, rows.close()
 }
 
-// writer writes rows of the columns that it was made for.
+// writer writes rows with a fixed set of columns.
 type writer interface {
-	row(values []value) error // which are valid until it returns
+	row(values []value) error // must not retain values
 	close() error
 }
 
@@ -171,11 +173,11 @@ func newWriter(format Format, to io.Writer, columns []described) (writer, error)
 	return nil, errkind.Errorf(ErrFormat, "%s has no rows", format)
 }
 
-// batch is how many runs are read at once.
+// batch is the number of runs read per query.
 const batch = 256
 
-// writeRows writes what is wanted of runs, by run. Without warmups summaries are of
-// measured phases alone.
+// writeRows writes the requested rows of each run. It skips warm-up summaries unless
+// warmups is set.
 func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, warmups bool, to writer, m *meter) error {
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
@@ -212,7 +214,7 @@ func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, w
 	})
 }
 
-// eachRun hands runs to take, with their machines and summaries.
+// eachRun calls take for each run, with its machine and summaries.
 func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, take func(*run) error) error {
 	machines := map[int64]record.Environment{}
 	environments, err := from.Environments(ctx)
@@ -249,7 +251,7 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 	return nil
 }
 
-// eachSample hands the samples of a run to take, by phase, thread and position.
+// eachSample calls take for each sample of a run, ordered by phase, thread and position.
 func eachSample(ctx context.Context, from *archive.Archive, r *run, take func(*executed) error) error {
 	phases, err := from.Phases(ctx, r.ID)
 	if err != nil {

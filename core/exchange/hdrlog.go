@@ -20,8 +20,8 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// hdrLog writes the interval log of HdrHistogram: a histogram a line, in nanoseconds,
-// with when it begins and how long it lasts. Its tag names run, phase and operation.
+// hdrLog writes an HdrHistogram interval log. Each line has a start time, a duration, a
+// histogram in nanoseconds and a tag that names the run, phase and operation.
 type hdrLog struct {
 	log  *hdrhistogram.HistogramLogWriter
 	done *meter
@@ -39,7 +39,7 @@ func writeHDRLog(ctx context.Context, from *archive.Archive, ids []int64, of Of,
 	}
 	err = eachRun(ctx, from, ids, m, func(r *run) error {
 		if r.Zero.IsZero() {
-			return nil // its load never began, or was elsewhere
+			return nil // the load never began, or the run was imported
 		}
 		comment := fmt.Sprintf("run %d: %s, %d nodes, %d threads, %s@%d, %s", r.ID, r.Store, r.Nodes, r.Threads, r.Workload, r.WorkloadVersion, r.State)
 		if err := l.log.OutputComment(strings.Join(strings.Fields(format.Plain(comment)), " ")); err != nil {
@@ -109,15 +109,16 @@ func (l *hdrLog) summaries(ctx context.Context, from *archive.Archive, r *run) e
 	}, r.ID)
 }
 
-// interval is a second of an operation in a phase.
+// interval identifies one second of one operation in a phase.
 type interval struct {
 	second int64
 	phase  *record.Phase
 	op     sample.Op
 }
 
-// seconds writes the latencies of each second in which operations ended, of all threads
-// together. They come by thread, so the histograms of a run wait until all have.
+// seconds writes one histogram per second, merged across threads, with operations counted
+// at their end time. Samples arrive ordered by thread, so all histograms of a run are
+// buffered first.
 func (l *hdrLog) seconds(ctx context.Context, from *archive.Archive, r *run) error {
 	intervals := map[interval]*hdrhistogram.PackedHistogram{}
 	err := eachSample(ctx, from, r, func(e *executed) error {

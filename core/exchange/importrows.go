@@ -169,7 +169,7 @@ func (c *collector) checkNames(r *importedRun, s record.Summary) {
 	c.checkLookAlike("phase", s.Phase)
 }
 
-// all returns the runs. A run's UID follows from its content and from the number of
+// all returns the runs. A run's UID is derived from its content and from the number of
 // identical runs before it.
 func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 	seen := map[[sha256.Size]byte]int{}

@@ -7,8 +7,9 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// threadsAssumedMark stands in a run's warnings while the run's UID is derived from its content.
-// Changing it would make files that were imported earlier import again as new runs.
+// threadsAssumedMark is a placeholder in a run's warnings while the run's UID is derived
+// from its content. Changing it would make files that were imported earlier import again
+// as new runs.
 const threadsAssumedMark = "the number of threads is not given, and taken for 1"
 
 // addImportWarnings runs after the UID is derived. It sets the origin of a run that has none.

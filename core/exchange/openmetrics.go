@@ -15,15 +15,15 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// metrics writes the text of OpenMetrics 1.0. A family has to stand together there, so
-// the runs are read once for each.
+// metrics writes the OpenMetrics 1.0 text format. Each metric family must be contiguous,
+// so the runs are read once per family.
 type metrics struct {
 	out *bufio.Writer
 	*meter
 }
 
-// ofSummaries and ofSeconds are the families: name, type, unit, what it is, and the
-// samples of a row.
+// ofSummaries and ofSeconds define the metric families and how to get their samples from a
+// row.
 var ofSummaries = []struct {
 	name, kind, unit, help string
 	write                  func(m *metrics, name, labels, at string, s *summary)
@@ -66,7 +66,8 @@ var ofSeconds = []struct {
 	{"benchctl_second_latency_max_seconds", "seconds", "greatest of these operations", func(s *record.ThreadSecond) (float64, bool) { return float64(s.MaxNS) / 1e9, s.Ops > 0 }},
 }
 
-// familiesOf is how often the runs are read.
+// familiesOf returns the number of metric families, which is the number of passes over the
+// runs.
 func familiesOf(of Of) int {
 	if of == Seconds {
 		return len(ofSeconds)
@@ -148,7 +149,7 @@ func (m *metrics) sample(name, labels string, value float64, at string) {
 	fmt.Fprintf(m.out, "%s{%s} %s %s\n", name, strings.TrimPrefix(labels, ","), strconv.FormatFloat(value, 'g', -1, 64), at)
 }
 
-// labelsOf are those of a run, each with a comma before it.
+// labelsOf formats a run's labels, each preceded by a comma.
 func labelsOf(r *run) string {
 	all := label("run", strconv.FormatInt(r.ID, 10)) + label("uid", r.UID) + label("state", string(r.State)) + label("store", r.Store)
 	if r.Nodes > 0 {
@@ -162,7 +163,8 @@ func labelsOf(r *run) string {
 	return all
 }
 
-// label is one with a comma before it. One that is empty is none, as OpenMetrics has it.
+// label formats a label preceded by a comma. It omits an empty value, which OpenMetrics
+// treats as a missing label.
 func label(name, value string) string {
 	if value == "" {
 		return ""

@@ -7,19 +7,20 @@ import (
 )
 
 const (
-	rowsAtOnce  = 1024    // that are handed on together
-	rowsInGroup = 1 << 20 // which is what waits in memory, packed, until it is written
+	rowsAtOnce  = 1024    // rows passed to the Parquet writer per call
+	rowsInGroup = 1 << 20 // rows per row group, which is buffered in memory in encoded form
 )
 
-// parquetWriter writes a Parquet file: every column may be null, texts are kept in
-// dictionaries, and numbers as differences from the one before.
+// parquetWriter writes a Parquet file. All columns are nullable. Strings use dictionary
+// encoding and integers use delta encoding.
 type parquetWriter struct {
 	out   *parquet.GenericWriter[any]
 	rows  []parquet.Row
 	texts []lastText // by column
 }
 
-// lastText is the text that a column had last, as many rows have the same.
+// lastText caches a column's previous string as bytes, since consecutive rows often repeat
+// it.
 type lastText struct {
 	text  string
 	bytes []byte
@@ -33,8 +34,8 @@ func newParquetWriter(to io.Writer, columns []described) *parquetWriter {
 	}
 }
 
-// ordered is a group whose columns stand in an order of our own, and not in that of
-// their names.
+// ordered is a parquet.Group that keeps its columns in the given order instead of sorting
+// them by name.
 type ordered struct {
 	parquet.Group
 	fields []parquet.Field
@@ -78,7 +79,7 @@ func (w *parquetWriter) row(values []value) error {
 	if len(w.rows) == cap(w.rows) {
 		w.rows = append(w.rows, nil)
 	} else {
-		w.rows = w.rows[:len(w.rows)+1] // with the room of one that was written
+		w.rows = w.rows[:len(w.rows)+1] // reuse the memory of an earlier row
 	}
 	row := w.rows[len(w.rows)-1][:0]
 	for i, v := range values {

@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// ErrGiven is the kind of error of a file that cannot be imported.
+// ErrGiven matches the error for a file that cannot be imported.
 var ErrGiven = errors.New("invalid import")
 
 // Loads finds a workload by its name or by name@version.
@@ -35,7 +35,7 @@ type Importer struct {
 	files       []importFile
 	size, lines int64
 
-	names    map[string]*input.LookAlikes // by kind, as Archive.Names has them
+	names    map[string]*input.LookAlikes // by kind, as in Archive.Names
 	archived map[[2]string]bool           // by kind and name
 	warnings []string
 	warned   map[string]int  // by kind of warning

@@ -137,7 +137,8 @@ func lineOfError(text []byte, result int, err error) int {
 	return found
 }
 
-// takeResult adds a result. names has the benchmark names so far, by what they were read as.
+// takeResult adds a result. names maps the phase, operation and parameters of earlier
+// results to their benchmark names, to detect collisions.
 func (c *collector) takeResult(r *benchfmt.Result, names map[[4]string]string, omitted map[string]bool) error {
 	row := cells{}
 	params, labels := map[string]string{}, map[string]string{}

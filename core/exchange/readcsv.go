@@ -138,7 +138,7 @@ func findHeader(text []byte) (best csvHeader) {
 	return best
 }
 
-// csvColumn says how to read the cells under one cell of the header.
+// csvColumn describes how to read one column of the file.
 type csvColumn struct {
 	described        // its name is empty if the column is ignored
 	key       string // of a column label.KEY or param.KEY, whose name is labels or params

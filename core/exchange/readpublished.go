@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/input"
 )
 
-// ReadPublished returns the runs of a set of published figures.
+// ReadPublished converts a set of published results to runs.
 func ReadPublished(set published.Set, loads Loads) ([]archive.External, error) {
 	ref := set.Load
 	if set.Definition != "" {
@@ -43,7 +43,7 @@ func ReadPublished(set published.Set, loads Loads) ([]archive.External, error) {
 	return g.all(record.Origin{Kind: record.Published, Source: set.Source + ": " + set.Lacks})
 }
 
-// LoadOf is a definition as the archive keeps it.
+// LoadOf converts a workload definition to its archive record.
 func LoadOf(d *workload.Definition) record.Workload {
 	return record.Workload{Name: d.Name, Version: d.Version, SHA256: d.SHA256(), Definition: d.Canonical(), Source: string(d.Text())}
 }

@@ -12,10 +12,10 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// momentLayout is how moments stand in the archive.
+// momentLayout is the timestamp format, which matches the archive's.
 const momentLayout = "2006-01-02T15:04:05.000Z"
 
-// appendPlain writes a value without quotes; one that is absent is empty.
+// appendPlain appends a value without quotes. A null value appends nothing.
 func (v value) appendPlain(to []byte) []byte {
 	switch v.kind {
 	case integer:
@@ -30,8 +30,8 @@ func (v value) appendPlain(to []byte) []byte {
 	return to
 }
 
-// csvWriter writes CSV with LF line ends and the column names in the first line.
-// encoding/csv wants each cell as a string of its own, which samples are too many for.
+// csvWriter writes CSV with LF line endings and a header row. It avoids encoding/csv,
+// which needs a string per cell and so allocates too much for samples.
 type csvWriter struct {
 	out  *bufio.Writer
 	line []byte
@@ -64,8 +64,8 @@ func (w *csvWriter) row(values []value) error {
 
 func (w *csvWriter) close() error { return w.out.Flush() }
 
-// jsonWriter writes an object a line (JSON Lines), whose members are in the order of
-// the columns. A value that is absent is null.
+// jsonWriter writes JSON Lines, with each object's members in column order. Absent values
+// are null.
 type jsonWriter struct {
 	out  *bufio.Writer
 	keys []string
@@ -102,7 +102,7 @@ func (w *jsonWriter) row(values []value) error {
 	return err
 }
 
-// appendQuoted writes a text as JSON, most of which need no escape.
+// appendQuoted appends a JSON string, with a fast path for text that needs no escaping.
 func appendQuoted(to []byte, text string) []byte {
 	plain := func(r rune) bool { return r >= ' ' && r < utf8.RuneSelf && !strings.ContainsRune(`"\<>&`, r) }
 	if !strings.ContainsFunc(text, func(r rune) bool { return !plain(r) }) {
@@ -110,7 +110,7 @@ func appendQuoted(to []byte, text string) []byte {
 	}
 	quoted, err := json.Marshal(text)
 	if err != nil {
-		return append(to, "null"...) // a string always can be
+		return append(to, "null"...) // encoding a string cannot fail
 	}
 	return append(to, quoted...)
 }

@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// Coverage is how many of the acknowledged values a read-back has checked. Of is 0 if their
-// number is not known.
+// Coverage is the number of acknowledged values that a read-back checked, out of the
+// total. Of is 0 if the total is unknown.
 type Coverage struct{ Checked, Of int64 }
 
-// Sample returns the coverage of a read-back that has found no violation in a part of the
-// values. ok is false for any other verdict. The archive has no column for the total, so the
-// beginning of the detail is part of its format.
+// Sample returns the coverage of a read-back that checked only a sample of the values and
+// found no violation. ok is false for any other verdict. The archive has no column for the
+// total, so the start of Detail is part of the archive format.
 func (v Verdict) Sample() (c Coverage, ok bool) {
 	if v.Property != "read-back" || v.Result == Violated {
 		return Coverage{}, false

@@ -2,7 +2,7 @@ package record
 
 import "time"
 
-// Proof is what runs have shown of a plugin's binary and its store.
+// Proof summarizes the runs and verification results of one plugin binary.
 type Proof struct {
 	Store         string
 	PluginVersion string
@@ -10,12 +10,12 @@ type Proof struct {
 	Runs          int
 	Complete      int
 	Failed        int
-	Last          time.Time // when the last of them began
+	Last          time.Time // start time of the latest run
 
-	Held, Violated, Undecided int // checks of what the store acknowledged
+	Held, Violated, Undecided int // numbers of verification checks, by result
 }
 
-// Use is how many runs a store had of a workload.
+// Use is the number of runs of a workload on a store.
 type Use struct {
 	WorkloadSHA256 string
 	Store          string

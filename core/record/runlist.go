@@ -2,7 +2,7 @@ package record
 
 import "time"
 
-// Line is a run as a list shows it.
+// Line is an entry in the list of runs.
 type Line struct {
 	ID              int64
 	Experiment      int64
@@ -13,30 +13,30 @@ type Line struct {
 	Threads         int
 	Workload        string
 	WorkloadVersion int
-	Ops             int64      // that succeeded, of the measured phases
-	Errors          int64      // that failed, of the measured phases
-	Uncounted       bool       // nobody has added up its operations yet: it is under way, or its process was killed
-	Verified        Result     // what its verdicts come to; empty if nothing was checked, or not to the end
-	Warnings        int        // how many
-	Origin          OriginKind // empty: benchctl measured it
+	Ops             int64      // successful operations in the measured phases
+	Errors          int64      // failed operations in the measured phases
+	Uncounted       bool       // no totals yet, because the run is in progress or its process was killed
+	Verified        Result     // overall verification result; empty if verification was absent or incomplete
+	Warnings        int        // number of warnings
+	Origin          OriginKind // empty unless the run was imported
 
-	// What the run was given by name. Runs with the same share it.
+	// Runs with equal settings share these maps.
 	Params, Options, Env, Labels map[string]string
 }
 
-// Account is everything that is known of a run but its samples.
+// Account holds all details of a run except its samples.
 type Account struct {
 	Run
 	ExperimentUID string       `json:"experiment_uid,omitempty"`
-	Command       string       `json:"command,omitempty"` // the experiment's
+	Command       string       `json:"command,omitempty"` // the experiment's command line
 	Environment   *Environment `json:"environment,omitempty"`
-	Phases        []Phase      `json:"phases,omitempty"` // that began
+	Phases        []Phase      `json:"phases,omitempty"` // only phases that started
 	Summaries     []Summary    `json:"summaries"`
 	Failures      []Failure    `json:"failures,omitempty"`
 	Verdicts      []Verdict    `json:"verdicts,omitempty"`
 	Faults        []Fault      `json:"faults,omitempty"`
 	Events        []Event      `json:"events,omitempty"`
 	Processes     []Process    `json:"processes,omitempty"`
-	Hosts         []Host       `json:"hosts,omitempty"` // none: all was on the machine that benchctl was on
+	Hosts         []Host       `json:"hosts,omitempty"` // empty if everything ran on the local machine
 	Clocks        []Clock      `json:"clocks,omitempty"`
 }

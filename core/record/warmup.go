@@ -1,8 +1,8 @@
 package record
 
-// The kinds of events that say whether a run was measured at steady state.
+// The event kinds that record whether a run was measured at steady state.
 const (
 	WarmUpSteady    = "warm-up-steady"     // an automatic warm-up ended because performance was steady
-	WarmUpNotSteady = "warm-up-not-steady" // it ended without that, usually at its maximum
+	WarmUpNotSteady = "warm-up-not-steady" // an automatic warm-up ended before steady state, usually at its maximum
 	StillWarming    = "still-warming"      // throughput rose during a measured phase
 )

@@ -16,20 +16,20 @@ import (
 // Drawing draws the charts of one page.
 type Drawing struct {
 	From      comparison.Detailed
-	Program   string // that is named in the charts' files
-	Selection string // as is this
-	By        string // keys that verdicts compare by, with commas between; empty: what varies first
-	Versus    string // the side that they compare the others with; empty: the first
-	Margin    string // within which they call sides equivalent, such as 5%; empty: the default
-	Metric    string // comma-separated metrics that they show in addition to the default ones
-	// Inline leaves out the files that lie beside a page.
+	Program   string // recorded in the chart files
+	Selection string // recorded in the chart files
+	By        string // comma-separated keys that verdict charts group by; defaults to the first key that varies
+	Versus    string // the baseline group of verdict charts; defaults to the first
+	Margin    string // equivalence margin of verdict charts, such as 5%; empty for the default
+	Metric    string // comma-separated metrics that verdict charts show in addition to the default ones
+	// Inline skips rendering the standalone chart files.
 	Inline bool
-	// Say writes an error for readers; nil: as it is.
+	// Say formats an error for readers. If it is nil, the error's own text is used.
 	Say func(error) string
-	// Link says what leads on from a chart; nil: nothing does.
+	// Link returns the links shown with a chart. It may be nil.
 	Link func(kinds.Chosen, *comparison.Workload) []report.Link
 
-	glyphs map[string]bool // that the page has already
+	glyphs map[string]bool // glyphs already defined in the page
 }
 
 func (d *Drawing) said(err error) string {
@@ -39,13 +39,14 @@ func (d *Drawing) said(err error) string {
 	return d.Say(err)
 }
 
-// Workload draws the charts that a page has of a workload. The names of their files end
-// in suffix.
+// Workload draws a page's charts for one workload. suffix is appended to the base name of
+// each file.
 func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix string) ([]report.Figure, error) {
 	return d.Kinds(ctx, l, suffix, kinds.ForPage(l)...)
 }
 
-// Kinds draws some charts of a workload. One that its runs cannot have is left out.
+// Kinds draws the given charts of a workload. It skips charts that do not apply to the
+// runs.
 func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix string, some ...kinds.Chosen) ([]report.Figure, error) {
 	var figures []report.Figure
 	for _, chosen := range some {
@@ -65,7 +66,7 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 		}
 		figure, err := chosen.Make(l, chosen.Options)
 		if errors.Is(err, kinds.ErrBy) || errors.Is(err, comparison.ErrSides) {
-			continue // the workload has one side only, or its sides have no setup in common
+			continue // there is only one group, or the groups have no setup in common
 		}
 		if err != nil {
 			return nil, err
@@ -96,7 +97,7 @@ func (d *Drawing) stamp(figure *chart.Figure) {
 	p.Options["theme"] = "page"
 }
 
-// Draw draws a figure of a workload, with its values.
+// Draw renders a figure of a workload and the tables of its values.
 func (d *Drawing) Draw(figure chart.Figure, l *comparison.Workload) (report.Figure, error) {
 	d.stamp(&figure)
 	shown := report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
@@ -115,7 +116,7 @@ func (d *Drawing) Draw(figure chart.Figure, l *comparison.Workload) (report.Figu
 	return shown, err
 }
 
-// roomy draws a figure for a page, higher than others if it takes that.
+// roomy renders a figure, increasing its height if it does not fit.
 func roomy(figure chart.Figure, theme chart.Theme) ([]byte, chart.Theme, error) {
 	for {
 		var svg bytes.Buffer
@@ -127,13 +128,14 @@ func roomy(figure chart.Figure, theme chart.Theme) ([]byte, chart.Theme, error) 
 	}
 }
 
-// inPage draws a figure on both grounds, without what the page says once for all.
+// inPage renders a figure for embedding, in the light and dark themes. It omits text that
+// the page already shows.
 func (d *Drawing) inPage(figure chart.Figure, l *comparison.Workload, theme chart.Theme) (light, dark []byte, err error) {
 	if d.glyphs == nil {
 		d.glyphs = map[string]bool{}
 	}
 	said := slices.Concat(l.Guarantees, l.Verified)
-	figure.Title = "" // which the section has
+	figure.Title = "" // the section heading shows it
 	figure.Caption = slices.DeleteFunc(slices.Clone(figure.Caption), func(line string) bool { return slices.Contains(said, line) })
 	figure.Warnings = nil
 	theme.Live, theme.Glyphs = true, d.glyphs
@@ -145,7 +147,7 @@ func (d *Drawing) inPage(figure chart.Figure, l *comparison.Workload, theme char
 	return light, onDark.Bytes(), err
 }
 
-// valuesTable is the table under a chart.
+// valuesTable returns the data table shown under a chart.
 func valuesTable(v chart.Values) report.Named {
 	t := report.Named{Name: v.Title}
 	for i, name := range v.Columns {

@@ -1,5 +1,5 @@
-// Package review makes pages for design reviews of what an archive has: it draws their
-// charts, and finds the commands and files that make them again.
+// Package review builds reports for design reviews from an archive. It draws their charts
+// and collects the commands and files needed to reproduce them.
 package review
 
 import (
@@ -15,15 +15,15 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// Asked is what a person says of a page.
+// Asked holds the user's options for a report.
 type Asked struct {
-	Title   string // empty: the workloads and the stores
-	Versus  string // the side that the others are compared with; empty: the first in order
-	Archive string // its name
-	Command string // that makes the page
+	Title   string // defaults to the names of the workloads and stores
+	Versus  string // the baseline group; defaults to the first
+	Archive string // the archive's name
+	Command string // the command line that produces the report
 }
 
-// Page makes the page of a comparison, whose sides differ as differences say.
+// Page builds the report for a comparison and the differences between its groups.
 func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing) (report.Page, error) {
 	experiments, err := from.Experiments(ctx, experimentsOf(c)...)
 	if err != nil {
@@ -42,7 +42,7 @@ func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, 
 	})
 }
 
-// experimentsOf are the experiments that the compared runs are of.
+// experimentsOf returns the sorted ids of the compared runs' experiments.
 func experimentsOf(c *comparison.Comparison) []int64 {
 	var ids []int64
 	for _, l := range c.Workloads {
@@ -54,14 +54,14 @@ func experimentsOf(c *comparison.Comparison) []int64 {
 	return slices.Compact(ids)
 }
 
-// filesOf are the texts that the commands of experiments name: experiment files, and
-// workloads that are not shipped.
+// filesOf returns the files needed to repeat the experiments: experiment files, and
+// workloads that are not built in.
 func filesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, experiments []record.Experiment) ([]report.File, error) {
 	var files []report.File
 	for _, e := range experiments {
 		var plan struct{ Name, Source string }
 		if err := json.Unmarshal(e.Plan, &plan); err != nil || plan.Source == "" {
-			continue // an old one, or of flags alone
+			continue // an old plan, or one that came only from flags
 		}
 		if !slices.ContainsFunc(files, func(f report.File) bool { return f.Text == plan.Source }) {
 			files = append(files, report.File{Name: "The experiment file " + plan.Name, Text: plan.Source})

@@ -15,13 +15,14 @@ import (
 )
 
 const (
-	repeats    = 6  // of each combination in an experiment
-	machines   = 3  // on which they were executed, one after the other
+	repeats    = 6  // per combination in an experiment
+	machines   = 3  // used one after another
 	interval   = 26 // hours from one experiment to the next
 	recentRuns = 500
 )
 
-// writeCopies adds runs that are like the originals, in experiments that end now.
+// writeCopies adds randomly varied copies of the originals, in a series of experiments
+// that ends at the current time.
 func writeCopies(ctx context.Context, path string, rng *rand.Rand, originals []original, runs int) (err error) {
 	db, err := sql.Open("sqlite3", "file:"+path+"?mode=rw&_foreign_keys=true&_synchronous=off")
 	if err != nil {
@@ -42,8 +43,8 @@ func writeCopies(ctx context.Context, path string, rng *rand.Rand, originals []o
 	return tx.Commit()
 }
 
-// plan makes the table copies: a row for each run that is to be made, with what
-// differs from its original.
+// plan creates the temporary table copies. It has a row for each new run, with the values
+// that differ from the original.
 func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original, runs int) error {
 	_, err := tx.ExecContext(ctx, `
 		create temp table begun (id integer primary key, uid text, load integer, created_at text);
@@ -84,7 +85,7 @@ func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original,
 			case chance < 12:
 				warnings = `["load generator and nodes together used all of the machine's 8 cores: the throughput is what the machine gives them"]`
 			}
-			// One machine is faster than the next, and nothing is the same twice.
+			// Each machine has a different speed, and each run has random noise.
 			faster := (1 + 0.1*float64(e*machines/count)) * math.Exp(0.04*rng.NormFloat64())
 			_, err := insert.ExecContext(ctx, id, uuid.Must(uuid.NewV7()).String(), combinations[position%len(combinations)].id, experiment, position, position/len(combinations),
 				state, failure, warnings, stamp(started), stamp(started.Add(7*time.Second)), started.UnixNano(), 1+e*machines/count, faster, made > runs-recentRuns)
@@ -98,10 +99,10 @@ func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original,
 
 func stamp(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") }
 
-// multiply copies the rows of the originals. What is not named here is copied as
-// it is, whatever columns there are.
+// multiply copies the rows of the originals. Columns that it does not name are copied
+// unchanged.
 func multiply(ctx context.Context, tx *sql.Tx) error {
-	inTime := func(columns string) map[string]string { // which are shorter on a faster machine
+	inTime := func(columns string) map[string]string { // scales durations by the machine's speed
 		others := map[string]string{"run_id": "c.id"}
 		for _, name := range strings.Fields(columns) {
 			others[name] = fmt.Sprintf("cast(t.%s / c.faster as integer)", name)
@@ -114,7 +115,7 @@ func multiply(ctx context.Context, tx *sql.Tx) error {
 	for _, name := range strings.Fields("id uid experiment position repeat state error warnings started_at ended_at zero_unix_ns environment") {
 		run[name] = "c." + name
 	}
-	run["seal"] = "null" // that of the original is not theirs
+	run["seal"] = "null" // the original's seal does not match a copy
 	for _, step := range []struct {
 		table, from string
 		others      map[string]string

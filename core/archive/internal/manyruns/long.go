@@ -12,14 +12,14 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// What a long run is like.
+// The parameters of the long run.
 const (
 	longThreads = 10
 	longChunk   = 4096
 	longMedian  = 150 * time.Microsecond
 )
 
-// writeLong archives a run like another one, with so many samples.
+// writeLong writes a run with the settings of like and the given number of samples.
 func writeLong(ctx context.Context, path string, rng *rand.Rand, like original, samples int) (err error) {
 	into, err := archive.Open(ctx, path)
 	if err != nil {
@@ -61,8 +61,8 @@ func writeLong(ctx context.Context, path string, rng *rand.Rand, like original, 
 	return w.Finish(ctx, record.Complete, "")
 }
 
-// drawn draws samples of one thread from a moment on, and returns when the last ends.
-// Every tenth second the store is slower.
+// drawn fills samples with random operations of one thread, starting at time at, and
+// returns the end time of the last. The store is slower during every tenth second.
 func drawn(rng *rand.Rand, samples []sample.Sample, at int64) int64 {
 	for i := range samples {
 		s := sample.Sample{Op: sample.OpGet, Intended: at + 200, Start: at + 200}

@@ -1,17 +1,15 @@
-// Package manyruns makes an archive of thousands of runs, for benchmarks: three
-// stores with one, three and five nodes and 1, 10 and 50 threads, in experiments
-// over a year.
+// Package manyruns generates an archive with thousands of runs, for benchmarks. It
+// simulates a year of experiments on three stores, with 1, 3 and 5 nodes and 1, 10 and 50
+// threads.
 //
 //	go run core/archive/internal/manyruns/main.go -runs 10000 -o many.db
 //
-// One run of each combination is written as any run is, with samples that are
-// drawn at random. All others are copies of these whose figures differ by what
-// a machine differs from one day to the next; of the samples they have none, so
-// that the archive is made in seconds, and `benchctl archive verify` finds fault
-// with it.
+// One run of each combination is written normally, with random samples. The other runs are
+// copies whose results have day-to-day noise. The copies have no samples, so the archive
+// takes only seconds to generate, but it fails `benchctl archive verify`.
 //
-// With -samples the archive has one more run, the last, with so many samples: ten
-// threads that read and write for as long as that takes.
+// The flag -samples adds a final run with that many samples, in which ten threads read and
+// write.
 package manyruns
 
 import (

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// store is what a store is like.
+// store describes a simulated store.
 type store struct {
 	name, version string
 	write, read   time.Duration // median latencies of one thread on one node
@@ -33,7 +33,7 @@ var stores = []store{
 		`{"durability":"fsync","reads":"sequential","connections":1}`},
 }
 
-// loads are the workloads, with the phases that are executed of them.
+// loads lists the workloads and their phases.
 var loads = []struct {
 	name   string
 	phases []stage
@@ -54,13 +54,13 @@ var loads = []struct {
 type stage struct {
 	name   string
 	warmup bool
-	ops    []sample.Op // in turn
+	ops    []sample.Op // executed round-robin
 }
 
 // original is a run that copies are made of.
 type original struct {
 	id   int64
-	load int // of loads
+	load int // index into loads
 	run  record.Run
 }
 
@@ -176,8 +176,8 @@ func writeOriginal(ctx context.Context, into *archive.Archive, rng *rand.Rand, r
 	return w.ID(), w.Finish(ctx, record.Complete, "")
 }
 
-// writePhase writes the operations of all threads, and returns when the last
-// ended. The more threads and nodes there are, the longer each takes.
+// writePhase writes the operations of all threads and returns the end time of the last.
+// Latency grows with the number of threads and nodes.
 func writePhase(w *archive.RunWriter, rng *rand.Rand, r record.Run, s store, number int, p stage, at time.Duration) (time.Duration, error) {
 	if err := w.PhaseStarted(number, at); err != nil {
 		return 0, err

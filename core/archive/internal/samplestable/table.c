@@ -1,15 +1,14 @@
-// The virtual table `samples`: one row for each sample of each chunk. It walks
-// the chunks with an ordinary statement of the same connection, has Go decode
+// The virtual table `samples` has one row per sample. It iterates over the chunks
+// with an ordinary statement on the same connection (the "walk"), calls Go to decode
 // one chunk at a time, and serves the columns from the decoded array.
 //
-// A query that reads hidden columns gets one row for each chunk instead, with what its
-// latencies come to: SQLite takes longer to step to a sample than it takes to decode it.
+// A query that reads the hidden columns gets one row of latency totals per chunk
+// instead, because stepping SQLite to a sample costs more than decoding the sample.
 //
-// An index that is damaged may leave chunks out. So the walk passes over all
-// chunks of a run, also those that a condition leaves out, which costs little
-// because they are not decoded, and compares: chunks with each other, their
-// counts with what the phase is said to have, and the phases with those that
-// were met.
+// A corrupt index can silently omit chunks. The walk therefore visits every chunk of
+// a run, including those that the query filters out, which is cheap because they are
+// not decoded. It checks that the chunks are contiguous, that their counts match the
+// phases table, and that no phase is missing.
 
 #include "table.h"
 #include "_cgo_export.h"
@@ -17,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-// What is used of SQLite's stable interface. The functions come from the
+// The parts of the SQLite API that this file uses. The functions come from the
 // go-sqlite3 package when the program is linked.
 typedef struct sqlite3 sqlite3;
 typedef struct sqlite3_stmt sqlite3_stmt;
@@ -82,10 +81,10 @@ struct sqlite3_module {
     int (*eof)(sqlite3_vtab_cursor *);
     int (*column)(sqlite3_vtab_cursor *, sqlite3_context *, int);
     int (*rowid)(sqlite3_vtab_cursor *, int64_t *);
-    void *later[16]; // what a read-only table leaves empty
+    void *later[16]; // callbacks that a read-only table leaves null
 };
 
-// Weak, because the package is linked by itself once before the program is.
+// The symbols are weak because cgo first links this package on its own.
 #define API extern __attribute__((weak))
 API int sqlite3_auto_extension(void (*)(void));
 API int sqlite3_create_module(sqlite3 *, const char *, const sqlite3_module *, void *);
@@ -112,7 +111,7 @@ enum {
     SQLITE_OK = 0,
     SQLITE_ERROR = 1,
     SQLITE_NOMEM = 7,
-    SQLITE_EMPTY = 16, // which SQLite itself does not use
+    SQLITE_EMPTY = 16, // unused by SQLite; here it means pruned samples
     SQLITE_ROW = 100,
     SQLITE_DONE = 101,
     SQLITE_CORRUPT_VTAB = 11 | 1 << 8,
@@ -122,7 +121,7 @@ enum {
 // The columns of the table.
 enum { RUN, PHASE, THREAD, SEQ, OP, STATUS, INTENDED, START, LATENCY, COUNT, LEAST, MOST, SUM };
 
-// Sets of them, as SQLite says which are used.
+// Column sets, in the format of SQLite's mask of used columns.
 #define OF_SAMPLES ((uint64_t)(1 << SEQ | 1 << OP | 1 << STATUS | 1 << INTENDED | 1 << START | 1 << LATENCY))
 #define OF_CHUNKS ((uint64_t)(1 << COUNT | 1 << LEAST | 1 << MOST | 1 << SUM))
 
@@ -140,17 +139,16 @@ enum {
 
 #define ORDER " order by c.run_id, c.phase, c.thread, c.first"
 
-// How many phases there are that have samples, and the first run that had some until
-// they were dropped.
+// Selects the number of phases that have samples, and the first run that was pruned.
 #define PHASES \
     "select count(iif(r.pruned_at is null, 1, null)), min(r.pruned_at), r.id" \
     " from phases p join runs r on r.id = p.run_id where r.ended_at is not null and p.samples > 0"
 
-// The conditions that are not tried on each sample, by bit of the index number.
+// The conditions that are pushed down to the walk, one per bit of the index number.
 static const struct {
     int column;
     const char *condition;
-    double share; // of the chunks that are left
+    double share; // estimated fraction of chunks that match
 } pushed[] = {
     {RUN, "c.run_id = ?", 0.01},
     {PHASE, "p.name = ?", 0.3},
@@ -166,17 +164,17 @@ typedef struct {
 typedef struct {
     sqlite3_vtab_cursor base;
     sqlite3_stmt *walk;
-    sqlite3_stmt *phases; // with samples: how many, of those that are walked
+    sqlite3_stmt *phases; // counts the phases with samples that the walk should visit
     int done;
     int64_t chunk, run, thread, first;
-    int64_t phase_number, next; // of the sample that should follow
-    int64_t counted, said;      // samples of the phase; said is -1 if that is not known
-    int64_t met;                // phases that have samples
-    char *phase; // a copy, for rows outlive the walk's step
+    int64_t phase_number, next; // expected position of the next chunk
+    int64_t counted, said;      // samples seen and expected in the phase; said is -1 if unknown
+    int64_t met;                // phases with samples visited so far
+    char *phase; // copied, because rows outlive the walk's current step
     int phase_size;
-    int at, count, room; // rows of the chunk
+    int at, count, room; // position, length and capacity of samples
     benchctl_sample *samples;
-    int whole; // chunks are rows
+    int whole; // return one row per chunk
     benchctl_latencies latencies;
 } cursor;
 
@@ -265,17 +263,16 @@ static int damaged(cursor *c, char *message) {
     return fail(c, SQLITE_CORRUPT_VTAB, message);
 }
 
-// end_phase compares what was counted of the phase that was walked last.
+// end_phase checks the sample count of the phase that the walk has just left.
 static int end_phase(cursor *c) {
     if (c->said > 0) c->met++;
-    // A run without summaries, of which a chunk was damaged, says of no phase
-    // how many samples it has.
+    // A run that was not summarized because of a corrupt chunk has no sample counts.
     if (c->said <= 0 || c->counted == c->said) return SQLITE_OK;
     return damaged(c, sqlite3_mprintf("run %lld, phase %s: chunks with %lld samples are there, and it has %lld",
         (long long)c->run, c->phase, (long long)c->counted, (long long)c->said));
 }
 
-// end compares how many phases were walked.
+// end checks that the walk visited every phase.
 static int end(cursor *c) {
     int rc = end_phase(c);
     if (rc != SQLITE_OK) return rc;
@@ -288,14 +285,14 @@ static int end(cursor *c) {
         return damaged(c, sqlite3_mprintf("the chunks of %lld phases are there, and %lld have samples",
             (long long)c->met, (long long)have));
     }
-    // An answer without them would look as if they had never been.
+    // Fail on pruned samples, or the result would look as if they had never existed.
     const unsigned char *dropped = sqlite3_column_text(c->phases, 1);
     if (!dropped) return SQLITE_OK;
     return fail(c, SQLITE_EMPTY, sqlite3_mprintf("the samples of run %lld were dropped on %.10s",
         (long long)sqlite3_column_int64(c->phases, 2), dropped));
 }
 
-// follow compares a chunk with the one before it and with its phase.
+// follow checks a chunk against the previous chunk and against its phase.
 static int follow(cursor *c) {
     int64_t run = sqlite3_column_int64(c->walk, CHUNK_RUN), phase = sqlite3_column_int64(c->walk, CHUNK_PHASE);
     int64_t thread = sqlite3_column_int64(c->walk, CHUNK_THREAD), first = sqlite3_column_int64(c->walk, CHUNK_FIRST);
@@ -330,7 +327,7 @@ static int follow(cursor *c) {
     return SQLITE_OK;
 }
 
-// load steps the walk to the next chunk that is wanted, and decodes it.
+// load advances to the next matching chunk and decodes it.
 static int load(cursor *c) {
     table *t = (table *)c->base.vtab;
     do {
@@ -383,8 +380,8 @@ static int table_filter(sqlite3_vtab_cursor *base, int number, const char *text,
     sqlite3_free(c->phase);
     c->phase = 0;
 
-    // A value that is asked for stands among the columns, that of the run also in
-    // the condition.
+    // Pushed-down conditions are evaluated in the select list, so that the walk still
+    // sees every chunk. Only the run also goes into the where clause.
     char walk[1024] = WALK ", true", phases[512] = PHASES;
     for (int p = 0; p < PUSHED; p++) {
         if (!(number & 1 << p)) continue;
@@ -436,14 +433,14 @@ static int table_column(sqlite3_vtab_cursor *base, sqlite3_context *context, int
     return SQLITE_OK;
 }
 
-// A chunk has at most 2^16 samples, so this is unique and stays the same.
+// A chunk has at most 2^16 samples, so this rowid is unique and stable.
 static int table_rowid(sqlite3_vtab_cursor *base, int64_t *rowid) {
     cursor *c = (cursor *)base;
     *rowid = c->chunk << 16 | c->at;
     return SQLITE_OK;
 }
 
-// Without create the table is there by itself and can be made nowhere else.
+// With no create method, this is an eponymous-only virtual table.
 static const sqlite3_module module = {
     .connect = table_connect,
     .best_index = table_best_index,

@@ -1,15 +1,16 @@
-// Package samplestable makes the samples inside an archive's chunks readable in
-// SQL, as the table
+// Package samplestable exposes the samples in an archive's chunks as the SQLite virtual
+// table
 //
 //	samples(run_id, phase, thread, seq, op, status, intended_ns, start_ns, latency_ns)
 //
-// of every SQLite connection that this process opens after Register. It reads
-// the tables chunks and phases of the connection's own database and changes
-// nothing. Equality on run_id, phase and thread is looked up in their indexes;
-// any other condition is tried on every sample.
+// on every connection that this process opens after Register. The table is read-only and
+// is backed by the chunks and phases tables of the connection's database. Equality
+// conditions on run_id, phase and thread use their indexes. Other conditions are evaluated
+// for every sample.
 //
-// Hidden columns (chunk_count, and chunk_min, chunk_max and chunk_sum of latency_ns) make
-// rows of whole chunks, beside run_id, phase and thread.
+// A query that uses the hidden columns gets one row per chunk. They are chunk_count, and
+// chunk_min, chunk_max and chunk_sum of latency_ns, and can be combined with run_id, phase
+// and thread.
 package samplestable
 
 // #cgo CFLAGS: -std=gnu11 -O2 -DMAX_COUNT=65536
@@ -22,12 +23,13 @@ import (
 	"sync"
 	"unsafe"
 
-	_ "github.com/mattn/go-sqlite3" // holds the SQLite that table.c calls
+	_ "github.com/mattn/go-sqlite3" // links the SQLite library that table.c calls
 
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Samples are decoded straight into C's array.
+// Samples are decoded directly into C memory, so the Go and C sizes must match at compile
+// time.
 const (
 	_ = uint(unsafe.Sizeof(sample.Sample{}) - C.sizeof_benchctl_sample)
 	_ = uint(C.sizeof_benchctl_sample - unsafe.Sizeof(sample.Sample{}))
@@ -37,8 +39,7 @@ const (
 	_ = uint(C.MAX_COUNT - sample.MaxCount)
 )
 
-// Register makes the table known to every connection opened from now on. More
-// calls do nothing.
+// Register adds the table to every connection opened afterwards. Further calls do nothing.
 var Register = sync.OnceValue(func() error {
 	ops, statuses := &C.benchctl_op_names, &C.benchctl_status_names
 	for i := range ops {
@@ -51,7 +52,7 @@ var Register = sync.OnceValue(func() error {
 	return nil
 })
 
-// benchctlImpossible says what is wrong with a count that no chunk can have.
+// benchctlImpossible returns the error message for an out-of-range sample count.
 //
 //export benchctlImpossible
 func benchctlImpossible(count C.int64_t) *C.char {
@@ -60,14 +61,15 @@ func benchctlImpossible(count C.int64_t) *C.char {
 
 var decoders = sync.Pool{New: func() any { return sample.NewDecoder() }}
 
-// benchctlDecode decodes a chunk of count samples into out. It returns what is
-// wrong with the chunk, for the caller to free, or nil.
+// benchctlDecode decodes a chunk of count samples into out. It returns nil, or an error
+// message that the caller must free.
 //
 //export benchctlDecode
 func benchctlDecode(data unsafe.Pointer, size C.int, out *C.benchctl_sample, count C.int) *C.char {
 	d := decoders.Get().(*sample.Decoder)
 	defer decoders.Put(d)
-	// The room is exactly count: a chunk with more decodes into memory of Go's.
+	// The capacity is exactly count, so a larger chunk is decoded into Go memory instead
+	// of overflowing out.
 	room := unsafe.Slice((*sample.Sample)(unsafe.Pointer(out)), int(count))
 	samples, err := d.Decode(room[:0], unsafe.Slice((*byte)(data), int(size)))
 	if err != nil {
@@ -76,8 +78,8 @@ func benchctlDecode(data unsafe.Pointer, size C.int, out *C.benchctl_sample, cou
 	return checkCount(len(samples), count)
 }
 
-// benchctlAddUp says in out what the latencies of a chunk of count samples come to. It
-// returns what benchctlDecode does.
+// benchctlAddUp writes the latency totals of a chunk of count samples to out. It returns
+// errors like benchctlDecode.
 //
 //export benchctlAddUp
 func benchctlAddUp(data unsafe.Pointer, size C.int, out *C.benchctl_latencies, count C.int) *C.char {

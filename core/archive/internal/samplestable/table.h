@@ -12,7 +12,7 @@ typedef struct {
     uint8_t status;
 } benchctl_sample;
 
-// What the latencies of a chunk come to, laid out as sample.Latencies is in Go.
+// The latency totals of a chunk, with the layout of Go's sample.Latencies.
 typedef struct {
     int64_t count, least, most, sum;
 } benchctl_latencies;
@@ -21,7 +21,7 @@ typedef struct {
 extern char *benchctl_op_names[256];
 extern char *benchctl_status_names[256];
 
-// Makes the table known to every connection that is opened from now on.
+// Registers the table for every connection opened afterwards.
 int benchctl_samples_register(void);
 
 #endif
