@@ -9,15 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/clock"
 )
 
-// other is a clock that drifts from the true time by a rate which changes, never by more
-// than it may.
+// other simulates a remote clock whose drift rate varies within clock.Drift.
 type other struct {
 	random *rand.Rand
 	ahead  float64 // nanoseconds
 	now    time.Duration
 }
 
-// advance lets time go by, and returns what the clock shows then.
+// advance lets time pass and returns the clock's new reading.
 func (o *other) advance(by time.Duration) time.Duration {
 	for by > 0 {
 		step := min(by, time.Duration(1+o.random.Int64N(int64(time.Second))))
@@ -30,14 +29,12 @@ func (o *other) advance(by time.Duration) time.Duration {
 
 func (o *other) shows() time.Duration { return o.now + time.Duration(math.Round(o.ahead)) }
 
-// way is a time that a message takes: mostly short, sometimes long, and another one in each
-// direction.
+// way returns a random one-way delay, which is usually short and sometimes long.
 func way(random *rand.Rand, usual time.Duration) time.Duration {
 	return time.Duration(float64(usual) * math.Exp(3*random.NormFloat64()))
 }
 
-// The true offset lies within the bounds at any time, whatever ways and clocks do, and the
-// bounds are as narrow as the quickest probes nearby allow.
+// The true offset is always within the bounds, for any delays and any permitted drift.
 func TestBoundsContainTrueOffset(t *testing.T) {
 	for seed := range uint64(300) {
 		random := rand.New(rand.NewPCG(seed, 1))
@@ -62,7 +59,7 @@ func TestBoundsContainTrueOffset(t *testing.T) {
 		}
 		whole := c.Within(first, o.now)
 		for now, offset := range truth {
-			// The made-up clock is rounded to a nanosecond.
+			// Allow for the simulated clock's rounding to nanoseconds.
 			if i := c.At(now); offset < i.Least-1 || offset > i.Most+1 || !i.Possible() {
 				t.Fatalf("seed %d: at %v the offset is %v, and the bounds are %v", seed, now, offset, i)
 			}
@@ -78,7 +75,7 @@ func TestBoundsAreRoundTripPlusDrift(t *testing.T) {
 	if i := c.At(0); i.Most < time.Hour || i.Least > -time.Hour {
 		t.Errorf("without a probe the bounds are %v", i)
 	}
-	// The other clock is 1 s ahead. The way there takes 1 ms, the way back 3 ms.
+	// The remote clock is 1 s ahead. The request takes 1 ms and the response 3 ms.
 	p := clock.Probe{Sent: 0, Asked: 1001 * time.Millisecond, Answered: 1001 * time.Millisecond, Received: 4 * time.Millisecond}
 	c.Add(p)
 	if p.RoundTrip() != 4*time.Millisecond {

@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// TestOutOfProcessDriver has the driver with every capability pass the suite by
-// frames, as a plugin without an engine does.
+// TestOutOfProcessDriver runs the suite on the fake driver over the frames protocol, as
+// used by plugins without an engine.
 func TestOutOfProcessDriver(t *testing.T) {
 	t.Parallel()
 	d, err := foreign.Connect(t.Context(), listen(t, wholeDriver("")))
@@ -32,7 +32,7 @@ func TestOutOfProcessDriver(t *testing.T) {
 	}
 	results := drivertest.Results(t, d, driver.Setup{})
 	for _, r := range results {
-		if r.Verdict != conformance.Passed && r.Case != "failover" { // which needs several nodes
+		if r.Verdict != conformance.Passed && r.Case != "failover" { // failover needs several nodes
 			t.Errorf("%+v", r)
 		}
 	}
@@ -41,11 +41,11 @@ func TestOutOfProcessDriver(t *testing.T) {
 	}
 }
 
-// listen serves a driver as a plugin without an engine does, from what
-// docs/format/frames.md says alone, and returns the path of its socket.
+// listen serves a driver over the frames protocol, implemented only from
+// docs/format/frames.md, and returns the socket's path.
 func listen(t *testing.T, d driver.Driver) string {
 	t.Helper()
-	dir, err := os.MkdirTemp("", "frames") // a test's own may have too long a path
+	dir, err := os.MkdirTemp("", "frames") // t.TempDir may be too long for a socket
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,21 +69,21 @@ func listen(t *testing.T, d driver.Driver) string {
 	})
 	t.Cleanup(func() {
 		listener.Close()
-		first.Close() // which the driver holds as long as its process lives
+		first.Close() // the driver keeps this connection open for the life of its process
 		serving.Wait()
 		os.RemoveAll(dir)
 	})
 	return listener.Addr().String()
 }
 
-// served is a connection of a driver that is served by frames.
+// served is the server side of one frames connection.
 type served struct {
 	driver  driver.Driver
 	conn    net.Conn
 	in      *bufio.Reader
 	store   driver.Store
 	session driver.Session
-	looked  chan struct{} // closed when somebody has seen that there is more to read, or nothing; nil: nobody looks
+	looked  chan struct{} // closed when the background Peek returns; nil if there is none
 }
 
 func (s *served) serve() {
@@ -111,7 +111,7 @@ func (s *served) serve() {
 
 func (s *served) write(kind byte, body []byte) {
 	frame := append(binary.BigEndian.AppendUint32(nil, uint32(len(body))), kind)
-	_, _ = s.conn.Write(append(frame, body...)) // who has gone reads nothing
+	_, _ = s.conn.Write(append(frame, body...)) // the client may have gone
 }
 
 func (s *served) close() {
@@ -153,7 +153,7 @@ func (s *served) answer(question []byte) []byte {
 	if err != nil {
 		answer = map[string]any{"error": err.Error(), "status": driver.Classify(err)}
 	}
-	text, _ := json.Marshal(answer) // of what was read from JSON
+	text, _ := json.Marshal(answer) // these values always marshal
 	return text
 }
 
@@ -187,12 +187,12 @@ func (s *served) execute(body []byte) {
 	s.write(2, results)
 }
 
-// shown is what the process's clock shows, whose zero is its own.
+// shown reads the simulated process's clock, which has its own origin.
 func shown() int64 { return int64(time.Since(began)) + 1e9 }
 
 var began = time.Now()
 
-// request executes one operation. It ends with the connection.
+// request executes one operation. Closing the connection cancels a wait.
 func (s *served) request(op byte, key, value []byte) ([]byte, error) {
 	ctx, done := context.WithCancel(context.Background())
 	defer done()
@@ -248,7 +248,7 @@ func (s *served) request(op byte, key, value []byte) ([]byte, error) {
 	case 133:
 		return nil, s.session.(driver.Awaiter).AwaitAbsent(ctx, key)
 	}
-	return nil, nil // nothing
+	return nil, nil // no-op
 }
 
 // watch sends changes until the connection ends.

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// networked is the whole driver, except that an echo server must confirm each set.
+// networked is the fake driver, except that an echo server must confirm each set.
 type networked struct {
 	driver.Driver
 	flaw string
@@ -126,7 +126,7 @@ func TestFailoverCase(t *testing.T) {
 		"sleeps after each round": {conformance.Failed, "connection attempts"},
 		"ends its session":        {conformance.Failed, "ephemeral is missing"},
 	} {
-		group.Go(func() { // they wait more than they work
+		group.Go(func() { // these mostly wait, so run them concurrently
 			r := drivertest.Results(t, networked{wholeDriver(""), flaw}, setup, "failover")[0]
 			if r.Verdict != want.verdict || !strings.Contains(r.Detail, want.detail) {
 				t.Errorf("%q: %s: %s; want %s: %s", flaw, r.Verdict, r.Detail, want.verdict, want.detail)

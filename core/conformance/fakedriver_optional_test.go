@@ -24,8 +24,8 @@ func (s *wholeSession) CreateEphemeralSequential(ctx context.Context, prefix, va
 	return s.number(ctx, prefix, value, s, "gives an ephemeral number twice")
 }
 
-// number creates a numbered key, if it is so broken with a number that was
-// given before, whichever calls those after the thirtieth are.
+// number creates a sequential key. If the driver has the fault twice, it reuses a number
+// after the first 30.
 func (s *wholeSession) number(ctx context.Context, prefix, value []byte, owner *wholeSession, twice fault) (string, error) {
 	state, broken, unlock := s.on()
 	number := state.numbers[string(prefix)]
@@ -84,12 +84,13 @@ func (s *wholeSession) SetAll(_ context.Context, keys, values [][]byte) error {
 		return driver.ErrNotFound
 	}
 	for now, i := time.Now(), len(state.past)-len(keys); i < len(state.past); i++ {
-		state.past[i].at = now // for all at one moment
+		state.past[i].at = now // the transaction's changes share one timestamp
 	}
 	return nil
 }
 
-// letRead lets others read so often, if they do within a second. The lock is held.
+// letRead releases the lock until others have read the given number of times, for at most
+// a second. The caller must hold the lock.
 func (s *state) letRead(times int) {
 	until := s.reads + times
 	for end := time.Now().Add(time.Second); s.reads < until && time.Now().Before(end); {
@@ -99,7 +100,7 @@ func (s *state) letRead(times int) {
 	}
 }
 
-// watching is a watch that was set.
+// watching is an active watch.
 type watching struct {
 	prefix string
 	events chan driver.WatchEvent
@@ -107,14 +108,14 @@ type watching struct {
 	seen   int
 }
 
-// waiting is a wait for a key.
+// waiting is a pending await call.
 type waiting struct {
 	key     string
 	present bool
 	seen    chan struct{}
 }
 
-// changed tells the watches and waits. The lock is held.
+// changed notifies watches and waits. The caller must hold the lock.
 func (s *state) changed(broken fault, kind driver.WatchType, key string, before, after []byte) {
 	s.past = append(s.past, change{time.Now(), key, after, s.revision, kind == driver.Deleted})
 	for _, w := range s.watches {
@@ -199,7 +200,7 @@ func (s *wholeSession) await(ctx context.Context, key string, present bool) erro
 	case "does not wait":
 		return nil
 	case "gives up a wait":
-		gaveUp = time.After(s.store.setup.Timeout / 10) // long before the case would let it end
+		gaveUp = time.After(s.store.setup.Timeout / 10) // long before the case expects the wait to end
 	case "looks for a key now and then":
 		return state.poll(ctx, key, present)
 	}
@@ -221,7 +222,7 @@ func (s *wholeSession) await(ctx context.Context, key string, present bool) erro
 	return ctx.Err()
 }
 
-// poll looks for a key now and then, in between of which much can happen.
+// poll checks a key only once a minute, so it misses brief changes.
 func (s *state) poll(ctx context.Context, key string, present bool) error {
 	for {
 		if (s.at(key) != nil) == present {
@@ -235,7 +236,7 @@ func (s *state) poll(ctx context.Context, key string, present bool) error {
 	}
 }
 
-// Abandon leaves the ephemeral keys until the session has timed out.
+// Abandon keeps the ephemeral keys until the session times out.
 func (s *wholeSession) Abandon() error {
 	state, broken, unlock := s.on()
 	defer unlock()

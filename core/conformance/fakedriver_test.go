@@ -13,20 +13,20 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// whole is a driver with every capability, on a map, that can be broken in
-// single places.
+// whole is a fake in-memory driver with every capability. It can be given one deliberate
+// bug.
 type whole struct {
 	broken fault
 	state  *state
 }
 
-// fault is one thing that a driver does wrong.
+// fault names a deliberate bug.
 type fault string
 
-// wholeLargest is the most bytes that a value may have.
+// wholeLargest is the maximum value size in bytes.
 const wholeLargest = 2000
 
-// meanwhile is how long a fault lasts that only shows if others act in it.
+// meanwhile is how long a simulated race window stays open.
 const meanwhile = 10 * time.Millisecond
 
 func wholeDriver(broken fault) driver.Driver {
@@ -59,7 +59,7 @@ func (w *whole) Open(_ context.Context, setup driver.Setup) (driver.Store, error
 	return store, nil
 }
 
-// cleaner is a store that removes keys by means of its own, wrongly.
+// cleaner is a store with its own, incorrect, Clean method.
 type cleaner struct{ *wholeStore }
 
 func (c cleaner) Clean(_ context.Context, prefix []byte) error {
@@ -86,7 +86,7 @@ type state struct {
 	past     []change
 }
 
-// change is what became of a key at a moment.
+// change is an entry in the store's history.
 type change struct {
 	at      time.Time
 	key     string
@@ -108,7 +108,7 @@ type wholeStore struct {
 	setup    driver.Setup
 	closed   bool
 	sessions atomic.Int64
-	handed   atomic.Pointer[[]byte] // the value that one of the sessions is to write
+	handed   atomic.Pointer[[]byte] // value buffer that the sessions wrongly share
 }
 
 func (s *wholeStore) Session(context.Context, int) (driver.Session, error) {
@@ -131,12 +131,12 @@ type wholeSession struct {
 	reads  int
 	given  int
 	owned  []string  // keys that were created as ephemeral
-	acted  time.Time // when it last did anything but read
+	acted  time.Time // time of the last operation other than a read
 
 	abandoned bool
 }
 
-// on locks the state.
+// on locks the state and returns it with the fault and an unlock function.
 func (s *wholeSession) on() (*state, fault, func()) {
 	state := s.store.state
 	state.mu.Lock()
@@ -307,7 +307,7 @@ func (s *wholeSession) Delete(_ context.Context, key []byte) error {
 	return nil
 }
 
-// remove deletes a key that is there. The lock is held.
+// remove deletes an existing key. The caller must hold the lock.
 func (s *state) remove(broken fault, key string) {
 	old := s.keys[key].value
 	delete(s.keys, key)
@@ -356,7 +356,7 @@ func (s *wholeSession) Close() error {
 	return nil
 }
 
-// giveUp removes the session's ephemeral keys. The lock is held.
+// giveUp removes the session's ephemeral keys. The caller must hold the lock.
 func (s *wholeSession) giveUp(state *state, broken fault) {
 	for key, e := range state.keys {
 		mine := e.owner == s

@@ -10,15 +10,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// late is the whole driver with reads that may be late, and no sync: sequential ones,
-// which show a session its own writes and never an older state after a newer one, or
-// stale ones, which go back and forth.
+// late is the fake driver with delayed reads and no sync. Sequential reads are monotonic
+// and include the session's own writes. Stale reads may move backwards in time.
 type late struct {
 	*whole
 	reads driver.Consistency
 }
 
-// latest is how old a read may be.
+// latest is the maximum staleness of a read.
 const latest = 200 * time.Millisecond
 
 func lateDriver(broken fault, reads driver.Consistency) driver.Driver {
@@ -54,10 +53,11 @@ func (s *lateStore) Session(ctx context.Context, number int) (driver.Session, er
 type lateSession struct {
 	*wholeSession
 	reads driver.Consistency
-	seen  time.Time // the state that was read last
+	seen  time.Time // time of the state that was last read
 }
 
-// Sync is not that of a Syncer, and hides the whole session's.
+// Sync hides the embedded method with another signature, so that lateSession is not a
+// driver.Syncer.
 func (s *lateSession) Sync() {}
 
 func (s *lateSession) Get(ctx context.Context, key []byte) ([]byte, error) {
@@ -92,7 +92,7 @@ func (s *lateSession) List(_ context.Context, prefix []byte) ([]string, error) {
 	return keys, nil
 }
 
-// past is what had happened at the moment whose state the next read shows.
+// past returns the changes that are visible to the next read.
 func (s *lateSession) past() []change {
 	state := s.store.state
 	state.mu.Lock()
@@ -102,7 +102,7 @@ func (s *lateSession) past() []change {
 		at = slices.MaxFunc([]time.Time{at, s.seen, s.acted}, time.Time.Compare)
 		s.seen = at
 	}
-	// What happened at that very moment is part of it: a clock may tell two the same time.
+	// Include changes made at exactly that time, because two clock readings can be equal.
 	until, _ := slices.BinarySearchFunc(state.past, at.Add(1), func(c change, at time.Time) int { return c.at.Compare(at) })
 	return state.past[:until:until]
 }

@@ -28,7 +28,7 @@ func TestCorrectDriverPasses(t *testing.T) {
 		"sequential reads, no sync": {lateDriver("", driver.Sequential), driver.Sequential, []string{"sync"}},
 		"stale reads, no sync":      {lateDriver("", driver.Stale), driver.Sequential, []string{"sync"}},
 	} {
-		group.Go(func() { // they wait more than they work
+		group.Go(func() { // these mostly wait, so run them concurrently
 			results := drivertest.Results(t, test.driver, driver.Setup{Reads: test.reads})
 			for _, r := range results {
 				want := conformance.Passed
@@ -47,7 +47,7 @@ func TestCorrectDriverPasses(t *testing.T) {
 	group.Wait()
 }
 
-// faults are the drivers that are broken in one way, by the case that names it.
+// faults lists, for each case, the driver bugs that it must detect.
 var faults = map[string][]fault{
 	"create":                    {"creates what is present", "classes an error wrongly"},
 	"set":                       {"sets what is absent"},
@@ -99,7 +99,7 @@ func TestBrokenDriverFailsMatchingCase(t *testing.T) {
 			t.Errorf("no driver is broken so that %s fails", name)
 		}
 		for _, broken := range faults[name] {
-			group.Go(func() { // they wait more than they work
+			group.Go(func() { // these mostly wait, so run them concurrently
 				fails(t, name, string(broken), wholeDriver(broken))
 			})
 		}
@@ -112,7 +112,7 @@ func TestBrokenDriverFailsMatchingCase(t *testing.T) {
 	group.Wait()
 }
 
-// fails fails the test unless the driver fails in the case, in words that show why.
+// fails checks that the driver fails the case with an explanation, and not by timing out.
 func fails(t *testing.T, name, broken string, d driver.Driver) {
 	for _, r := range drivertest.Results(t, d, driver.Setup{}, name) {
 		t.Logf("%s: %s: %s\n%s", broken, r.Case, r.Detail, conformance.Table(r.History))

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// TestFailureIsVisualized looks for what a page has to show: why the case failed, and the
-// operations, in order or out of every order.
+// TestFailureIsVisualized checks that the page shows the reason for the failure and the
+// operations, for both ordinary and non-linearizable histories.
 func TestFailureIsVisualized(t *testing.T) {
 	t.Parallel()
 	for broken, want := range map[fault][]string{

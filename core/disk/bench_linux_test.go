@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// BenchmarkDisk does the same in a folder, and through a disk that lies over one.
+// BenchmarkDisk compares I/O in a plain directory with I/O through a FUSE disk.
 func BenchmarkDisk(b *testing.B) {
 	plain, below := b.TempDir(), b.TempDir()
 	_, inside := begin(b, Options{Folder: below})
@@ -19,7 +19,7 @@ func BenchmarkDisk(b *testing.B) {
 	sync := func(f *os.File) error { return unix.Fdatasync(int(f.Fd())) }
 	for _, c := range []struct {
 		name string
-		size int64 // of the file before
+		size int64 // initial file size
 		do   func(f *os.File, i int64) error
 	}{
 		{"append 512 B", 0, func(f *os.File, i int64) error {

@@ -14,7 +14,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// one returns a disk over a fresh folder, and the path below which it is seen.
+// one mounts a disk over a new directory, and returns it with the path at which this
+// process can access it.
 func one(t testing.TB) (s *Server, d *Disk, seen string) {
 	t.Helper()
 	folder := t.TempDir()
@@ -29,7 +30,7 @@ func check(t testing.TB, errs ...error) {
 	}
 }
 
-// steps performs steps as rules have them, and returns the error of the last.
+// steps performs steps in the syntax of rules and returns the last step's error.
 func steps(t *testing.T, dir, all string) (last error) {
 	t.Helper()
 	for step := range strings.SplitSeq(all, ", ") {
@@ -65,7 +66,7 @@ func TestInjectedErrors(t *testing.T) {
 	}
 }
 
-// After an fsync has failed the next one succeeds, and what the first was for is lost.
+// After a failed fsync the next one succeeds, but the data of the failed one is lost.
 func TestFailedFsyncLosesDirtyPages(t *testing.T) {
 	for _, c := range []struct{ do, left string }{
 		{"write a new", "a=old"},
@@ -137,8 +138,7 @@ func TestDelayedAndHangingRequests(t *testing.T) {
 	check(t, d.Heal(), <-done)
 }
 
-// Who is killed while the disk hangs does not have to wait for it; who gets another signal
-// does.
+// A process blocked on a hanging disk can be killed.
 func TestBlockedProcessCanBeKilled(t *testing.T) {
 	s, d, seen := one(t)
 	check(t, steps(t, seen, "write a new"), d.Inject(Fault{On: Fsync, Hang: true}))
@@ -161,8 +161,8 @@ func TestBlockedProcessCanBeKilled(t *testing.T) {
 	}
 }
 
-// With the same seed the same survives. Of pages that are written in order the first do, or
-// any, and nothing that fsync asked for is ever lost.
+// The same seed selects the same surviving pages: a prefix with InOrder, and any subset
+// with AnyPages. Synced data is never lost.
 func TestSomeUnsyncedWritesSurvivePowerLoss(t *testing.T) {
 	const pages = 16
 	write := func(f *os.File, what byte) {
@@ -220,7 +220,7 @@ func TestDiskOverhead(t *testing.T) {
 		t.Errorf("%+v, %v, %q", c, err, tree(t, seen))
 	}
 	t.Logf("%+v", c)
-	check(t, steps(t, seen, "write a new, fsync .")) // the disk serves as before
+	check(t, steps(t, seen, "write a new, fsync .")) // the disk still works
 }
 
 func TestOrdinaryFileOperations(t *testing.T) {
@@ -229,7 +229,7 @@ func TestOrdinaryFileOperations(t *testing.T) {
 	f, err := os.Create(name)
 	check(t, err, f.Truncate(2*page))
 
-	// What is written is seen through a map, as bbolt reads its file.
+	// Writes are visible through mmap, which is how bbolt reads its file.
 	mapped, err := unix.Mmap(int(f.Fd()), 0, 2*page, unix.PROT_READ, unix.MAP_SHARED)
 	check(t, err)
 	if mapped[page] != 0 {
@@ -242,7 +242,7 @@ func TestOrdinaryFileOperations(t *testing.T) {
 	}
 	check(t, unix.Munmap(mapped))
 
-	// Locks hold between descriptors.
+	// Locks work across descriptors.
 	other, err := os.Open(name)
 	check(t, err, unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB))
 	if err := unix.Flock(int(other.Fd()), unix.LOCK_EX|unix.LOCK_NB); !errors.Is(err, unix.EWOULDBLOCK) {
@@ -251,7 +251,7 @@ func TestOrdinaryFileOperations(t *testing.T) {
 	lock := unix.Flock_t{Type: unix.F_WRLCK}
 	check(t, unix.FcntlFlock(f.Fd(), unix.F_SETLK, &lock))
 
-	// A file without a name is there for who has it open, and is a file without a name.
+	// An unlinked file stays usable while it is open, and has a link count of 0.
 	check(t, os.Remove(name), f.Sync())
 	_, err = f.WriteAt([]byte("still"), 0)
 	check(t, err)
@@ -263,7 +263,7 @@ func TestOrdinaryFileOperations(t *testing.T) {
 	}
 	check(t, f.Close(), other.Close())
 
-	// A folder that is not empty stays, and many names are listed.
+	// A non-empty directory cannot be removed, and a large one is listed in full.
 	check(t, os.Mkdir(filepath.Join(dir, "d"), 0o700))
 	for i := range 500 {
 		check(t, os.WriteFile(filepath.Join(dir, "d", fmt.Sprint(i)), nil, 0o600))
@@ -281,7 +281,7 @@ func TestOrdinaryFileOperations(t *testing.T) {
 	}
 }
 
-// What is remembered has a limit. What is beyond it reaches the disk without an fsync.
+// Changes that exceed the limits on undo data become durable without an fsync.
 func TestUndoDataIsBounded(t *testing.T) {
 	defer func(names int, bytes int64) { mostPending, mostHeld = names, bytes }(mostPending, mostHeld)
 	mostPending, mostHeld = 8, 2*page

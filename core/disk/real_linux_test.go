@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tryRules follows the rules on a filesystem, and prints what each leaves.
+// tryRules runs the rules on a real filesystem and prints the files that survive each.
 func tryRules(kind, dir string) error {
 	image, copied := filepath.Join(dir, "image"), filepath.Join(dir, "copy")
 	mounted, after := filepath.Join(dir, "real"), filepath.Join(dir, "after")

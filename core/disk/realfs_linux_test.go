@@ -13,11 +13,11 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// others are filesystems of the kernel, with the rules that they follow in another way, by what
-// is done, and what they leave then. ext4 and XFS never leave less than a disk of ours.
+// others lists the rules for which a real filesystem behaves differently, mapping the
+// steps to the surviving files. ext4 and XFS never keep less than the simulated disk.
 var others = map[string]map[string]string{
 	"ext4": {
-		"write t new, rename t a, fsync .":  "a=new", // it writes what replaces a file: auto_da_alloc
+		"write t new, rename t a, fsync .":  "a=new", // auto_da_alloc flushes a file that replaces another
 		"rename a b, append c new, fsync c": "b=old c=oldnew",
 	},
 	"xfs": {
@@ -28,14 +28,13 @@ var others = map[string]map[string]string{
 	"btrfs": {
 		"rename a b, fdatasync b":            "b=old",
 		"link a b, write b new, fdatasync a": "a=new b=new",
-		"rename a b, write c new, fsync c":   "a=old c=new", // it has no log of all names
+		"rename a b, write c new, fsync c":   "a=old c=new", // btrfs has no global log of directory changes
 		"rename d/a e/a, fsync e":            "d/ d/a=old e/ e/a=old",
 	},
 }
 
-// TestRealFilesystems holds the rules against filesystems of the kernel. Each lies in a file,
-// through a loop device. A copy of that file is what a real disk would have had if the power had
-// been lost at that moment.
+// TestRealFilesystems compares the rules with real filesystems, each on a loop device. A
+// copy of the backing file is what a disk would hold after a power loss at that time.
 func TestRealFilesystems(t *testing.T) {
 	testenv.NeedRoot(t)
 	for kind, differs := range others {

@@ -17,7 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain lets the test's own binary serve the disks, and start who does.
+// TestMain lets the test binary also act as a disk server, as the server's parent, and as
+// the runner of tryRules.
 func TestMain(m *testing.M) {
 	Main()
 	var err error
@@ -35,10 +36,10 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// begin starts a server, and returns it with a path below which its disks are to be seen.
+// begin starts a server and returns it with the root path of its mount namespace.
 func begin(t testing.TB, disks ...Options) (s *Server, inside string) {
 	t.Helper()
-	testenv.NeedRoot(t) // only root sees the mounts of another process
+	testenv.NeedRoot(t) // only root can access another process's mounts
 	s, err := Start("", disks...)
 	if err != nil {
 		t.Fatal(err)
@@ -51,7 +52,7 @@ func begin(t testing.TB, disks ...Options) (s *Server, inside string) {
 	return s, fmt.Sprintf("/proc/%d/root", s.cmd.Process.Pid)
 }
 
-// rules say what a loss of power leaves. Each begins with files that are on the disk.
+// rules specifies what survives a power loss. The files in before are already durable.
 var rules = []struct {
 	rule   string
 	before string
@@ -59,7 +60,7 @@ var rules = []struct {
 	left   string
 	strict bool
 }{
-	// Content.
+	// File contents.
 	{rule: "what was written is lost", before: "a=old", do: "write a new", left: "a=old"},
 	{rule: "unless fsync asked for it", before: "a=old", do: "write a new, fsync a", left: "a=new"},
 	{rule: "or fdatasync", before: "a=old", do: "write a new, fdatasync a", left: "a=new"},
@@ -80,7 +81,7 @@ var rules = []struct {
 	{rule: "what was written through a map is lost", before: "a=old", do: "map-write a new", left: "a=old"},
 	{rule: "and kept with fsync", before: "a=old", do: "map-write a new, fsync a", left: "a=new"},
 
-	// Names.
+	// Directory changes.
 	{rule: "a new file is lost", do: "write a new", left: ""},
 	{rule: "an fsync of the file keeps its name", do: "write a new, fsync a", left: "a=new"},
 	{rule: "so does fdatasync", do: "write a new, fdatasync a", left: "a=new"},
@@ -108,7 +109,7 @@ var rules = []struct {
 	{rule: "moved, and the new folder fsynced: it is there alone", before: "d/ e/ d/a=old", do: "rename d/a e/a, fsync e", left: "d/ e/ e/a=old"},
 	{rule: "a symbolic link is lost", before: "a=old", do: "symlink a l", left: "a=old"},
 
-	// Names on a disk that is strict.
+	// Directory changes on a strict disk.
 	{rule: "an fsync of the file does not keep its name", do: "write a new, fsync a", left: "", strict: true},
 	{rule: "one of the folder does", do: "write a new, fsync a, fsync .", left: "a=new", strict: true},
 }
@@ -149,7 +150,7 @@ func TestStateAfterPowerLoss(t *testing.T) {
 	}
 }
 
-// put makes files and folders, as read returns them.
+// put creates files and directories from the format that read returns.
 func put(dir, all string) error {
 	for file := range strings.FieldsSeq(all) {
 		name, content, isFile := strings.Cut(file, "=")
@@ -166,7 +167,7 @@ func put(dir, all string) error {
 	return nil
 }
 
-// read returns the files below a folder with their content, and the folders.
+// read lists the directories under dir, and the files with their contents.
 func read(dir string) (string, error) {
 	var all []string
 	err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -193,7 +194,7 @@ func tree(t *testing.T, dir string) string {
 	return all
 }
 
-// perform does one step of a rule.
+// perform executes one step of a rule.
 func perform(dir string, step []string) error {
 	path := func(i int) string { return filepath.Join(dir, step[i]) }
 	open := func(flags int, do func(*os.File) error) error {

@@ -19,10 +19,10 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// nobody is a user without rights.
+// nobody is the ID of an unprivileged user.
 const nobody = "65534"
 
-// asNobody carries a test out again as a user without rights, who may use FUSE.
+// asNobody reruns the test as an unprivileged user with access to FUSE.
 func asNobody(t *testing.T) {
 	t.Helper()
 	folder, err := os.MkdirTemp("", "disk")
@@ -45,7 +45,8 @@ func asNobody(t *testing.T) {
 	}
 }
 
-// self returns a command that executes the test's binary, also as a user who cannot find it.
+// self returns a command that runs the test binary, even for a user who cannot access its
+// path.
 func self(variable string) *exec.Cmd {
 	cmd := exec.Command("/proc/self/exe")
 	cmd.Env = append(os.Environ(), variable+"=1")
@@ -63,7 +64,7 @@ func TestProcessesInMountNamespace(t *testing.T) {
 	if want := fmt.Sprintf("one\ntwo\n%s\n%d\n", folder, os.Geteuid()); err != nil || string(said) != want {
 		t.Errorf("%q, %v; want %q", said, err, want)
 	}
-	// Nodes of a plugin's own binary are started by such a link.
+	// Nodes that run the plugin's binary are started through a link like this one.
 	link := filepath.Join(folder, "link")
 	check(t, os.Symlink(fmt.Sprintf("/proc/%d/exe", os.Getpid()), link))
 	command = s.Inside(folder, link, "-test.run", "^$")
@@ -81,7 +82,8 @@ func TestProcessesInMountNamespace(t *testing.T) {
 	}
 }
 
-// TestDisksAreCleanedUpAfterKill kills who has started a server, and a process inside as nodes are.
+// TestDisksAreCleanedUpAfterKill kills a server's parent, and checks that the server and a
+// node-like process in its namespace exit.
 func TestDisksAreCleanedUpAfterKill(t *testing.T) {
 	testenv.NeedFUSE(t)
 	folder := t.TempDir()
@@ -113,14 +115,14 @@ func TestDisksAreCleanedUpAfterKill(t *testing.T) {
 	}
 }
 
-// zombie reports whether nothing is left of a process but its number, which nobody has asked
-// for.
+// zombie reports whether a process has exited but has not been reaped.
 func zombie(pid string) bool {
 	stat, err := os.ReadFile("/proc/" + pid + "/stat")
 	return err == nil && strings.Contains(string(stat), ") Z ")
 }
 
-// own starts a disk and a process inside, says their numbers and waits to be killed.
+// own starts a disk server and a process in its namespace, prints their IDs and waits to
+// be killed.
 func own(folder string) error {
 	s, err := Start("", Options{Folder: folder})
 	if err != nil {
@@ -132,7 +134,7 @@ func own(folder string) error {
 	if err := node.Start(); err != nil {
 		return err
 	}
-	for { // until it is what it shall be
+	for { // wait until the wrapper has exec'd sleep
 		if name, err := os.ReadFile(fmt.Sprintf("/proc/%d/comm", node.Process.Pid)); err != nil || string(name) == "sleep\n" {
 			break
 		}

@@ -23,13 +23,13 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// noted is the memory store, which takes down what each thread does.
+// noted wraps the memory store and records each thread's operations.
 type noted struct {
 	driver.Driver
 	mu   sync.Mutex
 	done map[int][]string      // by thread
-	lose func(key []byte) bool // a set
-	slow func(thread int) bool // its deletes
+	lose func(key []byte) bool // reports whether to drop a set
+	slow func(thread int) bool // reports whether to delay a thread's deletes
 }
 
 func newNoted() *noted { return &noted{Driver: memory.Driver(), done: map[int][]string{}} }
@@ -82,7 +82,7 @@ func (s *notedSession) Delete(ctx context.Context, key []byte) error {
 	return s.Session.Delete(ctx, key)
 }
 
-// run is what a sink was told.
+// run is a sink that records everything it receives.
 type run struct {
 	t        *testing.T
 	zero     time.Time
@@ -147,7 +147,7 @@ func (r *run) count() (n int) {
 	return n
 }
 
-// request asks for a workload with 5 threads.
+// request returns a run request with 5 threads.
 func request(t *testing.T, w *load.Load) protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup: driver.Setup{Nodes: 1, Timeout: 5 * time.Second}, Load: w, Threads: 5, Seed: 7, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute,
@@ -162,7 +162,7 @@ func shares(ops ...sample.Op) (mix []load.Share) {
 	return mix
 }
 
-// execute executes a load on a store with so many load generators.
+// execute runs a load with n load generators.
 func execute(t *testing.T, d driver.Driver, n int, r protocol.RunRequest) (*run, error) {
 	t.Helper()
 	l := &generators.Load{}
@@ -199,8 +199,7 @@ var own = &load.Load{
 	},
 }
 
-// Whatever their number, load generators execute the same operations, and what they measure
-// is one run.
+// Any number of load generators executes the same operations and produces a single run.
 func TestSeveralGeneratorsExecuteSameOperationsAsOne(t *testing.T) {
 	for name, w := range map[string]*load.Load{"keys of threads": own, "shared keys": shared} {
 		t.Run(name, func(t *testing.T) {
@@ -254,8 +253,7 @@ func TestRunWithoutVerification(t *testing.T) {
 	}
 }
 
-// What a store loses of what one load generator has written is found, though another one
-// looks for it.
+// Verification finds lost writes even if a different load generator made them.
 func TestLostWriteIsFoundByAnotherGenerator(t *testing.T) {
 	d := newNoted()
 	sets := 0
@@ -263,7 +261,7 @@ func TestLostWriteIsFoundByAnotherGenerator(t *testing.T) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		sets++
-		return sets > 1400 // of 1500: the last ones
+		return sets > 1400 // the last 100 of 1500
 	}
 	got, err := execute(t, d, 3, request(t, own))
 	if err != nil {
@@ -274,7 +272,8 @@ func TestLostWriteIsFoundByAnotherGenerator(t *testing.T) {
 	}
 }
 
-// A phase that time ends lasts as long at all members, and one that wants for keys ends for all.
+// A timed phase lasts equally long on all members. If one member runs out of keys, the
+// phase ends for all.
 func TestPhasesEndTogether(t *testing.T) {
 	w := *own
 	w.Phases = []load.Phase{
@@ -283,7 +282,7 @@ func TestPhasesEndTogether(t *testing.T) {
 		{Name: "delete", For: time.Hour, Mix: shares(sample.OpDelete)},
 	}
 	d := newNoted()
-	d.slow = func(thread int) bool { return thread > 1 } // those of the second
+	d.slow = func(thread int) bool { return thread > 1 } // the second member's threads
 	got, err := execute(t, d, 2, request(t, &w))
 	if err != nil {
 		t.Fatal(err)
@@ -323,7 +322,7 @@ func TestLostMemberEndsRun(t *testing.T) {
 	}
 }
 
-// dying is a load generator that dies while the first phase is on.
+// dying is a load generator that dies during the first phase.
 type dying struct {
 	generators.Generator
 	err error
@@ -348,7 +347,7 @@ func (k killed) Chunk(h sample.Header, data []byte) error {
 	return k.Sink.Chunk(h, data)
 }
 
-// healing is a sink that comes back from a phase with faults when the store is whole.
+// healing is a sink whose PhaseEnded returns only once the cluster is healthy again.
 type healing struct {
 	*run
 	whole atomic.Bool
@@ -360,7 +359,8 @@ func (h *healing) PhaseEnded(phase int, at time.Duration, samples, unstarted int
 	return h.run.PhaseEnded(phase, at, samples, unstarted)
 }
 
-// waiting is a load generator that must not go on before.
+// waiting is a load generator that fails the test if it continues before the cluster is
+// healthy.
 type waiting struct {
 	generators.Generator
 	healing *healing

@@ -10,7 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/planted"
 )
 
-// The first load generator finds one lost write of any of them, among writes that time out.
+// The first load generator finds a single lost write of any generator, even among writes
+// that time out.
 func TestFindsSingleLostWriteAcrossGenerators(t *testing.T) {
 	for _, lose := range []string{planted.Nothing, planted.Create, planted.Overwrite, planted.Delete} {
 		w := &load.Load{Name: "once", Version: 1, Values: load.Values{Size: 16}}

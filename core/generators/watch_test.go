@@ -21,12 +21,12 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// elsewhere is a load generator on a host whose clock is ahead. Questions take longer on their
-// way there than answers do back, by twice what its times are off by then.
+// elsewhere simulates a remote load generator whose clock is offset by ahead. Its probe
+// requests take 2*off longer than the responses, so the estimated offset is wrong by off.
 type elsewhere struct {
 	generators.Generator
 	ahead, off time.Duration
-	trusts     bool // that times of others are exact
+	trusts     bool // treats the others' timestamps as exact
 }
 
 func (e elsewhere) Clock(ctx context.Context) (clock.Probe, error) {
@@ -50,12 +50,11 @@ func (e elsewhere) Ready(ctx context.Context, r protocol.Readiness) ([]byte, err
 	return e.Generator.Ready(ctx, r)
 }
 
-// telling is the memory store with watches, which are told of a change some time after it was
-// made.
+// telling adds watches to the memory store. Events are delivered after a delay.
 type telling struct {
 	driver.Driver
 	after time.Duration
-	keeps func(thread int, key string) bool // from a watcher; nil: nothing
+	keeps func(thread int, key string) bool // reports whether to withhold an event; may be nil
 
 	mu      sync.Mutex
 	watches map[*watch]bool
@@ -131,7 +130,7 @@ func (s tellingSession) Watch(ctx context.Context, _ []byte) (<-chan driver.Watc
 	return told, nil
 }
 
-// executeApart executes a load with one load generator here and others elsewhere.
+// executeApart runs a load with one local and several simulated remote load generators.
 func executeApart(t *testing.T, d driver.Driver, r protocol.RunRequest, here elsewhere, others ...elsewhere) *run {
 	t.Helper()
 	l := &generators.Load{}
@@ -165,8 +164,8 @@ var watched = &load.Load{
 	},
 }
 
-// Watchers are told of what all threads write, and how long each change took, whichever load
-// generator has written it and whatever its clock shows.
+// Watchers receive the writes of all threads with plausible delays, regardless of the
+// writing load generator and its clock offset.
 func TestWatchersAcrossGenerators(t *testing.T) {
 	for n := range 4 {
 		t.Run(fmt.Sprint(n+1), func(t *testing.T) {
@@ -197,7 +196,7 @@ func TestWatchersAcrossGenerators(t *testing.T) {
 }
 
 func TestRemoteWatcherMissesEvent(t *testing.T) {
-	t.Parallel() // it waits for the change
+	t.Parallel() // mostly waits for the missing event
 	w := *watched
 	w.Phases = slices.Clone(w.Phases)
 	w.Phases[1].For = 50 * time.Millisecond
@@ -209,7 +208,8 @@ func TestRemoteWatcherMissesEvent(t *testing.T) {
 	}
 }
 
-// What times of two clocks may be off by stands beside delays that are not much longer.
+// A warning is given if the clock uncertainty is significant compared with the watch
+// delays.
 func TestWatchDelaysBelowClockUncertainty(t *testing.T) {
 	w := *watched
 	w.Phases = slices.Clone(w.Phases)
@@ -222,8 +222,8 @@ func TestWatchDelaysBelowClockUncertainty(t *testing.T) {
 	}
 }
 
-// A history of several load generators is checked as what is known of their clocks: without
-// that, threads whose clock is behind would have read what was written later.
+// The linearizability check must allow for clock uncertainty. Otherwise threads with a
+// slow clock would appear to read future writes.
 func TestHistoriesWithSkewedClocks(t *testing.T) {
 	w := &load.Load{
 		Name: "test", Version: 1,

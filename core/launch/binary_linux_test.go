@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 )
 
-// TestExecutedBinaryMatchesHash swaps a plugin for another while it is
-// launched, in both ways in which a file is swapped. Each says which one it is.
+// TestExecutedBinaryMatchesHash keeps swapping a plugin during launches, both by rename
+// and by overwriting. Each version prints its name.
 func TestExecutedBinaryMatchesHash(t *testing.T) {
 	good, evil := []byte("#!/bin/sh\necho good\n"), []byte("#!/bin/sh\necho evil\n")
 	sums := map[string]string{}
@@ -45,8 +45,8 @@ func TestExecutedBinaryMatchesHash(t *testing.T) {
 			var swapping sync.WaitGroup
 			swapping.Go(func() {
 				for i := 0; ctx.Err() == nil; i++ {
-					time.Sleep(time.Millisecond)              // else it is always half written
-					_ = swap(path, [][]byte{evil, good}[i%2]) // a file that runs is not written to
+					time.Sleep(time.Millisecond)              // otherwise the file is always half written
+					_ = swap(path, [][]byte{evil, good}[i%2]) // fails while the file is being executed
 				}
 			})
 			known := 0
@@ -54,7 +54,7 @@ func TestExecutedBinaryMatchesHash(t *testing.T) {
 				hashed := ""
 				_, err := launch.Launch(t.Context(), "x", path, launch.Options{Admit: func(sha256 string) error { hashed = sums[sha256]; return nil }})
 				if hashed == "" {
-					continue // it was read half written
+					continue // a half-written file was hashed
 				}
 				_, said, ran := strings.Cut(fmt.Sprint(err), `it said: "`)
 				if ran && !strings.HasPrefix(said, hashed) {
@@ -73,7 +73,7 @@ func TestExecutedBinaryMatchesHash(t *testing.T) {
 	}
 }
 
-// TestChangedPluginIsRehashed gives it the size and the time that it had.
+// TestChangedPluginIsRehashed changes a plugin but keeps its size and modification time.
 func TestChangedPluginIsRehashed(t *testing.T) {
 	t.Parallel()
 	path := script(t, "exit 3")
@@ -85,7 +85,7 @@ func TestChangedPluginIsRehashed(t *testing.T) {
 		_, _ = launch.Launch(t.Context(), "x", path, launch.Options{Admit: func(sha256 string) error { sum = sha256; return errors.New("it is only hashed") }})
 		return sum
 	}
-	time.Sleep(1100 * time.Millisecond) // what is older is remembered
+	time.Sleep(1100 * time.Millisecond) // only hashes of files older than a second are cached
 	first, second := hashed(), hashed()
 	if first == "" || second != first {
 		t.Errorf("unchanged it has the hashes %q and %q", first, second)
@@ -102,8 +102,8 @@ func TestChangedPluginIsRehashed(t *testing.T) {
 	}
 }
 
-// TestNodesRunSameBinaryAsPlugin replaces a plugin that runs: the
-// processes of its nodes are still of the binary that was hashed, under its name.
+// TestNodesRunSameBinaryAsPlugin replaces the file of a running plugin. Its nodes must
+// still run the hashed binary, under the original name.
 func TestNodesRunSameBinaryAsPlugin(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
@@ -146,13 +146,13 @@ func TestNodesRunSameBinaryAsPlugin(t *testing.T) {
 	}
 }
 
-// TestPluginChildrenExitWithPlugin has plugins start others, which keep their
-// output open, and end.
+// TestPluginChildrenExitWithPlugin uses plugins that exit after starting children that
+// keep their output open.
 func TestPluginChildrenExitWithPlugin(t *testing.T) {
 	for name, start := range map[string]string{
 		"in its group":           "sleep 600 &",
 		"in a group of its own":  "setsid sleep 600 &",
-		"without an environment": "env -i setsid sleep 600 &", // nobody knows it, and nobody waits for it
+		"without an environment": "env -i setsid sleep 600 &", // cannot be identified, but must not block Launch
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

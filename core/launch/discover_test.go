@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 )
 
-// write makes a file with its folders.
+// write creates a file and its parent directories.
 func write(t *testing.T, path string, mode os.FileMode) {
 	t.Helper()
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {

@@ -12,8 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Each example on the protocol's page has to be a document of its kind, every
-// member known.
+// Each example in docs/format/protocol.md must decode as its type with no unknown fields.
 func TestProtocolDocExamples(t *testing.T) {
 	page, err := os.ReadFile("../../docs/format/protocol.md")
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 )
 
-// serveEngineless is a plugin without an engine that hangs up when it is asked what it is.
+// serveEngineless is a plugin without an engine that disconnects at the first request.
 func serveEngineless() {
 	listener, err := net.Listen("unix", filepath.Join(os.Getenv("PLUGIN_UNIX_SOCKET_DIR"), "s"))
 	if err != nil {
@@ -26,7 +26,7 @@ func serveEngineless() {
 		_, _ = io.ReadFull(conn, make([]byte, 1))
 		fmt.Fprintln(os.Stderr, "out of luck")
 	}
-	syscall.Exit(0) // without the warning that a binary built for coverage prints at exit
+	syscall.Exit(0) // avoids the warning that a coverage build prints at exit
 }
 
 func TestPluginWithoutEngine(t *testing.T) {

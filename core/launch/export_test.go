@@ -5,22 +5,21 @@ import (
 	"time"
 )
 
-// WithoutDescriptors has plugins run as copies, until the function that it returns is
-// called.
+// WithoutDescriptors makes plugins run from copies until the returned function is called.
 func WithoutDescriptors() (back func()) {
 	before := byDescriptor
 	byDescriptor = false
 	return func() { byDescriptor = before }
 }
 
-// AllowLogs lets plugins log so many bytes at once while a test lasts.
+// AllowLogs limits plugin logs to the given number of bytes for the duration of a test.
 func AllowLogs(t testing.TB, bytes int) {
 	burst, second := logBurst, logSecond
 	logBurst, logSecond = bytes, 0
 	t.Cleanup(func() { logBurst, logSecond = burst, second })
 }
 
-// AwaitCrashes gives a process so long to end after its connection while a test lasts.
+// AwaitCrashes sets crashTimeout for the duration of a test.
 func AwaitCrashes(t testing.TB, within time.Duration) {
 	before := crashTimeout
 	crashTimeout = within

@@ -27,8 +27,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// serveHandmade is a plugin that knows of go-plugin only what the protocol's
-// page says for other languages.
+// serveHandmade is a plugin written without go-plugin, using only the instructions for
+// other languages in docs/format/protocol.md.
 func serveHandmade() error {
 	if os.Getenv("BENCHCTL_PLUGIN") != "driver" {
 		return errors.New("a plugin that benchctl starts")

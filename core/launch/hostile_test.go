@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// listenMutely says where it can be reached, and then nothing to whoever comes.
+// listenMutely prints a valid handshake and then accepts connections without responding.
 func listenMutely() {
 	socket := filepath.Join(os.Getenv("PLUGIN_UNIX_SOCKET_DIR"), "socket")
 	listener, err := net.Listen("unix", socket)
@@ -46,7 +46,7 @@ func TestUnresponsivePlugin(t *testing.T) {
 		return err
 	}
 	err := describe(time.Second)
-	if strings.Contains(fmt.Sprint(err), "too busy to start it") { // it was not reached
+	if strings.Contains(fmt.Sprint(err), "too busy to start it") { // the handshake timed out
 		err = describe(20 * time.Second)
 	}
 	want := "plugin mute did not speak when it was asked to describe itself, though its process lives: connection error: "
@@ -56,7 +56,7 @@ func TestUnresponsivePlugin(t *testing.T) {
 }
 
 func TestLogFloodKillsPlugin(t *testing.T) {
-	launch.AllowLogs(t, 2<<20) // a busy machine reads no faster than is allowed
+	launch.AllowLogs(t, 2<<20) // a busy machine may never exceed the default rate
 	seen := &logs{}
 	p := launched(t, "scripted", launch.Options{Log: seen.at(hclog.Error)})
 	_, _, err := p.Prepare(t.Context(), setup("flood"))
@@ -68,9 +68,9 @@ func TestLogFloodKillsPlugin(t *testing.T) {
 	}
 }
 
-// TestPluginsWritableByOthers gives others a right in turn, and takes it away again.
+// TestPluginsWritableByOthers grants other users write access in one way at a time.
 func TestPluginsWritableByOthers(t *testing.T) {
-	testenv.NeedRoot(t) // to give files to other users
+	testenv.NeedRoot(t) // needed for chown
 	above := t.TempDir()
 	folder := filepath.Join(above, "bin")
 	path := filepath.Join(folder, "benchctl-plugin-x")
@@ -78,8 +78,8 @@ func TestPluginsWritableByOthers(t *testing.T) {
 	for name, c := range map[string]struct {
 		where string
 		mode  fs.FileMode
-		uid   int // 0: the user
-		gid   int // 0: the user's
+		uid   int // 0 means the current user
+		gid   int // 0 means the current user's group
 		who   string
 	}{
 		"nobody can":               {path, 0o755, 0, 0, ""},
@@ -124,7 +124,7 @@ func TestPluginsWritableByOthers(t *testing.T) {
 	}
 }
 
-// TestRunsCopyWithoutProcfs does as on systems without /proc.
+// TestRunsCopyWithoutProcfs tests the code path of systems without /proc.
 func TestRunsCopyWithoutProcfs(t *testing.T) {
 	defer launch.WithoutDescriptors()()
 	p := launched(t, "scripted", launch.Options{})

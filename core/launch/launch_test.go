@@ -23,7 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// eventually waits for what another process does.
+// eventually waits until ok returns true.
 func eventually(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	deadline := time.Now().Add(time.Minute)
@@ -114,7 +114,7 @@ func TestDistinguishesRejectionsFromFailures(t *testing.T) {
 }
 
 func TestErrorNamesNonPluginBinary(t *testing.T) {
-	const patience = 500 * time.Millisecond // with the one that will not speak
+	const patience = 500 * time.Millisecond // start timeout for the plugin that hangs
 	cases := []struct{ name, script, want string }{
 		{"prints something else", "echo hello, world", `PATH did not begin to speak as a plugin does (it said: "hello, world"): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
 		{"fails", "echo no libfoo >&2; exit 1", `PATH did not begin to speak as a plugin does (it said: "no libfoo"): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
@@ -235,7 +235,7 @@ func TestLogsAreRoutedByLevel(t *testing.T) {
 func TestClose(t *testing.T) {
 	cases := []struct {
 		name, store string
-		stopped     bool // the process gets no processor time any more
+		stopped     bool // the process is suspended with SIGSTOP
 	}{
 		{name: "in order", store: "scripted"},
 		{name: "a plugin that does not end", store: "lingering"},

@@ -33,7 +33,7 @@ func TestPluginDiesWithController(t *testing.T) {
 				t.Error(err)
 			}
 			pid := atoi(t, strings.TrimSpace(line))
-			if state == "stopped" { // it cannot see that its parent has gone: the kernel has to
+			if state == "stopped" { // a stopped plugin cannot notice its parent's exit, so the kernel must kill it
 				if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
 					t.Error(err)
 				}
@@ -50,8 +50,8 @@ func TestPluginDiesWithController(t *testing.T) {
 	}
 }
 
-// ended reports whether a process has ended, also if nobody has reaped it: who
-// does that for an orphan is the machine's business.
+// ended reports whether a process has exited, even if it is still a zombie. Whether
+// orphans are reaped depends on the machine's init process.
 func ended(pid int) bool {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -61,14 +61,14 @@ func ended(pid int) bool {
 	return strings.HasPrefix(rest, "Z")
 }
 
-// The kernel kills a plugin with the thread that started it, not with the
-// process, so the thread has to outlive whoever called Launch.
+// Linux sends the parent-death signal when the starting thread exits, not the process, so
+// that thread must outlive the caller of Launch.
 func TestPluginOutlivesLaunchingThread(t *testing.T) {
 	launched := make(chan *launch.Plugin)
 	thread := make(chan int, 1)
 	path := binary(t, protocol.BinaryPrefix+"scripted")
 	go func() {
-		runtime.LockOSThread() // and ends with the thread
+		runtime.LockOSThread() // the thread exits with this goroutine
 		thread <- syscall.Gettid()
 		p, err := launch.Launch(context.Background(), "scripted", path, launch.Options{})
 		if err != nil {

@@ -31,8 +31,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestMain lets the test's own binary be a plugin, and a controller, when it is
-// started under the name of one.
+// TestMain lets the test binary also act as a plugin, an engine or a controller, depending
+// on the name under which it is started.
 func TestMain(m *testing.M) {
 	switch name := filepath.Base(os.Args[0]); name {
 	case protocol.BinaryPrefix + "scripted":
@@ -67,8 +67,8 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// control is a benchctl that launches the plugin in its argument, says which
-// process it is, and lives until it is killed.
+// control launches the plugin given as its argument, prints the plugin's process ID and
+// waits to be killed.
 func control() {
 	p, err := launch.Launch(context.Background(), "scripted", os.Args[1], launch.Options{})
 	if err != nil {
@@ -79,7 +79,7 @@ func control() {
 	time.Sleep(time.Hour)
 }
 
-// scripted is a driver whose setups say how it behaves.
+// scripted is a driver whose behaviour is selected by the option "behave".
 type scripted struct{}
 
 func (scripted) Info() driver.Info {
@@ -107,8 +107,8 @@ func (scripted) Guarantees(_ context.Context, setup driver.Setup) (driver.Guaran
 
 const lineOfFlood = 4000
 
-// writeLogs writes to both standard errors that a plugin has: the one that
-// loggers made early have kept, and the one that go-plugin has put in its place.
+// writeLogs writes to both of a plugin's stderr streams: the original, which loggers
+// created early keep, and go-plugin's replacement.
 func writeLogs() {
 	json := hclog.New(&hclog.LoggerOptions{Name: "store", Level: hclog.Trace, Output: os.Stderr, JSONFormat: true})
 	text := hclog.New(&hclog.LoggerOptions{Name: "store", Level: hclog.Trace, Output: os.Stderr})
@@ -193,13 +193,13 @@ func (session) Delete(context.Context, []byte) error           { return nil }
 func (session) List(context.Context, []byte) ([]string, error) { return nil, nil }
 func (session) Close() error                                   { return nil }
 
-// bare is a plugin without the SDK: it sends as many chunks as the seed says and then
-// ends the stream without saying that it has finished.
+// bare is a plugin that does not use the SDK. It sends Seed chunks and then closes the
+// stream without a Finished message.
 type bare struct {
 	driverpb.UnimplementedDriverServer
 }
 
-// bareRequest is a run that asks for so many chunks.
+// bareRequest returns a request for the given number of chunks.
 func bareRequest(t testing.TB, chunks uint64) protocol.RunRequest {
 	r := request(t, "", 1)
 	r.Seed, r.Load.Phases = chunks, []load.Phase{{Name: "chunks", For: time.Second, Mix: r.Load.Phases[0].Mix}}
@@ -248,7 +248,7 @@ func serveBare() {
 	})
 }
 
-// binary returns the path of the test's own binary under a plugin's name.
+// binary returns a link to the test binary with the given name.
 func binary(t testing.TB, name string) string {
 	t.Helper()
 	self, err := os.Executable()
@@ -262,7 +262,7 @@ func binary(t testing.TB, name string) string {
 	return path
 }
 
-// logs is what a plugin's launch has logged.
+// logs captures a plugin's log.
 type logs struct {
 	mu   sync.Mutex
 	text bytes.Buffer
@@ -299,7 +299,7 @@ func setup(behave string) driver.Setup {
 	return driver.Setup{Nodes: 1, Reads: driver.Linearizable, Options: map[string]string{"behave": behave}, Timeout: time.Second}
 }
 
-// request is a run of creates: warm-up of 100, then as many as ops says.
+// request returns a run of creates: 100 for warm-up, then ops measured ones.
 func request(t testing.TB, behave string, ops int64) protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup: setup(behave), Threads: 2, Seed: 1, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: 30 * time.Second,
@@ -315,17 +315,17 @@ func request(t testing.TB, behave string, ops int64) protocol.RunRequest {
 	}
 }
 
-// endless is more operations than a test waits for.
+// endless is an operation count that no test completes.
 const endless = 1 << 30
 
-// sink keeps what a run produces.
+// sink records a run's output.
 type sink struct {
 	finished protocol.Finished
 	mu       sync.Mutex
-	order    []string // kinds of events, repetitions left out
+	order    []string // event kinds, without consecutive duplicates
 	zero     time.Time
-	samples  int64 // in chunks
-	counted  int64 // by the ends of phases
+	samples  int64 // sum over all chunks
+	counted  int64 // sum reported by PhaseEnded
 	chunk    func() error
 }
 

@@ -18,13 +18,13 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 )
 
-// other returns a host that an agent serves, and how its connection is cut.
+// other returns a host served by an agent, and a function that cuts its connection.
 func other(t *testing.T) (h host.Host, cut func()) {
 	t.Helper()
 	return otherWith(t, func() string { return "" })
 }
 
-// explained is a connection that can say why it has ended.
+// explained is a connection with a Reason method.
 type explained struct {
 	net.Conn
 	reason func() string
@@ -56,7 +56,7 @@ func otherWith(t *testing.T, reason func() string) (h host.Host, cut func()) {
 func TestRemotePlugin(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	h, cut := other(t)
-	t.Setenv("SECRET", "x") // of this machine alone
+	t.Setenv("SECRET", "x") // must not reach the remote plugin
 	p := launched(t, "scripted", launch.Options{Host: h, Env: map[string]string{"GIVEN": "y"}})
 	if d, err := p.Describe(t.Context()); err != nil || d.Name != "scripted" {
 		t.Errorf("%+v, %v", d, err)
@@ -96,7 +96,7 @@ func TestPluginOnLostHostIsNotReportedAlive(t *testing.T) {
 	var asked atomic.Int32
 	h, cut := otherWith(t, func() string {
 		asked.Add(1)
-		time.Sleep(200 * time.Millisecond) // as a busy cluster does
+		time.Sleep(200 * time.Millisecond) // simulates a busy cluster
 		return "the pod was deleted"
 	})
 	p := launched(t, "scripted", launch.Options{Host: h})
@@ -109,7 +109,7 @@ func TestPluginOnLostHostIsNotReportedAlive(t *testing.T) {
 	}
 }
 
-// distant is a host to which a program is on its way for longer than any deadline.
+// distant is a host whose uploads take longer than any deadline.
 type distant struct{ host.Host }
 
 func (d distant) PlaceProgram(ctx context.Context, p *host.Program, path string) error {

@@ -159,8 +159,8 @@ func TestCrashIsOneLineAndTraceIsSaved(t *testing.T) {
 	}
 }
 
-// BenchmarkStream is the way of samples from a plugin's process, over TLS and past
-// the inspection.
+// BenchmarkStream measures streaming samples from a plugin process, including TLS and
+// validation.
 func BenchmarkStream(b *testing.B) {
 	const chunks = 64
 	p := launched(b, "bare", launch.Options{})

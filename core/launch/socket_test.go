@@ -22,12 +22,12 @@ func script(t *testing.T, text string) string {
 	return path
 }
 
-func TestSocketOutsideDirectoryIsRejectedAndKept(t *testing.T) {
+func TestRejectsAndKeepsUnexpectedSockets(t *testing.T) {
 	precious := filepath.Join(t.TempDir(), "precious")
 	if err := os.WriteFile(precious, []byte("content"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	socket := filepath.Join(t.TempDir(), "socket") // that somebody else serves
+	socket := filepath.Join(t.TempDir(), "socket") // belongs to another server
 	listener, err := net.Listen("unix", socket)
 	if err != nil {
 		t.Fatal(err)
@@ -81,7 +81,7 @@ func TestSocketDirectory(t *testing.T) {
 	t.Run("of a benchctl that was killed", func(t *testing.T) {
 		temporary := t.TempDir()
 		t.Setenv("TMPDIR", temporary)
-		// As it leaves it: the mark is there, and nobody holds it.
+		// A killed benchctl leaves an unlocked marker file.
 		left := filepath.Join(temporary, "benchctl-plugin-1")
 		if err := os.Mkdir(left, 0o700); err != nil {
 			t.Fatal(err)
@@ -96,7 +96,7 @@ func TestSocketDirectory(t *testing.T) {
 	})
 }
 
-// What the caller's environment holds reaches no plugin, but for what is listed.
+// Plugins inherit only the listed environment variables.
 func TestPluginEnvironment(t *testing.T) {
 	for _, name := range []string{"PLUGIN_MULTIPLEX_GRPC", "PLUGIN_UNIX_SOCKET_GROUP", "PLUGIN_MIN_PORT", "GOGC", "GODEBUG", "LD_LIBRARY_PATH", "HTTPS_PROXY", "BENCHCTL_OTHER_CREDENTIALS", "OTHER_HOME"} {
 		t.Setenv(name, "inherited")
@@ -121,7 +121,7 @@ func TestPluginEnvironment(t *testing.T) {
 		"BENCHCTL_PLUGIN": "driver", "PLUGIN_MIN_PORT": "10000", "LC_ALL": "C.UTF-8",
 	}
 	mayBe := map[string]bool{
-		"HOME": true, "JAVA_HOME": true, "PATH": true, "TMPDIR": true, "TZ": true, "PWD": true, // the shell's own
+		"HOME": true, "JAVA_HOME": true, "PATH": true, "TMPDIR": true, "TZ": true, "PWD": true, // PWD is set by the shell
 		"PLUGIN_MAX_PORT": true, "PLUGIN_PROTOCOL_VERSIONS": true, "PLUGIN_CLIENT_CERT": true, "PLUGIN_UNIX_SOCKET_DIR": true,
 	}
 	for _, variable := range strings.Split(strings.TrimRight(string(content), "\x00"), "\x00") {

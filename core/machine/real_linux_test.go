@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain can be another process: one in a place of its own, that says what it
-// takes the machine for.
+// TestMain lets the test binary also act as a child process that enters a mount namespace
+// or cgroup and prints the result of machine.Read.
 func TestMain(m *testing.M) {
 	dir := os.Getenv("MACHINE_TEST_DIR")
 	if dir == "" {
@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 	exit(json.NewEncoder(os.Stdout).Encode(e))
 }
 
-// set writes into a file that is there.
+// set writes to an existing file.
 func set(path, text string) error {
 	file, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {
@@ -90,8 +90,7 @@ func TestFilesystemInPrivateMountNamespace(t *testing.T) {
 	}
 }
 
-// TestRealCgroupLimit makes groups where this machine has room for them, of
-// either version.
+// TestRealCgroupLimit creates real cgroups, v2 or v1, if this machine allows it.
 func TestRealCgroupLimit(t *testing.T) {
 	needsRoot(t)
 	made := func(parent string) string {
@@ -100,7 +99,7 @@ func TestRealCgroupLimit(t *testing.T) {
 			return ""
 		}
 		t.Cleanup(func() {
-			for range 100 { // until the kernel has let go of who was in it
+			for range 100 { // retry until the kernel considers the cgroup empty
 				if os.Remove(dir) == nil {
 					return
 				}
@@ -141,19 +140,19 @@ func TestRealCgroupLimit(t *testing.T) {
 	}
 }
 
-// TestUnrelatedProcessCountsAsBackgroundLoad lets a process work that nobody here has started any
-// more.
+// TestUnrelatedProcessCountsAsBackgroundLoad runs a busy process that is detached from
+// this process's tree.
 
 func TestUnrelatedProcessCountsAsBackgroundLoad(t *testing.T) {
 	tells := machine.Watch()
-	time.Sleep(100 * time.Millisecond) // the system counts in ticks of ten milliseconds
+	time.Sleep(100 * time.Millisecond) // the kernel counts in ticks of 10 ms
 	if tells() == nil {
 		t.Skip("this system does not report it")
 	}
 	const work = "i=0; while [ $i -lt 1500000 ]; do i=$((i+1)); done; "
 	ended := filepath.Join(t.TempDir(), "ended")
 	since := machine.Watch()
-	// Its parent ends at once, and its session is another.
+	// The parent exits immediately, and the process gets its own session.
 	foreign := exec.Command("/bin/sh", "-c", `setsid /bin/sh -c "$0" & exit`, work+"times > "+ended+".new; mv "+ended+".new "+ended)
 	if err := foreign.Run(); err != nil {
 		t.Fatal(err)
@@ -165,7 +164,7 @@ func TestUnrelatedProcessCountsAsBackgroundLoad(t *testing.T) {
 			t.Fatal("it has not ended")
 		}
 	}
-	fields := strings.Fields(string(times)) // such as 0m1.230s, of itself
+	fields := strings.Fields(string(times)) // the first is the shell's user time, such as 0m1.230s
 	user, err := time.ParseDuration(fields[0])
 	if err != nil {
 		t.Fatal(err)

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// made is a system of some files, by path.
+// made returns a fake system with the given files.
 func made(t *testing.T, files map[string]string) system {
 	t.Helper()
 	root := t.TempDir()
@@ -103,8 +103,8 @@ func TestCgroupLimits(t *testing.T) {
 	}
 }
 
-// machineOf is a machine of two processors, of which this process may use some,
-// after a time: ticks of each processor and of processes.
+// machineOf returns the files of a fake two-CPU machine, given the allowed CPUs, each
+// CPU's ticks and the processes' stat lines.
 func machineOf(allowed, first, second string, processes map[string]string) map[string]string {
 	files := map[string]string{
 		"proc/stat":           "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 " + first + "\ncpu1 " + second + "\nintr 1\n",
@@ -119,7 +119,8 @@ func machineOf(allowed, first, second string, processes map[string]string) map[s
 
 func TestBackgroundLoadExcludesOwnAndKernelCPU(t *testing.T) {
 	const (
-		// Name, state, parent, group … flags … user, system, of ended children.
+		// Fields of /proc/PID/stat up to the CPU times: name, state, parent, group, …,
+		// flags, ….
 		self   = " (benchctl) S 1 70 70 0 0 0 0 0 0 0 "
 		plugin = " (a) b (c) S 70 70 70 0 0 0 0 0 0 0 "
 		node   = " (node) S 71 72 70 0 0 0 0 0 0 0 "
@@ -180,7 +181,7 @@ func TestBackgroundLoadExcludesOwnAndKernelCPU(t *testing.T) {
 		"no such file":           {"0-1", "", "", none, nil, nil},
 	}
 	earlier := maps.Clone(none)
-	earlier["4"] = kernel + "0 5000 0 0" + rest // a thread that has ended since
+	earlier["4"] = kernel + "0 5000 0 0" + rest // a kernel thread that exits between the snapshots
 	for name, c := range cases {
 		before := made(t, machineOf(c.allowed, "0 0 0 0 0 0 0 0", "0 0 0 0 0 0 0 0", earlier)).activity(70, 0)
 		files := machineOf(c.allowed, c.first, c.second, c.processes)

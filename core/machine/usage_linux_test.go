@@ -9,8 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// A node is its process and all that this one has started, whoever their parent is
-// by now. Files of strangers are not opened again.
+// A node's usage includes all of its descendants, even orphaned ones. The files of
+// unrelated processes are read only once.
 func TestProcessTreeUsage(t *testing.T) {
 	page := int64(os.Getpagesize())
 	files := map[string]string{}
@@ -20,15 +20,15 @@ func TestProcessTreeUsage(t *testing.T) {
 		files[dir+"statm"] = fmt.Sprintf("9999 %d %d 0 0 0 0\n", resident, shared)
 		files[dir+"io"] = fmt.Sprintf("rchar: 1\nwchar: %d\nread_bytes: %d\nwrite_bytes: %d\n", 3*bytes, bytes, 2*bytes)
 	}
-	process(70, 1, 70, 1, 5, 1, 1)      // who asks
+	process(70, 1, 70, 1, 5, 1, 1)      // the sampling process
 	process(71, 70, 71, 100, 10, 4, 10) // a node
 	process(73, 71, 71, 200, 20, 6, 20) // its child
-	process(74, 1, 71, 400, 30, 2, 30)  // one whose parent has ended
-	process(75, 73, 75, 800, 40, 6, 40) // its grandchild, in a group of its own
-	process(76, 71, 76, 50, 7, 0, 5)    // another node, which that one has started
-	process(90, 1, 90, 9999, 99, 9, 99) // a stranger
+	process(74, 1, 71, 400, 30, 2, 30)  // its orphaned descendant
+	process(75, 73, 75, 800, 40, 6, 40) // its grandchild, in another process group
+	process(76, 71, 76, 50, 7, 0, 5)    // another node, started by the first
+	process(90, 1, 90, 9999, 99, 9, 99) // an unrelated process
 	process(92, 70, 92, 1, 1, 0, 1)
-	delete(files, "proc/92/io") // of another user
+	delete(files, "proc/92/io") // as if it belonged to another user
 	s := made(t, files)
 	p := &Processes{system: s, self: 70}
 	number := func(n int64) *int64 { return &n }
@@ -41,7 +41,8 @@ func TestProcessTreeUsage(t *testing.T) {
 		if diff := cmp.Diff(want, p.Usage(71, 76, 92, 12345)); diff != "" {
 			t.Error(diff)
 		}
-		// A stranger that becomes a child would show that it was looked at again.
+		// Make the unrelated process look like a child. Rereading its file would change
+		// the result.
 		stat := filepath.Join(string(s), "proc/90/stat")
 		if err := os.WriteFile(stat, []byte("90 (x) S 71 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n"), 0o600); err != nil {
 			t.Fatal(err)

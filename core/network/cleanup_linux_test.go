@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 )
 
-// caller makes a network with a process on each host, says so and waits.
+// caller creates a network with a process on each host, prints "ready" and waits.
 func caller() error {
 	n, err := network.Start(context.Background(), network.Options{Hosts: make([]network.HostOptions, 3)})
 	if err != nil {
@@ -33,8 +33,8 @@ func caller() error {
 	select {}
 }
 
-// marked returns the processes that have a variable in their environment, by number, and
-// the namespaces that they are in.
+// marked returns the network namespace of every process that has variable in its
+// environment, by process ID.
 func marked(t *testing.T, variable string) map[int]string {
 	t.Helper()
 	found := map[int]string{}
@@ -49,13 +49,13 @@ func marked(t *testing.T, variable string) map[int]string {
 		if err != nil || !bytes.Contains(environment, []byte(variable)) {
 			continue
 		}
-		found[pid], _ = os.Readlink(filepath.Join("/proc", entry.Name(), "ns/net")) // it may have ended
+		found[pid], _ = os.Readlink(filepath.Join("/proc", entry.Name(), "ns/net")) // the process may have exited
 	}
 	return found
 }
 
 func TestCleansUpWhenCallerIsKilled(t *testing.T) {
-	start(t, 1) // or it is skipped
+	start(t, 1) // skips the test if namespaces are unavailable
 	mine, err := os.Readlink("/proc/self/ns/net")
 	must(t, err)
 	for _, state := range []string{"running", "stopped"} {
@@ -78,7 +78,7 @@ func TestCleansUpWhenCallerIsKilled(t *testing.T) {
 			namespaces := map[string]bool{}
 			for pid, namespace := range during {
 				namespaces[namespace] = true
-				if state == "stopped" && pid != cmd.Process.Pid { // none can see that the caller has gone: the kernel has to
+				if state == "stopped" && pid != cmd.Process.Pid { // stopped processes cannot notice the caller's exit, so the kernel must kill them
 					must(t, syscall.Kill(pid, syscall.SIGSTOP))
 				}
 			}
@@ -87,7 +87,7 @@ func TestCleansUpWhenCallerIsKilled(t *testing.T) {
 				t.Errorf("%d processes in %d namespaces, want the caller, the hub and two for each host: %v", len(during), len(namespaces), during)
 			}
 			must(t, cmd.Process.Kill())
-			for len(marked(t, mark)) > 1 { // itself, until it is waited for
+			for len(marked(t, mark)) > 1 { // the caller may remain until it is reaped
 				time.Sleep(time.Millisecond)
 			}
 			links, err := filepath.Glob("/sys/class/net/*")
@@ -102,13 +102,13 @@ func TestCleansUpWhenCallerIsKilled(t *testing.T) {
 }
 
 func TestCleansUpWhenCallerIsKilledAtAnyTime(t *testing.T) {
-	start(t, 1) // or it is skipped
+	start(t, 1) // skips the test if namespaces are unavailable
 	for i := range 10 {
 		mark := fmt.Sprintf("NETWORK_TEST_MARK=%d.%d.", os.Getpid(), i)
 		cmd := exec.Command("/proc/self/exe")
 		cmd.Env = append(playing("caller"), mark)
 		must(t, cmd.Start())
-		time.Sleep(rand.N(100 * time.Millisecond)) // in which it makes the network, and more
+		time.Sleep(rand.N(100 * time.Millisecond)) // kill it at a random point during or after setup
 		must(t, cmd.Process.Kill())
 		_ = cmd.Wait() // it was killed
 		for len(marked(t, mark)) > 0 {
@@ -117,12 +117,12 @@ func TestCleansUpWhenCallerIsKilledAtAnyTime(t *testing.T) {
 	}
 }
 
-// Everything is tried by a user who has no rights as well.
+// TestAsAnOrdinaryUser reruns the other tests as an unprivileged user.
 func TestAsAnOrdinaryUser(t *testing.T) {
 	if os.Geteuid() != 0 {
-		return // all tests were
+		return // the other tests already ran unprivileged
 	}
-	start(t, 1) // or it is skipped
+	start(t, 1) // skips the test if namespaces are unavailable
 	cmd := exec.Command("/proc/self/exe", "-test.skip", "TestAsAnOrdinaryUser|TestWhatANetworkCosts", "-test.v", "-test.timeout", "2m")
 	cmd.Dir = "/"
 	cmd.Env = append(os.Environ(), "CI=true", "TMPDIR=/tmp")
@@ -132,8 +132,8 @@ func TestAsAnOrdinaryUser(t *testing.T) {
 	must(t, err)
 }
 
-// refused plays a user on a machine that refuses user namespaces: first root in one, who
-// sets it so, then another.
+// refused simulates a machine that denies user namespaces. As root of a user namespace it
+// sets the limit to 0, and then runs Check as another user.
 func refused() error {
 	if os.Getuid() == 0 {
 		if err := os.WriteFile("/proc/sys/user/max_user_namespaces", []byte("0"), 0); err != nil {
@@ -150,10 +150,10 @@ func refused() error {
 }
 
 func TestCheckReportsMissingRequirement(t *testing.T) {
-	start(t, 1) // or it is skipped
+	start(t, 1) // skips the test if namespaces are unavailable
 	must(t, network.Check(t.Context(), ""))
 	if os.Geteuid() != 0 {
-		return // only root can play two users
+		return // only root can map two users
 	}
 	cmd := exec.Command("/proc/self/exe")
 	cmd.Env = playing("refused")

@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// part is the variable that lets the test's own binary be something else than a test.
+// part is the environment variable that selects a helper role for the test binary.
 const part = "NETWORK_TEST_PART"
 
 func TestMain(m *testing.M) {
@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 	parts := map[string]func() error{"": nil, "caller": caller, "clock": clock, "datagrams": datagrams, "refused": refused}
 	play := parts[os.Getenv(part)]
 	if play == nil {
-		os.Setenv("GORACE", "halt_on_error=1 atexit_sleep_ms=0") // a race in a hub ends it, and fails the test
+		os.Setenv("GORACE", "halt_on_error=1 atexit_sleep_ms=0") // a data race kills the hub, which fails the test
 		os.Exit(m.Run())
 	}
 	if err := play(); err != nil {
@@ -38,7 +38,7 @@ func TestMain(m *testing.M) {
 
 func playing(name string) []string { return append(os.Environ(), part+"="+name) }
 
-// start makes a network that ends with the test.
+// start creates a network that is closed when the test ends.
 func start(t *testing.T, hosts int) *network.Network {
 	t.Helper()
 	return startWith(t, make([]network.HostOptions, hosts))
@@ -55,10 +55,10 @@ func startWith(t *testing.T, hosts []network.HostOptions) *network.Network {
 	return n
 }
 
-// pair is two ends of a connection between two hosts, both in this process.
+// pair holds both ends of a connection between two hosts.
 type pair struct{ near, far net.Conn }
 
-// connect connects two hosts.
+// connect opens a TCP connection between two hosts.
 func connect(t *testing.T, from, to *network.Host) pair {
 	t.Helper()
 	l, err := to.Listen(t.Context(), "tcp", to.Address.String()+":0")
@@ -82,7 +82,7 @@ func connect(t *testing.T, from, to *network.Host) pair {
 	return pair{near, far}
 }
 
-// pass sends a word and waits until it has come.
+// pass sends a word and waits until it arrives.
 func pass(t *testing.T, from, to net.Conn, word string) {
 	t.Helper()
 	say(t, from, word)
@@ -104,7 +104,7 @@ func hear(t *testing.T, c net.Conn, word string) {
 	}
 }
 
-// traffic returns that of a way, once it is as expected.
+// traffic polls the traffic of a link direction until expected returns true.
 func traffic(t *testing.T, n *network.Network, w network.Way, expected func(network.Traffic) bool) network.Traffic {
 	t.Helper()
 	for {
@@ -143,7 +143,7 @@ func TestCutIsOneWay(t *testing.T) {
 			t.Errorf("%+v: delivered were %v, and %v after the cut", shape, before.Delivered, after.Delivered)
 		}
 		must(t, n.Heal(t.Context(), way))
-		hear(t, a.far, "lost") // as it is sent again
+		hear(t, a.far, "lost") // TCP retransmits it
 	}
 }
 
@@ -192,7 +192,7 @@ func TestMaximumHostCount(t *testing.T) {
 	}
 }
 
-// roundTrip returns the shortest of some.
+// roundTrip returns the shortest of five round trips.
 func roundTrip(t *testing.T, p pair) time.Duration {
 	t.Helper()
 	shortest := time.Hour
@@ -228,7 +228,7 @@ func TestBandwidthLimit(t *testing.T) {
 	const rate, size = 100e6, 1 << 20
 	must(t, n.Shape(t.Context(), network.Shape{Rate: rate}, network.Way{From: 0, To: 1}))
 	at := time.Now()
-	go io.WriteString(p.near, strings.Repeat("x", size)) // what does not come is missed below
+	go io.WriteString(p.near, strings.Repeat("x", size)) // the read below detects a failed write
 	if _, err := io.CopyN(io.Discard, p.far, size); err != nil {
 		t.Fatal(err)
 	}
@@ -239,8 +239,7 @@ func TestBandwidthLimit(t *testing.T) {
 	}
 }
 
-// datagrams listens on a host and prints what comes there, until it is told that it was
-// the last.
+// datagrams prints the UDP datagrams that it receives, until one reads "last".
 func datagrams() error {
 	c, err := net.ListenPacket("udp4", ":7")
 	if err != nil {
@@ -256,7 +255,8 @@ func datagrams() error {
 	}
 }
 
-// launch starts this binary on a host, playing a part, and returns what it prints.
+// launch starts the test binary on a host in a helper role, and returns the process and
+// its output.
 func launch(t *testing.T, h *network.Host, name string, args ...string) (*network.Process, *bufio.Reader) {
 	t.Helper()
 	out, theirs, err := os.Pipe()
@@ -321,7 +321,7 @@ func TestFrameLossPreservesOrder(t *testing.T) {
 	}
 }
 
-// The kernel of the receiving host counts what we say was delivered.
+// The Delivered counters match the receiving host's interface counters.
 func TestCountersAgree(t *testing.T) {
 	n := start(t, 3)
 	must(t, n.Shape(t.Context(), network.Shape{Delay: time.Microsecond}, network.Way{From: 0, To: 1}))
@@ -361,7 +361,7 @@ func TestCountersAgree(t *testing.T) {
 			delivered.Bytes += all[network.Way{From: from, To: 1}].Delivered.Bytes
 		}
 		kernel := received()
-		if delivered.Frames == kernel.Frames && delivered.Bytes+14*delivered.Frames == kernel.Bytes { // with Ethernet's headers
+		if delivered.Frames == kernel.Frames && delivered.Bytes+14*delivered.Frames == kernel.Bytes { // the interface also counts Ethernet headers
 			t.Logf("%+v", kernel)
 			return
 		}
@@ -411,7 +411,7 @@ func TestProcessExitsWithItsChildren(t *testing.T) {
 		must(t, err)
 		alive, orphans, err := os.Pipe()
 		must(t, err)
-		// An orphan in a session of its own keeps the pipe open as long as it lives.
+		// An orphan in its own session keeps the pipe open for as long as it lives.
 		p, err := n.Hosts[0].Start(t.Context(), network.Command{
 			Args: []string{"sh", "-c", "(setsid sleep 1000 &) ; echo ready >&3; " + c.script}, Files: []*os.File{in, nil, nil, orphans},
 		})
@@ -462,7 +462,7 @@ func TestHubErrors(t *testing.T) {
 }
 
 func TestWhatANetworkCosts(t *testing.T) {
-	start(t, 1) // or it is skipped
+	start(t, 1) // skips the test if namespaces are unavailable
 	cost, err := network.MeasureCost(t.Context(), "")
 	must(t, err)
 	t.Logf("\n%v", cost)

@@ -22,9 +22,9 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// TestMain lets the test's own binary be a server, which listens at an address
-// and answers "ping" with "pong", and a controller, which runs such servers. A server
-// may need others, without which it ends at once.
+// TestMain lets the test binary also act as a server that answers "ping" with "pong", or
+// as a controller that runs such a server. A server exits immediately if one of its
+// dependencies is unreachable.
 func TestMain(m *testing.M) {
 	disk.Main()
 	if address := os.Getenv("NODE_TEST_ADDRESS"); address != "" {
@@ -64,7 +64,7 @@ func serve(address string) {
 	}
 }
 
-// events collects what a cluster reports.
+// events collects a cluster's events.
 type events struct {
 	mu  sync.Mutex
 	all []string
@@ -97,8 +97,8 @@ func (e *events) wait(t *testing.T, want string) {
 	}
 }
 
-// one makes a cluster of one node of the test's own binary, unless a command
-// is given.
+// one creates a single-node cluster. The node runs command, or the test server if there is
+// no command.
 func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "cluster")
@@ -134,9 +134,9 @@ func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 	return c, seen, dir
 }
 
-// logOf returns what the node of a cluster has written.
+// logOf returns the log of a single-node cluster.
 func logOf(dir string) string {
-	content, _ := os.ReadFile(filepath.Join(dir, "node-1", "node.log")) // not there until it is started
+	content, _ := os.ReadFile(filepath.Join(dir, "node-1", "node.log")) // does not exist before the node starts
 	return string(content)
 }
 
@@ -197,7 +197,7 @@ func TestNodeNeverReady(t *testing.T) {
 			ctx, giveUp := context.WithCancel(t.Context())
 			defer giveUp()
 			if name == "never serves" {
-				go func() { // once it has said what it does instead
+				go func() { // give up once the node has logged its message
 					for !strings.Contains(logOf(dir), "waiting for friends\n") && ctx.Err() == nil {
 						time.Sleep(5 * time.Millisecond)
 					}
@@ -241,13 +241,13 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 	go func() {
 		defer close(done)
 		Sample(ctx, zero, c, host.This, []int{os.Getpid()}, func(s record.NodeSecond) {
-			if seconds = append(seconds, s); len(seconds) == 2 { // one of each process
+			if seconds = append(seconds, s); len(seconds) == 2 { // one row per process
 				close(first)
 			}
 		})
 	}()
 	<-first
-	const work = 0.2 // seconds that the client computes, in the second that is cut short
+	const work = 0.2 // CPU seconds that the client uses in the final partial second
 	from := processorSeconds()
 	for n := 0; processorSeconds() < from+work; n++ {
 		_ = strings.Repeat("x", n%1000)
@@ -257,7 +257,7 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 	most, cpu := processorSeconds()-before, 0.0
 	next, rows := map[string]int{}, map[string]int{}
 	for _, s := range seconds {
-		if s.Second < next[s.Node] || s.RSSBytes <= 0 { // a look that comes late leaves a second out
+		if s.Second < next[s.Node] || s.RSSBytes <= 0 { // a late sample skips a second
 			t.Errorf("%+v", s)
 		}
 		next[s.Node] = s.Second + 1
@@ -266,20 +266,20 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 			cpu += s.CPUSeconds
 		}
 	}
-	const ticks = 0.03 // the system counts in hundredths
+	const ticks = 0.03 // the kernel counts in ticks of 10 ms
 	if rows["a"] < 2 || rows["a"] != rows[record.ClientNode] || cpu < work-ticks || cpu > most+ticks {
 		t.Errorf("%d seconds of the node, %d of the client, which used %.2f s, and not %.2f to %.2f s", rows["a"], rows[record.ClientNode], cpu, work, most)
 	}
 }
 
-// processorSeconds is what this process has computed since it began.
+// processorSeconds returns the CPU time that this process has used.
 func processorSeconds() float64 {
 	var used syscall.Rusage
-	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &used) // cannot fail for itself
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &used) // cannot fail for this process
 	return time.Duration(used.Utime.Nano() + used.Stime.Nano()).Seconds()
 }
 
-// stateOf is the state of a process as the kernel tells it: S, R, T for stopped.
+// stateOf returns a process's state from /proc, such as S, R, or T for stopped.
 func stateOf(t *testing.T, pid int) string {
 	t.Helper()
 	stat, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
@@ -311,7 +311,7 @@ func TestPauseNode(t *testing.T) {
 		t.Errorf("%v, %s", err, stateOf(t, pid))
 	}
 	seen.wait(t, "node-ready a, node-paused a, node-resumed a")
-	// A stopped process obeys nobody, and still has to end.
+	// A paused process cannot handle signals, but StopNode must still stop it.
 	paused()
 	processes, _ := c.nodes[0].state()
 	if err := c.StopNode(t.Context(), "a"); err != nil || !gone(pid) || processes[0].How() != "signal: terminated" {

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// server is a process of the test's own binary at a port of a place, which needs
-// others to serve when it starts.
+// server returns a test server process that listens on one of a place's ports. The
+// addresses in needs must be reachable when it starts.
 func server(t *testing.T, name string, place driver.Place, port int, needs ...string) driver.Process {
 	t.Helper()
 	self, err := os.Executable()
@@ -33,7 +33,8 @@ func nodeOf(name string, p driver.Process, place driver.Place) driver.Node {
 	return driver.Node{Name: name, Endpoint: place.Address(0), Command: p.Command, Env: p.Env, Ready: p.Ready}
 }
 
-// deploy deploys what provision describes, and closes it with the test.
+// deploy deploys the nodes that provision returns, and closes the cluster when the test
+// ends.
 func deploy(t *testing.T, nodes int, provision func(driver.Setup, []driver.Place) []driver.Node, more func(*Deployment)) (*Cluster, *events, error) {
 	t.Helper()
 	seen := &events{}
@@ -53,7 +54,7 @@ func deploy(t *testing.T, nodes int, provision func(driver.Setup, []driver.Place
 				t.Error(err)
 			}
 		}
-		eventually(t, "nothing is left behind", func() bool { // by a host that was cut off, a little later
+		eventually(t, "nothing is left behind", func() bool { // a disconnected host cleans up slightly later
 			left, err := os.ReadDir(d.Dir)
 			return err == nil && len(left) == 0
 		})
@@ -61,7 +62,7 @@ func deploy(t *testing.T, nodes int, provision func(driver.Setup, []driver.Place
 	return c, seen, err
 }
 
-// Each process of a node finds what it needs, and they live and end together.
+// A node's helper starts before its main process, and both stop together.
 func TestMultiProcessNode(t *testing.T) {
 	c, seen, err := deploy(t, 1, func(_ driver.Setup, places []driver.Place) []driver.Node {
 		at := places[0]
@@ -165,8 +166,8 @@ func TestClusterIsInitiated(t *testing.T) {
 	}
 }
 
-// A secret that a server prints is archived with its log, and one in a command shows
-// in the table of processes.
+// The secret must be redacted from archived logs, and rejected in command lines, which
+// other users can see.
 func TestSecretIsNotDisclosed(t *testing.T) {
 	c, _, err := deploy(t, 1, func(setup driver.Setup, places []driver.Place) []driver.Node {
 		return []driver.Node{{Name: "a", Command: []string{"/bin/sh", "-c", "echo my password is $PASSWORD; exit 1"}, Env: []string{"PASSWORD=" + setup.Secret}, Ready: driver.Probe{Address: places[0].Address(0)}}}
@@ -191,7 +192,8 @@ func TestSecretIsNotDisclosed(t *testing.T) {
 	}
 }
 
-// What a service has started for a node is no child of ours, and goes all the same.
+// Finally kills processes that a service started for a node outside the node's process
+// group.
 func TestLeftoverProcessesAreKilled(t *testing.T) {
 	c, _, err := deploy(t, 1, func(driver.Setup, []driver.Place) []driver.Node {
 		return []driver.Node{{

@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// other returns a host at an address of loopback, which an agent serves, and how its
-// connection is cut.
+// other returns a host on a loopback address that is served by an agent, and a function
+// that cuts its connection.
 func other(t *testing.T, name, address string) (h host.Host, cut func()) {
 	t.Helper()
 	near, far := net.Pipe()
@@ -48,7 +48,7 @@ func TestNodesOnSeveralHosts(t *testing.T) {
 		var nodes []driver.Node
 		for i, at := range places {
 			n := nodeOf(driver.NodeName(i), server(t, "", at, 0), at)
-			n.Command = []string{own.Name} // is not there, and its content is
+			n.Command = []string{own.Name} // this path does not exist, so the binary must be uploaded
 			n.Files = map[string]string{"conf/x": "content"}
 			nodes = append(nodes, n)
 		}
@@ -85,7 +85,7 @@ func TestNodesOnSeveralHosts(t *testing.T) {
 	if lost := c.Lost(t.Context()); strings.Join(lost, " ") != "node-1 node-2" {
 		t.Errorf("lost: %v", lost)
 	}
-	if err := c.Close(false); err != nil { // what a lost host had is gone already
+	if err := c.Close(false); err != nil { // the lost host has already cleaned up
 		t.Error(err)
 	}
 }
@@ -103,7 +103,7 @@ func TestMutuallyUnreachableHosts(t *testing.T) {
 	}
 }
 
-// What a host cannot do is said of the host.
+// Errors name the host or the placement that causes them.
 func TestHostsWithMissingRequirements(t *testing.T) {
 	n1, _ := other(t, "n1", "127.0.0.2")
 	on := func(d *Deployment) { d.Hosts, d.Inside = []host.Host{n1}, &insider{} }

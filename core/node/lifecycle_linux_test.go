@@ -54,16 +54,16 @@ func TestNodesDieWithTheirController(t *testing.T) {
 	}
 }
 
-// The kernel kills a node with the thread that started it, not with the
-// process, so the thread has to outlive whoever called StartNode.
+// Linux sends the parent-death signal when the starting thread exits, not the process, so
+// that thread must outlive the caller of StartNode.
 func TestNodeOutlivesStartingThread(t *testing.T) {
 	c, _, _ := one(t)
 	thread := make(chan string)
 	var onThread func()
 	onThread = func() {
-		runtime.LockOSThread() // and ends with the thread
+		runtime.LockOSThread() // the thread exits with this goroutine
 		if syscall.Gettid() == os.Getpid() {
-			onAnother := make(chan struct{}) // as the first thread of a process does not end
+			onAnother := make(chan struct{}) // the main thread never exits, so use another
 			go func() { defer close(onAnother); onThread() }()
 			<-onAnother
 			return
@@ -81,14 +81,14 @@ func TestNodeOutlivesStartingThread(t *testing.T) {
 	}
 }
 
-// What a service starts for a node, as one for containers does, is nobody's child
-// here: it is sampled by its control group.
+// Processes that a service such as a container runtime starts for a node are not the
+// node's children, so they are sampled through its cgroup.
 func TestCgroupIsSampled(t *testing.T) {
 	testenv.NeedRoot(t)
 	group := ""
 	for _, root := range []string{"/sys/fs/cgroup/cpuacct", "/sys/fs/cgroup/unified", "/sys/fs/cgroup"} {
 		if _, err := os.Stat(root + "/cgroup.procs"); err == nil {
-			group, _ = os.MkdirTemp(root, "benchctl-test-*") // only root may
+			group, _ = os.MkdirTemp(root, "benchctl-test-*") // requires root
 			break
 		}
 	}

@@ -29,8 +29,8 @@ func eventually(t *testing.T, what string, ok func() bool) {
 	}
 }
 
-// ended reports whether a process has ended, also if nobody has reaped it: who
-// does that for an orphan is the machine's business.
+// ended reports whether a process has exited, even if it is still a zombie. Whether
+// orphans are reaped depends on the machine's init process.
 func ended(pid int) bool {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -40,8 +40,8 @@ func ended(pid int) bool {
 	return strings.HasPrefix(rest, "Z")
 }
 
-// control runs a cluster of one server, says which process it is and lives
-// until it is killed.
+// control deploys a single-node cluster, prints the node's process ID and waits to be
+// killed.
 func control(dir string) {
 	c, err := Deploy(context.Background(), Deployment{
 		Dir: dir, Name: "cluster", Setup: driver.Setup{Nodes: 1}, Ports: 1, Report: func(Event) {},
@@ -62,9 +62,8 @@ func control(dir string) {
 	time.Sleep(time.Hour)
 }
 
-// script is a node that does what first says, writes a line with its number and
-// that of its child, and then does what the rest says. What must hold once the
-// line is there belongs into first.
+// script returns a node command that runs first, starts a child, prints both process IDs,
+// and then runs rest. Setup that must be complete when the IDs appear belongs in first.
 func script(first, rest string) []string {
 	return []string{"/bin/sh", "-c", first + " sleep 60 & echo $$ $!; " + rest}
 }
@@ -111,7 +110,7 @@ func TestNodeChildrenExitWithNode(t *testing.T) {
 	}
 }
 
-// insider controls nodes inside the plugin, as a driver does.
+// insider is a fake Controller for nodes in the plugin's process.
 type insider struct {
 	mu    sync.Mutex
 	calls []string
@@ -164,7 +163,7 @@ func TestNodesInPluginProcess(t *testing.T) {
 	if running := c.Running(); len(running) != 1 || running[0] != "b" {
 		t.Errorf("running: %v", running)
 	}
-	if err := c.Close(false); err != nil { // b lives: its files go only after it
+	if err := c.Close(false); err != nil { // b is still running, and must be killed before its files are removed
 		t.Error(err)
 	}
 	if _, err := os.Stat(dir); !errors.Is(err, os.ErrNotExist) {
@@ -208,11 +207,11 @@ func TestSamplingContinuesWhileNodeIsStopped(t *testing.T) {
 		Sample(ctx, time.Now(), c, host.This, []int{os.Getpid()}, func(s record.NodeSecond) { sampled <- s })
 	}()
 	stopped := make(chan error, 1)
-	go func() { stopped <- c.StopNode(context.Background(), "a") }() // takes all of the grace
+	go func() { stopped <- c.StopNode(context.Background(), "a") }() // takes the whole grace period
 	processes, _ := c.nodes[0].state()
 	p := processes[0]
 	eventually(t, "the node has been told to end", p.told.Load)
-	for len(sampled) > 0 { // before it was
+	for len(sampled) > 0 { // discard earlier samples
 		<-sampled
 	}
 	seen := map[string]bool{}
@@ -224,7 +223,7 @@ func TestSamplingContinuesWhileNodeIsStopped(t *testing.T) {
 			t.Fatalf("while the node was stopped only %v were sampled: %v", seen, err)
 		}
 	}
-	p.Signal(syscall.SIGKILL) // the rest of the grace tells no more
+	p.Signal(syscall.SIGKILL) // no need to wait for the rest of the grace period
 	if err := <-stopped; err != nil {
 		t.Error(err)
 	}
@@ -232,11 +231,11 @@ func TestSamplingContinuesWhileNodeIsStopped(t *testing.T) {
 	<-done
 }
 
-// busy is a script that computes, says so and stays.
+// busy is a script that uses CPU time, prints "busy" and sleeps.
 const busy = "i=0; while [ $i -lt 300000 ]; do i=$((i+1)); done; echo busy; exec sleep 60"
 
 func TestRestartedNodeIsSampledFromStart(t *testing.T) {
-	c, _, dir := one(t, "/bin/sh", "-c", "/bin/sh -c '"+busy+"' & wait") // a wrapper: its child works
+	c, _, dir := one(t, "/bin/sh", "-c", "/bin/sh -c '"+busy+"' & wait") // a wrapper whose child does the work
 	c.nodes[0].Ready = driver.Probe{}
 	if err := c.Start(t.Context()); err != nil {
 		t.Fatal(err)

@@ -23,7 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// api answers as the APIs of stores do.
+// api simulates the HTTP API of a store.
 func api(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/health":
@@ -37,8 +37,7 @@ func api(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// filesOf writes what a server has into the files of a client: its certificate, which
-// is its own authority, and the key.
+// filesOf writes a server's self-signed certificate and key as a client's TLS files.
 func filesOf(t *testing.T, dir string, pair tls.Certificate) driver.Files {
 	t.Helper()
 	key, err := x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
@@ -84,7 +83,7 @@ func TestProbes(t *testing.T) {
 	const yes = ""
 	for _, test := range []struct {
 		probe driver.Probe
-		want  string // in the error; empty: it is true
+		want  string // substring of the error; empty means success
 	}{
 		{driver.Probe{Address: http}, yes},
 		{driver.Probe{Address: http + "/health", Expect: `"health":"true"`}, yes},
@@ -101,7 +100,7 @@ func TestProbes(t *testing.T) {
 		{driver.Probe{Address: http + "/busy", Status: 503, Expect: "recovering"}, yes},
 		{driver.Probe{Address: http + "/busy", Status: 503, Field: "x"}, "which is no JSON"},
 		{driver.Probe{Address: http + "/health", Status: 204}, "it answered 200 OK"},
-		{driver.Probe{Address: http + "/leader"}, "it answered 307"}, // as the others say who leads
+		{driver.Probe{Address: http + "/leader"}, "it answered 307"}, // followers redirect to the leader
 		{driver.Probe{Address: http + "/echo", Send: "{}", Expect: "{}"}, yes},
 		{driver.Probe{Address: https + "/health", Expect: "health", TLS: client}, yes},
 		{driver.Probe{Address: https + "/health", TLS: driver.Files{CA: client.CA}}, "certificate"},

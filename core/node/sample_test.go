@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// sampled samples a cluster while work lasts, and returns what each process was
-// sampled for and the time from before the sampling until after it.
+// sampled samples a cluster while work runs. It returns the seconds covered and the rows
+// for each node, and the total elapsed time.
 func sampled(t *testing.T, c *Cluster, zero time.Time, work func()) (covered map[string]float64, rows map[string][]int, around float64) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -35,8 +35,8 @@ func sampled(t *testing.T, c *Cluster, zero time.Time, work func()) (covered map
 	return covered, rows, time.Since(began).Seconds()
 }
 
-// TestRowsCoverSampledTime has a process that lives for two and a
-// half seconds: its three rows are no three seconds.
+// TestRowsCoverSampledTime samples for 2.5 s. The three rows must not add up to three
+// seconds.
 func TestRowsCoverSampledTime(t *testing.T) {
 	c, _, _ := one(t)
 	if err := c.Start(t.Context()); err != nil {
@@ -54,18 +54,18 @@ func TestRowsCoverSampledTime(t *testing.T) {
 	}
 }
 
-// TestWallClockJumpAddsNoRows has a zero that lies far off, as if the
-// clock had been set since: only the time that has passed is covered.
+// TestWallClockJumpAddsNoRows uses a run start an hour in the past, as if the wall clock
+// had been set. The rows must cover only the time that really passed.
 func TestWallClockJumpAddsNoRows(t *testing.T) {
-	zero := time.Now().Add(-time.Hour).Round(0) // without the monotonic clock
+	zero := time.Now().Add(-time.Hour).Round(0) // strip the monotonic reading
 	covered, rows, around := sampled(t, nil, zero, func() { time.Sleep(300 * time.Millisecond) })
 	if n := len(rows[record.ClientNode]); n < 1 || n > int(around)+2 || covered[record.ClientNode] > around {
 		t.Errorf("%d rows cover %.3f s of %.3f s", n, covered[record.ClientNode], around)
 	}
 }
 
-// TestRestartedProcessIsCoveredFromStart starts a node again
-// within a second: the time between its two processes is nobody's.
+// TestRestartedProcessIsCoveredFromStart restarts a node within one second. The downtime
+// must not count as covered.
 func TestRestartedProcessIsCoveredFromStart(t *testing.T) {
 	c, _, _ := one(t)
 	c.nodes[0].Ready = driver.Probe{}

@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/core/machine"
 )
 
-// TestMain lets the test's own binary be an agent, and a controller that has one start a
-// process.
+// TestMain lets the test binary also act as an agent, or as a controller that starts a
+// process through one.
 func TestMain(m *testing.M) {
 	switch {
 	case os.Getenv("AGENT_TEST") == "agent":
@@ -35,8 +35,8 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// served returns a host that an agent of this process serves over a pipe, which ends when
-// so many bytes have been written to it, and the folder in which it keeps programs.
+// served returns a host backed by an in-process agent, its program cache directory, and a
+// function that cuts the pipe. The pipe also breaks after the given number of bytes.
 func served(t *testing.T, bytes int) (h host.Host, programs string, cut func()) {
 	t.Helper()
 	near, far := net.Pipe()
@@ -56,7 +56,8 @@ func served(t *testing.T, bytes int) (h host.Host, programs string, cut func()) 
 	return h, programs, func() { far.Close() }
 }
 
-// command is an agent of the test's own binary, which keeps programs in a folder.
+// command returns a command that runs the test binary as an agent with the given cache
+// directory.
 func command(programs string, args ...string) *exec.Cmd {
 	cmd := exec.Command(os.Args[0], append([]string{"-programs", programs}, args...)...)
 	cmd.Env = append(os.Environ(), "AGENT_TEST=agent")
@@ -74,7 +75,7 @@ func eventually(t *testing.T, what string, ok func() bool) {
 	}
 }
 
-// ended reports whether a process has ended, also if nobody has reaped it.
+// ended reports whether a process has exited, even if it is still a zombie.
 func ended(pid int) bool {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -84,7 +85,7 @@ func ended(pid int) bool {
 	return strings.HasPrefix(rest, "Z")
 }
 
-// script is a process that does something in a folder, with its output in a log there.
+// script returns a command that runs a shell script in dir and logs its output there.
 func script(dir, text string) host.Command {
 	return host.Command{Args: []string{"/bin/sh", "-c", text}, Dir: dir, Log: filepath.Join(dir, "log")}
 }
@@ -168,7 +169,7 @@ func TestHostProcesses(t *testing.T) {
 	h, _, _ := served(t, 1<<30)
 	ctx := t.Context()
 	dir := folder(t, h)
-	for range 2 { // the log of the second start follows the first's
+	for range 2 { // the second start appends to the log
 		p, err := h.Start(ctx, script(dir, "echo here; exec sleep 60"))
 		if err != nil {
 			t.Fatal(err)
@@ -184,7 +185,7 @@ func TestHostProcesses(t *testing.T) {
 		if p.How() != "signal: terminated" || !ended(p.ID()) {
 			t.Errorf("it has ended: %s", p.How())
 		}
-		p.Signal(syscall.SIGKILL) // too late, and no harm
+		p.Signal(syscall.SIGKILL) // harmless after the exit
 	}
 	var out, err strings.Builder
 	p, failed := h.Start(ctx, host.Command{Args: []string{"/bin/sh", "-c", "echo out; echo $WORD >&2; exit 3"}, Env: []string{"WORD=err"}, Dir: dir, Stdout: &out, Stderr: &err})
@@ -228,7 +229,7 @@ func TestProgramIsUploadedOnce(t *testing.T) {
 	}
 	other := filepath.Join(t.TempDir(), "other")
 	header := append([]byte("\x7fELF\x02\x01\x01"), make([]byte, 57)...)
-	header[16], header[18], header[20], header[52] = 2, 0xb7, 1, 64 // a program for aarch64
+	header[16], header[18], header[20], header[52] = 2, 0xb7, 1, 64 // ELF header for aarch64
 	if err := os.WriteFile(other, header, 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -238,7 +239,7 @@ func TestProgramIsUploadedOnce(t *testing.T) {
 	}
 }
 
-// What a host did between two looks is known of one that an agent serves, too.
+// Host interference can also be measured through an agent.
 func TestActivity(t *testing.T) {
 	h, _, _ := served(t, 1<<30)
 	before, err := h.Activity(t.Context(), nil)

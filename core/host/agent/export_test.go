@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Hurry lets connections of a test be silent for less.
+// Hurry shortens the silence timeout for the duration of a test.
 func Hurry(t *testing.T, most time.Duration) {
 	silence = most
 	t.Cleanup(func() { silence = Silence })

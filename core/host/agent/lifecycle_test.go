@@ -23,8 +23,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// working starts a process with a child on a host, in a folder of its own, and returns
-// what there is to be seen of them.
+// working starts a process with a child in a new directory on a host, and returns the
+// process and both IDs.
 func working(ctx context.Context, h host.Host, in string) (p host.Process, pids []int, err error) {
 	dir, err := h.MakeFolder(ctx, host.Folder{In: in, Name: "test"})
 	if err != nil {
@@ -44,8 +44,8 @@ func working(ctx context.Context, h host.Host, in string) (p host.Process, pids 
 	return p, []int{p.ID(), child}, ctx.Err()
 }
 
-// control has an agent start a process, says which processes there are and lives until it
-// is killed.
+// control starts a process through an agent, prints the process IDs and waits to be
+// killed.
 func control() {
 	stream, err := agent.StartCommand(command(os.Getenv("AGENT_TEST_PROGRAMS")))
 	if err != nil {
@@ -114,7 +114,7 @@ func TestClosedStream(t *testing.T) {
 	}
 }
 
-// mute is a stream that lives and lets nothing through any more, as a cut cable does.
+// mute is a connection that can silently drop all data, like a cut cable.
 type mute struct {
 	net.Conn
 	cut atomic.Bool
@@ -136,7 +136,7 @@ func (m *mute) Read(p []byte) (int, error) {
 }
 
 func TestSilentConnectionLoss(t *testing.T) {
-	agent.Hurry(t, 4*time.Second) // a busy machine takes some of it to answer
+	agent.Hurry(t, 4*time.Second) // long enough for a busy machine to respond
 	near, far := net.Pipe()
 	cable, served := &mute{Conn: near}, make(chan error, 1)
 	go func() {
@@ -197,7 +197,7 @@ func TestKilledAgent(t *testing.T) {
 	}
 }
 
-// brittle is a stream that ends when so much has been written to it.
+// brittle is a connection that closes after a number of bytes have been written.
 type brittle struct {
 	net.Conn
 	left int
@@ -223,7 +223,7 @@ func TestStreamClosedDuringUpload(t *testing.T) {
 	empty(t, programs)
 }
 
-// A disk that is full has room for nothing that it is sent, and the error says so.
+// Uploads to a full disk fail with ENOSPC and leave nothing behind.
 func TestHostWithFullDisk(t *testing.T) {
 	testenv.NeedRoot(t)
 	small := t.TempDir()

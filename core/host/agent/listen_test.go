@@ -10,8 +10,7 @@ import (
 	"testing"
 )
 
-// At a port that is open to many the agent speaks to the controller alone, and that to no
-// other agent.
+// The agent accepts only its controller, and the controller accepts only that agent.
 func TestAcceptsOnlyController(t *testing.T) {
 	controller, err := NewIdentity()
 	if err != nil {
@@ -45,14 +44,14 @@ func TestAcceptsOnlyController(t *testing.T) {
 	if !is {
 		t.Fatalf("it says %q", line[:n])
 	}
-	silent, err := net.Dial("tcp", address) // does not keep others out
+	silent, err := net.Dial("tcp", address) // an idle connection must not block others
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer silent.Close()
 	conn, err := tls.Dial("tcp", address, other.Only(string(key)))
 	if err == nil {
-		_, err = conn.Read(line) // the refusal comes after the client's handshake
+		_, err = conn.Read(line) // the rejection arrives after the client's handshake completes
 	}
 	if err == nil {
 		t.Error("somebody else is let in")
@@ -81,7 +80,7 @@ func TestAgentExitsWithoutController(t *testing.T) {
 	}
 }
 
-// writer does something when it is written to.
+// writer calls a function on every write.
 type writer func()
 
 func (w writer) Write(p []byte) (int, error) { w(); return len(p), nil }

@@ -7,7 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/host/kube"
 )
 
-// BenchmarkPods is what docs/hosts.md says of pods: how long it takes until two are hosts.
+// BenchmarkPods measures the time until two pods are usable as hosts, as quoted in
+// docs/hosts.md.
 func BenchmarkPods(b *testing.B) {
 	if os.Getenv("BENCHCTL_TEST_CLUSTER") == "" {
 		b.Skip("it needs a cluster: .ci/kubernetes go test -run '^$' -bench . ./core/host/kube")

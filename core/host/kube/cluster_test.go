@@ -17,11 +17,11 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// image is that of agents in the cluster of .ci/kubernetes.
+// image is the agent image in the cluster that .ci/kubernetes creates.
 const image = "benchctl-agent:test"
 
-// TestMain lets all tests be a user who has no rights but those that docs/hosts.md lists,
-// and the test's own binary be a controller that is killed.
+// TestMain runs all tests with only the RBAC permissions listed in docs/hosts.md. It also
+// lets the test binary act as a controller to be killed.
 func TestMain(m *testing.M) {
 	if folder := os.Getenv("BENCHCTL_TEST_CLUSTER"); folder != "" {
 		os.Setenv("KUBECONFIG", filepath.Join(folder, "user.conf"))
@@ -37,11 +37,11 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// namespace makes one in which the user has her rights.
+// namespace creates a namespace and grants the test user the documented permissions in it.
 func namespace(t testing.TB) string {
 	t.Helper()
 	testenv.NeedCluster(t)
-	name := strings.ToLower(t.Name() + "-" + rand.Text()[:6]) // a cluster may see a test many times
+	name := strings.ToLower(t.Name() + "-" + rand.Text()[:6]) // the test may run repeatedly on one cluster
 	admin(t, "", "create", "namespace", name)
 	admin(t, documented(t, "apiVersion: rbac"), "create", "--namespace", name, "-f", "-")
 	admin(t, "", "create", "rolebinding", "benchctl", "--namespace", name, "--role=benchctl", "--user=user")
@@ -49,7 +49,7 @@ func namespace(t testing.TB) string {
 	return name
 }
 
-// documented returns the YAML of docs/hosts.md that begins so.
+// documented returns the YAML block of docs/hosts.md that starts with beginning.
 func documented(t testing.TB, beginning string) string {
 	t.Helper()
 	docs, err := os.ReadFile("../../../docs/hosts.md")
@@ -64,7 +64,7 @@ func documented(t testing.TB, beginning string) string {
 	return beginning + rest
 }
 
-// admin executes kubectl for one who may do all.
+// admin runs kubectl as the cluster administrator.
 func admin(t testing.TB, stdin string, args ...string) string {
 	t.Helper()
 	cmd := exec.Command("kubectl", append([]string{"--kubeconfig", filepath.Join(os.Getenv("BENCHCTL_TEST_CLUSTER"), "admin.conf")}, args...)...)
@@ -76,7 +76,7 @@ func admin(t testing.TB, stdin string, args ...string) string {
 	return strings.TrimSpace(string(said))
 }
 
-// empty waits until nothing is left in a namespace, nor any process that reaches into it.
+// empty waits until a namespace has no jobs or pods and no local process refers to it.
 func empty(t testing.TB, namespace string) {
 	t.Helper()
 	for began := time.Now(); ; time.Sleep(200 * time.Millisecond) {

@@ -39,7 +39,7 @@ func TestPodsAreHosts(t *testing.T) {
 	if used, err := hosts[0].Usage(t.Context(), []int{p.ID()}, nil); err != nil || used.Processes[p.ID()].RSSBytes == 0 {
 		t.Errorf("a process uses %+v, %v", used, err)
 	}
-	// Each reaches the other's address, at which nobody listens here.
+	// A refused connection shows that the other pod is reachable.
 	if _, err := hosts[1].Dial(t.Context(), "tcp", net.JoinHostPort(hosts[0].About().Address, "1")); err == nil || !strings.Contains(err.Error(), "refused") {
 		t.Errorf("dial the other: %v", err)
 	}
@@ -94,7 +94,7 @@ func TestPodsOfKilledController(t *testing.T) {
 		t.Fatal(err)
 	}
 	line, _ := bufio.NewReader(output).ReadString('\n')
-	_ = controller.Process.Kill() // it may have ended, as the line tells
+	_ = controller.Process.Kill() // the controller may have exited; line is checked below
 	_ = controller.Wait()
 	if line != "ready\n" {
 		t.Fatal(line)
@@ -102,8 +102,8 @@ func TestPodsOfKilledController(t *testing.T) {
 	empty(t, ns)
 }
 
-// refusal returns why a pod does not start, with PATIENCE for how long it was waited for.
-// That is doubled while a slow cluster has not come to say anything.
+// refusal returns the error from starting a pod, with the timeout replaced by PATIENCE. It
+// doubles the timeout and retries while a slow cluster has not yet reported a reason.
 func refusal(t *testing.T, o kube.Options) string {
 	t.Helper()
 	for ; ; o.Patience *= 2 {
@@ -120,7 +120,7 @@ func refusal(t *testing.T, o kube.Options) string {
 	}
 }
 
-// What keeps pods from being hosts is one sentence, and nothing is left of the try.
+// Each start failure yields a one-line error and leaves nothing behind.
 func TestPodsThatDoNotStart(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t)

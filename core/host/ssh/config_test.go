@@ -17,8 +17,8 @@ import (
 // cheapKeyExchange saves most of the CPU time of a login.
 const cheapKeyExchange = "KexAlgorithms curve25519-sha256\n"
 
-// prepend puts text at the top of one of the server's files for the rest of a test: "config"
-// is the client's configuration, and "authorized" has the key that the server accepts.
+// prepend adds text to the top of one of the server's files until the test ends. "config"
+// is the client configuration, and "authorized" holds the key that the server accepts.
 func prepend(t *testing.T, server *sshtest.Server, name, text string) {
 	t.Helper()
 	bin, _, _ := strings.Cut(server.Path, ":")
@@ -47,7 +47,7 @@ func login(t *testing.T, server *sshtest.Server, script string) {
 	prepend(t, server, "authorized", fmt.Sprintf(`command="exec sh '%s'" `, path))
 }
 
-// expectUsable connects to the host n1, whose agent must answer.
+// expectUsable connects to host n1 and checks that its agent responds.
 func expectUsable(t *testing.T, server *sshtest.Server, agents ssh.Agents) {
 	t.Helper()
 	h, err := ssh.Connect(t.Context(), ssh.Target{Destination: "n1"}, agents)

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
 )
 
-// TestMain lets the test's own binary be the agent.
+// TestMain lets the test binary also act as the agent.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == "-programs" {
 		os.Exit(agent.Main(os.Args[1:], os.Stderr))
@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// itself is the test's own binary as the agent.
+// itself returns an Agents function that provides the test binary.
 func itself(t *testing.T) ssh.Agents {
 	self, err := os.Executable()
 	if err != nil {
@@ -38,7 +38,7 @@ func itself(t *testing.T) ssh.Agents {
 func TestHostOverSSH(t *testing.T) {
 	server := sshtest.Servers(t, 1)[0]
 	t.Setenv("PATH", server.Path)
-	for _, address := range []string{"", "127.0.0.9"} { // the second time the agent is there
+	for _, address := range []string{"", "127.0.0.9"} { // the second connection finds the agent cached
 		h, err := ssh.Connect(t.Context(), ssh.Target{Destination: "n1", Address: address}, itself(t))
 		if err != nil {
 			t.Fatal(err)
@@ -73,7 +73,7 @@ func TestHostOverSSH(t *testing.T) {
 	}
 }
 
-// What keeps a host from being reached is one sentence that says what to do.
+// Each connection failure yields a one-line error that suggests a fix.
 func TestUnreachableHosts(t *testing.T) {
 	server := sshtest.Servers(t, 1)[0]
 	t.Setenv("PATH", server.Path)
@@ -86,7 +86,7 @@ func TestUnreachableHosts(t *testing.T) {
 	}
 	refused("nobody@n1", "Permission denied (publickey): it takes none of the keys that ssh offers: see that `ssh nobody@n1` works without a question")
 	refused("no-such-host.invalid", "name a host that `ssh no-such-host.invalid` finds")
-	if err := os.WriteFile(filepath.Join(server.Cache, "benchctl"), nil, 0o600); err != nil { // where a folder is to be
+	if err := os.WriteFile(filepath.Join(server.Cache, "benchctl"), nil, 0o600); err != nil { // a file blocks the cache directory
 		t.Fatal(err)
 	}
 	refused("n1", "/benchctl is not writable: mkdir: ")
@@ -111,7 +111,7 @@ func TestRejectsUnknownHostKey(t *testing.T) {
 	}
 }
 
-// Who waits for ssh can give up.
+// Cancelling the context interrupts a hanging ssh.
 func TestCancelledConnection(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "ssh"), []byte("#!/bin/sh\nexec sleep 600\n"), 0o700); err != nil {

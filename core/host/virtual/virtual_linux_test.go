@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestMain lets the test's own binary be a hub, an agent, a server that says from which
-// address it is reached, and a benchctl that is killed.
+// TestMain lets the test binary also act as a hub, an agent, a server that replies with
+// its client's address, or a benchctl to be killed.
 func TestMain(m *testing.M) {
 	network.Main()
 	switch {
@@ -47,7 +47,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// work makes a folder on a host, starts a process in it, says where and waits.
+// work creates a directory on a host, starts a process in it, prints the path and waits.
 func work() error {
 	ctx := context.Background()
 	links, err := network.Start(ctx, network.Options{Hosts: make([]network.HostOptions, 1)})
@@ -70,7 +70,7 @@ func work() error {
 }
 
 func TestDirectoriesAreRemovedAfterKill(t *testing.T) {
-	hosts(t, 1) // or it is skipped
+	hosts(t, 1) // skips the test if namespaces are unavailable
 	cmd := exec.Command("/proc/self/exe", "benchctl")
 	cmd.Env = append(os.Environ(), "TMPDIR="+t.TempDir())
 	out, err := cmd.StdoutPipe()
@@ -96,7 +96,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// hosts returns some of a network, each served by an agent.
+// hosts starts a network of n hosts, each served by an agent.
 func hosts(t *testing.T, n int) (*network.Network, []host.Host) {
 	t.Helper()
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
@@ -134,7 +134,7 @@ func TestNodeIsReachableFromAnotherHost(t *testing.T) {
 		return string(said), err
 	}
 	said, err := ask(t.Context())
-	for ; err != nil; said, err = ask(t.Context()) { // until it listens
+	for ; err != nil; said, err = ask(t.Context()) { // retry until the server listens
 		select {
 		case <-p.Ended():
 			t.Fatal("the server has ended:", p.How())

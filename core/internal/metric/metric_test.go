@@ -12,7 +12,7 @@ import (
 )
 
 func TestEveryMetricIsComplete(t *testing.T) {
-	valid := regexp.MustCompile(`^[a-z0-9._-]+$`) // as thresholds accept
+	valid := regexp.MustCompile(`^[a-z0-9._-]+$`) // the names that thresholds accept
 	units := map[string]bool{}
 	for _, m := range All() {
 		for _, name := range append([]string{m.Name}, m.Aliases...) {

@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// TestMain lets the test's own binary be an owner that is killed: it makes folders
-// in those that it is told, says their names and waits.
+// TestMain lets the test binary also act as an owner to be killed. It creates a directory
+// in each argument, prints the paths and waits.
 func TestMain(m *testing.M) {
 	if os.Getenv("OWNED_TEST_OWNER") == "" {
 		os.Exit(m.Run())
@@ -31,8 +31,8 @@ func TestMain(m *testing.M) {
 	_, _ = io.Copy(io.Discard, os.Stdin) // until the test ends
 }
 
-// killed makes folders by a process that is killed then, and by one that lives
-// until the end of the test. It returns those of the latter.
+// killed creates directories from two processes, kills one, and keeps the other alive
+// until the test ends. It returns the live owner's directories.
 func killed(t *testing.T, dirs ...string) (alive []string) {
 	t.Helper()
 	for _, kill := range []bool{true, false} {
@@ -117,7 +117,7 @@ func TestRemovesOnlyOrphanedDirectories(t *testing.T) {
 	want := map[string]bool{alive[0]: true, mine.Path: true, young: true}
 	for _, left := range names(t, temporary) {
 		if _, err := os.Stat(filepath.Join(left, elsewhere)); err == nil {
-			continue // the note of the owner that lives
+			continue // the live owner's note
 		}
 		if !want[left] {
 			t.Errorf("%s is left", left)
@@ -135,8 +135,8 @@ func TestRemovesOnlyOrphanedDirectories(t *testing.T) {
 	}
 }
 
-// Whoever may write to the folder of temporary files may put there what looks
-// like a folder of ours.
+// Other users can plant entries in the temporary directory that look like owned
+// directories.
 func TestIgnoresEntriesPlantedByOthers(t *testing.T) {
 	dir, theirs := t.TempDir(), t.TempDir()
 	file := filepath.Join(theirs, "file")
@@ -149,7 +149,7 @@ func TestIgnoresEntriesPlantedByOthers(t *testing.T) {
 			return os.Symlink(file, filepath.Join(path, mark))
 		},
 		"benchctl-c": func(path string) error { return os.WriteFile(filepath.Join(path, mark, "x"), nil, 0o600) },
-		"benchctl-d": func(path string) error { // a note of a folder that is none of ours
+		"benchctl-d": func(path string) error { // a note that points to an unrelated directory
 			if err := os.WriteFile(filepath.Join(path, mark), nil, 0o600); err != nil {
 				return err
 			}
