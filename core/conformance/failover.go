@@ -17,7 +17,7 @@ const (
 	failoverWithin  = 30 * time.Second // time allowed for a session to recover
 	// failoverTimeouts is one more than the policy allows, for a slow machine.
 	failoverTimeouts = 2
-	// failoverValue is large enough to tell a write from keepalives by its size.
+	// failoverValue is a value size that distinguishes writes from keepalives.
 	failoverValue = 2000
 
 	// With driver.ReconnectPause these attempts take 0.4 s for each endpoint. A client that
@@ -136,7 +136,7 @@ func (p *proxied) write(s *client.Session, most int, after string) (timeouts int
 	return timeouts
 }
 
-// anyTimeouts is more than fit into failoverWithin.
+// anyTimeouts means no limit: this many timeouts take longer than failoverWithin.
 const anyTimeouts = int(failoverWithin/failoverTimeout) + 1
 
 // nodeOf returns the proxy that carries a session's writes, or nil if none does.

@@ -39,7 +39,7 @@ type Result struct {
 	Function Function      `json:"function"`
 	Verdict  Verdict       `json:"verdict"`
 	Proven   string        `json:"proven,omitempty"` // short summary of the proven behaviour
-	Detail   string        `json:"detail,omitempty"` // what was tried, or why it failed
+	Detail   string        `json:"detail,omitempty"` // test details, or the reason for the failure
 	Took     time.Duration `json:"took_ns"`
 	History  []Step        `json:"history,omitempty"` // operations that show the failure
 	Picture  string        `json:"picture,omitempty"` // file written by Draw

@@ -154,7 +154,7 @@ func (j *journal) remove(parent *node, name string, ino uint64, folder bool) (un
 		if folder {
 			flags = unix.AT_REMOVEDIR
 		}
-		_ = unix.Unlinkat(j.removed, kept, flags) // what stays is removed with the folder
+		_ = unix.Unlinkat(j.removed, kept, flags) // leftovers go when the data directory is removed
 	}
 	return undo, settle, nil
 }
