@@ -43,8 +43,8 @@ func validate(t *testing.T, s *jsonschema.Schema, source []byte) error {
 	return s.Validate(value)
 }
 
-// TestSchemaAccepts tries it on every definition that is shipped and on every
-// example of docs/workloads.md.
+// TestSchemaAccepts validates every shipped definition and every example in
+// docs/workloads.md.
 func TestSchemaAccepts(t *testing.T) {
 	s := compiled(t)
 	definitions, err := All()
@@ -72,7 +72,7 @@ func TestSchemaAccepts(t *testing.T) {
 	}
 }
 
-// whole uses most of the language.
+// whole is a definition that uses most fields.
 const whole = `name: whole
 version: 1
 summary: s
@@ -90,8 +90,7 @@ const measured = `  - {name: a, mix: {transaction: 5, get: rest}, for: 1m30s, ra
   - {name: c, mix: {lock: 1}, ops: 5, think: 0}
 `
 
-// TestSchemaRejects spoils that definition in ways that the language refuses
-// as well.
+// TestSchemaRejects applies invalid edits to whole that the parser also rejects.
 func TestSchemaRejects(t *testing.T) {
 	s := compiled(t)
 	if err := validate(t, s, []byte(whole)); err != nil {

@@ -46,8 +46,8 @@ func TestShippedDefinitions(t *testing.T) {
 	}
 }
 
-// TestReleasedDefinitionsAreUnchanged holds the hash of every definition that is
-// shipped: archives refuse another content under the same version.
+// TestReleasedDefinitionsAreUnchanged pins the hash of every shipped definition, because
+// archives reject different content under the same version.
 func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 	released := map[string]string{
 		"barrier@1":            "689c3848395d58f6a9dec0e34d2f8a359981ee85cd0c415199c9b7e07318b992",
@@ -153,7 +153,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 	}
 }
 
-// TestUnits holds the unit of every parameter, by its name.
+// TestUnits checks the unit of every parameter against its name.
 func TestUnits(t *testing.T) {
 	units := map[string]workload.Unit{
 		"duration": workload.UnitDuration, "warmup": workload.UnitDuration,
@@ -178,8 +178,7 @@ func TestUnits(t *testing.T) {
 	}
 }
 
-// TestFaultWorkloadsShareOneLoad: what shipped definitions with faults cost can be held against each
-// other where they execute the same.
+// Fault impact is comparable between shipped workloads only if they execute the same load.
 func TestFaultWorkloadsShareOneLoad(t *testing.T) {
 	load := func(name string) string {
 		d, err := Find(name)

@@ -38,7 +38,7 @@ func (r *running) removeKeys(ctx context.Context, p prepared, failure error) err
 		if err != nil {
 			return err
 		}
-		defer another.Close() //nolint:errcheck // what it was for is done, or has failed
+		defer another.Close() //nolint:errcheck // only the result of Clean matters
 		with = another
 	}
 	return with.Loads.Clean(ctx, p.setup, r.keys+"/")

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// What a run writes to a cluster that is not ours goes with it, however it ends; what
-// cannot be removed is said.
+// A run removes its keys from an external cluster however it ends, and reports any that it
+// cannot remove.
 func TestRunRemovesItsKeysFromExternalCluster(t *testing.T) {
 	const (
 		clean   = "clean /benchctl/1"
@@ -56,7 +56,7 @@ func TestRunRemovesItsKeysFromExternalCluster(t *testing.T) {
 	}
 }
 
-// The load is told the secret of its cluster, the archive is not.
+// The plugin receives the cluster's secret, but the archive does not.
 func TestASecretIsNotArchived(t *testing.T) {
 	w := newWorld(t)
 	told := ""

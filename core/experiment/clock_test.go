@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// TestWallClockStepDoesNotShiftRunTimes has a plugin whose wall clock was another when
-// it read the run's zero than benchctl's is when it hears of it.
+// The wall clock is stepped after the plugin reads the run start and before benchctl
+// receives it.
 func TestWallClockStepDoesNotShiftRunTimes(t *testing.T) {
 	for name, c := range map[string]struct {
 		set, early time.Duration
@@ -33,9 +33,9 @@ func TestWallClockStepDoesNotShiftRunTimes(t *testing.T) {
 					<-ctx.Done()
 				}
 				w.load = func(_ context.Context, r protocol.RunRequest, sink protocol.Sink) error {
-					time.Sleep(time.Second) // sessions are opened
+					time.Sleep(time.Second) // simulate opening sessions
 					began = c.early
-					zero := time.Now().Round(0).Add(-c.set) // as it comes over the protocol
+					zero := time.Now().Round(0).Add(-c.set) // the protocol drops the monotonic reading
 					time.Sleep(c.early)
 					err := sink.Started(zero, "")
 					time.Sleep(2 * time.Second)

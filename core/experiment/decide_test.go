@@ -14,7 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// fakeDecider decides a pair when it has so many blocks, by the names of its sides.
+// fakeDecider decides a pair once it has the number of blocks given in after, which is
+// keyed by the names of the two sides.
 type fakeDecider struct {
 	*world
 	plan    *Plan
@@ -58,7 +59,7 @@ func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]Pair, error) {
 	return undecided, nil
 }
 
-// decided is a plan of stores a, b and c, one run each in up to six blocks.
+// decided returns a plan that runs stores a, b and c until decided, in up to six blocks.
 func decided(t *testing.T, change ...func(*Spec)) *Plan {
 	t.Helper()
 	return planOf(t, func(s *Spec) {
@@ -102,7 +103,7 @@ func TestSkipsRunsOfDecidedPairs(t *testing.T) {
 			if looks := strings.Count(w.asked("look"), "look"); looks != c.looks {
 				t.Errorf("%d looks, want %d", looks, c.looks)
 			}
-			// What is left is run in the plan's order, block by block.
+			// The remaining runs keep the plan's order.
 			last := -1
 			for _, run := range w.runs {
 				if run.Position <= last {
@@ -164,7 +165,7 @@ func TestFailedRunDropsBlockFromPair(t *testing.T) {
 
 func TestResumeContinuesUntilDecided(t *testing.T) {
 	plan := decided(t)
-	// Two blocks are whole, and one of the third is there.
+	// Two blocks are complete, plus one run of the third.
 	var earlier []Completed
 	for _, run := range plan.Runs[:7] {
 		earlier = append(earlier, Completed{Position: run.Position, Store: run.Store, SHA256: "0123456789abcdef"})
@@ -173,7 +174,7 @@ func TestResumeContinuesUntilDecided(t *testing.T) {
 	cases := map[string]struct {
 		after map[string]int
 		want  map[string]int // runs by store
-		first string         // what is said first
+		first string         // the first line shown
 	}{
 		"all was decided": {map[string]int{"a b": 2, "a c": 2, "b c": 2}, nil, "show experiment 9, 0 runs"},
 		"one pair goes on": {map[string]int{"a b": 2, "a c": 2, "b c": 4}, map[string]int{"b": 2, "c": 2},
@@ -189,7 +190,7 @@ func TestResumeContinuesUntilDecided(t *testing.T) {
 			want := map[string]int{}
 			for store, n := range c.want {
 				if want[store] = n; store == third {
-					want[store]-- // which is there
+					want[store]-- // this run is already archived
 				}
 			}
 			expect(t, "executed", w.executed(), fmt.Sprintf("a %d, b %d, c %d", want["a"], want["b"], want["c"]))
@@ -197,7 +198,7 @@ func TestResumeContinuesUntilDecided(t *testing.T) {
 				t.Errorf("%+v, %v", outcome, err)
 			}
 			if strings.Contains(c.first, "%") {
-				left := 8 // of two stores in four blocks
+				left := 8 // two stores in four blocks
 				if third != "a" {
 					left--
 				}

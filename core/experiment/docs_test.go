@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// blocks returns the examples of a page in docs that are marked by a word.
+// blocks returns the fenced code blocks of a docs page that have the given language tag.
 func blocks(t *testing.T, page, mark string) [][]byte {
 	t.Helper()
 	text, err := os.ReadFile("../../docs/" + page)
@@ -27,7 +27,7 @@ func blocks(t *testing.T, page, mark string) [][]byte {
 }
 
 func TestExamplesInTheDocs(t *testing.T) {
-	// The page names the file of an example in docs/workloads.md.
+	// The page refers to an example workload from docs/workloads.md.
 	own := blocks(t, "workloads.md", "yaml")[0]
 	find := func(ref string) (*workload.Definition, error) {
 		if ref == "session-cache.yaml" {
@@ -37,7 +37,7 @@ func TestExamplesInTheDocs(t *testing.T) {
 	}
 	examples := blocks(t, "experiments.md", "yaml")
 	runs := []int{
-		6 * ((2*3+2*1)*3*4 - 3*4 - 7*1), // less zookeeper on 5 nodes, and one load with 50 threads elsewhere
+		6 * ((2*3+2*1)*3*4 - 3*4 - 7*1), // minus zookeeper on 5 nodes, and one load with 50 threads on the other setups
 		2 * 3,
 		2,
 	}
@@ -73,7 +73,7 @@ func TestThePlanInTheDocs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The page shows every member, and none is lost on the way.
+	// The page shows every field, and all of them survive a round trip.
 	if diff := cmp.Diff(members(t, examples[0]), members(t, document)); diff != "" {
 		t.Error(diff)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// FuzzParsePlan reads plans as they may come in an archive.
+// FuzzParsePlan parses arbitrary archived plans.
 func FuzzParsePlan(f *testing.F) {
 	f.Add([]byte(`{"version": 1, "seed": 1, "timeout_ns": 1000, "runs": [{"position": 0, "store": "etcd", "nodes": 1, "reads": "linearizable", "threads": 1, "workload": "w@1", "params": {}, "seed": 1}]}`))
 	f.Add([]byte(`[]`))

@@ -15,8 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// planOf returns a plan of one run of store a on three nodes, but for what is
-// changed.
+// planOf returns a plan with one run of store a on three nodes, as modified by change.
 func planOf(t *testing.T, change func(*Spec)) *Plan {
 	t.Helper()
 	s := spec(t)
@@ -152,8 +151,8 @@ func TestExperimentContinuesAfterFailedRun(t *testing.T) {
 func TestErrorsFailRunOrExperiment(t *testing.T) {
 	cases := map[string]struct {
 		call  string
-		ends  bool   // the experiment
-		ended string // the runs
+		ends  bool   // whether the experiment stops
+		ended string // final states of the runs
 	}{
 		"machine":                    {"machine", true, ""},
 		"environment":                {"archive environment", true, ""},
@@ -209,9 +208,9 @@ func TestUnsupportedOperationEndsExperiment(t *testing.T) {
 
 func TestInterruptKeepsMeasurements(t *testing.T) {
 	cases := map[string]struct {
-		at    string // the call during which ctx ends
+		at    string // the call during which ctx is canceled
 		ended string
-		shown string // of the first run's end
+		shown string // output at the end of the first run
 	}{
 		"reading the machine":   {"machine", "", ""},
 		"archiving the plan":    {"begin experiment of benchctl run", "", ""},

@@ -23,30 +23,29 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// world is all that an executor deals with, made up: plugins, clusters, an
-// archive, a machine. Everything that it is asked for is noted as a call, and
-// every call can be made to do something, or to fail.
+// world fakes all of an executor's dependencies: plugins, clusters, the archive and the
+// machine. It records every call, and a test can hook or fail any call.
 type world struct {
 	Executor
 	t *testing.T
 
 	mu       sync.Mutex
 	calls    []string
-	on       map[string]func() error // by call: what happens there
+	on       map[string]func() error // hooks, by call
 	clusters []*fakeCluster
 	runs     []*fakeRun
 	open     map[string]bool // plugins and clusters that have not been closed
 
-	// What plugins say and do; a test may set it before it executes anything.
+	// Plugin behaviour, which a test may change before executing a plan.
 	description protocol.Description
 	sha256      string
 	load        func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error
 	machine     record.Environment
-	// What the machine does in every phase, and how it counts what is written.
+	// The interference in every phase, and whether written bytes are counted inaccurately.
 	surroundings *record.Surroundings
 	foldsWrites  bool
-	external     bool        // its nodes are not ours to start
-	node         driver.Node // each of them
+	external     bool        // the cluster is external
+	node         driver.Node // description of every node
 }
 
 func newWorld(t *testing.T) *world {
@@ -89,7 +88,7 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// call notes a call and lets happen what is to happen there.
+// call records a call and runs its hook.
 func (w *world) call(ctx context.Context, format string, args ...any) error {
 	name := fmt.Sprintf(format, args...)
 	w.mu.Lock()
@@ -104,14 +103,14 @@ func (w *world) call(ctx context.Context, format string, args ...any) error {
 	return ctx.Err()
 }
 
-// fails lets a call fail.
+// fails makes a call fail and returns the error.
 func (w *world) fails(call string) error {
 	err := errors.New("no " + call)
 	w.on[call] = func() error { return err }
 	return err
 }
 
-// asked returns the calls that begin with one of some words, in their order.
+// asked returns the recorded calls that start with one of the words, in order.
 func (w *world) asked(words ...string) string {
 	var calls []string
 	for _, call := range w.calls {
@@ -122,7 +121,7 @@ func (w *world) asked(words ...string) string {
 	return strings.Join(calls, ", ")
 }
 
-// ended returns how the runs have ended, in their order.
+// ended returns the final states of the runs, in order.
 func (w *world) ended() string {
 	var states []string
 	for _, r := range w.runs {
@@ -150,7 +149,7 @@ func (w *world) Launch(ctx context.Context, store string, _ map[string]string) (
 	return Plugin{Identity: Identity{SHA256: w.sha256}, Setups: p, Nodes: p, Loads: p, Close: w.opened("plugin " + store)}, nil
 }
 
-// LaunchOn launches it as Launch does.
+// LaunchOn records the host and calls Launch.
 func (w *world) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (Plugin, error) {
 	if err := w.call(ctx, "on %s", on.About().Name); err != nil {
 		return Plugin{}, err
@@ -206,7 +205,7 @@ func (p fakePlugin) Acknowledged(context.Context, protocol.Acknowledgements) ([]
 }
 
 func (p fakePlugin) Clean(ctx context.Context, _ driver.Setup, prefix string) error {
-	before, _, _ := strings.Cut(prefix, "-") // the time
+	before, _, _ := strings.Cut(prefix, "-") // strip the timestamp
 	return p.call(ctx, "clean %s", before)
 }
 
@@ -214,7 +213,7 @@ func (p fakePlugin) Operate(ctx context.Context, _ driver.Setup, what driver.Cap
 	return p.call(ctx, "%s %s", what, endpoint)
 }
 
-// steady is a load that is over at once: in every phase a chunk of ten samples.
+// steady is a load that returns immediately, with one chunk of ten samples per phase.
 func steady(_ context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	if err := sink.Started(time.Now(), "1.2"); err != nil {
 		return err
@@ -243,8 +242,8 @@ type fakeCluster struct {
 
 	mu      sync.Mutex
 	running []string
-	leader  string        // empty: none leads
-	takes   time.Duration // to serve again
+	leader  string        // empty if there is no leader
+	takes   time.Duration // time for a node to become ready again
 }
 
 func (w *world) deploy(ctx context.Context, d node.Deployment) (Cluster, error) {
@@ -256,13 +255,13 @@ func (w *world) deploy(ctx context.Context, d node.Deployment) (Cluster, error) 
 	c.running, c.leader, c.takes = slices.Clone(c.nodes), c.nodes[0], 100*time.Millisecond
 	w.clusters = append(w.clusters, c)
 	if err := w.call(ctx, "deploy %s", c.name); err != nil {
-		return c, err // closed, as node.Deploy does
+		return c, err // already closed, as with node.Deploy
 	}
 	c.closing = w.opened(c.name)
 	return c, nil
 }
 
-// lose lets nodes end by themselves.
+// lose makes nodes exit unexpectedly.
 func (c *fakeCluster) lose(nodes ...string) {
 	for _, name := range nodes {
 		c.mu.Lock()
@@ -272,7 +271,7 @@ func (c *fakeCluster) lose(nodes ...string) {
 	}
 }
 
-// hang lets a node answer no more, of which there is no event.
+// hang makes a node unresponsive without an event.
 func (c *fakeCluster) hang(node string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -322,7 +321,7 @@ func (c *fakeCluster) down(ctx context.Context, verb string, kind node.EventKind
 	return nil
 }
 
-// StartNode lets a node run at once, and serve after a while.
+// StartNode marks a node as running immediately, and returns once it is ready.
 func (c *fakeCluster) StartNode(ctx context.Context, name string) error {
 	if err := c.call(ctx, "start %s", name); err != nil {
 		return err
@@ -425,8 +424,8 @@ func (a fakeArchive) BeginRun(ctx context.Context, r record.Run, phases []record
 	return run, nil
 }
 
-// fakeRun keeps what is archived of one run. As the archive does, it takes
-// nothing more after a call of it has failed.
+// fakeRun stores the archived data of one run. Like the real archive, it accepts nothing
+// more after a call has failed.
 type fakeRun struct {
 	*world
 	record.Run
@@ -531,7 +530,7 @@ func (r *fakeRun) Finish(ctx context.Context, state record.State, failure string
 	return nil
 }
 
-// history returns the run's events as they are archived, but those of a kind.
+// history returns the run's archived events, except those of the given kinds.
 func (r *fakeRun) history(but ...node.EventKind) string {
 	var events []string
 	for _, e := range r.events {
@@ -543,7 +542,7 @@ func (r *fakeRun) history(but ...node.EventKind) string {
 	return strings.Join(events, "; ")
 }
 
-// fakeObserver notes what is shown.
+// fakeObserver records the progress output.
 type fakeObserver struct{ *world }
 
 func (o fakeObserver) show(format string, args ...any) {

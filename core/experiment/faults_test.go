@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// suffering is a workload of a phase of ten seconds with some faults, and one of a second
-// after it.
+// suffering returns a workload with a ten-second phase with the given faults, followed by
+// a one-second phase without.
 func suffering(t *testing.T, faults string) *workload.Definition {
 	t.Helper()
 	d, err := workload.Parse("w.yaml", []byte("name: w\nversion: 1\nsummary: s\nsource: t\nkeys: {space: thread}\nvalues: {size: 1}\nphases:\n"+
@@ -34,8 +34,7 @@ func suffering(t *testing.T, faults string) *workload.Definition {
 	return d
 }
 
-// timed is a load whose phases last as long as they are to. Between two of them it does
-// nothing.
+// timed is a load that only waits for the duration of each phase.
 func timed(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	zero := time.Now()
 	if err := sink.Started(zero, "1.2"); err != nil {
@@ -55,10 +54,10 @@ func timed(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error
 	return sink.Finished(protocol.Finished{})
 }
 
-// told writes faults in lines: when they began and were over, what was done, to whom.
+// told formats each fault's start, end, action and target nodes.
 func told(faults []record.Fault) string {
 	var lines []string
-	order := func(a, b record.Fault) int { // what comes at the same moment has none
+	order := func(a, b record.Fault) int { // simultaneous faults have no defined order
 		return cmp.Or(cmp.Compare(a.Injected, b.Injected), slices.Compare(a.Nodes, b.Nodes))
 	}
 	for _, f := range slices.SortedFunc(slices.Values(faults), order) {
@@ -76,7 +75,7 @@ func TestFaults(t *testing.T) {
 	cases := map[string]struct {
 		faults   string
 		world    func(w *world)
-		happens  func(c *fakeCluster) // when the cluster has been deployed
+		happens  func(c *fakeCluster) // called once the cluster is deployed
 		want     string
 		warnings string // without the run's name
 		lost     int
@@ -188,7 +187,7 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-// elect lets a node lead from a moment of the load on.
+// elect makes a node the leader after a delay.
 func (c *fakeCluster) elect(name string, after time.Duration) {
 	time.AfterFunc(after, func() {
 		c.mu.Lock()
@@ -197,8 +196,7 @@ func (c *fakeCluster) elect(name string, after time.Duration) {
 	})
 }
 
-// TestSeedDeterminesFaultTargets has the same for every store, and another choice in
-// another repeat.
+// Every store gets the same targets within a repeat, and different ones in another repeat.
 func TestSeedDeterminesFaultTargets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -227,7 +225,7 @@ func TestSeedDeterminesFaultTargets(t *testing.T) {
 // TestRunContinuesWhileAllNodesAreTemporarilyDown kills a majority and then the rest.
 func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 	for name, c := range map[string]struct {
-		start error // of the last node
+		start error // result of restarting the last node
 		want  record.State
 	}{"they come": {nil, record.Complete}, "they do not": {errors.New("no"), record.Failed}} {
 		t.Run(name, func(t *testing.T) {
@@ -252,7 +250,7 @@ func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 	}
 }
 
-// TestInterruptDoesNotUndoFaults leaves a paused node to the end of its cluster.
+// After an interrupt, a paused node stays paused until its cluster is closed.
 func TestInterruptDoesNotUndoFaults(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -288,10 +286,10 @@ func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 	})
 }
 
-// TestDiskFaults has every fault of disks, and a node that ends of one.
+// TestDiskFaults injects every disk fault, including one that makes a node exit.
 func TestDiskFaults(t *testing.T) {
 	d := suffering(t, "{do: power, to: all, at: 1s, for: 1s}, {do: slow-disk, by: 50ms, to: 1, at: 3s, for: 1s}, {do: full-disk, to: 2, at: 3s, for: 1s}")
-	testenv.NeedFUSE(t) // the run would be refused
+	testenv.NeedFUSE(t) // otherwise the run is rejected
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
@@ -400,7 +398,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if strings.HasPrefix(c.fault, "{do: slow-disk") {
-				testenv.NeedFUSE(t) // or the lack of FUSE is the reason that is given
+				testenv.NeedFUSE(t) // otherwise the error would be about FUSE
 			}
 			w := newWorld(t)
 			w.node = c.node
@@ -424,7 +422,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 	}
 }
 
-// TestEveryActionHasAHandler holds the two tables to each other.
+// TestEveryActionHasAHandler checks that ways matches load.Actions.
 func TestEveryActionHasAHandler(t *testing.T) {
 	for _, name := range load.ActionNames() {
 		if ways[name].do == nil {
@@ -436,7 +434,7 @@ func TestEveryActionHasAHandler(t *testing.T) {
 	}
 }
 
-// TestTwoFaultsTargetDifferentNodes takes each follower once before any suffers again.
+// Every follower is targeted once before any is targeted again.
 func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -457,7 +455,7 @@ func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
 	})
 }
 
-// TestNewMemberIsAddedBeforeItStarts has the others told of it while the node is away.
+// The new member is added to the cluster while its node is still down.
 func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -476,7 +474,7 @@ func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 	})
 }
 
-// TestDriverPerformsMaintenanceOperations asks the plugin for it, at the endpoint of a node.
+// Maintenance operations go to the plugin, with the target node's endpoint.
 func TestDriverPerformsMaintenanceOperations(t *testing.T) {
 	const upkeep = "{do: compact, at: 1s}, {do: snapshot, to: 1, at: 2s}, {do: defragment, to: each, every: 4s}"
 	for name, c := range map[string]struct {

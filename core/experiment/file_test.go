@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// valid is an experiment that the cases below spoil.
+// valid is a valid experiment file, which the cases below modify.
 const valid = `name: choice
 summary: Which store for the lock service
 seed: 7
@@ -89,8 +89,8 @@ func TestParseFileReadsAllFields(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// etcd: (2 of durable on 3 nodes + 1 without a name) × 2 threads + loose with 2 heartbeats × 1 thread;
-	// raftembed: (4 + 1) × 2 + 1; each with 4 loads, twice.
+	// etcd: (2 durable on 3 nodes + 1 unnamed) × 2 threads + loose with 2 heartbeats × 1
+	// thread. raftembed: (4 + 1) × 2 + 1. Each has 4 loads and 2 repeats.
 	if want := ((3*2 + 2) + (5*2 + 1)) * 4 * 2; len(plan.Runs) != want {
 		t.Errorf("%d runs, want %d", len(plan.Runs), want)
 	}
@@ -125,7 +125,7 @@ func TestIsFileDetectsWorkloadsField(t *testing.T) {
 	}
 }
 
-// mistakes gives for each spoiled file the message, place included.
+// mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
 	"no YAML":               {"name: choice", "name: [", `x.yaml:1:7: this "[" has no closing "]"`},
 	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude`},

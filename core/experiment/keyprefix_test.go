@@ -36,7 +36,7 @@ func TestKeysFitBelowTheLongestPrefix(t *testing.T) {
 	if allocs := testing.AllocsPerRun(10, func() { g.Next() }); allocs > 0 {
 		t.Errorf("naming a key allocates %v times", allocs)
 	}
-	const moreDigits = 19 - 8 // in the name of the key with the highest number
+	const moreDigits = 19 - 8 // extra digits in the highest possible key number
 	if key := string(g.Key()); !strings.HasPrefix(key, prefix+"/") || len(key)+moreDigits > 250 || strings.Count(key, "/") > maxKeyParts {
 		t.Errorf("key %s has %d bytes", key, len(key))
 	}

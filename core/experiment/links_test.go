@@ -19,7 +19,7 @@ type wired struct{ *network.Network }
 func (w wired) Hosts() []host.Host { return make([]host.Host, len(w.Network.Hosts)) }
 func (w wired) Close() error       { w.Network.Close(); return nil }
 
-// wire makes the network of some nodes and their load.
+// wire creates a network for the given number of nodes and a load generator.
 func wire(t *testing.T, nodes int) *links {
 	t.Helper()
 	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
@@ -31,7 +31,7 @@ func wire(t *testing.T, nodes int) *links {
 	return &links{Network: wired{n}}
 }
 
-// send sends some datagrams over every link, and returns what the kernel has counted of them.
+// send sends datagrams over every link and returns the kernel's traffic counters for them.
 func send(t *testing.T, l *links, datagrams int) map[network.Way]network.Traffic {
 	t.Helper()
 	n := l.Network.(wired).Network
@@ -49,7 +49,7 @@ func send(t *testing.T, l *links, datagrams int) map[network.Way]network.Traffic
 				t.Fatal(err)
 			}
 			for range datagrams {
-				_, _ = c.Write([]byte("x")) // nobody listens there, which it may be told
+				_, _ = c.Write([]byte("x")) // nothing listens, so the write may fail
 			}
 			c.Close()
 		}
@@ -66,7 +66,8 @@ func send(t *testing.T, l *links, datagrams int) map[network.Way]network.Traffic
 	return after
 }
 
-// silent lists the ways on which nothing came through; c is the load.
+// silent lists the link directions on which nothing was delivered. "c" is the load
+// generator.
 func silent(l *links, traffic map[network.Way]network.Traffic) string {
 	var ways []string
 	for from := range l.load() + 1 {
@@ -79,7 +80,7 @@ func silent(l *links, traffic map[network.Way]network.Traffic) string {
 	return strings.Join(ways, " ")
 }
 
-// TestPartitions has the kernel's counters for a witness.
+// TestPartitions checks partitions against the kernel's traffic counters.
 func TestPartitions(t *testing.T) {
 	l := wire(t, 3)
 	for name, c := range map[string]struct {
@@ -112,7 +113,7 @@ func TestPartitions(t *testing.T) {
 	}
 }
 
-// TestOverlappingFaultsOnOneLink end one after the other.
+// TestOverlappingFaultsOnOneLink combines two faults and removes them one at a time.
 func TestOverlappingFaultsOnOneLink(t *testing.T) {
 	l := wire(t, 2)
 	l.distance = 2 * time.Hour
@@ -137,7 +138,7 @@ func TestOverlappingFaultsOnOneLink(t *testing.T) {
 	all(l.begin, lossy)
 	all(l.begin, narrow)
 	for way, want := range map[network.Way]network.Shape{
-		{From: 0, To: 1}: {Delay: 2 * time.Hour, Loss: 0.75, Rate: 1e6}, // an hour is the distance
+		{From: 0, To: 1}: {Delay: 2 * time.Hour, Loss: 0.75, Rate: 1e6}, // includes one hour of base delay
 		{From: 1, To: 0}: {Delay: 2 * time.Hour},
 		{From: 0, To: 2}: {Loss: 0.75, Rate: 1e6},
 		{From: 2, To: 0}: {},

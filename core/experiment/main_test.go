@@ -8,7 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 )
 
-// TestMain lets the test's own binary serve disks, as benchctl does, and hold a network.
+// TestMain lets the test binary act as the disk and network helper process, as benchctl
+// does.
 func TestMain(m *testing.M) {
 	disk.Main()
 	network.Main()

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 )
 
-// fakeNetwork notes what is asked of it.
+// fakeNetwork records its calls.
 type fakeNetwork struct {
 	*world
 	hosts   []host.Host
@@ -45,7 +45,7 @@ func (n *fakeNetwork) Shape(ctx context.Context, s network.Shape, ways ...networ
 	return n.call(ctx, "delay by %v %v", s.Delay, ways)
 }
 
-// TestPartitionImpliesEmulatedNetwork gives a run what its faults need, and no other.
+// A run gets an emulated network only if its faults need one.
 func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// lasting is a load of ten seconds in which something happens after four.
+// lasting returns a ten-second load that calls happens after four seconds.
 func lasting(happens func()) func(context.Context, protocol.RunRequest, protocol.Sink) error {
 	return func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 		if err := steady(ctx, r, sink); err != nil {
@@ -183,11 +183,11 @@ func TestReusedClusterIsReplacedAfterNodeLoss(t *testing.T) {
 	died := "node-exited node-3 signal: killed"
 	log := "node-log node-3 log of node-3 in cluster 1"
 	cases := map[string]struct {
-		during  func(w *world) // of the first run
-		after   func(w *world) // between the runs
+		during  func(w *world) // called during the first run
+		after   func(w *world) // called between the runs
 		first   string         // events of the first run
 		second  string
-		warning string // of the first run
+		warning string // expected for the first run
 	}{
 		"during a run": {func(w *world) { w.clusters[0].lose("node-3") }, func(*world) {}, "4s " + died, "-2s " + log,
 			"a, 3 nodes, 1 thread, phase delete: node-3 exited unexpectedly (signal: killed) 1.00 s into the phase; later results are from the remaining nodes"},

@@ -51,8 +51,8 @@ func TestNodesOnHosts(t *testing.T) {
 	}
 }
 
-// A name may stand for several hosts. Those that are made for an experiment are named by
-// what they are, so that another experiment's runs say the same.
+// One name may expand to several hosts. Hosts created for an experiment are described by
+// kind instead of by name, so that the notes match across experiments.
 func TestHostNameExpandsToSeveralHosts(t *testing.T) {
 	w := newWorld(t)
 	plan := planOf(t, func(s *Spec) {
@@ -82,7 +82,7 @@ func TestHostNameExpandsToSeveralHosts(t *testing.T) {
 	}
 }
 
-// disturbed is a host of which others use 0.8 of 2 processors.
+// disturbed is a host on which other processes use 0.8 of 2 CPUs.
 type disturbed struct {
 	host.Host
 	looks atomic.Int64
@@ -104,7 +104,7 @@ func TestRemoteInterferenceIsArchivedAndReported(t *testing.T) {
 	})
 	w.Hosts = func(_ context.Context, names []string) (hosts []host.Host, err error) {
 		for _, name := range names {
-			of := host.About{Name: name, Address: "127.0.0.2", Here: name == "n2"} // which is no other machine
+			of := host.About{Name: name, Address: "127.0.0.2", Here: name == "n2"} // n2 shares this machine
 			hosts = append(hosts, &disturbed{Host: host.NewLocal(of)})
 		}
 		return hosts, nil

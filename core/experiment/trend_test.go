@@ -9,7 +9,7 @@ import (
 func TestRatesOfAPhase(t *testing.T) {
 	const ms = time.Millisecond
 	cases := map[string]struct {
-		every time.Duration // that progress comes
+		every time.Duration // interval of progress reports
 		ended time.Duration
 		rates int
 	}{

@@ -46,7 +46,7 @@ func TestRelativePathsAreResolvedOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for range 2 { // again from elsewhere, as when it is resumed
+	for range 2 { // the second time from another directory, as on resume
 		if err := plan.ResolveOptions(description); err != nil {
 			t.Fatal(err)
 		}

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// paced is a load whose first phase ends with what is given, and is said to have
-// come in as often as rates say, in operations of equal parts of its time.
+// paced returns a load with one phase. rates gives the operations that it reports in equal
+// parts of the phase, and unstarted the arrivals left at its end.
 func paced(phase int, unstarted int64, rates ...int64) func(context.Context, protocol.RunRequest, protocol.Sink) error {
 	return func(_ context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 		err := errors.Join(sink.Started(time.Now(), ""), sink.PhaseStarted(phase, 0))
@@ -125,7 +125,7 @@ func TestMeasurementWarnings(t *testing.T) {
 	}
 }
 
-// busy samples a node and a client that each use a share of the two cores.
+// busy returns a sampler that reports the given CPU usage for a node and a client.
 func busy(cores float64) func(context.Context, time.Time, Cluster, host.Host, []int, func(record.NodeSecond)) {
 	return func(ctx context.Context, _ time.Time, _ Cluster, _ host.Host, _ []int, report func(record.NodeSecond)) {
 		tick := time.NewTicker(time.Second)
@@ -149,14 +149,14 @@ func TestResourceUsageIsArchivedUntilLoadEnds(t *testing.T) {
 		if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
 			t.Fatal(err)
 		}
-		if n := len(w.runs[0].seconds); n < 18 || n > 20 { // ten seconds of two processes; the last may come too late
+		if n := len(w.runs[0].seconds); n < 18 || n > 20 { // ten seconds for two processes; the last second may be missed
 			t.Errorf("%d seconds", n)
 		}
 	})
 }
 
-// failing is a load in which operations of one phase fail: as many as are given,
-// and as many as are given succeed. The other phases succeed.
+// failing returns a load whose named phase has the given numbers of failed and successful
+// operations. The other phases succeed.
 func failing(in string, failed, succeeded int64) func(context.Context, protocol.RunRequest, protocol.Sink) error {
 	return func(_ context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 		err := sink.Started(time.Now(), "")
@@ -202,7 +202,7 @@ func TestPhaseWithoutSuccessFailsRun(t *testing.T) {
 	}
 }
 
-// What went before is said, when later phases have nothing either.
+// If several phases have no successful operation, the error names the first.
 func TestPhasesWithoutASuccess(t *testing.T) {
 	w := newWorld(t)
 	w.load = func(_ context.Context, r protocol.RunRequest, sink protocol.Sink) error {

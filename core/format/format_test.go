@@ -62,7 +62,7 @@ func TestSizes(t *testing.T) {
 	}
 }
 
-// TestAtMostThreeSignificantDigits walks over every threshold in steps of one bit.
+// TestAtMostThreeSignificantDigits tests the floats next to every rounding threshold.
 func TestAtMostThreeSignificantDigits(t *testing.T) {
 	for power := -6; power < 3; power++ {
 		x := math.Pow(10, float64(power))

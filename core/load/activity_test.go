@@ -12,7 +12,7 @@ func TestActivity(t *testing.T) {
 	cases := map[string]struct {
 		phase   Phase
 		threads int
-		want    []int // active in the middle of each second
+		want    []int // active threads in the middle of each second
 	}{
 		"all":                  {Phase{For: 3 * second}, 7, []int{7, 7, 7}},
 		"some":                 {Phase{For: 3 * second, Active: 2}, 7, []int{2, 2, 2}},
@@ -38,7 +38,7 @@ func TestActivity(t *testing.T) {
 			agree(t, c.phase, c.threads)
 		})
 	}
-	// Times that steps do not divide evenly.
+	// Durations that are not a multiple of the number of steps.
 	for _, over := range []time.Duration{1, 2, 10, 999, 1_000_003, 3600*second + 1} {
 		for _, steps := range []int{0, 2, 3, 7, 1000} {
 			t.Run(fmt.Sprintf("%v in %d", over, steps), func(t *testing.T) {
@@ -55,8 +55,8 @@ func TestActivity(t *testing.T) {
 	}
 }
 
-// agree demands that Activity and ActiveAt say the same of every thread, at
-// the very edges of its activity.
+// agree checks that Activity and ActiveAt agree at the exact start and end of every
+// thread's activity.
 func agree(t *testing.T, p Phase, threads int) {
 	t.Helper()
 	for thread := range threads {

@@ -15,7 +15,7 @@ func TestAmounts(t *testing.T) {
 	}
 }
 
-// FuzzAmounts writes what it has read so that it reads the same.
+// FuzzAmounts checks that parsed amounts survive formatting and parsing again.
 func FuzzAmounts(f *testing.F) {
 	for _, text := range []string{"50ms", "7%", "1500kbit", "1e-300%", "1e300Gbit"} {
 		f.Add(text)

@@ -42,7 +42,7 @@ func merged(all [][]float64) []float64 {
 	return inOrder
 }
 
-// perInterval counts arrivals in equal parts of a time.
+// perInterval counts the arrivals in each of several equal intervals.
 func perInterval(arrivals []float64, over time.Duration, parts int) []int {
 	counts := make([]int, parts)
 	for _, at := range arrivals {
@@ -65,7 +65,7 @@ func TestConstantArrivals(t *testing.T) {
 	cases := map[string]struct {
 		phase   Phase
 		threads int
-		total   float64 // arrivals a second of all threads
+		total   float64 // arrivals per second of all threads
 	}{
 		"one thread":      {Phase{For: time.Second, Rate: 1000}, 1, 1000},
 		"several":         {Phase{For: time.Second, Rate: 1000}, 7, 1000},
@@ -97,8 +97,8 @@ func TestConstantArrivals(t *testing.T) {
 	}
 }
 
-// TestArrivalsFollowRamps counts the arrivals of all threads in ten parts of
-// the phase. The integral of the rate over each says how many there should be.
+// TestArrivalsFollowRamps compares the arrivals in each tenth of the phase with the
+// integral of the rate.
 func TestArrivalsFollowRamps(t *testing.T) {
 	const over = 10 * time.Second
 	cases := map[string]struct {
@@ -161,7 +161,8 @@ func TestArrivalsFollowRamps(t *testing.T) {
 	}
 }
 
-// TestThreadsShareArrivals counts what each thread gets while others join.
+// TestThreadsShareArrivals counts each thread's arrivals while the number of threads ramps
+// up.
 func TestThreadsShareArrivals(t *testing.T) {
 	for _, process := range Processes {
 		p := Phase{For: 100 * time.Second, Rate: 120, Per: PerTotal, Arrivals: process, Active: 1, ActiveTo: 4}
@@ -183,8 +184,8 @@ func TestThreadsShareArrivals(t *testing.T) {
 	}
 }
 
-// TestPoissonArrivals looks at each thread and at all together: gaps are
-// exponential, and counts in windows vary as much as they are on average.
+// TestPoissonArrivals checks, per thread and overall, that gaps are exponential and that
+// the variance of the counts per window equals their mean.
 func TestPoissonArrivals(t *testing.T) {
 	p := Phase{For: 1000 * time.Second, Rate: 40, Per: PerTotal, Arrivals: ProcessPoisson}
 	all := arrivalsOf(t, p, 1, 4, math.MaxInt)
@@ -211,7 +212,8 @@ func TestPoissonArrivals(t *testing.T) {
 			for _, n := range perInterval(arrivals, p.For, 1000) {
 				counts = append(counts, float64(n))
 			}
-			// The standard errors of mean and variance of 1000 counts.
+			// The tolerances use the standard errors of the mean and variance of 1000
+			// counts.
 			mean, variance := meanAndVariance(counts)
 			if math.Abs(mean-rate) > unlikely*math.Sqrt(rate/1000) {
 				t.Errorf("mean %v, want %v", mean, rate)
@@ -221,7 +223,7 @@ func TestPoissonArrivals(t *testing.T) {
 			}
 		})
 	}
-	// Arrivals of one thread say nothing about those of another.
+	// The arrivals of different threads are uncorrelated.
 	together := 0.0
 	first, second := perInterval(all[0], p.For, 1000), perInterval(all[1], p.For, 1000)
 	for i := range first {
@@ -232,7 +234,8 @@ func TestPoissonArrivals(t *testing.T) {
 	}
 }
 
-// TestConstantIsNotPoisson shows that the tests above tell them apart.
+// TestConstantIsNotPoisson confirms that the checks above can distinguish the two
+// processes.
 func TestConstantIsNotPoisson(t *testing.T) {
 	p := Phase{For: 1000 * time.Second, Rate: 40.3, Per: PerTotal, Arrivals: ProcessConstant}
 	var counts []float64
@@ -265,7 +268,7 @@ func TestSeedDeterminesArrivals(t *testing.T) {
 	}
 }
 
-// TestArrivalsAtTheLimits asks for what the arithmetic can just bear.
+// TestArrivalsAtTheLimits uses extreme rates and durations.
 func TestArrivalsAtTheLimits(t *testing.T) {
 	for _, process := range Processes {
 		for _, p := range []Phase{
@@ -281,7 +284,7 @@ func TestArrivalsAtTheLimits(t *testing.T) {
 	}
 }
 
-// TestArrivalsAllocateNothing crosses many steps.
+// The ramp has many steps, so that step changes are covered too.
 func TestArrivalsAllocateNothing(t *testing.T) {
 	for _, process := range Processes {
 		for _, per := range Pers {
@@ -294,7 +297,6 @@ func TestArrivalsAllocateNothing(t *testing.T) {
 	}
 }
 
-// TestASearchTriesConstantRates asks for the phase of one rate.
 func TestASearchTriesConstantRates(t *testing.T) {
 	p := Phase{For: time.Second, Rate: 10, RateTo: 90, Steps: 5, Per: PerTotal, Arrivals: ProcessConstant, Until: &Bound{"p99", time.Millisecond}}
 	tried := p.At(40)

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// FuzzValidate demands of every document that is accepted as a load that its
-// operations and arrivals can be made.
+// FuzzValidate checks that every load that passes validation can generate operations and
+// arrivals.
 func FuzzValidate(f *testing.F) {
 	loads := everyChoice()
 	loads["everything"] = everything()
@@ -43,7 +43,7 @@ func FuzzValidate(f *testing.F) {
 	})
 }
 
-// operation demands that what was generated is what the operation asks for.
+// operation checks that the generated key and value suit the operation.
 func operation(t *testing.T, g *Generator, op sample.Op) {
 	t.Helper()
 	if op.Origin() != sample.FromMix {
@@ -58,7 +58,7 @@ func operation(t *testing.T, g *Generator, op sample.Op) {
 	}
 }
 
-// arrivals demands that arrivals are in order.
+// arrivals checks that arrivals are in order.
 func arrivals(t *testing.T, a *Arrivals) {
 	t.Helper()
 	before := time.Duration(0)

@@ -36,7 +36,7 @@ func TestThreadSpace(t *testing.T) {
 		{"create /b/w007/00000000", "create /b/w007/00000001"},
 		{"create /b/t007/00000000", "create /b/t007/00000001", "create /b/t007/00000002"},
 		{"set /b/t007/00000000", "set /b/t007/00000001", "set /b/t007/00000002", "set /b/t007/00000000"},
-		{"delete /b/t007/00000000", "delete /b/t007/00000001", "delete /b/t007/00000002"}, // and then none is left
+		{"delete /b/t007/00000000", "delete /b/t007/00000001", "delete /b/t007/00000002"}, // no keys are left afterwards
 		nil,
 		{"list /b/t007/"},
 		{"create-sequential /b/t007/s-"},
@@ -77,8 +77,8 @@ func TestSharedSpace(t *testing.T) {
 	}
 }
 
-// TestKeysOfRecipes asks for the operations whose keys lie outside of the key
-// space, and for those that look alike and lie within.
+// TestKeysOfRecipes covers the operations whose keys are outside the key space, and
+// similar ones whose keys are inside it.
 func TestKeysOfRecipes(t *testing.T) {
 	w := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseSequential, Count: 3}, Values: Values{Size: 9}}
 	for _, op := range []sample.Op{sample.OpLock, sample.OpExpire, sample.OpElection, sample.OpBarrierEnter, sample.OpOpenSession, sample.OpCompareAndSet, sample.OpReadModifyWrite} {
@@ -111,8 +111,8 @@ func TestKeysOfRecipes(t *testing.T) {
 	}
 }
 
-// TestEveryOperationIsGenerated walks the table of operations: the generator has
-// to make of each what the table says of it.
+// TestEveryOperationIsGenerated checks the generator's output for each operation against
+// the operation table.
 func TestEveryOperationIsGenerated(t *testing.T) {
 	keys := map[sample.Target]string{}
 	for _, op := range sample.Ops() {
@@ -177,9 +177,8 @@ func TestSeedDeterminesSequence(t *testing.T) {
 	}
 }
 
-// TestGeneratorContinuesFromPrevious has one that is ahead go back to where another one is, in
-// the midst of one phase and in the next.
-func TestGeneratorContinuesFromPrevious(t *testing.T) {
+// Follow rewinds a generator that is ahead, both within a phase and across phases.
+func TestFollowCopiesGeneratorPosition(t *testing.T) {
 	next := func(g *Generator, n int) (all []string) {
 		for range n {
 			op, ok := g.Next()

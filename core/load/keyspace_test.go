@@ -13,10 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// only is a phase of one operation.
+// only returns a phase with a single operation.
 func only(op sample.Op) Phase { return mix(Share{op, 1}) }
 
-// numberOf returns the number that names a key.
+// numberOf returns the number in a key's name.
 func numberOf(t *testing.T, key []byte) int {
 	t.Helper()
 	n, err := strconv.Atoi(string(key[strings.LastIndexByte(string(key), '/')+1:]))
@@ -41,7 +41,7 @@ func zipfian(n int, s float64) []float64 {
 
 func uniform(n int) []float64 { return zipfian(n, 0) }
 
-// hot returns the probabilities when the first keys get a share of all.
+// hot returns the probabilities of a hotspot distribution.
 func hot(n, hot int, share float64) []float64 {
 	p := make([]float64, n)
 	for i := range p {
@@ -57,8 +57,8 @@ func backwards(p []float64) []float64 {
 	return p
 }
 
-// choosing are choices among 200 keys, the probabilities that they should
-// follow and those of something close to it, which the test must tell apart.
+// choosing lists distributions over 200 keys, with the expected probabilities and similar
+// wrong ones that the test must reject.
 var choosing = map[string]struct {
 	keys        Keys
 	want, wrong []float64
@@ -78,8 +78,8 @@ var choosing = map[string]struct {
 	"sequential":       {Keys{Choose: ChooseSequential}, uniform(200), hot(200, 100, 0.52)},
 }
 
-// TestChoices draws from a shared space and from a thread's own, each choice
-// with a fixed seed.
+// TestChoices samples each distribution in a shared and a per-thread space, with a fixed
+// seed.
 func TestChoices(t *testing.T) {
 	const n = 400_000
 	for name, c := range choosing {
@@ -111,8 +111,8 @@ func TestChoices(t *testing.T) {
 	}
 }
 
-// TestLatestFollowsCreation creates, deletes and reads in one mix: every read
-// is by the recency of the keys that live at that moment.
+// TestLatestFollowsCreation mixes creates, deletes and reads. Each read must follow the
+// recency of the keys that exist at that time.
 func TestLatestFollowsCreation(t *testing.T) {
 	w := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseLatest, Skew: 0.99}, Phases: []Phase{
 		mix(Share{sample.OpCreate, 0.3}, Share{sample.OpDelete, 0.2}, Share{sample.OpGet, 0.5}),
@@ -141,8 +141,8 @@ func TestLatestFollowsCreation(t *testing.T) {
 			}
 		}
 	}
-	// Where each rank lies in the distribution of its moment is uniform, if a
-	// step of that distribution counts as any point of it.
+	// Randomized probability integral transform: if each rank follows the distribution at
+	// its time, the transformed ranks are uniform.
 	uniformly := func(s float64) bool {
 		sums := []float64{0}
 		for rank := range slices.Max(live) {
@@ -163,8 +163,7 @@ func TestLatestFollowsCreation(t *testing.T) {
 	}
 }
 
-// TestLatestInASharedSpace reads the thread's own additions before the keys
-// that all share.
+// In a shared space, a thread's own keys count as newer than the shared keys.
 func TestLatestInASharedSpace(t *testing.T) {
 	w := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseLatest, Skew: 100, Count: 10}, Phases: []Phase{
 		only(sample.OpGet), only(sample.OpCreate), only(sample.OpDelete),
@@ -197,8 +196,7 @@ func TestZipfWhenTheKeysGrow(t *testing.T) {
 	}
 }
 
-// TestZipfExtremes draws where the arithmetic is at its limits: it must end,
-// and within the ranks that exist.
+// With extreme parameters, a draw must terminate and return a valid rank.
 func TestZipfExtremes(t *testing.T) {
 	for _, s := range []float64{Limits.Skew.Least, 0.5, 1, 2, 30, Limits.Skew.Most} {
 		for _, n := range []int64{1, 2, 3, Limits.Count.Most} {
@@ -252,7 +250,8 @@ func TestTree(t *testing.T) {
 	}
 }
 
-// everyChoice are loads that between them use every choice and shape.
+// everyChoice returns loads that together cover every key distribution, space and tree
+// shape.
 func everyChoice() map[string]*Load {
 	loads := map[string]*Load{}
 	for name, c := range choosing {

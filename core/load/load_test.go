@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// everything uses all members that one load can have.
+// everything returns a load that uses as many fields as one load can.
 func everything() *Load {
 	return &Load{
 		Name: "w", Version: 1,
@@ -50,7 +50,7 @@ func TestLoadJSONRoundTrip(t *testing.T) {
 	}
 }
 
-// TestValidate spoils a load as no definition could.
+// TestValidate covers invalid loads that no workload file could produce.
 func TestValidate(t *testing.T) {
 	const ramp, search, closed = 1, 2, 3
 	cases := map[string]struct {

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// What is said to arrive is what the threads are given.
+// Phase.Offered must match the arrivals that the threads generate.
 func TestOfferedRateMatchesArrivals(t *testing.T) {
 	phase := load.Phase{For: 10 * time.Second, Rate: 1000, Per: load.PerTotal, Arrivals: load.ProcessConstant}
 	cases := map[string]func(*load.Phase){

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// The expected shares are those of YCSB's ScrambledZipfianGenerator with 1,000 records.
+// The expected frequencies come from YCSB's ScrambledZipfianGenerator with 1,000 records.
 func TestScrambledZipfianMatchesYCSB(t *testing.T) {
 	const records, draws = 1000, 200_000
 	g := NewGenerator(&Load{

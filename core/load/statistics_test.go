@@ -5,14 +5,12 @@ import (
 	"slices"
 )
 
-// unlikely is the quantile of the standard normal distribution that one in a
-// thousand exceeds: what a sample of what was asked for rarely shows.
+// unlikely is the 99.9th percentile of the standard normal distribution.
 const unlikely = 3.09
 
-// fits compares counts with the probabilities that they should follow, by
-// Pearson's chi-square. Cells of which fewer than 5 are expected are merged
-// with the next. The bound is Wilson's and Hilferty's approximation ("The
-// distribution of chi-square", PNAS 17, 1931).
+// fits is Pearson's chi-square goodness-of-fit test. Cells with an expected count below 5
+// are merged with the next. The critical value uses the approximation of Wilson and
+// Hilferty ("The distribution of chi-square", PNAS 17, 1931).
 func fits(counts []int, probabilities []float64) bool {
 	n := 0
 	for _, count := range counts {
@@ -36,14 +34,14 @@ func fits(counts []int, probabilities []float64) bool {
 		observed, expected = 0, 0
 	}
 	if cells == 1 {
-		return true // all are where they should be
+		return true // all counts are in the expected cell
 	}
 	k := 2 / (9 * float64(cells-1))
 	return square < float64(cells-1)*math.Pow(1-k+unlikely*math.Sqrt(k), 3)
 }
 
-// follows compares a sample with a continuous distribution function, by
-// Kolmogorov and Smirnov. One sample in a thousand exceeds the bound.
+// follows is the Kolmogorov-Smirnov test of a sample against a continuous distribution
+// function, at the 0.001 level.
 func follows(sample []float64, distribution func(float64) float64) bool {
 	slices.Sort(sample)
 	n, distance := float64(len(sample)), 0.0

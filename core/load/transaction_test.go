@@ -14,8 +14,8 @@ func transactions(keys Keys, each int) *Load {
 	return &Load{Keys: keys, Values: Values{Size: 20}, Phases: []Phase{phase, only(sample.OpCreate), only(sample.OpGet)}}
 }
 
-// TestTransactionKeysDiffer draws from so few keys, and with such a skew, that
-// most draws are of keys which the transaction has already.
+// TestTransactionKeysDiffer uses few keys and a high skew, so that most draws are
+// duplicates.
 func TestTransactionKeysDiffer(t *testing.T) {
 	for name, keys := range map[string]Keys{
 		"sequential": {Choose: ChooseSequential},
@@ -60,8 +60,7 @@ func TestTransactionKeysDiffer(t *testing.T) {
 	}
 }
 
-// TestTransactionRequiresEnoughKeys tries one in a thread's own space before enough
-// keys are there.
+// A transaction in a per-thread space is not generated until enough keys exist.
 func TestTransactionRequiresEnoughKeys(t *testing.T) {
 	w := transactions(Keys{Space: SpaceThread, Choose: ChooseUniform}, 3)
 	g := NewGenerator(w, 1, 0, 1, "/b")

@@ -52,8 +52,7 @@ func TestSizes(t *testing.T) {
 	}
 }
 
-// TestCompressible compresses a thousand values in a row, as a store's page
-// or log would have them.
+// TestCompressible compresses a thousand consecutive values, as in a store's page or log.
 func TestCompressible(t *testing.T) {
 	for _, size := range []int{200, 1000, 5000} {
 		for _, percent := range []float64{0, 25, 50, 90, 100} {
@@ -70,8 +69,8 @@ func TestCompressible(t *testing.T) {
 				}
 				w.Close()
 				saved := 100 * (1 - float64(packed.Len())/float64(total))
-				// Stamps resemble each other, and what is taken away leaves a
-				// few bytes that say so: together 8 bytes in 200.
+				// Stamps compress a little, and encoding the zeros costs a few bytes. The
+				// tolerance allows 8 bytes in 200 for both.
 				if math.Abs(saved-percent) > 4 {
 					t.Errorf("%.1f %% could be taken away", saved)
 				}

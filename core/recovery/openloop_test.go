@@ -30,7 +30,7 @@ func TestOpenLoopIdleTimeIsNotAnOutage(t *testing.T) {
 	for name, c := range map[string]struct {
 		load                    load
 		faults                  []record.Fault
-		outage, ofThread, usual time.Duration // of the first fault
+		outage, ofThread, usual time.Duration // expected for the first fault
 	}{
 		"a healthy store": {load{arrivals(0, 1410*ms, 0, 0, sample.OK)}, faultsAt(8 * s), 2 * ms, 2 * ms, 2 * ms},
 		"reads between rare writes": {

@@ -22,7 +22,7 @@ const (
 // load is the samples of a phase, by thread.
 type load [][]sample.Sample
 
-// all hands them out in chunks of few, of one thread after the other.
+// all delivers the samples in small chunks, alternating between threads.
 func (l load) all(take func(int, []sample.Sample)) error {
 	for chunk := range slices.Max(append([]int{0}, lengths(l)...))/7 + 1 {
 		for thread, samples := range l {
@@ -42,8 +42,8 @@ func lengths(l load) []int {
 	return all
 }
 
-// steady is a closed loop of one thread that executes op, with an answer each 10 ms, 5 ms
-// after the last one began to be counted. While the store is out nothing is answered.
+// steady simulates one thread that executes op in a closed loop, with a response every 10
+// ms. There are no responses during the outages in out.
 func steady(op sample.Op, until time.Duration, out ...[2]time.Duration) []sample.Sample {
 	var samples []sample.Sample
 	for at := time.Duration(0); at < until; {
@@ -85,7 +85,7 @@ func TestFaultImpact(t *testing.T) {
 		}
 		return samples
 	}
-	arriving := func() []sample.Sample { // each 10 ms, whether or not the store answers; it catches up at five times the rate
+	arriving := func() []sample.Sample { // open loop with an arrival every 10 ms; the store catches up at five times that rate
 		var samples []sample.Sample
 		free := time.Duration(0)
 		for at := time.Duration(0); at < 20*s; at += 10 * ms {
@@ -98,7 +98,7 @@ func TestFaultImpact(t *testing.T) {
 		}
 		return samples
 	}
-	const early = 8*s + 2*ms // while an operation is under way that began at 8 s
+	const early = 8*s + 2*ms // during an operation that started at 8 s
 	for _, c := range []struct {
 		name   string
 		load   load
@@ -165,8 +165,8 @@ func TestFaultImpact(t *testing.T) {
 		if got.Outage != 2*s+2*ms || *got.Recovered != 2*s || got.LostOps != 200 {
 			t.Errorf("%+v", got)
 		}
-		// What should have started in the outage waited for up to 2 s, and what came while
-		// the store caught up for less and less.
+		// Operations due during the outage waited up to 2 s. The wait shrank while the
+		// store caught up.
 		if got.P99Before > 3*ms || got.P99During < 1900*ms || got.P99After < 100*ms {
 			t.Errorf("p99 %v, %v, %v", got.P99Before, got.P99During, got.P99After)
 		}
@@ -176,7 +176,7 @@ func TestFaultImpact(t *testing.T) {
 			return sample.Sample{Intended: int64(acknowledged), Start: int64(acknowledged), Latency: int64(delay), Op: sample.OpWatch, Status: status}
 		}
 		watcher := []sample.Sample{
-			told(s, 3*ms, sample.OK), told(2*s, 2*ms, sample.OK), told(7990*ms, 5*ms, sample.OK), // usual
+			told(s, 3*ms, sample.OK), told(2*s, 2*ms, sample.OK), told(7990*ms, 5*ms, sample.OK), // baseline
 			told(8*s, 2*s, sample.OK), told(9*s, s, sample.OK), told(11*s, 2*ms, sample.OK), told(9500*ms, 4*s, sample.Timeout),
 			told(14*s, 4*ms, sample.OK), told(19*s, s, sample.Timeout),
 		}
@@ -202,7 +202,7 @@ func TestFaultImpact(t *testing.T) {
 	})
 }
 
-// TestImpossibleTimes has what a damaged archive may hold.
+// TestImpossibleTimes uses timestamps that a corrupt archive might contain.
 func TestImpossibleTimes(t *testing.T) {
 	far := []sample.Sample{{Start: 1 << 60, Latency: 1, Op: sample.OpSet}}
 	for _, c := range []struct {
@@ -219,11 +219,11 @@ func TestImpossibleTimes(t *testing.T) {
 	}
 }
 
-// nearly holds percentiles to what a histogram is sure of.
+// nearly compares durations within a histogram's precision.
 var nearly = cmp.Comparer(func(a, b time.Duration) bool { return math.Abs(float64(a-b)) <= float64(max(a, b))/128 })
 
-// TestMatchesNaiveImplementation computes every figure from all samples at once, as the
-// package's comment defines it.
+// TestMatchesNaiveImplementation compares Of with a direct implementation of the
+// definitions in the package comment.
 func TestMatchesNaiveImplementation(t *testing.T) {
 	back := 0
 	for seed := range uint64(40) {
@@ -238,7 +238,7 @@ func TestMatchesNaiveImplementation(t *testing.T) {
 				continue
 			}
 			for _, outage := range []struct{ got, want *time.Duration }{{&got.Outage, &want.Outage}, {&got.OutageBefore, &want.OutageBefore}} {
-				if *outage.want < 10*ms && *outage.got <= *outage.want { // shorter than can be told
+				if *outage.want < 10*ms && *outage.got <= *outage.want { // below the 10 ms resolution
 					*outage.got = *outage.want
 				}
 			}
@@ -260,7 +260,7 @@ func upTo(rng *rand.Rand, most time.Duration) time.Duration {
 	return time.Duration(rng.Int64N(int64(most)))
 }
 
-// random is a load of some threads that faults interrupt, or not.
+// random generates a multi-threaded load and faults, some of which cause outages.
 func random(rng *rand.Rand) (load, []record.Fault) {
 	const end = 18 * s
 	var faults []record.Fault
@@ -293,7 +293,7 @@ func random(rng *rand.Rand) (load, []record.Fault) {
 	return l, faults
 }
 
-// plainly is what a fault cost, by the definitions and without regard to time or memory.
+// plainly computes a fault's impact directly from the definitions, ignoring efficiency.
 func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 	var all []sample.Sample
 	wrote := false
@@ -307,7 +307,7 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 	if !wrote {
 		return nil
 	}
-	var ends []int64 // of those that succeeded
+	var ends []int64 // end times of successful operations
 	for _, x := range all {
 		if x.Status == sample.OK {
 			ends = append(ends, x.End())
@@ -397,7 +397,7 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 	return r
 }
 
-// plainlyTold adds what became of the changes that watchers were to be told of.
+// plainlyTold adds the watch metrics.
 func plainlyTold(r *record.Recovery, all []sample.Sample, calm [2]int64, begin, end int64, final bool) {
 	all = slices.DeleteFunc(all, func(x sample.Sample) bool { return x.Op != sample.OpWatch })
 	if len(all) == 0 {
@@ -425,7 +425,7 @@ func plainlyTold(r *record.Recovery, all []sample.Sample, calm [2]int64, begin, 
 	r.WatchDelay, r.WatchDelayBefore = new(time.Duration(longest)), new(time.Duration(usual))
 }
 
-// between counts the moments in a time.
+// between counts the end times in [from, to).
 func between(ends []int64, from, to int64) float64 {
 	first, _ := slices.BinarySearch(ends, from)
 	behind, _ := slices.BinarySearch(ends, to)
@@ -457,7 +457,8 @@ func isBack(ends []int64, at int64, before float64) bool {
 	return true
 }
 
-// acknowledged are the moments between which a store was silent, with the ends of a time.
+// acknowledged returns the times of acknowledged writes in a window, plus the window's
+// bounds.
 func acknowledged(all []sample.Sample, from, to int64, final bool) []int64 {
 	moments := []int64{from, to}
 	for _, x := range all {
@@ -496,7 +497,7 @@ func nearest(latencies []int64) time.Duration {
 	return time.Duration(latencies[max(int(0.99*float64(len(latencies))+0.5), 1)-1])
 }
 
-// BenchmarkOf takes samples as a fast store makes them.
+// BenchmarkOf processes the samples of ten busy threads.
 func BenchmarkOf(b *testing.B) {
 	var l load
 	for range 10 {

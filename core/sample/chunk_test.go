@@ -11,8 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// likely makes n samples as a closed loop gives them: a lognormal latency, a
-// short gap, a mix of two operations and few errors.
+// likely generates n realistic closed-loop samples: log-normal latency, short gaps, two
+// kinds of operation and few errors.
 func likely(n int, median float64, sigma float64) []Sample {
 	rng := rand.New(rand.NewPCG(1, 2))
 	samples := make([]Sample, n)
@@ -85,9 +85,8 @@ func TestDecodeRejectsEveryChangedByte(t *testing.T) {
 	}
 }
 
-// FuzzDecode gives the decoder columns with a right checksum, so that what it
-// refuses it refuses for its content, and expects of what it accepts that it
-// survives another round.
+// FuzzDecode adds a valid checksum to its input, so that the decoder sees the content.
+// Accepted samples must survive another round trip.
 func FuzzDecode(f *testing.F) {
 	for _, samples := range [][]Sample{likely(1, 100, 1), likely(50, 5e5, 1), likely(300, 1e9, 2)} {
 		f.Add(byte(encodingPlain), appendColumns(nil, samples))
@@ -119,8 +118,8 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// latencies adds up samples one by one. usual is false if they have latencies that no
-// operation has.
+// latencies is a reference implementation of Decoder.Latencies. usual is false if any
+// latency is negative or implausibly large.
 func latencies(samples []Sample) (l Latencies, usual bool) {
 	l = Latencies{Count: int64(len(samples)), Least: math.MaxInt64}
 	for _, s := range samples {
@@ -149,8 +148,8 @@ func TestLatencies(t *testing.T) {
 	}
 }
 
-// shapes are samples of a real run (raftembed, 1 node, 1 thread, a chunk of
-// half a second) and made-up ones of a slower and a faster store.
+// shapes returns samples from a real run (raftembed, 1 node, 1 thread, half a second) and
+// synthetic samples for a slower and a faster store.
 func shapes(b *testing.B) map[string][]Sample {
 	b.Helper()
 	chunk, err := os.ReadFile("testdata/raftembed.chunk")

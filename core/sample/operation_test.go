@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestEveryOperationIsFullyDefined walks the table: what its columns say of an
-// operation has to go together.
+// TestEveryOperationIsFullyDefined checks that each row of the operation table is
+// consistent.
 func TestEveryOperationIsFullyDefined(t *testing.T) {
 	names := map[string]Op{}
 	for i, op := range Ops() {
@@ -64,8 +64,8 @@ func TestNamesAndNumbers(t *testing.T) {
 	}
 }
 
-// TestFormatDocListsEveryNumber compares the table with that of the page that
-// readers of chunks are written from.
+// TestFormatDocListsEveryNumber compares the operation table with docs/format/chunk.md,
+// which other chunk readers rely on.
 func TestFormatDocListsEveryNumber(t *testing.T) {
 	page, err := os.ReadFile("../../docs/format/chunk.md")
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// row is a row that a test makes up.
+// row is a fake Row.
 type row struct {
 	values map[string]string
 	given  Given
@@ -80,7 +80,7 @@ func TestExpressions(t *testing.T) {
 			continue
 		}
 		match := e.Matcher()
-		for range 2 { // the second time it remembers
+		for range 2 { // the second pass uses the matcher's cache
 			var got []int
 			for i, r := range rows {
 				var values []string
@@ -258,7 +258,7 @@ func TestSeriesAreNamedByDifferingKeys(t *testing.T) {
 	if diff := cmp.Diff([]string{"store", "nodes", "threads", "option.sync"}, Series([]row{a, c, d})); diff != "" {
 		t.Error(diff)
 	}
-	// What a publication does not say tells it from nothing that was measured.
+	// Values missing from a published result do not count as differences.
 	e := of("etcd", 1, 1, "set")
 	e.values[Origin], e.given = "published", Given{}
 	if diff := cmp.Diff([]string{"store", "nodes", "threads", Origin}, Series([]row{b, e})); diff != "" {

@@ -10,7 +10,8 @@ func TestBatchMeans(t *testing.T) {
 	for i := range rise {
 		rise[i] = float64(i + 1)
 	}
-	// Four batches with means 2.5, 6.5, 10.5 and 14.5, and Student's 3.182446 of 3 degrees.
+	// Four batches with means 2.5, 6.5, 10.5 and 14.5. Student's t for 3 degrees of
+	// freedom is 3.182446.
 	half := 3.1824463 * math.Sqrt(80./3) / 2
 	if e := BatchMeans(rise); e.Value != 8.5 || e.N != 4 || !near(e.High-8.5, half, 1e-6) || !near(8.5-e.Low, half, 1e-6) {
 		t.Errorf("%+v, want 8.5 and %v to each side", e, half)
@@ -23,7 +24,7 @@ func TestBatchMeans(t *testing.T) {
 	}
 }
 
-// By scipy 1.10.1's stats.t.ppf.
+// Expected values are from scipy 1.10.1's stats.t.ppf.
 func TestStudent(t *testing.T) {
 	for freedom, want := range map[float64]float64{1: 12.70620474, 3: 3.18244631, 4.2: 2.72507272, 5: 2.57058184, 98: 1.98446745} {
 		if got := student(freedom, 0.975); !near(got, want, 1e-7) {
@@ -32,8 +33,8 @@ func TestStudent(t *testing.T) {
 	}
 }
 
-// Where each second keeps some of what the last was off, seconds that were taken for
-// independent give intervals that are far too narrow; batches nearly hold their level.
+// With autocorrelation, treating seconds as independent gives intervals that are far too
+// narrow. Batch means stay close to the nominal coverage.
 func TestBatchMeansAccountForAutocorrelation(t *testing.T) {
 	const trials = 1000
 	for kept, least := range map[float64]int{0: 930, 0.3: 920, 0.5: 900, 0.7: 850} {

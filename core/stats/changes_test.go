@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// nile is the flow of the Nile at Aswan from 1871 to 1970, in 10⁸ m³ a year (Cobb
-// 1978), which fell when 1899 came.
+// nile is the flow of the Nile at Aswan from 1871 to 1970, in 10⁸ m³ per year (Cobb 1978).
+// It dropped in 1899.
 var nile = []float64{
 	1120, 1160, 963, 1210, 1160, 1160, 813, 1230, 1370, 1140, 995, 935, 1110, 994, 1020, 960, 1180, 799, 958, 1140,
 	1100, 1210, 1150, 1250, 1260, 1220, 1030, 1100, 774, 840, 874, 694, 940, 833, 701, 916, 692, 1020, 1050, 969,
@@ -28,7 +28,7 @@ func TestFindsChangePointInNileData(t *testing.T) {
 	}
 }
 
-// By scipy 1.10.1's stats.ttest_ind on logarithms.
+// Expected values are from scipy 1.10.1's stats.ttest_ind on logarithms.
 func TestSegmentComparisonMatchesTTest(t *testing.T) {
 	logs := scale{logarithmic: true}.each(nile)
 	got := (&levels{values: logs, dependence: 1}).test(0, 28, 100)
@@ -45,7 +45,8 @@ func TestSegmentComparisonMatchesTTest(t *testing.T) {
 	}
 }
 
-// The distance in energy is that of its definition: Matteson and James 2014, (5) and (7).
+// The energy distance matches its definition in Matteson and James 2014, equations (5) and
+// (7).
 func TestBestSplitMatchesDefinition(t *testing.T) {
 	mean := func(a, b []float64, pairs float64) float64 {
 		sum := 0.0
@@ -77,7 +78,7 @@ func TestBestSplitMatchesDefinition(t *testing.T) {
 }
 
 func TestChanges(t *testing.T) {
-	repeat := func(counts ...int) (series []float64) { // a level and how many values, by turns
+	repeat := func(counts ...int) (series []float64) { // arguments alternate between a level and its length
 		for i := 0; i < len(counts); i += 2 {
 			series = append(series, slices.Repeat([]float64{float64(counts[i])}, counts[i+1])...)
 		}
@@ -121,7 +122,7 @@ func TestChanges(t *testing.T) {
 	}
 }
 
-// Series like a benchmark's history, with shifts of 10 to 30 %, at a spread of 4 %.
+// The series resemble a benchmark history, with shifts of 10 to 30% and a spread of 4%.
 func TestKnownShiftsAreFound(t *testing.T) {
 	n := newNoise(52)
 	n.spread, n.kept = 0.04, 0.2
@@ -204,7 +205,7 @@ func TestSettle(t *testing.T) {
 	slices.Reverse(fall)
 	cases := map[string]struct {
 		series      []float64
-		first, last int // where it may be found to settle
+		first, last int // accepted range for the start of steady state
 		rising      bool
 	}{
 		"nothing":            {nil, 0, 0, false},
@@ -245,8 +246,8 @@ func TestFlatSeriesAreRarelyReportedAsRising(t *testing.T) {
 	}
 }
 
-// A phase that starts at 60 % of what it comes to, and is off by a third of that
-// after a quarter of its time.
+// The phase starts at 60% of its steady-state throughput. After a quarter of its duration,
+// a third of that gap remains.
 func TestDetectsWarmUp(t *testing.T) {
 	const trials = 300
 	for _, c := range []struct {
@@ -272,7 +273,7 @@ func TestDetectsWarmUp(t *testing.T) {
 	}
 }
 
-// A build that is a tenth slower, in a history that is short.
+// A build that is 10% slower must be detected in a short history.
 func TestAShiftIsFoundInAShortHistory(t *testing.T) {
 	const trials = 200
 	for _, c := range []struct{ runs, least int }{{8, 50}, {12, 65}, {16, 75}, {20, 85}} {
@@ -294,7 +295,7 @@ func TestAShiftIsFoundInAShortHistory(t *testing.T) {
 	}
 }
 
-// A slower build that was mended some runs later.
+// A regression that was fixed a few runs later.
 func TestFindsTemporaryShift(t *testing.T) {
 	const trials = 200
 	for _, away := range []int{4, 6, 10} {

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/perf/benchmath"
 )
 
-// inBlocks puts each value in a block of its own, from a first one on.
+// inBlocks puts each value in its own block, numbered from first.
 func inBlocks(first int, values ...float64) []Value {
 	list := make([]Value, len(values))
 	for i, v := range values {
@@ -18,7 +18,7 @@ func inBlocks(first int, values ...float64) []Value {
 	return list
 }
 
-// blockless puts values in no block.
+// blockless returns values that belong to no block.
 func blockless(values ...float64) []Value {
 	list := inBlocks(0, values...)
 	for i := range list {
@@ -27,7 +27,7 @@ func blockless(values ...float64) []Value {
 	return list
 }
 
-// text is a difference to compare with, with four digits.
+// text formats a difference for comparison, rounded to four decimal places.
 func text(t *testing.T, d Difference) string {
 	t.Helper()
 	round := func(v float64) float64 { return math.Round(v*1e4) / 1e4 }
@@ -110,7 +110,7 @@ func TestCompareIsSymmetricAndKeepsInputs(t *testing.T) {
 	}
 }
 
-// P and the interval say the same: where p is at most 0.05 it leaves zero out.
+// The interval excludes zero exactly when p is at most 0.05.
 func TestIntervalsAgreeWithP(t *testing.T) {
 	for name, blocks := range map[string]func(int, ...float64) []Value{"in blocks": inBlocks, "apart": func(_ int, v ...float64) []Value { return blockless(v...) }} {
 		noise, differ := newNoise(7), 0
@@ -121,7 +121,8 @@ func TestIntervalsAgreeWithP(t *testing.T) {
 			if d.P <= 0.05 {
 				differ++
 			}
-			// Apart, the interval is widened to the ratio of medians, which may be on the other side.
+			// For independent groups the interval is widened to the ratio of medians, so
+			// it may include zero anyway.
 			if outside != (d.P <= 0.05) && (d.Paired || outside) {
 				t.Errorf("%s: %+v", name, d)
 			}
@@ -138,7 +139,7 @@ func TestIndependentSidesAreComparedLikeBenchstat(t *testing.T) {
 		a, b := noise.values(n, 1), noise.values(n+2, 1.1)
 		if n%2 == 0 {
 			b = b[:n]
-			copy(b, a[:n/2]) // ties, which benchstat has right of sides of one size
+			copy(b, a[:n/2]) // create ties, which benchstat handles correctly for equal group sizes
 		}
 		d := Compare(blockless(a...), blockless(b...))
 		before := benchmath.NewSample(slices.Clone(a), &benchmath.DefaultThresholds)
@@ -176,7 +177,7 @@ func TestAdjust(t *testing.T) {
 	}
 }
 
-// A level is the greatest p that Adjust makes at most 0.05 of.
+// A level is the largest p-value that Adjust maps to at most 0.05.
 func TestLevelsMatchAdjust(t *testing.T) {
 	noise := newNoise(10)
 	for trial := range 200 {
@@ -200,7 +201,7 @@ func TestLevelsMatchAdjust(t *testing.T) {
 	}
 }
 
-// One of many takes more repeats, or a greater difference.
+// With multiple comparisons, significance needs more repeats or a larger difference.
 func TestMultipleComparisonsUseAdjustedLevels(t *testing.T) {
 	noise := newNoise(11)
 	for name, c := range map[string]struct {
@@ -218,8 +219,8 @@ func TestMultipleComparisonsUseAdjustedLevels(t *testing.T) {
 	}
 }
 
-// Whoever reads an interval beside what would have shown is not told of less than it
-// leaves open.
+// The reported detectable effect must not claim more precision than the confidence
+// interval next to it.
 func TestDetectableEffectIsAtLeastHalfTheInterval(t *testing.T) {
 	noise := newNoise(12)
 	noise.odd = 0.3
@@ -227,7 +228,7 @@ func TestDetectableEffectIsAtLeastHalfTheInterval(t *testing.T) {
 		n := 6 + trial%8
 		a, b := noise.sides(n, 1)
 		if trial%3 == 0 {
-			a[0].Value = 0 // so that shares are of plain differences
+			a[0].Value = 0 // forces the linear scale
 		}
 		for _, d := range []Difference{Compare(a, b), Compare(unblocked(a), unblocked(b))} {
 			if d.Detectable < (d.High-d.Low)/2*(1-1e-9) {

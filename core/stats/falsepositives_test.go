@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Newcombe 1998, table I, method 3.
+// Expected values are from Newcombe 1998, table I, method 3.
 func TestRateUsesWilsonInterval(t *testing.T) {
 	for of, want := range map[[2]int][2]float64{{81, 263}: {0.2553, 0.3662}, {15, 148}: {0.0624, 0.1605}, {0, 20}: {0, 0.1611}, {1, 29}: {0.0061, 0.1718}} {
 		r := rate(of[0], of[1], float64(of[1]))
@@ -18,7 +18,7 @@ func TestRateUsesWilsonInterval(t *testing.T) {
 func TestFalsePositiveRate(t *testing.T) {
 	cases := map[string]struct {
 		walk        float64
-		least, most float64 // share apart
+		least, most float64 // accepted range for Apart.Share
 	}{"steady": {0, 0, 0.12}, "drift": {0.05, 0.3, 1}}
 	for name, c := range cases {
 		n := newNoise(61)

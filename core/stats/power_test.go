@@ -7,8 +7,8 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// With six blocks a shift is shown when all six log-ratios have its sign, and that
-// has a closed form.
+// With six blocks a shift is significant only if all six log-ratios have its sign, so the
+// power has a closed form.
 func TestSixBlocksHaveAClosedForm(t *testing.T) {
 	want := moremath.StdNormal.InvCDF(math.Pow(0.8, 1./6))
 	if got := blocksModel(6, alpha).shift; !near(got, want, 0.015) {
@@ -16,8 +16,8 @@ func TestSixBlocksHaveAClosedForm(t *testing.T) {
 	}
 }
 
-// What is called detectable is shown in 80 %, tried on fresh noise whose spread is
-// known; and nearly so where it is known from many runs with outliers.
+// The detectable effect is found in 80% of trials when the spread is known, and nearly as
+// often when the spread is estimated from many runs with outliers.
 func TestDetectableEffectHas80PercentPower(t *testing.T) {
 	const trials = 1000
 	for name, odd := range map[string]float64{"normal": 0, "outliers": 0.05} {

@@ -2,7 +2,7 @@ package stats
 
 import "testing"
 
-// The values are those of quantile(x, c(.25, .5, .75), type = 8) of R.
+// Expected values are from R's quantile(x, c(.25, .5, .75), type = 8).
 func TestQuartiles(t *testing.T) {
 	cases := []struct {
 		values []float64

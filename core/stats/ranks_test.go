@@ -10,12 +10,12 @@ import (
 	"testing"
 )
 
-// near reports whether values agree to so many of their size.
+// near reports whether two values agree within a relative tolerance.
 func near(got, want, share float64) bool {
 	return got == want || math.Abs(got-want) <= share*math.Abs(want)
 }
 
-// depression are the differences of the Hamilton depression scale of nine patients
+// depression holds the changes in the Hamilton depression scale of nine patients
 // (Hollander and Wolfe 1999, example 3.1).
 var depression = []float64{0.878 - 1.83, 0.647 - 0.50, 0.598 - 1.62, 2.05 - 2.48, 1.06 - 1.68, 1.29 - 1.88, 1.06 - 1.55, 3.14 - 3.06, 1.29 - 1.30}
 
@@ -41,7 +41,7 @@ func TestSignedRank(t *testing.T) {
 	}
 }
 
-// With ties and zeros the distribution is that of all signs of the very ranks.
+// With ties and zeros, the p-value matches an enumeration of all sign assignments.
 func TestSignedRankMatchesEnumeration(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for n := 1; n <= 10; n++ {
@@ -50,7 +50,7 @@ func TestSignedRankMatchesEnumeration(t *testing.T) {
 			for i := range shifts {
 				shifts[i] = float64(r.IntN(9) - 4)
 			}
-			off := func(signs int) float64 { // of the sum of signed ranks from zero
+			off := func(signs int) float64 { // distance of the signed rank sum from zero
 				sum := 0.0
 				for i, shift := range shifts {
 					rank := 0.5
@@ -90,7 +90,7 @@ func TestSignedRankMatchesEnumeration(t *testing.T) {
 	}
 }
 
-// Critical values at 0.05 on two sides: Wilcoxon and Wilcox (1964), table 2.
+// Two-sided critical values at 0.05 from Wilcoxon and Wilcox (1964), table 2.
 func TestSignedRankCut(t *testing.T) {
 	for n, want := range map[int]int{1: -1, 5: -1, 6: 0, 7: 2, 8: 3, 9: 5, 10: 8, 11: 10, 12: 13, 13: 17, 14: 21, 15: 25, 20: 52, 25: 89, 30: 137, 50: 434} {
 		if got := signedRankCut(n, 0.025); got != want {
@@ -113,7 +113,7 @@ func TestSignedRankCut(t *testing.T) {
 	}
 }
 
-// Critical values at 0.05 on two sides: Milton (1964).
+// Two-sided critical values at 0.05 from Milton (1964).
 func TestRankSumCut(t *testing.T) {
 	for sides, want := range map[[2]int]int{
 		{1, 1}: -1, {3, 3}: -1, {2, 8}: 0, {3, 5}: 0, {4, 4}: 0, {5, 5}: 2, {5, 10}: 8, {6, 6}: 5, {7, 7}: 8, {8, 8}: 13, {9, 9}: 17, {10, 10}: 23, {15, 15}: 64, {20, 20}: 127,
@@ -129,14 +129,14 @@ func TestRankSumCut(t *testing.T) {
 	}
 }
 
-// Manual of scipy.stats.mannwhitneyu.
+// The example is from the manual of scipy.stats.mannwhitneyu.
 func TestRankSum(t *testing.T) {
 	if p := rankSum([]float64{19, 22, 16, 29, 24}, []float64{20, 11, 17, 12}); !near(p, 1./9, 1e-12) {
 		t.Errorf("p = %v", p)
 	}
 }
 
-// With equal values p is counted over all ways to divide them, whatever the sizes.
+// With ties, the p-value matches an enumeration of all splits, for any group sizes.
 func TestRankSumWithTiesMatchesEnumeration(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 6))
 	for trial := range 200 {
@@ -147,7 +147,7 @@ func TestRankSumWithTiesMatchesEnumeration(t *testing.T) {
 			}
 		}
 		all := append(slices.Clone(a), b...)
-		above := func(side uint) (twice int) { // pairs in which the side has more, a tie for half
+		above := func(side uint) (twice int) { // twice the U statistic, in which a tie counts half
 			for i, v := range all {
 				for j, w := range all {
 					if side>>i&1 == 1 && side>>j&1 == 0 {
@@ -240,7 +240,7 @@ func TestHodgesLehmann(t *testing.T) {
 	early := []float64{0.74, 0.88, 0.90, 1.15, 1.21}
 	between, cut := differences(term, early), rankSumCut(10, 5, 0.025)
 	got = fmt.Sprintf("%.4f %.3f %.3f %.3f", rankSum(term, early), between.median(), between.at(cut+1), between.at(between.n-cut))
-	if want := "0.2544 -0.305 -0.760 0.150"; got != want { // the same, examples 4.1, 4.3 and 4.4
+	if want := "0.2544 -0.305 -0.760 0.150"; got != want { // same book, examples 4.1, 4.3 and 4.4
 		t.Errorf("permeability: %s, want %s", got, want)
 	}
 }

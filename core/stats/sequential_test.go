@@ -15,7 +15,8 @@ func TestPlanLooks(t *testing.T) {
 		if err != nil || !slices.Equal(looks.At, want) {
 			t.Errorf("up to %d: %v, %v, want %v", most, looks.At, err, want)
 		}
-		// No verdict must be out of reach, and none nearer than of a single look.
+		// The level must be reachable at the first look, and no laxer than for a single
+		// test.
 		if looks.Level < 2/math.Exp2(float64(want[0])) || looks.Level > 0.05 {
 			t.Errorf("up to %d: level %v", most, looks.Level)
 		}
@@ -28,8 +29,8 @@ func TestPlanLooks(t *testing.T) {
 	}
 }
 
-// until looks at sides block after block and returns how it was decided, and after
-// how many blocks.
+// until runs the interim analyses in order, and returns the decision and the number of
+// blocks that it took.
 func until(looks Looks, a, b []Value, margin float64) (Decision, int) {
 	for _, blocks := range looks.At {
 		if _, decision := looks.Decide(a[:blocks], b[:blocks], margin); decision != Undecided {
@@ -49,7 +50,7 @@ func TestLooksControlOverallErrorRate(t *testing.T) {
 	careless := Looks{looks.At, 0.05}
 	cases := map[string]struct {
 		factor float64
-		wrong  Decision // which must be rare
+		wrong  Decision // the decision that must be rare
 	}{
 		"nothing differs":         {1, Different},
 		"by the margin":           {1 + margin, Equal},
@@ -114,9 +115,8 @@ func TestLooksDecide(t *testing.T) {
 	}
 }
 
-// The chance that one of two looks finds a difference where none is, counted over all
-// orders of sizes and all signs of seven shifts, of which the last is above zero: the
-// other half mirrors these.
+// Computes the exact false positive rate of two looks by enumerating all orders and signs
+// of seven shifts. By symmetry, the last shift can be taken as positive.
 func TestSimulatedLooksMatchExhaustiveEnumeration(t *testing.T) {
 	const at, then, level = 6, 7, 0.05
 	found, all := 0, 0

@@ -7,11 +7,11 @@ import (
 	"testing"
 )
 
-// longForm reports whether simulations have the size behind docs/statistics.md.
+// longForm reports whether simulations run at the full size used for docs/statistics.md.
 func longForm() bool { return os.Getenv("STATS_TEST_LONG") != "" }
 
-// trialsOf returns how many trials a seeded simulation has: the number behind
-// docs/statistics.md with STATS_TEST_LONG set, as by `make endure`, and else a quarter.
+// trialsOf returns the number of trials of a seeded simulation: long if STATS_TEST_LONG is
+// set, as by `make endure`, and a quarter of that otherwise.
 func trialsOf(long int) int {
 	if longForm() {
 		return long
@@ -19,14 +19,14 @@ func trialsOf(long int) int {
 	return long / 4
 }
 
-// noise makes what repeated runs come to: values about one that are log-normal with
-// some outliers, on a machine that may drift.
+// noise simulates the results of repeated runs: log-normal values around 1, with some
+// outliers, on a machine that may drift.
 type noise struct {
 	*rand.Rand
 	spread float64 // standard deviation of logarithms
-	kept   float64 // share of what a value was off that the next one keeps
-	walk   float64 // how far the machine drifts from block to block, in the same unit
-	odd    float64 // share of values that are up to twice as great
+	kept   float64 // lag-1 autocorrelation
+	walk   float64 // standard deviation of the drift between blocks
+	odd    float64 // fraction of outliers, which are up to twice as large
 }
 
 func newNoise(seed uint64) *noise {
@@ -49,8 +49,7 @@ func (n *noise) oddity() float64 {
 	return n.Float64() * math.Ln2
 }
 
-// sides measures two sides beside each other in so many blocks, between which the
-// machine drifts.
+// sides simulates two groups measured in the same blocks, with drift between blocks.
 func (n *noise) sides(blocks int, factor float64) (a, b []Value) {
 	machine := 0.0
 	for block := range blocks {
@@ -62,11 +61,11 @@ func (n *noise) sides(blocks int, factor float64) (a, b []Value) {
 	return a, b
 }
 
-// unblocked takes the blocks away.
+// unblocked removes the block numbers.
 func unblocked(values []Value) []Value { return blockless(numbers(values)...) }
 
-// found returns the share of trials in which a comparison in blocks reports a
-// difference, and one without blocks.
+// found returns the fraction of trials that report a difference, with and without pairing
+// by block.
 func (n *noise) found(trials, blocks int, factor float64) (paired, apart float64) {
 	return n.foundInBlocks(trials, blocks, factor), n.foundApart(trials, blocks, factor)
 }
@@ -91,7 +90,7 @@ func (n *noise) foundApart(trials, repeats int, factor float64) (share float64) 
 }
 
 func TestSameDistributionIsRarelySignificant(t *testing.T) {
-	const trials = 2000 // of which chance makes 5 % within half a percent
+	const trials = 2000 // a 5% rate then has a standard error of 0.5%
 	for name, change := range map[string]func(*noise){
 		"steady": func(*noise) {}, "outliers": func(n *noise) { n.odd = 0.1 }, "drift": func(n *noise) { n.walk = 0.05 },
 	} {
@@ -107,7 +106,7 @@ func TestSameDistributionIsRarelySignificant(t *testing.T) {
 	}
 }
 
-// The log-ratios within blocks spread by 5 %.
+// The log-ratios within blocks have a spread of 5%.
 func TestDetects10PercentSlowdownInTenRepeats(t *testing.T) {
 	cases := map[string]struct {
 		walk, odd float64
@@ -115,7 +114,7 @@ func TestDetects10PercentSlowdownInTenRepeats(t *testing.T) {
 	}{
 		"steady":             {0, 0, 0.9},
 		"drift":              {0.05, 0, 0.9},
-		"drift and outliers": {0.05, 0.02, 0.8}, // one in the wrong direction is enough to hide it
+		"drift and outliers": {0.05, 0.02, 0.8}, // one outlier in the wrong direction can hide the slowdown
 	}
 	for name, c := range cases {
 		n := newNoise(12)
@@ -129,7 +128,7 @@ func TestDetects10PercentSlowdownInTenRepeats(t *testing.T) {
 }
 
 func TestBlockingNeedsFewerRepeatsUnderDrift(t *testing.T) {
-	needed := map[bool]int{} // by whether in blocks
+	needed := map[bool]int{} // keyed by whether the comparison is paired
 	for repeats := 6; repeats <= 50 && len(needed) < 2; repeats += 2 {
 		n := newNoise(13)
 		n.walk = 0.05
@@ -146,7 +145,7 @@ func TestBlockingNeedsFewerRepeatsUnderDrift(t *testing.T) {
 	}
 }
 
-// The interval covers the truth in 95 %, whatever the noise.
+// The interval contains the true effect in 95% of trials.
 func TestConfidenceIntervalCoverage(t *testing.T) {
 	const trials, truth = 1000, 0.2
 	for _, blocks := range []int{6, 12, 60} {

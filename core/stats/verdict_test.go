@@ -93,7 +93,7 @@ func TestRepeatsToDecide(t *testing.T) {
 
 // simulatedMachine describes the noise of a simulated experiment.
 type simulatedMachine struct {
-	walk, trend float64 // of the machine's speed from one run to the next: random and steady
+	walk, trend float64 // random and constant drift of the machine's speed per run
 	odd         float64 // fraction of values that are up to twice as large
 	shared      float64 // noise that all operations of a run have in common
 	noisier     float64 // additional noise of side B

@@ -21,7 +21,7 @@ phases:
   - {name: busy, mix: {get: 1, set: 1}, for: 1s}
 `
 
-// A definition that declares nothing is answered by what its phases are.
+// Without a declaration, the primary metrics are derived from the phases.
 func TestPrimaryMetricsOfLoad(t *testing.T) {
 	latency := []workload.Figure{"p50", "p99", "p999"}
 	cases := map[string]struct {
@@ -46,7 +46,6 @@ func TestPrimaryMetricsOfLoad(t *testing.T) {
 	}
 }
 
-// What answers the question changes nothing of what is executed.
 func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 	bare, err := workload.Parse("w.yaml", []byte(asking))
 	if err != nil {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// parsed returns a definition, or that the test is wrong.
+// parsed parses a definition and fails the test on error.
 func parsed(t *testing.T, source string) *Definition {
 	t.Helper()
 	d, err := Parse("w.yaml", []byte(source))
@@ -15,8 +15,8 @@ func parsed(t *testing.T, source string) *Definition {
 	return d
 }
 
-// TestReleasedCanonicalFormIsStable holds the bytes that the hash of every definition
-// released so far is made of: a field that is not used leaves no trace.
+// TestReleasedCanonicalFormIsStable pins the bytes that released hashes depend on. Unused
+// newer fields must not appear in them.
 func TestReleasedCanonicalFormIsStable(t *testing.T) {
 	const want = `{"name":"mixed","version":2,"seed":1,` +
 		`"params":[{"name":"reads","type":"int","default":"90"},{"name":"time","type":"duration","default":"2s"}],` +

@@ -33,7 +33,8 @@ func TestExamplesInTheDocs(t *testing.T) {
 	}
 }
 
-// TestDocsNameEverything looks for a row for each field, choice and operation.
+// TestDocsNameEverything checks that the docs have a row for each field, choice and
+// operation.
 func TestDocsNameEverything(t *testing.T) {
 	page, err := os.ReadFile("../../docs/workloads.md")
 	if err != nil {

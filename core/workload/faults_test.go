@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// TestFaultsCanBeAddedToAnyWorkload gives them by the parameter that no definition declares.
+// The faults come from ParamFaults, which no definition declares.
 func TestFaultsCanBeAddedToAnyWorkload(t *testing.T) {
 	d := parsed(t, valid)
 	kill := load.Fault{Do: load.Kill, To: load.ToLeader, At: 500 * time.Millisecond}
@@ -19,7 +19,7 @@ func TestFaultsCanBeAddedToAnyWorkload(t *testing.T) {
 	whole := load.Fault{Do: load.Partition, To: "1", At: time.Second, For: 200 * time.Millisecond}
 	narrow := load.Fault{Do: load.Bandwidth, By: load.Amount{Rate: 1e6}, To: load.ToAll, At: time.Second, For: 200 * time.Millisecond}
 	for text, c := range map[string]struct {
-		kept string // of the parameter
+		kept string // canonical value of the parameter
 		want []load.Fault
 	}{
 		"none":                                        {"", nil},
@@ -36,7 +36,7 @@ func TestFaultsCanBeAddedToAnyWorkload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, text := range []string{text, canonical} { // which says the same
+		for _, text := range []string{text, canonical} { // both must give the same faults
 			l, values, err := d.Bind(map[string]string{ParamFaults: text})
 			if err != nil {
 				t.Fatal(err)
@@ -82,7 +82,7 @@ func TestRejectsInvalidFaultStrings(t *testing.T) {
 	}
 }
 
-// TestFaultsAffectHash has them in the canonical form as they are written.
+// Faults are part of the canonical form.
 func TestFaultsAffectHash(t *testing.T) {
 	d := parsed(t, withPhase(own, "for: 9s, mix: {get: 1}, faults: [{do: kill, to: 2, at: 1000ms, for: 0s}, {do: pause, to: any, every: 2s, for: 1s}]"))
 	const want = `{"name":"one","version":1,"seed":1,"params":[],"space":"thread","choose":"sequential","count":"","size":"2000000","phases":[` +

@@ -17,7 +17,7 @@ import (
 	"unicode/utf8"
 )
 
-// corpus is where FuzzParse finds definitions to begin with.
+// corpus is the directory of FuzzParse's seed corpus.
 const corpus = "testdata/fuzz/FuzzParse"
 
 var update = flag.Bool("update", false, "write the definitions in "+corpus+" anew")
@@ -33,9 +33,8 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, source []byte) { accepted(t, source) })
 }
 
-// accepted parses a definition, and demands of one that is accepted that it
-// can be used, and of a refusal that it is one line that names a place in the
-// file.
+// accepted reports whether a definition parses. A valid definition must be usable, and an
+// error must be one line with a position in the file.
 func accepted(t *testing.T, source []byte) bool {
 	d, err := Parse("w.yaml", source)
 	if err != nil {
@@ -67,8 +66,8 @@ func accepted(t *testing.T, source []byte) bool {
 	return true
 }
 
-// TestCorpus parses what FuzzParse begins with. With -update it makes it anew
-// from the definitions that are shipped and those in the docs.
+// TestCorpus parses the seed corpus. With -update it first regenerates the corpus from the
+// shipped definitions and the examples in the docs.
 func TestCorpus(t *testing.T) {
 	const size = 100
 	if *update {
@@ -125,7 +124,7 @@ func writeCorpus(t *testing.T, size int) {
 	for i := range size {
 		random := rand.New(rand.NewPCG(1, uint64(i)))
 		source := sources[i%len(sources)]
-		if i >= len(sources) { // the first are as they were written
+		if i >= len(sources) { // the first entries are unmodified
 			for range 1 + random.IntN(2) {
 				of := values
 				if random.IntN(4) == 0 {
@@ -141,7 +140,7 @@ func writeCorpus(t *testing.T, size int) {
 	}
 }
 
-// values put other words and numbers where some are.
+// values are mutations that replace a word or number.
 var values = []func(random *rand.Rand, source string) string{
 	word(`: *([\w$.%-]+)`, `0`, `-1`, `1e400`, `nan`, `$nothing`, `true`, `~`, `""`, `p99 < 10ms`, `é`, `99999999999999999999`,
 		`0x10`, `0.5`, `1h`, `100000`, `{1: 2}`, `[1, 2]`, `zipfian`, `uniform`, `thread`, `shared`, `rest`, `"a\nb"`),
@@ -155,7 +154,7 @@ var values = []func(random *rand.Rand, source string) string{
 	word(`mix: \{([a-z-]+): `, `lock: 1, x`, `transaction`, `watch`, `unlock`, `read-modify-write`, `put`, `election: 1, put`, `expire`),
 }
 
-// slips are those of the hand, and worse.
+// slips are mutations that imitate editing mistakes.
 var slips = []func(random *rand.Rand, source string) string{
 	lines(func(_ *rand.Rand, all []string, i int) []string { return slices.Delete(all, i, i+1) }),
 	lines(func(_ *rand.Rand, all []string, i int) []string { return slices.Insert(all, i, all[i]) }),
@@ -177,7 +176,7 @@ var slips = []func(random *rand.Rand, source string) string{
 	},
 }
 
-// lines changes the lines of a definition around one of them.
+// lines returns a mutation that edits a definition at a random line.
 func lines(mutate func(random *rand.Rand, all []string, i int) []string) func(*rand.Rand, string) string {
 	return func(random *rand.Rand, source string) string {
 		all := strings.Split(source, "\n")
@@ -185,7 +184,7 @@ func lines(mutate func(random *rand.Rand, all []string, i int) []string) func(*r
 	}
 }
 
-// word replaces one of the words that a pattern finds.
+// word returns a mutation that replaces a random match of a pattern.
 func word(pattern string, with ...string) func(*rand.Rand, string) string {
 	expression := regexp.MustCompile(pattern)
 	return func(random *rand.Rand, source string) string {

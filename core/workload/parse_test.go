@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// valid is a definition that the cases below spoil.
+// valid is a valid definition, which the cases below modify.
 const valid = `name: mixed
 version: 2
 summary: A mix
@@ -111,7 +111,7 @@ func TestBindKeysAndValues(t *testing.T) {
 	}
 }
 
-// mistakes gives for each spoiled definition the message, place included.
+// mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
 	"no YAML":             {"name: mixed", "name: [", `w.yaml:1:7: this "[" has no closing "]"`},
 	"unknown field":       {"version: 2", "version: 2\nphase: 3", `w.yaml:3:1: a definition has no field "phase" (did you mean phases?); it can have name, version, summary, source, description, seed, params, keys, values, phases, answers`},
@@ -220,7 +220,7 @@ func TestInvalidParameters(t *testing.T) {
 	}
 }
 
-// TestUnits gives one parameter p to fields of each unit.
+// TestUnits uses a parameter p in fields of each unit.
 func TestUnits(t *testing.T) {
 	const before = "name: n\nversion: 1\nsummary: s\nsource: t\nparams: {p: {default: 5, help: h}}\n"
 	cases := map[string]struct {

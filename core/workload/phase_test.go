@@ -11,14 +11,13 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// The key spaces that the phases below are tried on.
+// The key spaces used by the cases below.
 const (
 	own      = "space: thread"
 	together = "space: shared, count: 10"
 )
 
-// withPhase is a definition of one phase, which stands in line 8 from column
-// 15 on.
+// withPhase returns a definition with one phase, whose fields start at line 8, column 15.
 func withPhase(keys, phase string) string {
 	return "name: one\nversion: 1\nsummary: s\nsource: t\nkeys: {" + keys + "}\nvalues: {size: 2000000}\nphases:\n  - {name: p, " + phase + "}\n"
 }

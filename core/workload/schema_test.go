@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// property is what the JSON Schema says of a field.
+// property is the JSON Schema of one field.
 type property struct {
 	Default any
 	AnyOf   []struct {
@@ -21,8 +21,8 @@ type property struct {
 	Properties map[string]property
 }
 
-// TestSchemaHasTheFields compares the JSON Schema for editors with the tables
-// that definitions are read by.
+// TestSchemaHasTheFields compares the JSON Schema for editors with the parser's field
+// tables.
 func TestSchemaHasTheFields(t *testing.T) {
 	document, err := os.ReadFile("../../workloads/schema.json")
 	if err != nil {
