@@ -269,7 +269,7 @@ func (s shell) try(t *testing.T, line string) {
 	case strings.Contains(line, "plot cost"):
 		// The archive's phases are too short for nodes to be sampled in.
 		_, stderr, code, err := s.run(line)
-		if err != nil || code != exitDone && !strings.Contains(stderr, "no phase lasted for a whole second") {
+		if err != nil || code != exitDone && !strings.Contains(stderr, "every phase was shorter than 1 s") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case strings.Contains(line, "--fail-on"):

@@ -148,7 +148,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	t.Run("a run while it happens", func(t *testing.T) {
 		do(t, chromedp.Navigate(address+"live"))
 		const said = `document.querySelector(".said")?.textContent ?? ""`
-		if text := evaluated[string](ctx, t, said); text != "No run is under way." {
+		if text := evaluated[string](ctx, t, said); text != "No run in progress." {
 			t.Errorf("the page says %q", text)
 		}
 		s := start(t, file, "run", "latency-at-rate", "--store", "etcd", "--nodes", "1", "--threads", "2", "--param", "rate=200", "--warmup", "100ms", "--duration", "4m30s")
@@ -156,16 +156,16 @@ func TestTheArchiveInABrowser(t *testing.T) {
 			return evaluated[bool](ctx, t, `document.querySelectorAll("#live canvas").length >= 4 && document.querySelectorAll("#live tbody tr").length > 2`)
 		})
 		keepPicture(ctx, t, "serve-live-running")
-		if text := evaluated[string](ctx, t, said); !strings.Contains(text, "Run 9 is in phase") || !strings.Contains(text, "operations a second") {
+		if text := evaluated[string](ctx, t, said); !strings.Contains(text, "Run 9 is in phase") || !strings.Contains(text, "ops/s after") {
 			t.Errorf("the page says %q", text)
 		}
 		eventually(t, "how long the phase still takes", func() bool {
-			return evaluated[bool](ctx, t, `/^Phase \S+ has lasted .* of 4m30s: .* left/.test(document.querySelector(".ends").innerText.trim())`)
+			return evaluated[bool](ctx, t, `/^Phase \S+ has run for .* of 4m30s: .* left/.test(document.querySelector(".ends").innerText.trim())`)
 		})
 		if err := s.cmd.Process.Signal(os.Interrupt); err != nil || s.wait() != exitInterrupted {
 			t.Fatal(err, s.stderr.String())
 		}
-		eventually(t, "the end", func() bool { return evaluated[string](ctx, t, said) == "No run is under way." })
+		eventually(t, "the end", func() bool { return evaluated[string](ctx, t, said) == "No run in progress." })
 	})
 }
 

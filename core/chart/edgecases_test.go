@@ -114,7 +114,7 @@ func hardCases() map[string]Figure {
 		flags[i] = []bool{false, false, false, false, i%2 == 0, true, true}
 	}
 	saturated.Panels[0].Marks = []Mark{Lines{Estimates: saturated.Panels[0].Marks[0].(Lines).Estimates, Flags: flags}}
-	saturated.Notes = []string{"in a ring: saturated, fewer operations succeeded than 98 % of the arrivals that were offered"}
+	saturated.Notes = []string{"circled: saturated, successful throughput was below 98 % of the offered load"}
 	ringed := bars(six, 3, 0.1)
 	ringed.Panels[0].Marks = []Mark{Bars{Estimates: valued(six, 3, 3, 0.1), Flags: Flags{{true, false, false}, {false, true, false}, {}, {}, {}, {}}}}
 	for i := 2; i < 6; i++ {

@@ -82,7 +82,7 @@ func ParseFormat(file string) (Format, error) {
 	if slices.Contains([]Format{SVG, PNG, PDF}, format) {
 		return format, nil
 	}
-	return "", fmt.Errorf("%s: a chart's file ends in .svg, .png or .pdf", file)
+	return "", fmt.Errorf("%s: the chart file name must end in .svg, .png or .pdf", file)
 }
 
 // ErrEmpty is returned for a figure without a single value.
@@ -114,7 +114,7 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 		}
 		return canvas.write(w, f)
 	}
-	return fmt.Errorf("format %q is none of svg, png, pdf", format)
+	return fmt.Errorf("unknown format %q: want svg, png or pdf", format)
 }
 
 // The minimum size of a legible plot area, in points at Slide scale.

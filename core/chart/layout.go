@@ -45,7 +45,7 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	a.foot = f.caption(theme, width)
 	a.place()
 	if a.cut() {
-		a.Notes = append(slices.Clone(f.Notes), "an arrow: goes on beyond the axis")
+		a.Notes = append(slices.Clone(f.Notes), "arrow: extends beyond the axis")
 		a.foot = a.caption(theme, width)
 		a.place()
 	}

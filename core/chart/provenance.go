@@ -65,7 +65,7 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 		return Provenance{}, err
 	}
 	if int64(len(file)) > longest {
-		return Provenance{}, errkind.Errorf(ErrProvenance, "%v: name an SVG, PNG or PDF that benchctl has drawn", limits.ChartFileSize.Exceeded())
+		return Provenance{}, errkind.Errorf(ErrProvenance, "%v: name an SVG, PNG or PDF created by benchctl", limits.ChartFileSize.Exceeded())
 	}
 	var document []byte
 	found, chart := false, true
@@ -84,13 +84,13 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 	}
 	switch {
 	case !chart:
-		return Provenance{}, errkind.Errorf(ErrProvenance, "it is no chart: name an SVG, PNG or PDF that benchctl has drawn")
+		return Provenance{}, errkind.Errorf(ErrProvenance, "not a chart: name an SVG, PNG or PDF created by benchctl")
 	case !found:
-		return Provenance{}, errkind.Errorf(ErrProvenance, "it does not say what it was drawn from: it is none of benchctl's, older than this is, or another program has rewritten it")
+		return Provenance{}, errkind.Errorf(ErrProvenance, "the chart has no provenance metadata: it was not created by benchctl, comes from an older version, or was rewritten by another program")
 	}
 	var p Provenance
 	if err := json.Unmarshal(document, &p); err != nil {
-		return Provenance{}, errkind.Errorf(ErrProvenance, "what it says of its making cannot be read: %w", err)
+		return Provenance{}, errkind.Errorf(ErrProvenance, "cannot read the chart's provenance metadata: %w", err)
 	}
 	return p, p.check()
 }
@@ -98,12 +98,12 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 // check rejects a provenance from which no chart can be drawn.
 func (p Provenance) check() error {
 	if p.Kind == "" || len(p.Runs) == 0 {
-		return errkind.Errorf(ErrProvenance, "it names no kind of chart or no runs: it was drawn from an archive whose runs had no identities yet, or was changed")
+		return errkind.Errorf(ErrProvenance, "the chart's metadata has no chart kind or no runs: its archive had no run UIDs yet, or the file was modified")
 	}
 	for _, uid := range p.Runs {
 		plain := func(r rune) bool { return r == '-' || '0' <= r && r <= '9' || 'a' <= r && r <= 'z' }
 		if uid == "" || len(uid) > 64 || strings.ContainsFunc(uid, func(r rune) bool { return !plain(r) }) {
-			return errkind.Errorf(ErrProvenance, "it names a run %.70q, which is no run's identity: the file was changed", uid)
+			return errkind.Errorf(ErrProvenance, "invalid run UID %.70q in the chart's metadata: the file was modified", uid)
 		}
 	}
 	return nil

@@ -51,19 +51,19 @@ func TestRejectsFileWithoutProvenance(t *testing.T) {
 	long := []byte(whole)
 	binary.BigEndian.PutUint32(long[at:], 0xffffffff)
 	for name, c := range map[string]struct{ file, want string }{
-		"nothing":         {"", "it is no chart"},
-		"text":            {"hello", "it is no chart"},
-		"no metadata":     {"<svg></svg>", "does not say what it was drawn from"},
-		"broken":          {"<svg><metadata>", "does not say what it was drawn from"},
-		"another element": {strings.Replace(svg("{}"), namespace, "urn:x", 1), "does not say what it was drawn from"},
-		"no JSON":         {svg("runs"), "cannot be read"},
-		"no runs":         {svg(`{"kind":"sweep"}`), "names no kind of chart or no runs"},
-		"no kind":         {svg(`{"runs":["1"]}`), "names no kind of chart or no runs"},
-		"a hostile run":   {svg(`{"kind":"sweep","runs":["' or 1=1"]}`), `a run "' or 1=1"`},
-		"an escape":       {svg(`{"kind":"sweep","runs":["\u001b[2J"]}`), `a run "\x1b[2J"`},
-		"a PNG's head":    {whole[:40], "does not say what it was drawn from"},
-		"a long chunk":    {string(long), "does not say what it was drawn from"},
-		"a PDF's head":    {"%PDF-1.4\n<?xpacket begin", "does not say what it was drawn from"},
+		"nothing":         {"", "not a chart"},
+		"text":            {"hello", "not a chart"},
+		"no metadata":     {"<svg></svg>", "has no provenance metadata"},
+		"broken":          {"<svg><metadata>", "has no provenance metadata"},
+		"another element": {strings.Replace(svg("{}"), namespace, "urn:x", 1), "has no provenance metadata"},
+		"no JSON":         {svg("runs"), "cannot read the chart's provenance metadata"},
+		"no runs":         {svg(`{"kind":"sweep"}`), "has no chart kind or no runs"},
+		"no kind":         {svg(`{"runs":["1"]}`), "has no chart kind or no runs"},
+		"a hostile run":   {svg(`{"kind":"sweep","runs":["' or 1=1"]}`), `invalid run UID "' or 1=1"`},
+		"an escape":       {svg(`{"kind":"sweep","runs":["\u001b[2J"]}`), `invalid run UID "\x1b[2J"`},
+		"a PNG's head":    {whole[:40], "has no provenance metadata"},
+		"a long chunk":    {string(long), "has no provenance metadata"},
+		"a PDF's head":    {"%PDF-1.4\n<?xpacket begin", "has no provenance metadata"},
 	} {
 		_, err := ReadProvenance(strings.NewReader(c.file))
 		if !errors.Is(err, ErrProvenance) || !strings.Contains(err.Error(), c.want) {

@@ -87,7 +87,7 @@ func (b Boxes) cells(u Unit, series int) []string {
 
 // said formats a box's median, quartiles and whiskers.
 func (b Box) said(u Unit) string {
-	return fmt.Sprintf("%s, half in [%s, %s], whiskers [%s, %s]", u.measured(b.Median), u.measured(b.Q1), u.measured(b.Q3), u.measured(b.Low), u.measured(b.High))
+	return fmt.Sprintf("%s, IQR [%s, %s], whiskers [%s, %s]", u.measured(b.Median), u.measured(b.Q1), u.measured(b.Q3), u.measured(b.Low), u.measured(b.High))
 }
 
 // said formats a point in the panel's units.

@@ -43,7 +43,7 @@ func (s *Server) definitions(r *http.Request) ([]definition, error) {
 		// List a workload that this version cannot parse by its name and version only.
 		d, err := workload.Parse(w.Name, []byte(w.Source))
 		if err != nil {
-			d = &workload.Definition{Name: w.Name, Version: w.Version, Summary: "cannot be read by this benchctl"}
+			d = &workload.Definition{Name: w.Name, Version: w.Version, Summary: "unreadable by this version"}
 		}
 		by[w.SHA256] = &definition{Definition: d, sha256: w.SHA256}
 	}
@@ -71,7 +71,7 @@ func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{{Name: "workload"}, {Name: "what it answers"}, {Name: "runs", Right: true}, {Name: "on"}}}}
+	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{{Name: "workload"}, {Name: "description"}, {Name: "runs", Right: true}, {Name: "stores"}}}}
 	for _, d := range all {
 		t.Rows = append(t.Rows, []string{d.Ref(), d.Summary, format.Integer(d.runs), strings.Join(d.stores, ", ")})
 	}
@@ -84,7 +84,7 @@ func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 		}
 		return ""
 	}
-	return s.page(w, frame{Title: "Workloads", Lead: "Those that are shipped, and those that runs of the archive had.", Here: "Workloads"}, part{"table", t})
+	return s.page(w, frame{Title: "Workloads", Lead: "Built-in workloads and those used by archived runs.", Here: "Workloads"}, part{"table", t})
 }
 
 // of returns the selection that matches a workload's runs.
@@ -100,10 +100,10 @@ func (s *Server) workload(w http.ResponseWriter, r *http.Request) error {
 	}
 	i := slices.IndexFunc(all, func(d definition) bool { return d.sha256 == r.PathValue("sha256") })
 	if i < 0 {
-		return &notFound{"There is no such workload: the list has those that there are."}
+		return &notFound{"There is no such workload: see the Workloads page."}
 	}
 	d := all[i]
-	about := report.Section{ID: "about", Title: "What it is", Groups: []report.Group{{Notes: []string{"sha256 " + d.sha256}}}}
+	about := report.Section{ID: "about", Title: "Overview", Groups: []report.Group{{Notes: []string{"sha256 " + d.sha256}}}}
 	if d.Source != "" {
 		about.Groups[0].Notes = append([]string{"source: " + d.Source}, about.Groups[0].Notes...)
 	}
@@ -132,13 +132,13 @@ func (s *Server) plugins(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	title := frame{Title: "Plugins", Here: "Plugins", Lead: "The plugins that the runs of the archive had, and what came of checking what their stores acknowledged."}
+	title := frame{Title: "Plugins", Here: "Plugins", Lead: "Plugins used by archived runs, with their verification results."}
 	if len(proven) == 0 {
-		return s.page(w, title, part{"nothing", "The archive has no runs yet: make some with `benchctl run`."})
+		return s.page(w, title, part{"nothing", "The archive has no runs yet: start one with `benchctl run`."})
 	}
 	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{
 		{Name: "store"}, {Name: "plugin"}, {Name: "sha256"}, {Name: "runs", Right: true}, {Name: "complete", Right: true}, {Name: "failed", Right: true},
-		{Name: "checks that held", Right: true}, {Name: "violated", Right: true}, {Name: "undecided", Right: true}, {Name: "last run"},
+		{Name: "checks passed", Right: true}, {Name: "violated", Right: true}, {Name: "undecided", Right: true}, {Name: "last run"},
 	}}}
 	var stores []string
 	for _, p := range proven {
@@ -164,7 +164,7 @@ func (s *Server) plugins(w http.ResponseWriter, r *http.Request) error {
 		}
 		return ""
 	}
-	check := report.Section{ID: "check", Title: "Prove more", Text: []string{"These try every function of a plugin, and say which hold:"}}
+	check := report.Section{ID: "check", Title: "More tests", Text: []string{"These commands run a plugin's conformance tests:"}}
 	for _, store := range stores {
 		check.Code = append(check.Code, s.Commands.Check(store))
 	}

@@ -51,13 +51,13 @@ func files(kind string, at url.Values) []report.Link {
 func kindOf(name string) (kinds.Kind, error) {
 	kind, ok := kinds.Find(name)
 	if !ok {
-		return kind, &notFound{fmt.Sprintf("There is no chart %q: there are %s.", name, strings.Join(kinds.Names(), ", "))}
+		return kind, &notFound{fmt.Sprintf("Unknown chart %q. Available charts: %s.", name, strings.Join(kinds.Names(), ", "))}
 	}
 	return kind, nil
 }
 
 // labels are the form labels of the chart options.
-var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "with what others have published", "floor": "with the time of an fsync"}
+var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "show published results", "floor": "show fsync time"}
 
 // metricField offers all metrics, and the list that the request gave.
 func metricField(chosen string) field {
@@ -206,14 +206,14 @@ func series(l *comparison.Workload, selected string) report.Section {
 		for i, key := range l.Keys {
 			of = narrowed(of, term(key, l.Series[row].Values[i]))
 		}
-		return link(to("/charts/history", of), "its history")
+		return link(to("/charts/history", of), "history")
 	}
-	return report.Section{ID: l.FileName(), Title: l.Ref(), Text: []string{"These are too many series for one picture. Choose one, or select fewer."}, Tables: []report.Named{t}}
+	return report.Section{ID: l.FileName(), Title: l.Ref(), Text: []string{"There are too many series for one chart. Choose one, or select fewer."}, Tables: []report.Named{t}}
 }
 
 // alone builds the section for one chart, including its warnings.
 func (s *Server) alone(ctx context.Context, d *review.Drawing, kind kinds.Kind, o kinds.Options, l *comparison.Workload, selected string) (report.Section, error) {
-	section := report.Section{ID: l.FileName(), Title: "The chart"}
+	section := report.Section{ID: l.FileName(), Title: "Chart"}
 	figure, err := s.figureOf(ctx, kind, o, l)
 	var wrong *mistake
 	if errors.As(err, &wrong) {
@@ -239,7 +239,7 @@ func (s *Server) alone(ctx context.Context, d *review.Drawing, kind kinds.Kind, 
 	shown.Links = files(kind.Name, query(selected, o))
 	section.Figure = &shown
 	if len(figure.Warnings) > 0 {
-		section.Groups = []report.Group{{Name: "What weakens it", Notes: figure.Warnings}}
+		section.Groups = []report.Group{{Name: "Caveats", Notes: figure.Warnings}}
 	}
 	return section, nil
 }
@@ -323,7 +323,7 @@ func (s *Server) picture(w http.ResponseWriter, r *http.Request, name string) er
 		return explained(err)
 	}
 	if len(c.Workloads) != 1 {
-		return mistakef("A file has a chart of one workload, and %d are selected: add workload:NAME.", len(c.Workloads))
+		return mistakef("A chart file shows one workload, but %d are selected: add workload:NAME.", len(c.Workloads))
 	}
 	figure, err := s.figureOf(r.Context(), kind, options(r), c.Workloads[0])
 	if err != nil {

@@ -131,7 +131,7 @@ func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Pa
 				k.Options.By, k.Options.Versus, k.Options.Margin, k.Options.Metric = c.by, c.base, c.margin, c.metric
 			}
 			at := query(c.ofWorkload(l), k.Options)
-			return append(files(k.Name, at), report.Link{Name: "Alone", Address: address("/charts/"+k.Name, at)})
+			return append(files(k.Name, at), report.Link{Name: "Open", Address: address("/charts/"+k.Name, at)})
 		}
 	}
 	return review.Page(ctx, s.Archive, c.Comparison, c.differences, review.Asked{
@@ -199,7 +199,7 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	if err := execute(w, "choosing", form); err != nil {
 		return err
 	}
-	if err := waiting(w, "Comparing, and drawing the charts…"); err != nil {
+	if err := waiting(w, "Comparing runs and drawing charts…"); err != nil {
 		return err
 	}
 	c, err := s.read(r, expression, ids)
@@ -210,8 +210,8 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if err := execute(w, "links", []report.Link{
-		{Name: "Report in one file", Address: c.address("/files/report.html", by, base)}, {Name: "JSON", Address: c.address("/files/comparison.json", by, base)},
-		{Name: "CSV", Address: c.address("/files/runs.csv", "", "")}, {Name: "The runs", Address: to("/", text)},
+		{Name: "HTML report", Address: c.address("/files/report.html", by, base)}, {Name: "JSON", Address: c.address("/files/comparison.json", by, base)},
+		{Name: "CSV", Address: c.address("/files/runs.csv", "", "")}, {Name: "Run list", Address: to("/", text)},
 	}); err != nil {
 		return err
 	}

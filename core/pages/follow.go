@@ -86,7 +86,7 @@ func (f *follower) next(ctx context.Context) (view, error) {
 	if id == 0 {
 		last, _, err := f.archive.Newest(ctx)
 		*f = follower{archive: f.archive}
-		return view{Last: last, Said: "No run is under way."}, err
+		return view{Last: last, Said: "No run in progress."}, err
 	}
 	if id != f.run.ID {
 		if err := f.begin(ctx, id); err != nil {
@@ -133,7 +133,7 @@ func (f *follower) begin(ctx context.Context, id int64) error {
 	e, err := f.archive.Experiment(ctx, run.Experiment)
 	var plan struct{ Runs []json.RawMessage }
 	if err == nil && json.Unmarshal(e.Plan, &plan) == nil && run.Position >= 0 && len(plan.Runs) > 1 {
-		f.place += fmt.Sprintf(", which is %d of %d in experiment %d,", run.Position+1, len(plan.Runs), run.Experiment)
+		f.place += fmt.Sprintf(" (%d of %d in experiment %d)", run.Position+1, len(plan.Runs), run.Experiment)
 	}
 	return nil
 }
@@ -172,7 +172,7 @@ func (f *follower) ends(phases []record.Phase) *ends {
 	}
 	lasted := min(max(f.now.Sub(f.run.Zero)-p.Started, 0), lasts).Truncate(time.Second)
 	left := lasts - lasted
-	e := &ends{fmt.Sprintf("Phase %s has lasted %s of %s: %s left", p.Name, format.ExactDuration(lasted), format.ExactDuration(lasts), format.ExactDuration(left)), lasted.Seconds(), lasts.Seconds()}
+	e := &ends{fmt.Sprintf("Phase %s has run for %s of %s: %s left", p.Name, format.ExactDuration(lasted), format.ExactDuration(lasts), format.ExactDuration(left)), lasted.Seconds(), lasts.Seconds()}
 	for _, later := range phases[1:] {
 		if f.lasts[later.Name] == 0 { // the total remaining time is unknown
 			left = 0
@@ -274,7 +274,7 @@ func (f *follower) view(phases []record.Phase) view {
 	}
 	v.Heat = f.heat(columns)
 	v.Nodes = usedByAll(f.nodes, time.Duration(f.width)*time.Second, columns)
-	now := "getting ready"
+	now := "starting up"
 	for i, p := range phases {
 		if p.Begun {
 			now = "in phase " + p.Name
@@ -285,9 +285,9 @@ func (f *follower) view(phases []record.Phase) view {
 	if columns > 0 {
 		failed := "none failed"
 		if n := v.Errors[columns-1]; n > 0 {
-			failed = format.Exact(n) + " failed a second"
+			failed = format.Exact(n) + " failures/s"
 		}
-		v.Said = fmt.Sprintf("%s is %s: %s operations a second after %s, %s.", f.place, now, format.Number(all.Ops[columns-1]), seconds(whole), failed)
+		v.Said = fmt.Sprintf("%s is %s: %s ops/s after %s, %s.", f.place, now, format.Number(all.Ops[columns-1]), seconds(whole), failed)
 	}
 	v.tabulate()
 	return v

@@ -31,7 +31,7 @@ func TestColumnsOfALongRun(t *testing.T) {
 	if n := v.Nodes[0]; n.CPU[124] != 0.5 || n.Memory[124] != 3 || !math.IsNaN(n.CPU[0]) {
 		t.Errorf("the node has %v processors and %v MiB", n.CPU[124], n.Memory[124])
 	}
-	if want := "Run 1 is in phase load: 996 operations a second after 16m40s, 1 failed a second."; len(v.Phases) != 1 || v.Said != want {
+	if want := "Run 1 is in phase load: 996 ops/s after 16m40s, 1 failures/s."; len(v.Phases) != 1 || v.Said != want {
 		t.Errorf("%v, %q, want %q", v.Phases, v.Said, want)
 	}
 }
@@ -53,9 +53,9 @@ func TestRemainingPhaseTime(t *testing.T) {
 		want   string // empty if the remaining time is unknown
 	}{
 		{"every key is created", []record.Phase{fill, warmup, load}, time.Second, ""},
-		{"others follow", []record.Phase{warmup, load}, 5500 * time.Millisecond, "Phase warm-up has lasted 3 s of 10 s: 7 s left, and 1m37s until all phases end."},
-		{"the last", []record.Phase{{Name: "load", Begun: true, Started: 12 * time.Second}}, time.Minute, "Phase load has lasted 48 s of 1m30s: 42 s left."},
-		{"longer than it should", []record.Phase{{Name: "load", Begun: true}}, time.Hour, "Phase load has lasted 1m30s of 1m30s: 0 s left."},
+		{"others follow", []record.Phase{warmup, load}, 5500 * time.Millisecond, "Phase warm-up has run for 3 s of 10 s: 7 s left, and 1m37s until all phases end."},
+		{"the last", []record.Phase{{Name: "load", Begun: true, Started: 12 * time.Second}}, time.Minute, "Phase load has run for 48 s of 1m30s: 42 s left."},
+		{"longer than it should", []record.Phase{{Name: "load", Begun: true}}, time.Hour, "Phase load has run for 1m30s of 1m30s: 0 s left."},
 		{"it has ended", []record.Phase{{Name: "load", Begun: true, Ended: time.Second}}, time.Minute, ""},
 	} {
 		f.now = zero.Add(c.after)

@@ -32,13 +32,13 @@ func (s *Server) guarded(next http.Handler) http.Handler {
 		switch {
 		case r.Method != http.MethodGet && r.Method != http.MethodHead:
 			h.Set("Allow", "GET, HEAD")
-			http.Error(w, "This only reads: ask with GET.", http.StatusMethodNotAllowed)
+			http.Error(w, "The web UI is read-only: use GET.", http.StatusMethodNotAllowed)
 		case !s.named(r.Host):
 			http.Error(w, "Unknown host name: use this machine's address. A proxy must send the address that benchctl listens on as the Host header.", http.StatusMisdirectedRequest)
 		case foreign(r):
-			http.Error(w, "Another site may not ask this one.", http.StatusForbidden)
+			http.Error(w, "Cross-site requests are forbidden.", http.StatusForbidden)
 		case strings.Contains(r.URL.Path, ".."):
-			http.Error(w, "A path has no .. in it.", http.StatusBadRequest)
+			http.Error(w, "Invalid path: it must not contain two consecutive dots.", http.StatusBadRequest)
 		case s.Token != "" && !s.known(w, r):
 		default:
 			next.ServeHTTP(w, r)
@@ -96,7 +96,7 @@ func (s *Server) known(w http.ResponseWriter, r *http.Request) bool {
 	}
 	query := r.URL.Query()
 	if !same(query.Get(tokenWord), s.Token) {
-		http.Error(w, "This needs the token: open the address that `benchctl` has printed, with all that stands behind the ?.", http.StatusUnauthorized)
+		http.Error(w, "A token is required: open the full URL that `benchctl` printed, including the query string.", http.StatusUnauthorized)
 		return false
 	}
 	http.SetCookie(w, &http.Cookie{Name: name, Value: s.digest(), Path: "/", MaxAge: int(tokenLife.Seconds()), HttpOnly: true, SameSite: http.SameSiteLaxMode})

@@ -43,7 +43,7 @@ func newHub(ctx context.Context, from *archive.Archive) *hub {
 }
 
 // errCrowded is returned when the viewer limit is reached.
-var errCrowded = errors.New("too many look at this already")
+var errCrowded = errors.New("too many live viewers")
 
 // join returns a channel of views. A view that was not received is replaced by the next.
 func (h *hub) join() (chan []byte, error) {
@@ -76,7 +76,7 @@ func (h *hub) follow() {
 		began := time.Now()
 		document, err := json.Marshal(f.look(h.ctx))
 		if err != nil {
-			document = []byte(`{"failed":"the view cannot be written"}`)
+			document = []byte(`{"failed":"cannot encode the live view"}`)
 		}
 		if !h.hand(document) {
 			return
@@ -146,8 +146,8 @@ func (s *Server) watch(w http.ResponseWriter, r *http.Request) error {
 
 // Recent returns the latest columns as a table, the text alternative to the charts.
 func (v view) Recent() report.Named {
-	t := report.Named{Name: "The last seconds", Table: report.Table{Columns: []report.Column{
-		{Name: "from", Right: true}, {Name: "operations a second", Right: true}, {Name: "failed a second", Right: true}, {Name: "p50", Right: true}, {Name: "p99", Right: true},
+	t := report.Named{Name: "Recent seconds", Table: report.Table{Columns: []report.Column{
+		{Name: "from", Right: true}, {Name: "ops/s", Right: true}, {Name: "failed ops/s", Right: true}, {Name: "p50", Right: true}, {Name: "p99", Right: true},
 	}}}
 	t.Rows = v.Table
 	return t

@@ -106,7 +106,7 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 		case s.busy <- struct{}{}:
 			defer func() { <-s.busy }()
 		case <-ctx.Done():
-			http.Error(w, "There is too much to do at the moment: try again.", http.StatusServiceUnavailable)
+			http.Error(w, "The server is busy: try again.", http.StatusServiceUnavailable)
 			return
 		}
 		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
@@ -169,16 +169,16 @@ func (s *Server) fail(w *answering, r *http.Request, err error) {
 	if w.begun && !w.page {
 		panic(http.ErrAbortHandler) // so that the browser sees an incomplete download
 	}
-	status, title := http.StatusInternalServerError, "This did not work"
+	status, title := http.StatusInternalServerError, "Request failed"
 	var missing *notFound
 	var wrong *mistake
 	switch {
 	case errors.As(err, &missing), errors.Is(err, archive.ErrNoRun), errors.Is(err, archive.ErrNoExperiment):
 		status, title = http.StatusNotFound, "Not found"
 	case errors.As(err, &wrong):
-		status, title = http.StatusBadRequest, "This cannot be shown"
+		status, title = http.StatusBadRequest, "Invalid request"
 	case errors.Is(err, context.DeadlineExceeded):
-		err = fmt.Errorf("this took longer than %s: select less", format.ExactDuration(patience))
+		err = fmt.Errorf("the request took longer than %s: select fewer runs", format.ExactDuration(patience))
 	}
 	if !w.begun {
 		w.Header().Del("Content-Disposition")
@@ -186,7 +186,7 @@ func (s *Server) fail(w *answering, r *http.Request, err error) {
 		w.WriteHeader(status)
 		_ = s.begin(w, frame{Title: title}) // fails only if the client has disconnected
 		if text := r.FormValue("select"); text != "" && len(text) <= longest {
-			_ = execute(w, "choosing", choosing{Action: r.URL.Path, Select: text, Command: s.Commands.Runs(text), Button: "Again"})
+			_ = execute(w, "choosing", choosing{Action: r.URL.Path, Select: text, Command: s.Commands.Runs(text), Button: "Retry"})
 		}
 	}
 	_ = execute(w, "failed", err.Error())

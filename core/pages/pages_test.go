@@ -160,7 +160,7 @@ func TestAnEmptyArchive(t *testing.T) {
 	h := shown(t, file, "")
 	for at, want := range map[string]string{
 		"/": "no runs yet", "/experiments": "no experiments yet", "/compare": "no runs yet", "/charts/history": "no runs yet", "/plugins": "no runs yet",
-		"/runs/last": "no runs yet", "/files/runs.csv": "no runs yet", "/live": "No run is under way", "/workloads": "create-set-delete", "/sql?query=select+count(*)+from+runs": "1 row",
+		"/runs/last": "no runs yet", "/files/runs.csv": "no runs yet", "/live": "No run in progress", "/workloads": "create-set-delete", "/sql?query=select+count(*)+from+runs": "1 row",
 	} {
 		if w := get(h, "http://localhost"+at); w.Code >= 500 || !strings.Contains(w.Body.String(), want) {
 			t.Errorf("%s: %d %s", at, w.Code, text(w.Body))
@@ -184,12 +184,12 @@ func TestErrorPages(t *testing.T) {
 	for at, want := range map[string]string{
 		"/nothing":                              "404 There is no such page.",
 		"/runs/77":                              "404 no run 77",
-		"/runs/x":                               "404 is no number of a run",
+		"/runs/x":                               "404 Invalid run ID",
 		"/?select=sotre:x":                      "400 did you mean store",
 		"/compare?select=state:failed":          "200 There is nothing to compare",
 		"/compare?by=op":                        "400 is no key of runs",
-		"/charts/pie":                           "404 There is no chart",
-		"/files/throughput.gif":                 "400 a chart's file ends in",
+		"/charts/pie":                           "404 Unknown chart",
+		"/files/throughput.gif":                 "400 the chart file name must end in",
 		"/sql?query=attach+'x'+as+y":            "200 a query only reads this archive",
 		"/workloads/x":                          "404 There is no such workload",
 		"/?select=" + strings.Repeat("x", 5000): "400 longer than",

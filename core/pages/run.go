@@ -63,9 +63,9 @@ func alike(a record.Account) []report.Link {
 	if a.Nodes > 0 {
 		series += fmt.Sprintf(" nodes:%d", a.Nodes)
 	}
-	links := []report.Link{{Name: "All runs of its experiment", Address: to("/", of)}, {Name: "The experiment compared", Address: to("/compare", of)}, {Name: "Its history", Address: to("/charts/history", series)}}
+	links := []report.Link{{Name: "Runs in this experiment", Address: to("/", of)}, {Name: "Compare this experiment", Address: to("/compare", of)}, {Name: "History", Address: to("/charts/history", series)}}
 	if a.State == record.Running {
-		links = append([]report.Link{{Name: "Watch it", Address: "/live"}}, links...)
+		links = append([]report.Link{{Name: "Watch", Address: "/live"}}, links...)
 	}
 	return links
 }
@@ -150,7 +150,7 @@ func charted(figures []report.Figure) []report.Section {
 func (s *Server) again(r *http.Request, a record.Account) report.Section {
 	section := report.Section{ID: "again", Title: "Plan and commands", Code: []string{s.Commands.Show(a.ID)}}
 	if a.Command != "" {
-		section.Text = []string{"The first command prints this page, the second began the experiment of the run."}
+		section.Text = []string{"The first command prints this page, the second started the run's experiment."}
 		section.Code = append(section.Code, a.Command)
 	}
 	e, err := s.Archive.Experiment(r.Context(), a.Experiment)
@@ -166,11 +166,11 @@ func (s *Server) again(r *http.Request, a record.Account) report.Section {
 	}
 	if a.Position >= 0 && a.Position < len(plan.Runs) {
 		if text, err := json.MarshalIndent(plan.Runs[a.Position], "", "  "); err == nil {
-			section.Files = append(section.Files, report.File{Name: "As it was planned", Text: string(text)})
+			section.Files = append(section.Files, report.File{Name: "Run plan", Text: string(text)})
 		}
 	}
 	if plan.Source != "" {
-		section.Files = append(section.Files, report.File{Name: "The experiment file " + plan.Name, Text: plan.Source})
+		section.Files = append(section.Files, report.File{Name: "Experiment file " + plan.Name, Text: plan.Source})
 	}
 	return section
 }

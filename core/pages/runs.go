@@ -89,7 +89,7 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 	form := part{"choosing", choosing{Action: "/", Select: text, Command: s.Commands.Runs(text), Button: "List"}}
 	title := frame{Title: "Runs", Here: "Runs"}
 	if len(ids) == 0 {
-		return s.page(w, title, form, part{"nothing", "The archive has no runs yet: make some with `benchctl run`."})
+		return s.page(w, title, form, part{"nothing", "The archive has no runs yet: start one with `benchctl run`."})
 	}
 	ids, pager := paged(r, ids, "runs")
 	lines, err := s.Archive.Lines(r.Context(), ids...)
@@ -98,7 +98,7 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 	}
 	slices.SortFunc(lines, func(a, b record.Line) int { return cmp.Compare(slices.Index(ids, a.ID), slices.Index(ids, b.ID)) })
 	return s.page(w, title, form,
-		part{"links", []report.Link{{Name: "Compare these runs", Address: to("/compare", text)}, {Name: "Their history", Address: to("/charts/history", text)}, {Name: "All charts", Address: to("/charts/throughput", text)}}},
+		part{"links", []report.Link{{Name: "Compare these runs", Address: to("/compare", text)}, {Name: "History", Address: to("/charts/history", text)}, {Name: "All charts", Address: to("/charts/throughput", text)}}},
 		part{"table", listed(lines)}, part{"pager", pager})
 }
 
@@ -212,7 +212,7 @@ func (s *Server) numbered(r *http.Request) (int64, error) {
 	}
 	run, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || run < 1 {
-		return 0, &notFound{fmt.Sprintf("%q is no number of a run.", text)}
+		return 0, &notFound{fmt.Sprintf("Invalid run ID %q.", text)}
 	}
 	return run, nil
 }
@@ -224,7 +224,7 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if len(all) == 0 {
-		return s.page(w, frame{Title: "Experiments", Here: "Experiments"}, part{"nothing", "The archive has no experiments yet: begin one with `benchctl run`."})
+		return s.page(w, frame{Title: "Experiments", Here: "Experiments"}, part{"nothing", "The archive has no experiments yet: start one with `benchctl run`."})
 	}
 	type made struct {
 		states            map[string]int
@@ -254,7 +254,7 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 	})
 	some, pager := paged(r, all, "experiments")
 	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{
-		{Name: "experiment", Right: true}, {Name: "begun"}, {Name: "workloads"}, {Name: "stores"}, {Name: "runs", Right: true}, {Name: "complete", Right: true},
+		{Name: "experiment", Right: true}, {Name: "start"}, {Name: "workloads"}, {Name: "stores"}, {Name: "runs", Right: true}, {Name: "complete", Right: true},
 		{Name: "failed", Right: true}, {Name: "interrupted", Right: true}, {Name: "running", Right: true}, {Name: "command"},
 	}}}
 	for _, e := range some {
@@ -276,7 +276,7 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 		switch t.Columns[column].Name {
 		case "experiment":
 			return link(to("/", "experiment:"+strconv.FormatInt(some[row].ID, 10)), t.Rows[row][column])
-		case "begun":
+		case "start":
 			return timeOf(some[row].CreatedAt)
 		}
 		return ""

@@ -52,7 +52,7 @@ func explained(err error) error {
 		return err
 	}
 	if none.Of == 0 {
-		return &notFound{"The archive has no runs yet: make some with `benchctl run`."}
+		return &notFound{"The archive has no runs yet: start one with `benchctl run`."}
 	}
 	var lacking, meant []string
 	for _, m := range none.Missing {
@@ -109,14 +109,14 @@ type field struct {
 
 // Keys returns the help table of selection keys.
 func (choosing) Keys() report.Named {
-	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{{Name: "key"}, {Name: "what it is"}}}}
+	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{{Name: "key"}, {Name: "meaning"}}}}
 	for _, k := range selection.Keys {
 		t.Rows = append(t.Rows, []string{k.Name, k.Help})
 	}
 	t.Rows = append(t.Rows,
-		[]string{"param.NAME, option.NAME, env.NAME, label.NAME", "what runs were given by name"},
-		[]string{"since, until", "when a run began, such as since:2026-01-31"},
-		[]string{"last", "how many of the newest are taken, such as last:5"})
+		[]string{"param.NAME, option.NAME, env.NAME, label.NAME", "named settings of a run"},
+		[]string{"since, until", "run start time, such as since:2026-01-31"},
+		[]string{"last", "the newest N runs, such as last:5"})
 	return t
 }
 

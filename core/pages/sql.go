@@ -33,8 +33,8 @@ type example struct{ Name, Address string }
 // examples are the sample queries on the SQL page.
 var examples = []struct{ name, query string }{
 	{"Throughput and p99 of each run", "select store, nodes, threads, op, throughput_per_thread, p99_ns\nfrom runs join summaries on run_id = runs.id\nwhere not warmup order by 1, 2, 3, 4"},
-	{"What operations failed of", "select store, op, status, sum(count) as failed, min(failures.error) as first\nfrom failures join runs on run_id = runs.id\ngroup by 1, 2, 3 order by 4 desc"},
-	{"Which warnings runs have", "select value as warning, count(*) as runs\nfrom runs, json_each(warnings) group by 1 order by 2 desc"},
+	{"Failures by cause", "select store, op, status, sum(count) as failed, min(failures.error) as first\nfrom failures join runs on run_id = runs.id\ngroup by 1, 2, 3 order by 4 desc"},
+	{"Warnings by frequency", "select value as warning, count(*) as runs\nfrom runs, json_each(warnings) group by 1 order by 2 desc"},
 	{"The slowest operations of the last run", "select phase, thread, op, status, start_ns / 1e9 as at_s, latency_ns / 1e6 as latency_ms\nfrom samples where run_id = (select max(id) from runs)\norder by latency_ns desc limit 20"},
 }
 
@@ -55,7 +55,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	if query != "" {
 		form.Command = s.Commands.Query(query)
 	}
-	lead := "The archive answers in SQL; nothing can be changed. docs/format/archive.md lists the tables."
+	lead := "Query the archive with read-only SQL. docs/format/archive.md lists the tables."
 	if err := s.begin(w, frame{Title: "SQL", Lead: lead, Here: "SQL"}); err != nil {
 		return err
 	}
@@ -66,7 +66,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	case query == "":
 		return s.end(w)
 	case !ask:
-		if err := execute(w, "nothing", "This query came from another site: look at it before you ask."); err != nil {
+		if err := execute(w, "nothing", "This query came from another site: review it before you run it."); err != nil {
 			return err
 		}
 		return s.end(w)
@@ -86,7 +86,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	}
 	said := format.Count(len(t.Rows), "row") + " in " + format.Duration(time.Since(began)) + "."
 	if more {
-		said = "The first " + said + " The file has all."
+		said = "The first " + said + " The CSV has all rows."
 	}
 	if err := execute(w, "lead", said); err != nil {
 		return err
@@ -104,7 +104,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
 	query, ask := asked(r)
 	if !ask {
-		return mistakef("There is no query to answer.")
+		return mistakef("The query is empty.")
 	}
 	return s.query(r.Context(), query, func(rows *archive.Rows) error {
 		w.Header().Set("Content-Type", "text/csv; charset=utf-8")
@@ -127,9 +127,9 @@ func (s *Server) query(ctx context.Context, query string, take func(*archive.Row
 	case err == nil:
 		return nil
 	case errors.Is(context.Cause(ctx), machine.ErrMemory):
-		return mistakef("The query took more than %s of memory: name a run.", format.Size(mostMemory))
+		return mistakef("The query took more than %s of memory: filter by run_id.", format.Size(mostMemory))
 	case errors.Is(err, context.DeadlineExceeded):
-		return mistakef("The query took longer than %s: name a run.", format.ExactDuration(queryTime))
+		return mistakef("The query took longer than %s: filter by run_id.", format.ExactDuration(queryTime))
 	case errors.Is(err, archive.ErrQuery):
 		return &mistake{err.Error()}
 	}

@@ -29,7 +29,7 @@ func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 			t.Errorf("panel %d: %v", i, flags)
 		}
 	}
-	if len(f.Notes) != 1 || !strings.HasPrefix(f.Notes[0], "in a ring: saturated") {
+	if len(f.Notes) != 1 || !strings.HasPrefix(f.Notes[0], "circled: saturated") {
 		t.Errorf("notes %q", f.Notes)
 	}
 	for name, records := range map[string][]record{
@@ -56,7 +56,7 @@ func TestSubtitleMentionsWhiskersOnlyIfDrawn(t *testing.T) {
 			t.Errorf("%s of few runs: %q", kind, got)
 		}
 		one := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() != few[0].Started.Day() })
-		if got := figureOf(t, kind, one).Subtitle; !strings.HasSuffix(got, "; each value is of one run") {
+		if got := figureOf(t, kind, one).Subtitle; !strings.HasSuffix(got, "; one run per value") {
 			t.Errorf("%s of one run each: %q", kind, got)
 		}
 	}
@@ -91,7 +91,7 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 		}
 	}
 	f, err := sweepOf(t, rare, "")
-	if want := "there is nothing to draw of etcd, 3 nodes, 10 threads"; err != nil || !slices.Contains(f.Missing, want) {
+	if want := "there is nothing to draw for etcd, 3 nodes, 10 threads"; err != nil || !slices.Contains(f.Missing, want) {
 		t.Errorf("%v, missing %q", err, f.Missing)
 	}
 }

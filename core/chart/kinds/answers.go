@@ -140,7 +140,7 @@ func label(l *comparison.Workload, of workload.Figure) string {
 	case of == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):
 		return "ops/s achieved in total"
 	case of == workload.FigureRate && l.Bound != "":
-		return "arrivals/s that keep " + l.Bound
+		return "arrivals/s meeting " + l.Bound
 	}
 	return metric.Of(of).Label
 }

@@ -88,7 +88,7 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 	}{
 		"closed":     {[]string{"get", "set"}, "Throughput over rate", "ops/s in total; set, p99 latency; get, p99 latency"},
 		"open":       {[]string{"get", "set"}, "Latency over rate", "ops/s achieved in total; set, p50 latency; set, p99 latency; get, p50 latency; get, p99 latency"},
-		"search":     {[]string{"set"}, "Rate that was found over rate", "arrivals/s that were found; set, p50 latency; set, p99 latency; set, p99.9 latency"},
+		"search":     {[]string{"set"}, "Sustainable rate over rate", "arrivals/s that were found; set, p50 latency; set, p99 latency; set, p99.9 latency"},
 		"watchers":   {[]string{"set", "watch"}, "Latency over rate", "watch, p50 latency; watch, p99 latency; watch, greatest latency"},
 		"expiry":     {[]string{"expire"}, "Latency over rate", "expire, p50 latency; expire, greatest latency"},
 		"throughput": {[]string{"get", "set"}, "Throughput over rate", "ops/s in total; get, p99 latency"},
@@ -144,14 +144,14 @@ func TestMissingMetricsAreListedInCaption(t *testing.T) {
 		panels  int
 		missing []string
 	}{
-		"latency":                  {"latency", rare("open", 50, "set", "get"), 2, []string{"p99 of set, p99.9 of set: not every run has operations enough"}},
-		"latency of failures":      {"latency", rare("open", 0, "set", "get"), 1, []string{"p50 of set, p90 of set, p99 of set, p99.9 of set, max of set: in no run, as no operation succeeded"}},
-		"answers":                  {"answers", rare("open", 50, "set"), 2, []string{"p99 of set, p99.9 of set: not every run has operations enough"}},
-		"answers of one operation": {"answers", rare("open", 500, "set", "get"), 4, []string{"p99.9 of set: not every run has operations enough"}},
-		"answers of failures":      {"answers", failed, 1, []string{"p50 of set, p99 of set, p99.9 of set: in no run, as no operation succeeded"}},
-		"sweep":                    {"sweep", rare("closed", 50, "set", "get"), 2, []string{"p99 of set: not every run has operations enough"}},
-		"sweep of answers":         {"sweep", rare("open", 50, "set", "get"), 4, []string{"p99 of set: not every run has operations enough"}},
-		"sweep of watch alone":     {"sweep", recordsOf("closed", 500, 50, "watch"), 0, []string{"p99 of watch: not every run has operations enough", "throughput of load: in no run, as threads executed no operation that is selected"}},
+		"latency":                  {"latency", rare("open", 50, "set", "get"), 2, []string{"p99 of set, p99.9 of set: too few samples in some runs"}},
+		"latency of failures":      {"latency", rare("open", 0, "set", "get"), 1, []string{"p50 of set, p90 of set, p99 of set, p99.9 of set, max of set: no operation succeeded in any run"}},
+		"answers":                  {"answers", rare("open", 50, "set"), 2, []string{"p99 of set, p99.9 of set: too few samples in some runs"}},
+		"answers of one operation": {"answers", rare("open", 500, "set", "get"), 4, []string{"p99.9 of set: too few samples in some runs"}},
+		"answers of failures":      {"answers", failed, 1, []string{"p50 of set, p99 of set, p99.9 of set: no operation succeeded in any run"}},
+		"sweep":                    {"sweep", rare("closed", 50, "set", "get"), 2, []string{"p99 of set: too few samples in some runs"}},
+		"sweep of answers":         {"sweep", rare("open", 50, "set", "get"), 4, []string{"p99 of set: too few samples in some runs"}},
+		"sweep of watch alone":     {"sweep", recordsOf("closed", 500, 50, "watch"), 0, []string{"p99 of watch: too few samples in some runs", "throughput of load: no selected operation was executed in any run"}},
 	}
 	for name, c := range cases {
 		f := figureOf(t, c.kind, c.records)
@@ -183,8 +183,8 @@ func empty(p chart.Panel) bool {
 }
 
 func TestSubtitleStatesHowLatencyIsMeasured(t *testing.T) {
-	const request, due = "from request to answer", "from when each should have started to its answer"
-	const told, gone = "from the acknowledgement of the write until the watcher is told", "from the death of a session until its key is gone"
+	const request, due = "from request to reply", "from intended start to reply"
+	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
 	cases := map[string]struct {
 		load string
 		rate float64

@@ -38,7 +38,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			continue
 		}
 		drawn = append(drawn, part)
-		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1: an equal one)", X: axis, Marks: []chart.Mark{fair, share}})
+		shares = append(shares, chart.Panel{YLabel: part.Name + ", ops (1 = even split)", X: axis, Marks: []chart.Mark{fair, share}})
 		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p99}})
 	}
 	if axis.High < mostPlaces {
@@ -50,14 +50,14 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	chart.Align(slowest)
 	if !slices.ContainsFunc(slowest, carried) {
 		slowest = nil
-		without.few = append(without.few, "p99 of single threads")
+		without.few = append(without.few, "per-thread p99")
 	}
-	f := figure("Fairness to threads", "what each thread did; latency "+measuredFrom(l, drawn), l)
-	f.Series, f.XLabel, f.Missing = legend(l), "number of the thread", without.lines()
+	f := figure("Thread fairness", "operations by thread; latency "+measuredFrom(l, drawn), l)
+	f.Series, f.XLabel, f.Missing = legend(l), "thread number", without.lines()
 	f.Panels, f.Columns = rowed(shares, slowest)
 	f.Notes = jainOf(l, drawn)
 	if alone > 0 {
-		f.Notes = append(f.Notes, format.Count(alone, "setup")+" with one thread left out: it shares with none")
+		f.Notes = append(f.Notes, format.Count(alone, "setup")+" with one thread omitted: nothing to compare")
 	}
 	return f, nil
 }
@@ -184,5 +184,5 @@ func jainOf(l *comparison.Workload, parts []comparison.Part) []string {
 	if len(all) > few {
 		said = append(said, fmt.Sprintf("all others up to %.3f", all[len(all)-1].value))
 	}
-	return []string{"Jain's index of the operations of threads (1: all did as many), of the least fair operation: " + strings.Join(said, "; ")}
+	return []string{"Jain's fairness index of operations per thread (1 = even), for the least fair operation: " + strings.Join(said, "; ")}
 }

@@ -36,8 +36,8 @@ var costsOfFaults = []struct {
 	of   func(*comparison.Fault) (e stats.Estimate, endless int)
 }{
 	{"outage", func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
-	{"outage of a thread", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
-	{"until the rate was back", func(f *comparison.Fault) (stats.Estimate, int) {
+	{"per-thread outage", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
+	{"throughput recovery", func(f *comparison.Fault) (stats.Estimate, int) {
 		if f.LostOps.N == 0 { // without a pre-fault throughput, recovery is undefined
 			return f.Recovered, 0
 		}
@@ -49,12 +49,12 @@ var costsOfFaults = []struct {
 var spans = [...]struct {
 	name string
 	of   func(measured.Fault) (float64, bool)
-}{{"outage", comparison.OutageOf}, {"until the rate was back", comparison.RecoveredOf}}
+}{{"outage", comparison.OutageOf}, {"throughput recovery", comparison.RecoveredOf}}
 
 // outage shows the impact of faults on each series. It has a panel for each kind of fault, or a
 // single panel if each series had only one kind.
 func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Cost of faults", withoutWrites, l)
+	f := figure("Fault impact", withoutWrites, l)
 	f.Series, f.Notes = legend(l), l.FailureDetection()
 	var endless, partly bool
 	for _, part := range l.Suffered() {
@@ -77,7 +77,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			}
 		}
 		if !some {
-			f.Missing = append(f.Missing, part.Name+": it did not come to its end in most runs")
+			f.Missing = append(f.Missing, part.Name+": did not finish in most runs")
 			continue
 		}
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars, Flags: flags}}
@@ -85,10 +85,10 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	chart.Match(f.Panels)
 	if endless {
-		f.Notes = append(f.Notes, "dashed, to the top: it did not come to its end in half of the runs or more")
+		f.Notes = append(f.Notes, "dashed, to the top: did not finish in at least half of the runs")
 	}
 	if partly {
-		f.Notes = append(f.Notes, "in a ring: it did not come to its end in some runs")
+		f.Notes = append(f.Notes, "circled: did not finish in some runs")
 	}
 	return f, nil
 }
@@ -96,7 +96,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 // recovery shows the CDF of outage and recovery times for each kind of fault, in the style of
 // Figure 16 of the Raft paper.
 func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("Distribution of recovery", withoutWrites, l)
+	f := figure("Recovery time CDF", withoutWrites, l)
 	f.Series, f.XLabel = legend(l), "time since the fault"
 	f.Notes = l.FailureDetection()
 	var rows [len(spans)][]chart.Panel
@@ -111,10 +111,10 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 			if slices.ContainsFunc(curves.Series, func(of []chart.Point) bool { return len(of) > 0 }) {
 				some[row] = true
 			} else {
-				f.Missing = append(f.Missing, part.Name+", "+span.name+": it did not come to its end after any fault")
+				f.Missing = append(f.Missing, part.Name+", "+span.name+": did not finish after any fault")
 			}
 			rows[row] = append(rows[row], chart.Panel{
-				Title: part.Name, YLabel: span.name + ", share of faults", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
+				Title: part.Name, YLabel: span.name + ", % of faults", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
 			})
 		}
 		if o.Published && (killsLeaders(part) || part.Op == comparison.AnyFault && slices.ContainsFunc(l.Faults, killsLeaders)) {
@@ -178,7 +178,7 @@ func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 // the leader.
 func ofOthers(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(l.Faults, killsLeaders) {
-		return f, errkind.Errorf(ErrPublished, "no published figure compares with these runs: there are those of leaders that were killed")
+		return f, errkind.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")
 	}
 	for _, e := range published.Elections {
 		f.Notes = append(f.Notes, fmt.Sprintf("dashed, %s %s: published in %s: %s", e.Label, format.Duration(e.Took), e.Source, e.Lacks))

@@ -81,8 +81,8 @@ func TestUnendedOutagesAreReported(t *testing.T) {
 		panels       int
 		missing      []string
 	}{
-		{true, 1, []string{"kill:leader, until the rate was back: it did not come to its end after any fault"}},
-		{false, 0, []string{"kill:leader, outage: it did not come to its end after any fault", "kill:leader, until the rate was back: it did not come to its end after any fault"}},
+		{true, 1, []string{"kill:leader, throughput recovery: did not finish after any fault"}},
+		{false, 0, []string{"kill:leader, outage: did not finish after any fault", "kill:leader, throughput recovery: did not finish after any fault"}},
 	} {
 		all := faulted()
 		for i := range all {

@@ -26,12 +26,12 @@ var ErrFloor = errors.New("floor")
 func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) (chart.Figure, error) {
 	fsync := fsyncOf(l.Runs)
 	if fsync == 0 {
-		return f, errkind.Errorf(ErrFloor, "no floor was measured: nodes of the selected runs kept no data on this machine, so no fsync was timed")
+		return f, errkind.Errorf(ErrFloor, "no fsync time was measured: the nodes of the selected runs stored no data on this machine")
 	}
 	for i := range f.Panels {
 		f.Panels[i].Marks = append(f.Panels[i].Marks, chart.Rules{Y: []chart.Rule{{At: float64(fsync), Label: "fsync"}}})
 	}
-	f.Notes = append(f.Notes, fmt.Sprintf("fsync: the median of a small write and fsync in the data folder before each run, %s; the round trip between nodes is not measured", format.Duration(fsync)))
+	f.Notes = append(f.Notes, fmt.Sprintf("fsync: median of a small write and fsync in the data directory before each run, %s; the round trip between nodes is not measured", format.Duration(fsync)))
 	times := false
 	for i, s := range l.Series {
 		runs := runsOf(s.Rows)
@@ -51,7 +51,7 @@ func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) 
 		}
 	}
 	if !times {
-		f.Notes = append(f.Notes, "no series promises that a write is on a disk when it is acknowledged, so none has to wait for an fsync")
+		f.Notes = append(f.Notes, "no series guarantees that acknowledged writes are on disk, so none has to wait for an fsync")
 	}
 	return f, nil
 }

@@ -16,15 +16,15 @@ import (
 // heatmap shows latency over time. Each series has a panel that counts the operations of all its
 // runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Latency over time", "successful operations by when they ended, latency "+measuredFrom(l, l.Parts), l)
-	f.XLabel = "time since the load began"
+	f := figure("Latency over time", "successful operations by end time, latency "+measuredFrom(l, l.Parts), l)
+	f.XLabel = "time since load start"
 	edges := rowsOf(l)
 	common, titles := toldApart(legend(l))
 	if common != "" {
 		f.Subtitle += "; " + common
 	}
 	most := 0.0
-	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "longest"}}
+	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
 	for i, s := range l.Series {
 		c := l.Details.Courses[s]
 		if c == nil || len(edges) < 2 {
@@ -47,7 +47,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	small := len(f.Panels) > mostNamed
 	if small {
-		f.Notes = []string{fmt.Sprintf("colours go by the logarithm of the operations in a cell, up to %s; a line is where a phase begins", format.Exact(most))}
+		f.Notes = []string{fmt.Sprintf("colour shows operations per cell on a log scale, up to %s; lines mark the start of each phase", format.Exact(most))}
 	}
 	for i, p := range f.Panels { // all panels share one colour scale and one colour bar
 		counts := p.Marks[0].(chart.Cells)

@@ -33,15 +33,15 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	shown := shownOf(l, o)
 	f := figure(shown.title+" over time", shown.subtitle, l)
 	moments := momentsOf(l.Runs, key)
-	f.XLabel = key + "s in the order of time (UTC)"
+	f.XLabel = key + "s in time order (UTC)"
 	switch {
 	case key == comparison.Occasion && slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil }):
-		f.XLabel = "measurements in the order of time (UTC)"
+		f.XLabel = "measurements in time order (UTC)"
 	case key == comparison.Occasion:
-		f.XLabel = "experiments in the order of time (UTC)"
+		f.XLabel = "experiments in time order (UTC)"
 	case !isTime(key):
 		name := selection.Short(key)
-		f.Title, f.XLabel = shown.title+" over "+name, name+", in the order in which it was first measured"
+		f.Title, f.XLabel = shown.title+" over "+name, name+", in order of first measurement"
 	}
 	over := recurring(along(l, key), l.Runs)
 	f.Series = over.legend()
@@ -64,7 +64,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 			levels[i] = levelsOf(values[i], a.of)
 			covered.add(fmt.Sprintf("%s: %s of %s", f.Series[i].Name(), called(a.of), a.part.Name), values[i], cells[i], moments)
 			for _, level := range levels[i] {
-				said := fmt.Sprintf("%s: %s of %s %s from %s on", f.Series[i].Name(), called(a.of), a.part.Name, strings.TrimSpace(level.Label+" "+level.Interval), moments[level.From].name)
+				said := fmt.Sprintf("%s: %s of %s %s since %s", f.Series[i].Name(), called(a.of), a.part.Name, strings.TrimSpace(level.Label+" "+level.Interval), moments[level.From].name)
 				switch {
 				case level.Worse:
 					worse = append(worse, said)
@@ -87,14 +87,14 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	level(f.Panels, of)
 	switch {
 	case len(worse)+len(others) > 0:
-		f.Notes = append([]string{"dashed: levels, which change by what is written; in a ring: a regression"}, worse...)
+		f.Notes = append([]string{"dashed: levels, labelled with the change; circled: a regression"}, worse...)
 		f.Caption = append(f.Caption, others...)
 	case covered.searched == 0:
-		f.Notes = []string{fmt.Sprintf("a change is found among %d points at least", stats.FewestForChanges)}
+		f.Notes = []string{fmt.Sprintf("finding a change needs at least %d points", stats.FewestForChanges)}
 	case len(covered.gaps) > 0:
-		f.Notes = []string{"no change of level was found in the values that exist, but some are missing"}
+		f.Notes = []string{"no change point was found in the available values, but some are missing"}
 	default:
-		f.Notes = []string{"no change of level was found"}
+		f.Notes = []string{"no change point was found"}
 	}
 	f.Missing = without.lines()
 	if len(moments) >= stats.FewestForChanges { // otherwise the note applies to all lines

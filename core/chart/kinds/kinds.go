@@ -54,7 +54,7 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	case k.says != "":
 		f.Subtitle += "; " + k.says
 	case f.Single() || l.Compared == len(l.Series):
-		f.Subtitle += "; each value is of one run"
+		f.Subtitle += "; one run per value"
 	case f.Intervals():
 		f.Subtitle += "; median of the runs, whiskers show the " + l.Interval
 	default:
@@ -142,12 +142,12 @@ var All = []Kind{
 	{Name: "answers", Help: "the workload's primary metrics, as bars with confidence intervals",
 		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers},
 	{Name: "boxplot", Help: "the repeats of each series, as a box plot with one point per repeat",
-		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, says: "boxes: quartiles, with a line at the median and whiskers at the least and the greatest", make: boxplot},
+		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, says: "boxes: quartiles, with a line at the median and whiskers at the minimum and maximum", make: boxplot},
 	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, make: cdf},
 	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Needs: []Input{Costs}, make: cost},
 	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, fits: severalThreads, make: fairness},
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
-		Needs: []Input{Moments}, omits: ofIntervals, says: "all runs of a series added up", make: heatmap},
+		Needs: []Input{Moments}, omits: ofIntervals, says: "all runs of a series combined", make: heatmap},
 	{Name: "history", Help: "the workload's primary metrics over time or over a label,\nwith change points and regressions marked",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofSeveralExperiments, make: history},
 	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor"}, Needs: []Input{Latency}, make: latency},
@@ -160,10 +160,10 @@ var All = []Kind{
 	{Name: "threads", Help: "throughput per thread and in total over the number of threads", make: threads},
 	{Name: "throughput", Help: "throughput per thread, as bars with confidence intervals", Flags: []string{"published"}, make: throughput},
 	{Name: "timeline", Help: "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
-		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50, the others p99", fits: oneRun, make: timeline},
+		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50, thick ones p99", fits: oneRun, make: timeline},
 	{Name: "tradeoff", Help: "latency against throughput, with one point per load level", Flags: []string{"over"}, Needs: []Input{Latency}, make: tradeoff},
 	{Name: "verdict", Help: "differences from the baseline, with confidence intervals",
-		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, says: "by what share they differ, with confidence intervals", make: verdict},
+		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, says: "relative differences with confidence intervals", make: verdict},
 }
 
 // ofIntervals returns the warnings about too few repeats, which do not apply to charts without
@@ -249,7 +249,7 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 // threads shows how each operation's throughput scales with the thread count: per thread above,
 // and in total below.
 func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Throughput over threads", "per thread above, all threads together below", l)
+	f := figure("Throughput over threads", "per thread (top) and in total (bottom)", l)
 	over := along(l, "threads")
 	axis := axisOf(over.values, "")
 	f.Series, f.XLabel, f.Columns = over.legend(), "threads", min(len(l.Executed()), mostPanels)
@@ -279,7 +279,7 @@ func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		chart.Match(panels)
 		f.Panels = append(f.Panels, panels...)
 	}
-	f.Notes = []string{"thin lines: ideal, where each thread does what it does at the least number of them"}
+	f.Notes = []string{"thin lines: ideal linear scaling from the lowest thread count"}
 	return f, nil
 }
 

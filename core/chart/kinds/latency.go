@@ -58,8 +58,8 @@ func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 // measuredFrom describes the start and end points of the parts' latencies. They depend on the
 // operation and on whether the load is an open or a closed loop.
 func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
-	const answered, due = "from request to answer", "from when each should have started to its answer"
-	const told, gone = "from the acknowledgement of the write until the watcher is told", "from the death of a session until its key is gone"
+	const answered, due = "from request to reply", "from intended start to reply"
+	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
 	type kind struct{ op, from string }
 	var kinds []kind
 	for _, p := range parts {

@@ -65,12 +65,12 @@ func (m *missing) lines() []string {
 			lines = append(lines, strings.Join(of, ", ")+why)
 		}
 	}
-	say(m.few, ": not every run has operations enough")
-	say(m.failed, ": in no run, as no operation succeeded")
-	say(m.unsaid, ": not known of figures that come from elsewhere")
-	say(m.endless, ": it did not come to its end in some runs")
+	say(m.few, ": too few samples in some runs")
+	say(m.failed, ": no operation succeeded in any run")
+	say(m.unsaid, ": unknown for imported results")
+	say(m.endless, ": did not finish in some runs")
 	say(m.absent, ": not every run has a value")
-	say(m.unstarted, ": in no run, as threads executed no operation that is selected")
+	say(m.unstarted, ": no selected operation was executed in any run")
 	return lines
 }
 
@@ -96,7 +96,7 @@ func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 		lines = append(lines, "no operation succeeded in any run of "+strings.Join(failed, "; "))
 	}
 	if len(others) > 0 {
-		lines = append(lines, "there is nothing to draw of "+strings.Join(others, "; "))
+		lines = append(lines, "there is nothing to draw for "+strings.Join(others, "; "))
 	}
 	return lines
 }

@@ -233,13 +233,13 @@ func TestRejectsUnplottableSelections(t *testing.T) {
 		err     string
 	}{
 		"one number of nodes": {"replication", etcd, Options{}, "all selected runs have 3 nodes, but this chart needs several cluster sizes"},
-		"one series":          {"verdict", etcd, Options{}, "the selected runs differ in nothing but when they ran: there is nothing to compare them by"},
+		"one series":          {"verdict", etcd, Options{}, "the selected runs differ only in when they ran: there is nothing to compare them by"},
 		"no key":              {"verdict", ten, Options{By: "colour"}, `cannot compare: "colour" is no key of runs: there are `},
 		"no such side":        {"verdict", ten, Options{Versus: "consul"}, "no complete run has store consul; there are etcd, zookeeper"},
 		"no label":            {"history", ten, Options{Over: "build"}, "cannot plot over build: no selected run has such a label or key"},
 		"one value":           {"history", ten, Options{Over: "threads"}, "cannot plot over threads: it is 10 in all selected runs, and a history needs at least two values"},
-		"no floor":            {"latency", ten, Options{Floor: true}, "no floor was measured: nodes of the selected runs kept no data on this machine, so no fsync was timed"},
-		"nothing published":   {"throughput", two, Options{Published: true}, "no published figure compares with these runs: there are throughput of create-set-delete with 10 threads"},
+		"no floor":            {"latency", ten, Options{Floor: true}, "no fsync time was measured: the nodes of the selected runs stored no data on this machine"},
+		"nothing published":   {"throughput", two, Options{Published: true}, "no published result is comparable with these runs: results exist for throughput of create-set-delete with 10 threads"},
 	}
 	for name, c := range cases {
 		if _, err := made(t, c.kind, c.records, c.options); err == nil || !strings.Contains(err.Error(), c.err) {
@@ -251,7 +251,7 @@ func TestRejectsUnplottableSelections(t *testing.T) {
 func TestHistoryFindsChangePoint(t *testing.T) {
 	f := mustMake(t, "history", nightly(30, 20, 12), Options{})
 	text := strings.Join(slices.Concat(f.Notes, f.Caption), "\n")
-	for _, want := range []string{"etcd, 3 nodes, 10 threads: p99 of set +25.1 % [+24.3 %, +25.9 %] from 21 Mar on", "zookeeper, 3 nodes, 10 threads: p99 of get -20.0 % [-20.8 %, -19.2 %] from 13 Mar on"} {
+	for _, want := range []string{"etcd, 3 nodes, 10 threads: p99 of set +25.1 % [+24.3 %, +25.9 %] since 21 Mar", "zookeeper, 3 nodes, 10 threads: p99 of get -20.0 % [-20.8 %, -19.2 %] since 13 Mar"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in\n%s", want, text)
 		}
@@ -260,11 +260,11 @@ func TestHistoryFindsChangePoint(t *testing.T) {
 		t.Errorf("a change where there is none:\n%s", text)
 	}
 	flat := mustMake(t, "history", nightly(30, 99, 99), Options{})
-	if !slices.Equal(flat.Notes, []string{"no change of level was found"}) {
+	if !slices.Equal(flat.Notes, []string{"no change point was found"}) {
 		t.Errorf("of a flat one: %q", flat.Notes)
 	}
 	few := mustMake(t, "history", nightly(4, 2, 2), Options{})
-	if !slices.Equal(few.Notes, []string{fmt.Sprintf("a change is found among %d points at least", stats.FewestForChanges)}) {
+	if !slices.Equal(few.Notes, []string{fmt.Sprintf("finding a change needs at least %d points", stats.FewestForChanges)}) {
 		t.Errorf("of four days: %q", few.Notes)
 	}
 }
@@ -286,7 +286,7 @@ func TestHistoryDoesNotCallMissingValuesUnchanged(t *testing.T) {
 		"a short series":     {slices.DeleteFunc(nightly(14, 99, 99), func(r record) bool { return r.Store == "etcd" && !late(r) }), "has 4 points, too few to find a change"},
 	} {
 		f := mustMake(t, "history", c.records, Options{})
-		if slices.Contains(f.Notes, "no change of level was found") || !strings.Contains(strings.Join(f.Missing, "\n"), c.want) {
+		if slices.Contains(f.Notes, "no change point was found") || !strings.Contains(strings.Join(f.Missing, "\n"), c.want) {
 			t.Errorf("%s: notes %q, missing %q", name, f.Notes, f.Missing)
 		}
 	}
@@ -349,7 +349,7 @@ func TestAFailedStoreHasNoVerdict(t *testing.T) {
 		}
 	}
 	f := mustMake(t, "verdict", all, Options{Versus: "etcd"})
-	if text := strings.Join(f.Missing, "\n"); !strings.Contains(text, "from nothing or to nothing") {
+	if text := strings.Join(f.Missing, "\n"); !strings.Contains(text, "from or to zero") {
 		t.Errorf("missing: %q", text)
 	}
 }

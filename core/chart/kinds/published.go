@@ -45,7 +45,7 @@ func withPublished(f chart.Figure, l *comparison.Workload) (chart.Figure, error)
 		f.Notes = append(f.Notes, fmt.Sprintf("dashed: published in %s: %d threads; %s", set.Source, threads, set.Lacks))
 	}
 	if !drawn {
-		return f, errkind.Errorf(ErrPublished, "no published figure compares with these runs: there are %s", strings.Join(known, "; "))
+		return f, errkind.Errorf(ErrPublished, "no published result is comparable with these runs: results exist for %s", strings.Join(known, "; "))
 	}
 	return f, nil
 }

@@ -10,7 +10,7 @@ import (
 // cost shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory.
 func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Cost of the servers", "of all nodes together; processor time and bytes are for each operation that succeeded", l)
+	f := figure("Resource usage", "total of all server nodes; CPU time and bytes are per successful operation", l)
 	f.Series = legend(l)
 	for _, m := range l.Metrics() {
 		if metric.Of(m.Name).Group != metric.Resources {
@@ -35,7 +35,7 @@ func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			}
 		}
 		if !anyOf(bars) {
-			f.Missing = append(f.Missing, panel.YLabel+": not known of any run")
+			f.Missing = append(f.Missing, panel.YLabel+": unknown in all runs")
 			continue
 		}
 		panel.Y.Log = apart(bars)
@@ -43,7 +43,7 @@ func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels = append(f.Panels, panel)
 	}
 	if len(f.Panels) == 0 {
-		f.Missing = []string{"no servers were watched: they ran elsewhere, or inside of the plugin beside the load, or no phase lasted for a whole second"}
+		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, or every phase was shorter than 1 s"}
 	}
 	return f, nil
 }

@@ -182,7 +182,7 @@ func markedWith(m chart.Mark) string {
 
 func TestTimelineRequiresOneRun(t *testing.T) {
 	_, err := ofTwo.figure(t, "timeline")
-	if want := "a timeline is of one run, and 6 are selected: select one, such as run:6, or last:1 for the newest"; !errors.Is(err, ErrSeveralRuns) || err.Error() != want {
+	if want := "a timeline shows one run, but 6 are selected: select one, such as run:6, or last:1 for the newest"; !errors.Is(err, ErrSeveralRuns) || err.Error() != want {
 		t.Errorf("%v", err)
 	}
 }

@@ -83,7 +83,7 @@ type answering struct {
 // it.
 func shownOf(l *comparison.Workload, o Options) shown {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
-		s := shown{title: "Throughput", subtitle: "all threads together, and p99 latency of each operation"}
+		s := shown{title: "Throughput", subtitle: "total of all threads, and p99 latency of each operation"}
 		for _, phase := range l.Phases {
 			s.figures = append(s.figures, answering{workload.FigureThroughput, comparison.Part{Phase: phase, Name: phase}})
 		}
@@ -102,10 +102,10 @@ func shownOf(l *comparison.Workload, o Options) shown {
 			latencies = append(latencies, of)
 			continue
 		case of.OfFaults():
-			s.title, s.subtitle = "Cost of faults", withoutWrites
+			s.title, s.subtitle = "Fault impact", withoutWrites
 		case s.subtitle == withoutWrites: // keep the title about faults
 		case of == workload.FigureRate:
-			s.title = "Rate that was found"
+			s.title = "Sustainable rate"
 		case !l.Answers.Has(workload.FigureOffered) && !l.Answers.Has(workload.FigureRate):
 			s.title = "Throughput"
 		}
@@ -181,7 +181,7 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 // The errors of a sweep.
 var (
 	ErrNothingSwept = errors.New("nothing swept") // the selected runs do not differ
-	ErrManySwept    = errors.New("several things were swept")
+	ErrManySwept    = errors.New("several swept parameters")
 	ErrOver         = errors.New("sweep over") // the requested key is unknown or does not vary
 )
 

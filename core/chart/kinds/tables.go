@@ -32,7 +32,7 @@ func (t timed) tables() []chart.Values {
 
 // loadTable returns a table with a row for each phase, operation and time window.
 func (t timed) loadTable() chart.Values {
-	table := chart.Values{Title: "the load", Words: 1, Columns: []string{"phase", "operation", "from", "successful ops/s", "p50", "p99", "failed ops/s"}}
+	table := chart.Values{Title: "load", Words: 1, Columns: []string{"phase", "operation", "from", "successful ops/s", "p50", "p99", "failed ops/s"}}
 	columns := 0
 	for _, p := range t.course.Parts {
 		phase := t.course.Phase(p.Phase)
@@ -77,7 +77,7 @@ func latencyAt(of *comparison.Tally, percent float64) string {
 
 // usedTable returns a table with a row for each process and time window.
 func (t timed) usedTable() chart.Values {
-	table := chart.Values{Title: "the processes", Columns: []string{"process", "from", "processors in use", "memory, MiB", "written to disk, MiB/s"}}
+	table := chart.Values{Title: "processes", Columns: []string{"process", "from", "CPU cores used", "memory, MiB", "disk writes, MiB/s"}}
 	each := stretch(len(t.course.Nodes), mostRowsOfTable)
 	for _, node := range t.nodes {
 		var seconds []measured.NodeSecond

@@ -16,9 +16,9 @@ func TestTimeChartsHaveDataTables(t *testing.T) {
 		of   load
 		want []string // tables, with their columns
 	}{
-		{"timeline", ofTwo.only(), []string{"the load: phase, operation, from, successful ops/s, p50, p99, failed ops/s", "the processes: process, from, processors in use, memory, MiB, written to disk, MiB/s"}},
-		{"heatmap", ofTwo.only(), []string{"latency over time: from, operations, p50, p99, longest"}},
-		{"heatmap", ofTwo, []string{"latency over time: series, from, operations, p50, p99, longest"}},
+		{"timeline", ofTwo.only(), []string{"load: phase, operation, from, successful ops/s, p50, p99, failed ops/s", "processes: process, from, CPU cores used, memory, MiB, disk writes, MiB/s"}},
+		{"heatmap", ofTwo.only(), []string{"latency over time: from, operations, p50, p99, max"}},
+		{"heatmap", ofTwo, []string{"latency over time: series, from, operations, p50, p99, max"}},
 	} {
 		var got []string
 		f := c.of.drawn(t, c.kind)

@@ -26,7 +26,7 @@ func oneRun(l *comparison.Workload) error {
 	if l.Compared == 1 {
 		return nil
 	}
-	return errkind.Errorf(ErrSeveralRuns, "a timeline is of one run, and %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
+	return errkind.Errorf(ErrSeveralRuns, "a timeline shows one run, but %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
 }
 
 // timeline shows one run over time: the load above, and the processes' resource usage below.
@@ -36,8 +36,8 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if c.Width != time.Second {
 		width = format.ExactDuration(c.Width)
 	}
-	f := figure("Timeline", fmt.Sprintf("run %d, %s: every %s of it, latency %s", run.ID, l.Series[0].Name, width, measuredFrom(l, l.Parts)), l)
-	f.XLabel = "time since the load began"
+	f := figure("Timeline", fmt.Sprintf("run %d, %s: one point every %s, latency %s", run.ID, l.Series[0].Name, width, measuredFrom(l, l.Parts)), l)
+	f.XLabel = "time since load start"
 	t := timed{course: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
 	for i, op := range t.ops {
 		f.Series = append(f.Series, chart.Series{Words: []string{op}, Hue: i + 1})
@@ -68,7 +68,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		return value
 	})
 	if hidden > 0 {
-		f.Notes = append(f.Notes, "no p99 is drawn of fewer than 100 operations; the slowest of those took "+format.Duration(hidden))
+		f.Notes = append(f.Notes, "p99 is omitted for fewer than 100 operations; the slowest of them took "+format.Duration(hidden))
 	}
 	perSecond := func(of func(measured.NodeSecond) float64) chart.Curves {
 		return t.used(func(n measured.NodeSecond) float64 { return of(n) / n.Seconds })
@@ -79,9 +79,9 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		{YLabel: "successful ops/s", Marks: []chart.Mark{throughput}},
 		{YLabel: "latency, p50 and p99", Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p50, p99}},
 		{YLabel: "failed ops/s", Marks: []chart.Mark{failed}},
-		{YLabel: "processors in use", Marks: []chart.Mark{perSecond(func(n measured.NodeSecond) float64 { return n.CPUSeconds })}},
+		{YLabel: "CPU cores used", Marks: []chart.Mark{perSecond(func(n measured.NodeSecond) float64 { return n.CPUSeconds })}},
 		{YLabel: "memory, MiB", Marks: []chart.Mark{t.used(func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })}},
-		{YLabel: "written to disk, MiB/s", Marks: []chart.Mark{perSecond(written)}},
+		{YLabel: "disk writes, MiB/s", Marks: []chart.Mark{perSecond(written)}},
 	} {
 		if !measuredIn(p.Marks) {
 			continue
@@ -98,16 +98,16 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f.Columns = (len(f.Panels) + 1) / 2
 	f.Tables = t.tables()
 	if len(bands) > 0 {
-		f.Notes = append(f.Notes, "tinted: while a fault was on, and paler until the nodes served again")
+		f.Notes = append(f.Notes, "shaded: fault active; lighter: until the nodes were ready again")
 	}
 	if run.State != measured.Complete {
-		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete, but %s", run.ID, run.State))
+		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
 	}
 	if len(happened) > 0 {
 		f.Notes = append(f.Notes, strings.Join(happened, "; "))
 	}
 	if more > 0 {
-		f.Notes = append(f.Notes, fmt.Sprintf("%s more are not marked", format.Count(more, "event")))
+		f.Notes = append(f.Notes, fmt.Sprintf("%s not marked", format.Count(more, "event")))
 	}
 	return f, nil
 }

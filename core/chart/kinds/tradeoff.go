@@ -30,13 +30,13 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if len(parts) > mostPanels {
 		figures = figures[1:]
 	}
-	f := figure("Latency at throughput", "latency "+measuredFrom(l, parts), l)
+	f := figure("Latency vs throughput", "latency "+measuredFrom(l, parts), l)
 	f.Series, f.XLabel = over.legend(), label(l, workload.FigureThroughput)
 	if len(parts) > 1 {
 		f.Columns = min(len(parts), mostPanels)
 	}
 	if len(over.values) > 1 {
-		f.Notes = []string{"beside the points: " + strings.TrimPrefix(key, selection.ParamPrefix)}
+		f.Notes = []string{"point labels: " + strings.TrimPrefix(key, selection.ParamPrefix)}
 	}
 	var without missing
 	for _, of := range figures {

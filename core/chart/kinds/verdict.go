@@ -29,7 +29,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		keys = []string{l.Contrast()}
 	}
 	if keys[0] == "" {
-		return chart.Figure{}, errkind.Errorf(ErrBy, "the selected runs differ in nothing but when they ran: there is nothing to compare them by")
+		return chart.Figure{}, errkind.Errorf(ErrBy, "the selected runs differ only in when they ran: there is nothing to compare them by")
 	}
 	for _, name := range keys {
 		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations {
@@ -46,7 +46,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	d := all[0]
 	judged := criteria.Judge(all)
-	f := figure("Differences from "+sideOf(keys, d.Sides[0].Name), "of each side's runs from those of the first one", l)
+	f := figure("Differences from "+sideOf(keys, d.Sides[0].Name), "each group compared with the baseline", l)
 	s := newSides(l, d, keys)
 	f.Series = s.legend
 	for _, table := range d.Tables {
@@ -55,7 +55,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	if len(f.Panels) == 0 && s.nothing == 0 {
-		return f, errkind.Errorf(ErrBy, "nothing was measured on two sides: the runs differ in %s too: compare by that as well, or select runs that have it in common", strings.Join(d.Keys, ", "))
+		return f, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
 	f.Notes = []string{"hollow: too few repeats to show a difference"}
 	if judged > 0 {
@@ -68,20 +68,20 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	if len(said) > 0 {
-		f.Notes = append(f.Notes, "of the differences: "+strings.Join(said, ", "))
+		f.Notes = append(f.Notes, "verdicts: "+strings.Join(said, ", "))
 	}
 	if s.incomparable[comparison.UnequalGuarantees] {
-		f.Notes = append(f.Notes, "different: the guarantees are not equal, so neither side is better")
+		f.Notes = append(f.Notes, "different: the guarantees differ, so neither group is better")
 	}
 	if s.incomparable[comparison.DifferentTransports] {
-		f.Notes = append(f.Notes, "different: one side is called in-process and the other over sockets, so neither is better")
+		f.Notes = append(f.Notes, "different: one group runs in-process and the other over sockets, so neither is better")
 	}
 	if len(d.Gaps) > 0 {
 		g := d.Gaps[0]
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(d.Gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
 	if s.nothing > 0 {
-		f.Missing = append(f.Missing, format.Count(s.nothing, "difference")+" from nothing or to nothing: it has no share")
+		f.Missing = append(f.Missing, format.Count(s.nothing, "difference")+" from or to zero: no percentage to show")
 	}
 	f.Warnings = append(slices.Clone(f.Warnings), d.Warnings...)
 	return f, nil
@@ -116,7 +116,7 @@ func judgement(d *comparison.Differences) []string {
 			levels = append(levels, level)
 		}
 	}
-	notes := []string{fmt.Sprintf("filled: different; in a ring: worse; hollow: equivalent if the interval is within the dashed lines (±%s %%), otherwise inconclusive", format.Exact(100*d.Margin))}
+	notes := []string{fmt.Sprintf("filled: different; circled: worse; hollow: equivalent if the interval is within the dashed lines (±%s %%), otherwise inconclusive", format.Exact(100*d.Margin))}
 	if len(levels) > 0 {
 		notes = append(notes, "confidence, corrected for the number of tests: "+strings.Join(levels, ", "))
 	}

@@ -89,7 +89,7 @@ export function charted(pictures) {
   const sync = uPlot.sync("course");
   pictures.tabIndex = 0;
   pictures.setAttribute("role", "group");
-  pictures.setAttribute("aria-label", "Charts over the time of the run; the arrow keys move the cursor, and the values are in tables");
+  pictures.setAttribute("aria-label", "Timeline charts of the run; arrow keys move the cursor, and the values are also in tables");
 
   // The arrow keys move the cursor by one column.
   pictures.addEventListener("keydown", (event) => {
@@ -165,7 +165,7 @@ export function charted(pictures) {
     draw(course, more) {
       const { load, errors, nodes } = course;
       const failed = errors.some((rate) => rate > 0) || load.length === 1 && !load[0].op;
-      plot("Operations a second", course, [
+      plot("Throughput, ops/s", course, [
         ...load.map(({ op, ops }, i) => ({ label: op || "successful", values: ops, colour: i })),
         ...(failed ? [{ label: "failed", values: errors, colour: colours.length - 1 }] : []),
       ]);
@@ -175,9 +175,9 @@ export function charted(pictures) {
       more?.();
       if (!nodes.length) return;
       const each = (of) => nodes.map((node) => ({ label: node.name, values: node[of] }));
-      plot("Processors in use", course, each("cpu"));
+      plot("CPU cores used", course, each("cpu"));
       plot("Memory", course, each("memory"), { unit: " MiB" });
-      if (nodes.some(({ written }) => written.some((rate) => rate != null))) plot("Written to disk", course, each("written"), { unit: " MiB/s" });
+      if (nodes.some(({ written }) => written.some((rate) => rate != null))) plot("Disk writes", course, each("written"), { unit: " MiB/s" });
     },
   };
 }

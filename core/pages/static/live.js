@@ -15,8 +15,8 @@ export function follow(live) {
     const { low, columns } = view.heat;
     if (!columns.length) return;
     const rows = Math.max(1, ...columns.map((column) => column.trimEnd().length));
-    charts.plot("How long operations took, in ms", view, [{ label: "p50", values: view.load[0].p50, colour: 1 }], {
-      unit: " ms", logarithmic: true, range: [low, low * 2 ** rows], note: "The stronger a cell, the more operations took so long.",
+    charts.plot("Latency heat map, ms", view, [{ label: "p50", values: view.load[0].p50, colour: 1 }], {
+      unit: " ms", logarithmic: true, range: [low, low * 2 ** rows], note: "Stronger colour means more operations.",
       paint: (u) => {
         const x = (column) => Math.round(u.valToPos(column * view.width, "x", true)), y = (row) => Math.round(u.valToPos(low * 2 ** row, "y", true));
         const right = u.bbox.left + u.bbox.width;
@@ -34,7 +34,7 @@ export function follow(live) {
 
   const show = (view) => {
     if (view.failed) {
-      said.textContent = "This did not work: " + view.failed;
+      said.textContent = "Request failed: " + view.failed;
       return;
     }
     said.textContent = view.said;
@@ -53,7 +53,7 @@ export function follow(live) {
     if (number) {
       const link = document.createElement("a");
       link.href = new URL("../runs/" + number, import.meta.url);
-      link.textContent = view.run ? `Everything about run ${number}` : `The last one was run ${number}`;
+      link.textContent = view.run ? `Details of run ${number}` : `Most recent: run ${number}`;
       links.replaceChildren(link);
     }
     if (!view.run) { // keep the charts of the previous run
@@ -90,7 +90,7 @@ export function follow(live) {
     } else if (!source) {
       source = new EventSource(new URL("../live/events", import.meta.url));
       source.onmessage = (event) => show(JSON.parse(event.data));
-      source.onerror = () => { said.textContent = "The connection is lost; what was seen last stays. It is tried again."; };
+      source.onerror = () => { said.textContent = "Connection lost. Showing the last data while reconnecting."; };
     }
   };
   document.addEventListener("visibilitychange", open);
