@@ -91,7 +91,7 @@ func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 	}
 	if !found {
 		slices.Sort(names)
-		return nil, fmt.Errorf("%w: %s is none of those that are compared: %s", ErrSides, base, strings.Join(slices.Compact(names), ", "))
+		return nil, fmt.Errorf("%w: %s is not among the compared groups: %s", ErrSides, base, strings.Join(slices.Compact(names), ", "))
 	}
 	Judge(all)
 	return all, nil

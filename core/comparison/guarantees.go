@@ -42,7 +42,7 @@ func hop(runs []*Run) string {
 	if len(times) == 0 {
 		return ""
 	}
-	return "; the hop takes " + spread(times)
+	return "; IPC overhead is " + spread(times)
 }
 
 // UnequalGuarantees is the result of Cell.Incomparable for sides whose guarantees differ.

@@ -104,7 +104,7 @@ func timeoutOutages(l *Workload) []Caveat {
 			switch {
 			case f.OutageIsTimeout:
 			case f.OfThreadIsTimeout:
-				name, outage = "outage of a thread", f.OfThread
+				name, outage = "per-thread outage", f.OfThread
 			default:
 				continue
 			}

@@ -164,7 +164,7 @@ func (r *Row) Value(key string) string {
 func (r *Row) PerThread() float64 { return r.Throughput / float64(max(r.Threads, 1)) }
 
 // ErrDocument marks errors caused by an invalid JSON document in an archive.
-var ErrDocument = errors.New("the archive is damaged")
+var ErrDocument = errors.New("the archive is corrupt")
 
 // decoder decodes JSON documents, caching each distinct one.
 type decoder struct {
@@ -213,20 +213,20 @@ func Declared(r record.Run) (setup, guarantees string) {
 	}
 	words := []string{string(run.Setup.Reads) + " reads"}
 	if run.Setup.External {
-		words = append(words, "servers of others at "+strings.Join(run.Setup.Endpoints, ", "))
+		words = append(words, "external cluster at "+strings.Join(run.Setup.Endpoints, ", "))
 	}
 	if len(run.Setup.NodeHosts) > 0 {
 		words = append(words, "nodes on "+strings.Join(run.Setup.NodeHosts, ", "))
 	}
 	if run.Setup.Distance != "" {
-		words = append(words, run.Setup.Distance+" from node to node and back")
+		words = append(words, run.Setup.Distance+" RTT between nodes")
 	}
 	for _, given := range []map[string]string{run.Setup.Options, run.Setup.Env} {
 		if len(given) > 0 {
 			words = append(words, format.Pairs(given))
 		}
 	}
-	words = append(words, "an operation ends after "+format.Duration(run.Setup.Timeout))
+	words = append(words, "operation timeout "+format.Duration(run.Setup.Timeout))
 	return strings.Join(words, ", "), run.declared
 }
 

@@ -38,7 +38,7 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	ids := make([][]int64, 2)
 	for i, e := range []*selection.Expression{a, b} {
 		if e.String() == "" {
-			return nil, nil, fmt.Errorf("%w: a side that selects all runs has the other one in it", ErrSides)
+			return nil, nil, fmt.Errorf("%w: one selection matches all runs, so it includes the other", ErrSides)
 		}
 		found, lacking, err := Find(ctx, from, e)
 		if err != nil {
@@ -55,7 +55,7 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	slices.Sort(both)
 	for i := 1; i < len(both); i++ {
 		if both[i] == both[i-1] {
-			return nil, nil, fmt.Errorf("%w: run %d is on both sides, %q and %q: leave it out of one", ErrSides, both[i], a, b)
+			return nil, nil, fmt.Errorf("%w: run %d is on both sides, %q and %q: exclude it from one selection", ErrSides, both[i], a, b)
 		}
 	}
 	keep := []func(*Row) bool{rowsOf(a), rowsOf(b)}
@@ -165,9 +165,9 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 	slices.Sort(names)
 	by := strings.Join(keys, ",")
 	if base != "" && !known[base] {
-		return nil, fmt.Errorf("%w: no complete run has %s %s; there are %s", ErrSides, by, base, strings.Join(names, ", "))
+		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s", ErrSides, by, base, strings.Join(names, ", "))
 	}
-	return nil, fmt.Errorf("%w: the complete runs of each workload have one %s: %s", ErrSides, by, strings.Join(names, ", "))
+	return nil, fmt.Errorf("%w: the complete runs of each workload have only one %s: %s", ErrSides, by, strings.Join(names, ", "))
 }
 
 // lead moves the named side to the front, and reports whether it exists.

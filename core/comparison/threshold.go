@@ -31,15 +31,15 @@ var thresholdForm = regexp.MustCompile(`^\s*(?:(\S+)\s+)?([a-z0-9._-]+)\s*([<>])
 // points (pp).
 func ParseThreshold(text string) (Threshold, error) {
 	fail := func(why string) (Threshold, error) {
-		return Threshold{}, fmt.Errorf("%w %q: %s: write such as 'p99>+10%%', 'throughput<-5%%', 'set p99>+10%%' or 'error-rate>+0.1pp'", ErrThreshold, text, why)
+		return Threshold{}, fmt.Errorf("%w %q: %s; examples: 'p99>+10%%', 'throughput<-5%%', 'set p99>+10%%' or 'error-rate>+0.1pp'", ErrThreshold, text, why)
 	}
 	m := thresholdForm.FindStringSubmatch(text)
 	if m == nil {
-		return fail("it is not a metric, > or <, and a percentage")
+		return fail("want a metric, then > or <, then a percentage")
 	}
 	share, err := strconv.ParseFloat(m[5], 64)
 	if err != nil || math.IsInf(share, 0) {
-		return fail("its percentage is no number")
+		return fail("the percentage is not a number")
 	}
 	named, known := FindMetric(m[2])
 	if !known {
@@ -53,7 +53,7 @@ func ParseThreshold(text string) (Threshold, error) {
 		return fail("no difference can exceed 100 percentage points")
 	}
 	if (m[3] == "<") != (m[4] == "-") {
-		return fail("more than is > and +, less than is < and -")
+		return fail("use > with + for an increase, or < with - for a decrease")
 	}
 	if m[3] == "<" {
 		t.share = -t.share
@@ -104,7 +104,7 @@ func (c Checked) Hidden() string {
 	case math.IsInf(c.Detectable, 1):
 		return "the baseline is zero, and only an increase in nearly every repeat is detected"
 	}
-	return fmt.Sprintf("with so few repeats a difference shows in 80 %% of comparisons from %s on", format.Share(c.Detectable))
+	return fmt.Sprintf("these repeats detect a difference of %s or more in 80 %% of comparisons", format.Share(c.Detectable))
 }
 
 // Check judges the differences that the thresholds apply to. Only those count towards the
@@ -181,7 +181,7 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 	case len(unjudged) > 0:
 		checked.Unjudged = few(unjudged, "; ")
 	case checked.Judged == 0:
-		checked.Unjudged = "nothing that was compared has such a figure on both sides"
+		checked.Unjudged = "no comparison has this metric on both sides"
 	default:
 		return checked, nil
 	}

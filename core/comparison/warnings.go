@@ -144,7 +144,7 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 		notes = append(notes, note)
 	}
 	if counts := selection.ValuesOf(runs, "generators"); !slices.Equal(counts, []string{"1"}) && len(runs) > 0 {
-		notes = append(notes, fmt.Sprintf("load generators that the threads were divided among: %s", strings.Join(counts, ", ")))
+		notes = append(notes, fmt.Sprintf("number of load generators: %s", strings.Join(counts, ", ")))
 	}
 	return notes
 }

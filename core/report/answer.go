@@ -187,7 +187,7 @@ func verdict(d *comparison.Differences, t comparison.Table, side int, gaps []com
 	case comparison.DifferentTransports:
 		none = " Neither is called better: one is called in-process and the other over sockets."
 	case comparison.UnequalGuarantees:
-		none = fmt.Sprintf(" Neither is called better: %s and %s do not promise the same.", d.Sides[side].Name, d.Sides[0].Name)
+		none = fmt.Sprintf(" Neither is called better: %s and %s have unequal guarantees.", d.Sides[side].Name, d.Sides[0].Name)
 	}
 	return fmt.Sprintf("%s against %s, %s (%s is better): %s.%s", d.Sides[side].Name, d.Sides[0].Name, t.Name, t.Better, strings.Join(said, "; "), none)
 }
@@ -204,7 +204,7 @@ func atMost(p float64) string {
 func cases(n, all int) string {
 	switch {
 	case n == all && all == 1:
-		return "the one case"
+		return "the only case"
 	case n == all:
 		return "all " + format.Count(all, "case")
 	}
@@ -216,7 +216,7 @@ func (r Review) decided(d *comparison.Differences) Section {
 	first := decisive(d)
 	text := fmt.Sprintf("Each %s against %s", contrast(d), d.Sides[0].Name)
 	if d.Sides[0].Name != r.Versus {
-		text += ", the first in order"
+		text += ", which sorts first"
 	}
 	s := Section{Title: "Verdict", Under: true, Text: []string{text + "."}}
 	for _, t := range append([]comparison.Table{first}, slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool { return t.Name == first.Name })...) {

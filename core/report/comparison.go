@@ -175,7 +175,7 @@ func lead(l *comparison.Workload) string {
 	a := l.Answers
 	var of []string
 	if a.Has(workload.FigureRate) {
-		of = append(of, "the highest arrivals per second that kept "+cmp.Or(l.Bound, "the bound"))
+		of = append(of, "the highest arrival rate per second that met "+cmp.Or(l.Bound, "the latency target"))
 	}
 	switch {
 	case a.Has(workload.FigureOffered):

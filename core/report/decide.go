@@ -60,7 +60,7 @@ func (d *Decisions) Foretell(w io.Writer) {
 	if len(names) == 1 {
 		are = "is"
 	}
-	fmt.Fprintf(w, "It ends when %s%s %s decided with a margin of %s; looks are after %s. What is in no undecided pair is run no more.\n",
+	fmt.Fprintf(w, "The experiment ends when %s%s %s decided with a margin of %s; interim analyses follow %s. Only setups in an undecided pair keep running.\n",
 		format.Count(len(names), "pair"), of, are, Margin(d.Margin), blocks(d.Looks))
 	for _, name := range names {
 		fmt.Fprintf(w, "  %s\n", name)
@@ -95,9 +95,9 @@ func (d *Decisions) Print(w io.Writer) error {
 		return err
 	}
 	fmt.Fprintln(w)
-	notes := []string{"looked at after " + blocks(d.Looks)}
+	notes := []string{"interim analyses after " + blocks(d.Looks)}
 	if decided > 0 {
-		notes[0] += "; however often that was, each decision is wrong in less than 5 % of experiments"
+		notes[0] += "; allowing for repeated testing, each decision is wrong in less than 5 % of experiments"
 	}
 	if undecided > 0 {
 		notes = append(notes, fmt.Sprintf("%s undecided: %s", format.Integer(undecided), d.wouldDecide()))
@@ -138,9 +138,9 @@ func (d *Decisions) wouldDecide() string {
 		}
 	}
 	if blocks == 0 {
-		return "there were too few blocks to look at"
+		return "there were too few blocks for an interim analysis"
 	}
-	return fmt.Sprintf("it takes a wider margin or more repeats, some %s if they go on like this", format.Integer(blocks))
+	return fmt.Sprintf("use a wider margin or more repeats (about %s at the current variance)", format.Integer(blocks))
 }
 
 // decision formats a part's difference, block count and decision.

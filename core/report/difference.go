@@ -146,9 +146,9 @@ func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 		case c.Unjudged != "":
 			result, why = "cannot be judged", c.Unjudged
 		case len(c.Unsure) > 0:
-			result, why = "not surely exceeded", strings.Join(c.Unsure, "; ")
+			result, why = "not significantly exceeded", strings.Join(c.Unsure, "; ")
 		case c.Blind():
-			why = "which says little: " + c.Hidden()
+			why = "low statistical power: " + c.Hidden()
 		}
 		t.Rows = append(t.Rows, []string{c.Threshold.String(), result, why})
 	}
@@ -231,12 +231,12 @@ func rate(r stats.Rate) []string {
 
 // PrintSelf prints the false positive rates from A/A tests.
 func PrintSelf(w io.Writer, all []comparison.Alarms, c *comparison.Comparison) error {
-	fmt.Fprintf(w, "how often runs of one thing, split in two, are reported to differ at %s, with the 95 %% interval\n\n", format.Exact(comparison.Significance))
+	fmt.Fprintf(w, "false positive rate (A/A test): how often two halves of one series differ at significance level %s, with the 95 %% interval\n\n", format.Exact(comparison.Significance))
 	if err := SelfTable(all).Write(w); err != nil {
 		return err
 	}
 	fmt.Fprintln(w)
-	Notes(w, "·", slices.Concat([]string{"in blocks: neighbours in time are put on the two sides by chance, as an experiment does; apart in time: six runs against the next six, as two experiments do"}, c.Machines))
+	Notes(w, "·", slices.Concat([]string{"in blocks: consecutive runs are randomly assigned to the two groups, as within one experiment; apart in time: six runs are compared with the next six, as between two experiments"}, c.Machines))
 	Notes(w, "!", slices.Concat(c.Absent, c.RunWarnings))
 	return nil
 }

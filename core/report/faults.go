@@ -14,14 +14,14 @@ import (
 )
 
 // ofFaults explains the columns of the Faults table.
-const ofFaults = "what each fault cost: the longest time without an acknowledged write (usual is the longest before the fault), that of one thread, how long it took until the rate was back, and the time lost, which the missing operations take at that rate"
+const ofFaults = "fault impact: outage (longest time without an acknowledged write; usual is the longest before the fault), per-thread outage, time until throughput recovered, and time lost (missing operations divided by the earlier throughput)"
 
 // Faults returns the fault impact table. It has a row for each kind of fault and series, grouped
 // by kind.
 func Faults(l *comparison.Workload) Table {
 	t := Table{Columns: []Column{{"fault", false}}}
 	t.Columns = append(t.Columns, keyed(l).Columns...)
-	t.Columns = append(t.Columns, Column{"outage", true}, Column{"", false}, Column{"usual", true}, Column{"of a thread", true}, Column{"", false}, Column{"rate back after", true}, Column{"", false}, Column{"time lost", true}, Column{"", false})
+	t.Columns = append(t.Columns, Column{"outage", true}, Column{"", false}, Column{"usual", true}, Column{"thread outage", true}, Column{"", false}, Column{"recovery time", true}, Column{"", false}, Column{"time lost", true}, Column{"", false})
 	done := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Done.N > 0 })
 	})
@@ -43,7 +43,7 @@ func Faults(l *comparison.Workload) Table {
 			row = append(row, markTimeout(ended(f.Outage, f.Silent > 0, "not over"), f.OutageIsTimeout)...)
 			row = append(row, figure(comparison.Nanoseconds, f.Before)[0])
 			row = append(row, markTimeout(ended(f.OfThread, f.Silent > 0, "not over"), f.OfThreadIsTimeout)...)
-			row = append(row, ended(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not back")...)
+			row = append(row, ended(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not recovered")...)
 			row = append(row, figure(comparison.Nanoseconds, f.LostTime)...)
 			if done {
 				row = append(row, figure(comparison.Nanoseconds, f.Done)...)
@@ -80,12 +80,12 @@ func ended(e stats.Estimate, open bool, otherwise string) []string {
 // faults returns the table of one run's faults. JSON output and the archive have more fields.
 func faults(r record.Account) Table {
 	t := Table{Columns: []Column{
-		{"fault", false}, {"nodes", false}, {"phase", false}, {"into it", true}, {"undone after", true}, {"served after", true}, {"outage", true}, {"of a thread", true}, {"first write after", true}, {"rate back after", true},
+		{"fault", false}, {"nodes", false}, {"phase", false}, {"injected at", true}, {"undone after", true}, {"ready after", true}, {"outage", true}, {"thread outage", true}, {"first write after", true}, {"recovery time", true},
 		{"ops lost", true}, {"p99 before", true}, {"during", true}, {"after", true},
 	}}
 	watched := slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Recovery != nil && f.Recovery.WatchesMissed != nil })
 	if watched {
-		t.Columns = append(t.Columns, Column{"watches missed", true}, Column{"told late", true}, Column{"latest", true})
+		t.Columns = append(t.Columns, Column{"watches missed", true}, Column{"delivered late", true}, Column{"max delay", true})
 	}
 	settings := comparison.OutageSettingsOf(r.Run, r.Failures)
 	if settings.FailureDetection != "" {

@@ -26,7 +26,7 @@ func (r Review) method() []string {
 	if measured := r.measured(); len(measured) > 0 {
 		notes = append(notes, r.order(measured), r.where())
 	} else {
-		notes = append(notes, "None of these figures was measured by benchctl.")
+		notes = append(notes, "None of these results was measured by benchctl.")
 	}
 	if len(r.Differences) > 0 {
 		notes = append(notes, sentence(Judged(r.Differences))+". Intervals of medians are at 95 %.")
@@ -65,7 +65,7 @@ func lasting(l *comparison.Workload) string {
 	for _, phase := range l.Phases {
 		phases = append(phases, fmt.Sprintf("%s %s", phase, nanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
 	}
-	text := "measured phases lasted, by the median, " + strings.Join(phases, ", ")
+	text := "median duration of the measured phases: " + strings.Join(phases, ", ")
 	var given []string
 	for _, name := range []string{"duration", "warmup"} {
 		if values := selection.ValuesOf(l.Runs, selection.ParamPrefix+name); len(values) > 1 || values[0] != "" {
@@ -73,9 +73,9 @@ func lasting(l *comparison.Workload) string {
 		}
 	}
 	if len(given) > 0 {
-		text += "; asked for: " + strings.Join(given, ", ")
+		text += "; requested: " + strings.Join(given, ", ")
 	}
-	return text + ". What came before them to warm up is archived and not counted."
+	return text + ". Warm-up is archived but excluded from the results."
 }
 
 // measured returns the experiments that have a run which was measured rather than imported.
@@ -93,7 +93,7 @@ func (r Review) measured() map[int64]bool {
 
 // order describes the order in which the experiments' runs were executed.
 func (r Review) order(of map[int64]bool) string {
-	const drawn = "Each repeat executes every combination once, in an order that is drawn from the seed, so that what changes on the machine meanwhile falls on all of them alike."
+	const drawn = "Each repeat executes every combination once, in a seeded random order, so that performance drift affects all combinations equally."
 	var seeds []string
 	for _, e := range r.Experiments {
 		if !of[e.ID] {
@@ -133,15 +133,15 @@ func (r Review) where() string {
 			}
 		}
 	}
-	text := "The load ran in the process of the store's plugin, each thread with a session of its own"
+	text := "The load generator ran in the store's plugin process, with one session per thread"
 	if deployed {
-		text += ", on the machine on which the nodes were deployed: they share its processors"
+		text += ", on the same machine as the nodes, sharing its CPUs"
 	}
 	if len(elsewhere) > 0 {
-		text += "; against nodes that were deployed on machines of their own, " + strings.Join(slices.Sorted(maps.Keys(elsewhere)), "; ")
+		text += "; against nodes on remote hosts: " + strings.Join(slices.Sorted(maps.Keys(elsewhere)), "; ")
 	}
 	if len(external) > 0 {
-		text += "; against nodes that ran already, at " + strings.Join(slices.Sorted(maps.Keys(external)), "; ")
+		text += "; against an external cluster at " + strings.Join(slices.Sorted(maps.Keys(external)), "; ")
 	}
 	return text + "."
 }
@@ -170,10 +170,10 @@ func (r Review) limits() []Group {
 			}
 		}
 	}
-	groups := []Group{{"Of the comparison", compared}, {"Of single runs", r.RunWarnings}}
+	groups := []Group{{"Comparison warnings", compared}, {"Run warnings", r.RunWarnings}}
 	groups = slices.DeleteFunc(groups, func(g Group) bool { return len(g.Notes) == 0 })
 	if len(groups) == 0 {
-		return []Group{{Notes: []string{"Nothing warns of anything that weakens these figures."}}}
+		return []Group{{Notes: []string{"There are no warnings about these results."}}}
 	}
 	return groups
 }
@@ -198,11 +198,11 @@ func (r Review) failures() Section {
 	}
 	text := fmt.Sprintf("None of %s operations failed.", format.Integer(all))
 	if len(t.Rows) > 0 {
-		text = "Operations that failed count neither in throughput nor in latency. The warnings say what the worst of them failed of; `benchctl show RUN` lists all of a run."
+		text = "Failed operations are excluded from throughput and latency. The warnings give the cause in the worst cases; `benchctl show RUN` lists all failures of a run."
 	}
 	runs := fmt.Sprintf("All of %s are complete and compared.", format.Count(r.Selected, "selected run"))
 	if out := r.Selected - r.Compared; out > 0 {
-		runs = fmt.Sprintf("Of %s %s not compared, as the warnings say.", format.Count(r.Selected, "selected run"), are(out))
+		runs = fmt.Sprintf("Of %s, %s not compared; see the warnings.", format.Count(r.Selected, "selected run"), are(out))
 	}
 	return Section{Title: "Failures", Text: []string{text, runs}, Tables: []Named{{Table: t}}}
 }
@@ -217,7 +217,7 @@ func are(n int) string {
 // again builds the section with the commands that regenerate the page and repeat the
 // measurements.
 func (r Review) again() Section {
-	s := Section{Title: "Make it again", Groups: []Group{{Notes: []string{"The first command writes this page from the archive, which has every operation. The others measured what is in it."}}}, Code: []string{r.Command}, Files: r.Files}
+	s := Section{Title: "How to reproduce", Groups: []Group{{Notes: []string{"The first command regenerates this page from the archive, which holds every operation. The other commands ran the experiments."}}}, Code: []string{r.Command}, Files: r.Files}
 	listed := map[string]bool{"": true, r.Command: true}
 	for _, e := range r.Experiments {
 		if !listed[e.Command] {

@@ -108,11 +108,11 @@ func (r Review) results(page *Page, l *comparison.Workload) error {
 		page.add(Section{Title: figures[i].Title, Under: true, Figure: &figures[i]})
 	}
 	if t := latencies(l); len(t.Rows) > 0 {
-		page.add(Section{Title: "Latency in numbers", Under: true, Text: []string{"Of successful operations: the percentiles of single runs, of which the median is taken, with its " + l.Interval + ". There is none that not every run has operations enough for."}, Tables: []Named{{Table: t}}})
+		page.add(Section{Title: "Latency in numbers", Under: true, Text: []string{"Latency of successful operations: the median of the per-run percentiles, with its " + l.Interval + ". A percentile is omitted if any run has too few samples for it."}, Tables: []Named{{Table: t}}})
 	}
 	if t := costs(l); len(t.Rows) > 0 {
-		page.add(Section{Title: "Cost", Under: true, Tables: []Named{{Table: t}}, Text: []string{
-			"What the servers used in the whole seconds of the phase: processor time and bytes that reached storage for an operation that ended in them, and the most memory of each server, added up."}})
+		page.add(Section{Title: "Resource usage", Under: true, Tables: []Named{{Table: t}}, Text: []string{
+			"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory."}})
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ func latencies(l *comparison.Workload) Table {
 // costs returns the table of the servers' resource usage by series and phase.
 func costs(l *comparison.Workload) Table {
 	t := keyed(l)
-	t.Columns = append(t.Columns, Column{"phase", false}, Column{"processor time an op", true}, Column{"memory", true}, Column{"written an op", true})
+	t.Columns = append(t.Columns, Column{"phase", false}, Column{"CPU time per op", true}, Column{"memory", true}, Column{"written per op", true})
 	for _, s := range l.Series {
 		for _, phase := range l.Phases {
 			if c := s.Cost(phase); c.Known() {

@@ -44,7 +44,7 @@ func WriteRows(w io.Writer, rows Rows, format string) error {
 	case "markdown":
 		return writeMarkdown(w, rows, names)
 	}
-	return fmt.Errorf("format %q is none of %s", format, strings.Join(Formats, ", "))
+	return fmt.Errorf("unknown format %q: want one of %s", format, strings.Join(Formats, ", "))
 }
 
 // each calls visit with every row; the values are valid until it returns.

@@ -28,7 +28,7 @@ func NewAccount(r record.Account) Page {
 	if len(r.Warnings) > 0 {
 		what.Groups = append(what.Groups, Group{"Warnings", warning.Lines(warning.OfRun(&r.Run))})
 	}
-	add("run", "What was run", what)
+	add("run", "Configuration", what)
 	for _, part := range partsOf(r) {
 		s := Section{Tables: []Named{{Table: part.table}}}
 		if part.text != "" {
@@ -50,7 +50,7 @@ func histories(r record.Account) []File {
 	var files []File
 	for _, v := range r.Verdicts {
 		if v.History != "" {
-			files = append(files, File{fmt.Sprintf("What shows that %s does not hold in phase %s", v.Property, v.Phase), strings.TrimSpace(v.History)})
+			files = append(files, File{fmt.Sprintf("Evidence that %s was violated in phase %s", v.Property, v.Phase), strings.TrimSpace(v.History)})
 		}
 	}
 	return files

@@ -125,7 +125,7 @@ func Show(w io.Writer, r record.Account) error {
 	}
 	for _, v := range r.Verdicts {
 		if v.History != "" {
-			fmt.Fprintf(w, "\nwhat shows that %s does not hold in phase %s:\n  %s\n", v.Property, v.Phase, strings.ReplaceAll(strings.TrimSpace(v.History), "\n", "\n  "))
+			fmt.Fprintf(w, "\nevidence that %s was violated in phase %s:\n  %s\n", v.Property, v.Phase, strings.ReplaceAll(strings.TrimSpace(v.History), "\n", "\n  "))
 		}
 	}
 	for _, e := range r.Events {
@@ -149,13 +149,13 @@ type accountPart struct {
 func partsOf(r record.Account) []accountPart {
 	return slices.DeleteFunc([]accountPart{
 		{"operations", "Operations", "", summaries(r)},
-		{"failures", "Failures", "What operations failed of. They count neither in throughput nor in latency.", failures(r)},
-		{"faults", "Faults", "What was done to the store on purpose, and what it cost.", faults(r)},
-		{"verified", "Verified", "Whether the store did what it acknowledged.", verdicts(r)},
-		{"machine", "The machine meanwhile", "What others did on it while the phases were on.", surroundings(r)},
+		{"failures", "Failures", "Failed operations by cause. They are excluded from throughput and latency.", failures(r)},
+		{"faults", "Faults", "Injected faults and their impact.", faults(r)},
+		{"verified", "Verified", "Checks of the store's guarantees.", verdicts(r)},
+		{"machine", "Host interference", "Background load on the machine during each phase.", surroundings(r)},
 		{"hosts", "Hosts", "", hosts(r)},
 		{"processes", "Processes", "", processes(r)},
-		{"events", "Events", "Times count from the moment at which the load began.", events(r)},
+		{"events", "Events", "Times are relative to the start of the load.", events(r)},
 	}, func(p accountPart) bool { return len(p.table.Rows) == 0 })
 }
 
@@ -202,7 +202,7 @@ func facts(r record.Account) Table {
 		add("nodes, threads", "%s, %d", known(r.Nodes, kindOf(r)), r.Threads)
 	}
 	if off, trip := clocks(r); off > 0 {
-		add("clocks", "times of the load generators are comparable within %s; a question to one took %s", format.Duration(off), format.Duration(trip))
+		add("clocks", "load generator clocks are aligned within %s; round-trip time %s", format.Duration(off), format.Duration(trip))
 	}
 	setup, guarantees := comparison.Declared(r.Run)
 	add("setup", "%s", setup)
@@ -231,7 +231,7 @@ func facts(r record.Account) Table {
 			add("system", "%s, kernel %s, clock %s", e.OS, e.Kernel, e.ClockSource)
 		}
 		if r.Fsync > 0 {
-			add("data folder", "%s, fsync takes %s", e.Filesystem, format.Duration(r.Fsync))
+			add("data directory", "%s, fsync takes %s", e.Filesystem, format.Duration(r.Fsync))
 		}
 	}
 	return t
@@ -300,7 +300,7 @@ func percentile(s record.Summary, percent float64, ns int64) string {
 }
 
 func failures(r record.Account) Table {
-	t := Table{Columns: []Column{{"phase", false}, {"op", false}, {"failed of", false}, {"count", true}, {"first at", true}, {"what it said", false}}}
+	t := Table{Columns: []Column{{"phase", false}, {"op", false}, {"cause", false}, {"count", true}, {"first at", true}, {"message", false}}}
 	for _, f := range r.Failures {
 		phase := f.Phase
 		if f.Warmup {
@@ -312,7 +312,7 @@ func failures(r record.Account) Table {
 }
 
 func verdicts(r record.Account) Table {
-	t := Table{Columns: []Column{{"phase", false}, {"verified", false}, {"result", false}, {"what was found", false}}}
+	t := Table{Columns: []Column{{"phase", false}, {"verified", false}, {"result", false}, {"detail", false}}}
 	for _, v := range r.Verdicts {
 		t.Rows = append(t.Rows, []string{v.Phase, v.Property, string(v.Result), v.Detail})
 	}
@@ -327,7 +327,7 @@ func surroundings(r record.Account) Table {
 		return Table{}
 	}
 	t := Table{Columns: []Column{
-		{"phase", false}, {"took", true}, {"longest idle", true}, {"others' CPU", true}, {"taken by the host", true}, {"held up by the limit", true}, {"waited for CPU", true},
+		{"phase", false}, {"took", true}, {"longest idle", true}, {"background CPU", true}, {"CPU steal", true}, {"CPU throttled", true}, {"waited for CPU", true},
 	}}
 	if others {
 		t.Columns = slices.Insert(t.Columns, 1, Column{"on", false})
@@ -359,7 +359,7 @@ func surroundings(r record.Account) Table {
 }
 
 func processes(r record.Account) Table {
-	t := Table{Columns: []Column{{"process", false}, {"CPU", true}, {"cores used", true}, {"memory at most", true}, {"read", true}, {"written", true}, {"handed to the system", true}}}
+	t := Table{Columns: []Column{{"process", false}, {"CPU", true}, {"cores used", true}, {"peak memory", true}, {"read", true}, {"written", true}, {"passed to write()", true}}}
 	for _, p := range r.Processes {
 		t.Rows = append(t.Rows, []string{
 			p.Name, format.Duration(time.Duration(p.CPUSeconds * float64(time.Second))), cores(p),

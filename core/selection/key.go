@@ -152,7 +152,7 @@ func named(of func(Key) bool) (names []string) {
 // and the valid keys.
 func NoKeyOfRuns(word string) string {
 	ofRuns := func(k Key) bool { return k.Of == Runs }
-	return fmt.Sprintf("%q is no key of runs%s: there are %s", word, spelling.Meant(word, named(ofRuns)), Names(ofRuns))
+	return fmt.Sprintf("unknown run key %q%s; the keys are %s", word, spelling.Meant(word, named(ofRuns)), Names(ofRuns))
 }
 
 // Short returns a key without its prefix: "sync" for "option.sync".

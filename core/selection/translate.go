@@ -37,9 +37,9 @@ func translate(e *Expression) (string, error) {
 	}
 	switch {
 	case t.negated:
-		return "", errors.New("NOT stands before what is to be left out, such as NOT op:delete")
+		return "", errors.New("NOT must be followed by a term to exclude, such as NOT op:delete")
 	case t.or && e.last > 0:
-		return "", errors.New("last:N counts the runs that all else selects: write alternatives with commas, such as store:etcd,zookeeper, or in parentheses")
+		return "", errors.New("last:N cannot be combined with a top-level OR: write alternatives with commas, such as store:etcd,zookeeper, or in parentheses")
 	}
 	return t.out.String(), nil
 }
@@ -125,15 +125,15 @@ func (t *translation) operator(word string, plain bool) error {
 		t.out.WriteString("-")
 		return nil
 	case slices.Contains([]string{"AND", "OR", "NOT"}, strings.ToUpper(word)):
-		return fmt.Errorf("%s is written in capitals: %s", word, strings.ToUpper(word))
+		return fmt.Errorf("%s must be in upper case: %s", word, strings.ToUpper(word))
 	}
 	if key, op, found := cutComparison(word); found {
 		if rest := word[len(key)+len(op):]; strings.Trim(op, "=") == "" && key != "" && rest != "" {
-			return fmt.Errorf("%q is written %s:%s", word, key, rest)
+			return fmt.Errorf("invalid term %q: write %s:%s", word, key, rest)
 		}
-		return fmt.Errorf("%q compares with %s, which a shell may take for something else: write a range, such as %s:10..50, %s:10.. or %s:..50, and NOT before what is to be left out", word, op, key, key, key)
+		return fmt.Errorf("invalid term %q: operator %s is not supported, because a shell may interpret it: write a range, such as %s:10..50, %s:10.. or %s:..50, or use NOT to exclude a term", word, op, key, key, key)
 	}
-	return fmt.Errorf("%q is no key:value, such as store:etcd; a value with a space stands in quotes, such as 'label.host:\"a b\"'", word)
+	return fmt.Errorf("invalid term %q: want key:value, such as store:etcd; quote a value that contains a space, such as 'label.host:\"a b\"'", word)
 }
 
 // comparison matches comparison operators from other languages, for a helpful error.
@@ -154,9 +154,9 @@ func (t *translation) lastRuns(text string, values []value) error {
 	}
 	switch {
 	case n < 1:
-		return fmt.Errorf("%s: write how many of the newest runs are meant, such as last:5", text)
+		return fmt.Errorf("%s: want the number of most recent runs, such as last:5", text)
 	case t.depth > 0 || t.negated:
-		return fmt.Errorf("%s counts the runs that all else selects: it stands outside of parentheses, and without NOT", text)
+		return fmt.Errorf("%s applies to the whole selection, so it cannot be inside parentheses or follow NOT", text)
 	case t.last > 0:
 		return fmt.Errorf("%s: last is given twice", text)
 	}
@@ -254,7 +254,7 @@ func (t *translation) values() ([]value, error) {
 		}
 		rest, or := strings.CutPrefix(t.rest, "OR ")
 		if !or {
-			return nil, errors.New("values in parentheses are separated by OR and end with a parenthesis, such as (10 OR 50); without parentheses by commas, such as 10,50")
+			return nil, errors.New("invalid value list: want OR inside parentheses, such as (10 OR 50), or commas without parentheses, such as 10,50")
 		}
 		t.rest = rest
 	}
@@ -280,7 +280,7 @@ func (t *translation) value() (value, error) {
 	if strings.HasPrefix(t.rest, "/") {
 		end := endOfRegexp(t.rest)
 		if end < 0 {
-			return value{}, errors.New("the regular expression has no / at its end")
+			return value{}, errors.New("the regular expression has no closing /")
 		}
 		v := value{text: t.rest[1:end], regexp: true}
 		t.rest = t.rest[end+1:]
@@ -299,7 +299,7 @@ func (t *translation) word(signs string) (word string, plain bool, err error) {
 	if strings.HasPrefix(t.rest, `"`) {
 		quoted, err := strconv.QuotedPrefix(t.rest)
 		if err != nil {
-			return "", false, errors.New(`a quote is not closed, or has an escape that is not known; a quote in a value is written \"`)
+			return "", false, errors.New(`unclosed quote or unknown escape sequence; write a quote inside a value as \"`)
 		}
 		t.rest = t.rest[len(quoted):]
 		word, err = strconv.Unquote(quoted)

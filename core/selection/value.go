@@ -64,10 +64,10 @@ func (v value) term(key string) string {
 // that are invalid for the key.
 func (v value) meaning(key string) (s span, ranged bool, err error) {
 	if _, op, compares := cutComparison(v.text); v.plain && compares && strings.HasPrefix(v.text, op) {
-		return s, false, fmt.Errorf("%s:%s compares with %s: write a range, such as %s:10..50, %s:10.. or %s:..50, and NOT before what is to be left out", key, v.text, op, key, key, key)
+		return s, false, fmt.Errorf("%s:%s: operator %s is not supported: write a range, such as %s:10..50, %s:10.. or %s:..50, or use NOT to exclude a term", key, v.text, op, key, key, key)
 	}
 	if known := ValuesOfKey(key); known != nil && !slices.Contains(known, v.text) {
-		return s, false, fmt.Errorf("%s:%s: %s is none of %s%s", key, v.text, key, strings.Join(known, ", "), spelling.Meant(v.text, known))
+		return s, false, fmt.Errorf("%s:%s: %s must be one of %s%s", key, v.text, key, strings.Join(known, ", "), spelling.Meant(v.text, known))
 	}
 	if key == Started || key == Since || key == Until {
 		s, err = dates(key, v.text)
@@ -76,13 +76,13 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 	from, to, ranged := strings.Cut(v.text, "..")
 	if !ranged || !v.plain {
 		if _, err := strconv.Atoi(v.text); err != nil && slices.Contains(numbers, key) {
-			return s, false, fmt.Errorf("%s:%s: %s is a whole number, such as %s:10, or a range, such as %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key, key, key)
+			return s, false, fmt.Errorf("%s:%s: %s must be an integer, such as %s:10, or a range, such as %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key, key, key)
 		}
 		return s, false, nil
 	}
 	if s.from, s.to = quantityOf(from), quantityOf(to); from == "" && to == "" || from != "" && !s.from.known() || to != "" && !s.to.known() || from != "" && to != "" && s.from.unit != s.to.unit {
 		if slices.Contains(numbers, key) {
-			return s, false, fmt.Errorf("%s:%s is no range: write %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key)
+			return s, false, fmt.Errorf("invalid range %s:%s: write %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key)
 		}
 		return s, false, nil // a literal that contains "..", such as a path
 	}
@@ -133,7 +133,7 @@ func (s span) holds(value string) bool {
 
 func (s span) ordered(key, text string) error {
 	if s.from.known() && s.to.known() && s.from.size > s.to.size {
-		return fmt.Errorf("%s:%s ends before it begins: write the smaller one first", key, text)
+		return fmt.Errorf("range %s:%s ends before it begins: write the lower bound first", key, text)
 	}
 	return nil
 }
@@ -162,7 +162,7 @@ func dates(key, text string) (s span, err error) {
 		}
 		first, next, ok := dateOf(end.text)
 		if !ok {
-			return s, fmt.Errorf("%s:%s: %q is no date, such as 2026-01-31 or 2026-01-31T15:04", key, text, end.text)
+			return s, fmt.Errorf("%s:%s: invalid date %q: want a value such as 2026-01-31 or 2026-01-31T15:04", key, text, end.text)
 		}
 		*end.q = momentOf(first)
 		if end.last {

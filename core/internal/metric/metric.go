@@ -73,13 +73,13 @@ type Group string
 
 // The groups.
 const (
-	Search       Group = "rate that was found"
+	Search       Group = "maximum rate"
 	Arrivals     Group = "offered rate"
 	Throughput   Group = "throughput"
 	PerThread    Group = "throughput per thread"
 	Latency      Group = "latency"
 	ServiceTime  Group = "service time"
-	Faults       Group = "cost of faults"
+	Faults       Group = "fault impact"
 	Resources    Group = "resource usage"
 	Errors       Group = "error rate"
 	ErrorLatency Group = "latency of failed operations"

@@ -10,7 +10,7 @@ import (
 
 // registry defines every metric, in the order in which they are shown.
 var registry = []Metric{
-	{Name: "rate", Label: "arrivals/s that were found", Heading: "found/s", Help: "highest request rate that met the latency target",
+	{Name: "rate", Label: "maximum arrivals/s", Heading: "found/s", Help: "highest request rate that met the latency target",
 		Group: Search, Unit: PerSecond, Better: Higher, Scope: Phase, Benchfmt: "found/s", Exported: true, Value: foundRate},
 	{Name: "offered", Label: "arrivals/s offered", Heading: "offered/s", Help: "average request rate of an open loop, all threads together",
 		Group: Arrivals, Unit: PerSecond, Scope: Phase, AnswerOnly: true,
@@ -28,7 +28,7 @@ var registry = []Metric{
 	latency(Metric{Name: "p99", Default: true, Exported: true}, "99th percentile of the", 99, func(in Input) int64 { return in.P99NS }),
 	latency(Metric{Name: "p999", Aliases: []string{"p99.9"}, Short: "p99.9", Label: "p99.9 latency", Exported: true},
 		"99.9th percentile of the", 99.9, func(in Input) int64 { return in.P999NS }),
-	latency(Metric{Name: "max", Label: "greatest latency", Exported: true}, "maximum", 0, func(in Input) int64 { return in.MaxNS }),
+	latency(Metric{Name: "max", Label: "maximum latency", Exported: true}, "maximum", 0, func(in Input) int64 { return in.MaxNS }),
 	latency(Metric{Name: "mean"}, "mean", 0, func(in Input) int64 { return in.MeanNS }),
 
 	serviceTime(Metric{Name: "service-p50"}, "median", 50, func(in Input) int64 { return in.ServiceP50NS }),
@@ -42,16 +42,16 @@ var registry = []Metric{
 
 	{Name: "outage", Label: "outage", Help: "the longest time after a fault in which no write was acknowledged",
 		Group: Faults, Unit: Nanoseconds, Better: Lower, Scope: Fault, Default: true, OfFault: Outage},
-	{Name: "recovery", Label: "time until the rate was back", Short: "time until the rate was back", Heading: "rate back after", Help: "time from a fault until throughput had recovered",
+	{Name: "recovery", Label: "recovery time", Short: "recovery time", Heading: "recovery time", Help: "time from a fault until throughput had recovered",
 		Group: Faults, Unit: Nanoseconds, Better: Lower, Scope: Fault, Default: true, OfFault: Recovery},
 
-	{Name: "cpu", Label: "processor time an operation", Heading: "CPU/op", Help: "CPU time of the servers per operation",
+	{Name: "cpu", Label: "CPU time per operation", Heading: "CPU/op", Help: "CPU time of the servers per operation",
 		Group: Resources, Unit: Nanoseconds, Better: Lower, Scope: Phase, Default: true, Benchfmt: "cpu-ns/op", Exported: true,
 		Value: perOperation(func(c record.Cost) (float64, bool) { return c.CPUSeconds * 1e9, true })},
 	{Name: "memory", Label: "memory", Help: "sum of each server's peak memory",
 		Group: Resources, Unit: Bytes, Better: Lower, Scope: Phase, Default: true, Exported: true,
 		Value: func(in Input) (float64, bool) { c, known := in.Costs[in.Phase]; return float64(c.RSSBytes), known }},
-	{Name: "written", Label: "bytes written an operation", Heading: "written/op", Help: "bytes that the servers wrote to storage per operation",
+	{Name: "written", Label: "bytes written per operation", Heading: "written/op", Help: "bytes that the servers wrote to storage per operation",
 		Group: Resources, Unit: Bytes, Better: Lower, Scope: Phase, Default: true, Benchfmt: "written-B/op", Exported: true,
 		Value: perOperation(writtenBytes)},
 
