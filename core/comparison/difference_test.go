@@ -196,8 +196,8 @@ func TestNoSides(t *testing.T) {
 		base string
 		want string
 	}{
-		"one":     {[]string{"nodes"}, "", "the complete runs of each workload have one nodes: 1"},
-		"no base": {[]string{"store"}, "consul", "no complete run has store consul; there are etcd, zookeeper"},
+		"one":     {[]string{"nodes"}, "", "the complete runs of each workload have only one nodes: 1"},
+		"no base": {[]string{"store"}, "consul", "no complete run has store consul; available values: etcd, zookeeper"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := comparisontest.Compare(t, records).By(c.keys, c.base)
@@ -232,15 +232,15 @@ func TestThresholds(t *testing.T) {
 		"within":            {slower, "throughput<-50%", 0, 0, ""},
 		"the other way":     {slower, "throughput>+5%", 0, 0, ""},
 		"any":               {slower, "p50>0%", 1, 0, ""},
-		"turned round":      {slower, "p50>-5%", 0, 0, "more than is > and +"},
+		"turned round":      {slower, "p50>-5%", 0, 0, "use > with + for an increase"},
 		"perhaps":           {slightly, "throughput<-5%", 0, 1, ""},
 		"too few":           {few, "p99>+10%", 0, 0, "too few repeats: 3 of 4 needed"},
 		"unequal":           {unequal, "throughput<-5%", 0, 0, "unequal guarantees"},
-		"no such figure":    {slower, "rate<-5%", 0, 0, "nothing that was compared has such a figure"},
+		"no such figure":    {slower, "rate<-5%", 0, 0, "no comparison has this metric"},
 		"no such metric":    {slower, "speed<-5%", 0, 0, "the metrics are rate, throughput"},
-		"no such operation": {slower, "delete p99>+10%", 0, 0, "nothing that was compared has such a figure"},
-		"no threshold":      {slower, "p99", 0, 0, "it is not a metric"},
-		"not a number":      {slower, "p99>+1e9%", 0, 0, "it is not a metric"},
+		"no such operation": {slower, "delete p99>+10%", 0, 0, "no comparison has this metric"},
+		"no threshold":      {slower, "p99", 0, 0, "want a metric, then > or <"},
+		"not a number":      {slower, "p99>+1e9%", 0, 0, "want a metric, then > or <"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			threshold, err := comparison.ParseThreshold(c.text)

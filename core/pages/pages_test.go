@@ -187,7 +187,7 @@ func TestErrorPages(t *testing.T) {
 		"/runs/x":                               "404 Invalid run ID",
 		"/?select=sotre:x":                      "400 did you mean store",
 		"/compare?select=state:failed":          "200 There is nothing to compare",
-		"/compare?by=op":                        "400 is no key of runs",
+		"/compare?by=op":                        "400 unknown run key",
 		"/charts/pie":                           "404 Unknown chart",
 		"/files/throughput.gif":                 "400 the chart file name must end in",
 		"/sql?query=attach+'x'+as+y":            "200 a query only reads this archive",

@@ -47,8 +47,8 @@ zookeeper against etcd       set     throughput     +3.00 %  [-1.00 %, +7.00 %] 
 zookeeper against etcd       delete  throughput           –                           3  undecided
 zookeeper against raftembed                               –                           0  undecided
 
-· looked at after 8, 10 and 13 blocks; however often that was, each decision is wrong in less than 5 % of experiments
-· 3 undecided: it takes a wider margin or more repeats, some 24 if they go on like this
+· interim analyses after 8, 10 and 13 blocks; allowing for repeated testing, each decision is wrong in less than 5 % of experiments
+· 3 undecided: use a wider margin or more repeats (about 24 at the current variance)
 `
 	if got := b.String(); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -59,7 +59,7 @@ func TestOmitsErrorRateIfNothingIsDecided(t *testing.T) {
 	d := decisions()
 	d.Pairs, d.Looks = d.Pairs[2:], []int{6}
 	var b strings.Builder
-	if err := d.Print(&b); err != nil || !strings.HasSuffix(b.String(), "\n· looked at after 6 blocks\n· 1 undecided: there were too few blocks to look at\n") {
+	if err := d.Print(&b); err != nil || !strings.HasSuffix(b.String(), "\n· interim analyses after 6 blocks\n· 1 undecided: there were too few blocks for an interim analysis\n") {
 		t.Errorf("%v\n%s", err, b.String())
 	}
 }
@@ -90,12 +90,12 @@ func TestForetellPrintsStoppingRule(t *testing.T) {
 		change func([]comparison.Decided)
 		want   string
 	}{
-		"alike": {func([]comparison.Decided) {}, "It ends when 2 pairs of 3 nodes, 1 thread are decided with a margin of 5 %; looks are after 8, 10 and 13 blocks. " +
-			"What is in no undecided pair is run no more.\n  zookeeper against etcd\n  zookeeper against raftembed\n"},
-		"apart": {func(p []comparison.Decided) { p[2].Both = "1 node" }, "It ends when 2 pairs are decided with a margin of 5 %; looks are after 8, 10 and 13 blocks. " +
-			"What is in no undecided pair is run no more.\n  zookeeper against etcd (3 nodes, 1 thread)\n  zookeeper against raftembed (1 node)\n"},
-		"one": {func(p []comparison.Decided) { p[1].Decided = true }, "It ends when 1 pair of 3 nodes, 1 thread is decided with a margin of 5 %; looks are after 8, 10 and 13 blocks. " +
-			"What is in no undecided pair is run no more.\n  zookeeper against raftembed\n"},
+		"alike": {func([]comparison.Decided) {}, "The experiment ends when 2 pairs of 3 nodes, 1 thread are decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
+			"Only setups in an undecided pair keep running.\n  zookeeper against etcd\n  zookeeper against raftembed\n"},
+		"apart": {func(p []comparison.Decided) { p[2].Both = "1 node" }, "The experiment ends when 2 pairs are decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
+			"Only setups in an undecided pair keep running.\n  zookeeper against etcd (3 nodes, 1 thread)\n  zookeeper against raftembed (1 node)\n"},
+		"one": {func(p []comparison.Decided) { p[1].Decided = true }, "The experiment ends when 1 pair of 3 nodes, 1 thread is decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
+			"Only setups in an undecided pair keep running.\n  zookeeper against raftembed\n"},
 		"none": {func(p []comparison.Decided) { p[1].Decided, p[2].Decided = true, true }, ""},
 	}
 	for name, c := range cases {

@@ -48,10 +48,10 @@ func TestFaultsOfSeries(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-fault        store      nodes  threads  outage            usual  of a thread          rate back after          time lost          faults  runs
+fault        store      nodes  threads  outage            usual  thread outage          recovery time          time lost          faults  runs
 ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-kill:leader  etcd           3       10  1.25 s  ± 20 %  20.0 ms       1.25 s  ± 20 %           1.26 s  ± 20 %     1.25 s  ± 20 %      12     6
-kill:leader  zookeeper      3       10  1.00 s  ± ?     20.0 ms       1.00 s  ± ?              1.01 s  ± ?        1.00 s  ± 0 %       12     6
+kill:leader  etcd           3       10  1.25 s  ± 20 %  20.0 ms         1.25 s  ± 20 %         1.26 s  ± 20 %     1.25 s  ± 20 %      12     6
+kill:leader  zookeeper      3       10  1.00 s  ± ?     20.0 ms         1.00 s  ± ?            1.01 s  ± ?        1.00 s  ± 0 %       12     6
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -92,11 +92,11 @@ func TestFaultsOfARun(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-fault                    nodes           phase   into it  undone after  served after    outage  of a thread  first write after  rate back after  ops lost  p99 before  during    after
-────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-kill:leader              node-2          load    3.500 s        2.00 s        3.00 s    1.51 s       2.00 s             1.51 s           1.52 s     1,203     5.00 ms  1.60 s  4.00 ms
-pause:majority, for 2 s  node-1, node-2  load   18.500 s             –             –  > 9.00 s     > 9.00 s           not seen                –         –           –       –        –
-stop:3                   node-3          load   28.500 s             –             –         –            –                  –                –         –           –       –        –
+fault                    nodes           phase  injected at  undone after  ready after    outage  thread outage  first write after  recovery time  ops lost  p99 before  during    after
+──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+kill:leader              node-2          load       3.500 s        2.00 s       3.00 s    1.51 s         2.00 s             1.51 s         1.52 s     1,203     5.00 ms  1.60 s  4.00 ms
+pause:majority, for 2 s  node-1, node-2  load      18.500 s             –            –  > 9.00 s       > 9.00 s           not seen              –         –           –       –        –
+stop:3                   node-3          load      28.500 s             –            –         –              –                  –              –         –           –       –        –
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -131,7 +131,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 		`etcd .* 1\.25 s +± 20 % +20\.0 ms +5\.03 s +± 0 % \(timeout\) .* 12 +6 +election timeout 1s\n`,
 		`zookeeper [^(\n]* 5\.03 s [^(\n]* –\n`,
 		`node-1 .* 1\.10 s +5\.03 s \(timeout\) .* election timeout 1s\n`,
-		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(outage of a thread, 5\.03 s\) \[caution: outage-is-timeout\]`,
+		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(per-thread outage, 5\.03 s\) \[caution: outage-is-timeout\]`,
 	} {
 		if !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("no match for %s in\n%s", want, got)

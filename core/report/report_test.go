@@ -93,10 +93,10 @@ func TestShowListsOperationErrors(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{`
-phase              op   failed of  count  first at  what it said
-────────────────────────────────────────────────────────────────────────
-warm-up (warm-up)  set  timeout        1   1.500 s  –
-set                set  other      1,234   2.000 s  größer als erlaubt
+phase              op   cause    count  first at  message
+──────────────────────────────────────────────────────────────────────
+warm-up (warm-up)  set  timeout      1   1.500 s  –
+set                set  other    1,234   2.000 s  größer als erlaubt
 `, "\nnode-1 has logged nothing\n", "\nlast lines of the log of node-2:\n  a line\n"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("no %q in\n%s", want, b.String())
@@ -183,15 +183,15 @@ func TestShowPrintsHostInterference(t *testing.T) {
 	for _, want := range []string{
 		"Able, 2 cores, 4 GiB of memory (of which 0.5 cores and 1.00 GiB of memory may be used)\n",
 		`
-phase             took  longest idle  others' CPU  taken by the host  held up by the limit  waited for CPU
-────────────────────────────────────────────────────────────────────────────────────────────────────────────
-fill (warm-up)  2.00 s             0            –                  –                     –               –
-set             10.0 s       20.0 ms       8.00 s             500 ms                3.00 s          9.00 s
+phase             took  longest idle  background CPU  CPU steal  CPU throttled  waited for CPU
+────────────────────────────────────────────────────────────────────────────────────────────────
+fill (warm-up)  2.00 s             0               –          –              –               –
+set             10.0 s       20.0 ms          8.00 s     500 ms         3.00 s          9.00 s
 `, `
-process     CPU  cores used  memory at most  read   written  handed to the system
-───────────────────────────────────────────────────────────────────────────────────
-node-1   2.00 s       0.200             0 B   0 B         –              2.00 KiB
-client   2.00 s       0.200             0 B   0 B  4.00 KiB              1.00 KiB
+process     CPU  cores used  peak memory  read   written  passed to write()
+─────────────────────────────────────────────────────────────────────────────
+node-1   2.00 s       0.200          0 B   0 B         –           2.00 KiB
+client   2.00 s       0.200          0 B   0 B  4.00 KiB           1.00 KiB
 `,
 	} {
 		if !strings.Contains(b.String(), want) {
@@ -218,11 +218,11 @@ func TestShowPrintsRemoteHostInterference(t *testing.T) {
 	for _, want := range []string{
 		"set    watch ± 105 µs  1,000 ",
 		`
-phase  on        took  longest idle  others' CPU  taken by the host  held up by the limit  waited for CPU
-───────────────────────────────────────────────────────────────────────────────────────────────────────────
-set    local   10.0 s             0            0                  0                     0               0
-set    ssh:n1  10.0 s             0            0                  0                     0          1.00 s
-set    ssh:n2  10.0 s             0       2.00 s                  0                     0               0
+phase  on        took  longest idle  background CPU  CPU steal  CPU throttled  waited for CPU
+───────────────────────────────────────────────────────────────────────────────────────────────
+set    local   10.0 s             0               0          0              0               0
+set    ssh:n1  10.0 s             0               0          0              0          1.00 s
+set    ssh:n2  10.0 s             0          2.00 s          0              0               0
 `,
 	} {
 		if !strings.Contains(b.String(), want) {

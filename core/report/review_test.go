@@ -89,23 +89,23 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		"higher": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, both}),
 			"- b against a, throughput (higher is better): higher in all 2 cases, by N % to N % (p \\< N in each, corrected for the number of tests)."},
 		"lower": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 0.5, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): lower in the one case, by N % (p \\< N in each, corrected for the number of tests)."},
+			"- b against a, throughput (higher is better): lower in the only case, by N % (p \\< N in each, corrected for the number of tests)."},
 		"of unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
-			"- b against a, throughput (higher is better): higher in the one case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: b and a do not promise the same."},
+			"- b against a, throughput (higher is better): higher in the only case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: b and a have unequal guarantees."},
 		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
 			if r.Store == "a" {
 				r.Connections = 1
 			}
 		}),
-			"- b against a, throughput (higher is better): higher in the one case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: one is called in-process and the other over sockets."},
+			"- b against a, throughput (higher is better): higher in the only case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: one is called in-process and the other over sockets."},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, one}),
 			"- b against a, throughput (higher is better): higher in 1 of 2 cases, by N % (p \\< N in each, corrected for the number of tests); not compared in 1 of 2 cases (3 nodes, set: no complete run of b measured it)."},
 		"none": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 1.001, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): equivalent within N % in the one case, with N % measured."},
+			"- b against a, throughput (higher is better): equivalent within N % in the only case, with N % measured."},
 		"too few": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): inconclusive in the one case, with N % measured: too few repeats: N of N needed."},
+			"- b against a, throughput (higher is better): inconclusive in the only case, with N % measured: too few repeats: N of N needed."},
 		"nodes alone": {measured(10, side{"a", 1, driver.DurableFsync, both}),
-			"- 3 against 1, throughput (higher is better): equivalent within N % in the one case, with N % measured."},
+			"- 3 against 1, throughput (higher is better): equivalent within N % in the only case, with N % measured."},
 		"nothing varies": {measured(10, side{"a", 1, driver.DurableFsync, one}),
 			"- a, 1 node, 10 threads: per thread/s N ± N % of set, the median of N runs. Nothing else was selected to compare it with."},
 	} {
@@ -135,7 +135,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	for _, m := range regexp.MustCompile(`(?m)^##+ (.*)$`).FindAllStringSubmatch(page, -1) {
 		titles = append(titles, m[1])
 	}
-	want := []string{"Answer", "Throughput", "Verdict", "Latency in numbers", "Cost", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "Make it again"}
+	want := []string{"Answer", "Throughput", "Verdict", "Latency in numbers", "Resource usage", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
 	if !slices.Equal(titles, want) {
 		t.Errorf("sections %q, want %q", titles, want)
 	}
@@ -156,7 +156,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 // Files that the commands refer to are included, in code fences that their content cannot close.
 func TestReportIncludesInputFiles(t *testing.T) {
 	page := Page{}
-	page.add(Section{Title: "Make it again", Code: []string{"benchctl run a.yaml"}, Files: []File{{"The experiment file a", "name: a\n# ```\nstores: <b>\n"}}})
+	page.add(Section{Title: "How to reproduce", Code: []string{"benchctl run a.yaml"}, Files: []File{{"The experiment file a", "name: a\n# ```\nstores: <b>\n"}}})
 	var md, html bytes.Buffer
 	if err := errors.Join(page.WriteMarkdown(&md), page.WriteHTML(&html)); err != nil {
 		t.Fatal(err)

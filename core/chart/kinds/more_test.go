@@ -234,8 +234,8 @@ func TestRejectsUnplottableSelections(t *testing.T) {
 	}{
 		"one number of nodes": {"replication", etcd, Options{}, "all selected runs have 3 nodes, but this chart needs several cluster sizes"},
 		"one series":          {"verdict", etcd, Options{}, "the selected runs differ only in when they ran: there is nothing to compare them by"},
-		"no key":              {"verdict", ten, Options{By: "colour"}, `cannot compare: "colour" is no key of runs: there are `},
-		"no such side":        {"verdict", ten, Options{Versus: "consul"}, "no complete run has store consul; there are etcd, zookeeper"},
+		"no key":              {"verdict", ten, Options{By: "colour"}, `cannot compare: unknown run key "colour"; the keys are `},
+		"no such side":        {"verdict", ten, Options{Versus: "consul"}, "no complete run has store consul; available values: etcd, zookeeper"},
 		"no label":            {"history", ten, Options{Over: "build"}, "cannot plot over build: no selected run has such a label or key"},
 		"one value":           {"history", ten, Options{Over: "threads"}, "cannot plot over threads: it is 10 in all selected runs, and a history needs at least two values"},
 		"no floor":            {"latency", ten, Options{Floor: true}, "no fsync time was measured: the nodes of the selected runs stored no data on this machine"},

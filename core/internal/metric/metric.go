@@ -73,7 +73,7 @@ type Group string
 
 // The groups.
 const (
-	Search       Group = "maximum rate"
+	Search       Group = "sustainable rate"
 	Arrivals     Group = "offered rate"
 	Throughput   Group = "throughput"
 	PerThread    Group = "throughput per thread"
