@@ -70,6 +70,7 @@ func TestScripts(t *testing.T) {
 		Dir:                 "testdata",
 		UpdateScripts:       os.Getenv("UPDATE") != "",
 		RequireUniqueNames:  true,
+		ContinueOnError:     true, // report every failed assertion of a script
 		RequireExplicitExec: true,
 		Setup: func(e *testscript.Env) error {
 			// A temporary folder of the story's own shows what is left in it.
