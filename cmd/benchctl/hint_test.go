@@ -58,7 +58,7 @@ func TestHintsNameFlags(t *testing.T) {
 		"a value":           {hint.WithValue(hint.RaiseWorkloadVersion, "4", errors.New("changed")), "changed; choose another archive with --archive, or raise the workload's version to 4"},
 		"several lines":     {hint.With(hint.LongerReadyTimeout, errors.New("its log ends:\nwaiting")), "its log ends:\nwaiting\nhint: allow more time with --ready-timeout"},
 		// A plugin of any release sends its advice in the message, which must arrive unchanged.
-		"a plugin's advice":          {fromPlugin, "plugin a refuses: nodes 3 is too many: use --nodes 1"},
+		"a plugin's advice":          {fromPlugin, "plugin a rejected the request: nodes 3 is too many: use --nodes 1"},
 		"a plugin's advice and ours": {hint.With(hint.LongerReadyTimeout, fromPlugin), "nodes 3 is too many: use --nodes 1; allow more time with --ready-timeout"},
 	}
 	for name, c := range cases {

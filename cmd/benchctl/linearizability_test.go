@@ -89,7 +89,7 @@ func TestLinearizabilityUnderPartition(t *testing.T) {
 	}{
 		{etcdSubject, "1s", "stepped down to follower since quorum is not active", "are linearizable"},
 		{raftembedSubject, "1s", "failed to contact quorum of nodes, stepping down", "are linearizable"},
-		{zookeeperSubject, "3s", "GOODBYE", "are linearizable; that is of writes, as the driver declares only sequential reads, which may be late"},
+		{zookeeperSubject, "3s", "GOODBYE", "are linearizable; only writes were checked, as the driver declares only sequential reads, which may be stale"},
 	} {
 		t.Run(c.store.name(), func(t *testing.T) {
 			t.Parallel()
@@ -114,7 +114,7 @@ func TestDetectsStaleReadsOfDeposedLeader(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, code, _ := contend(t, raftembedSubject, "1s", "BENCHCTL_PLUGIN_PATH="+buggy)
-	violated := regexp.MustCompile(`phase mix: linearizable violated: /benchctl/1/k/\d+: no order explains all that was answered by .* s of the run`)
+	violated := regexp.MustCompile(`phase mix: linearizable violated: /benchctl/1/k/\d+: no linearization exists for the operations completed by t=.* s, when`)
 	if said := s.stderr.String(); code != exitViolated || !violated.MatchString(said) {
 		t.Errorf("exit code %d:\n%s", code, said)
 	}

@@ -121,7 +121,7 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 		"flood":    "plugin misbehaving was ended during the run: it floods its log, with more than 16 MiB",
 		"index":    "plugin misbehaving breaks the protocol: PhaseStarted of phase 99 came after 0 of 4 phases: report this to the plugin's author",
 		"total":    "plugin misbehaving breaks the protocol: Finished counts * samples, and * came: report this to the plugin's author",
-		"warnings": "plugin misbehaving breaks the protocol: Finished has 20000 warnings, of which there may be 5000: report this to the plugin's author",
+		"warnings": "plugin misbehaving breaks the protocol: Finished has 20000 warnings, but the limit is 5000: report this to the plugin's author",
 	}
 	dir := t.TempDir()
 	file := "name: faults\nstores: misbehaving\nthreads: 1\nsetups:\n"

@@ -67,7 +67,7 @@ func ask[Request, Reply any](ctx context.Context, c *Client, what string, call f
 	reply, err := call(ctx, request)
 	switch {
 	case status.Code(err) == codes.DeadlineExceeded, err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return reply, Failf(err, "plugin %s did not answer within %v when it was asked to %s: it hangs", c.store, within, what)
+		return reply, Failf(err, "plugin %s hangs: no reply within %v when it was asked to %s", c.store, within, what)
 	case err != nil && ctx.Err() != nil:
 		return reply, fmt.Errorf("plugin %s: %s: %w", c.store, what, ctx.Err())
 	}
@@ -86,7 +86,7 @@ func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 		return description, err
 	}
 	if description.Name != c.store {
-		return description, Failf(nil, "plugin %s says that it serves the store %.40q: its binary has to be called %s%.40s", c.store, description.Name, protocol.BinaryPrefix, description.Name)
+		return description, Failf(nil, "plugin %s reports the store name %.40q: its binary must be named %s%.40s", c.store, description.Name, protocol.BinaryPrefix, description.Name)
 	}
 	description.Unsupported = c.unsupported(ctx)
 	c.described.Store(&description)
@@ -106,7 +106,7 @@ func (c *Client) Prepare(ctx context.Context, setup driver.Setup) (driver.Guaran
 		return guarantees, 0, err
 	}
 	if reply.PortsPerNode < 0 || reply.PortsPerNode > protocol.MaxPorts {
-		return guarantees, 0, Failf(nil, "plugin %s asks for %d ports of each node, which is not within 0 to %d", c.store, reply.PortsPerNode, protocol.MaxPorts)
+		return guarantees, 0, Failf(nil, "plugin %s asks for %d ports per node: want 0 to %d", c.store, reply.PortsPerNode, protocol.MaxPorts)
 	}
 	if err := c.read("guarantees", reply.GuaranteesJson, &guarantees); err != nil {
 		return guarantees, 0, err
@@ -139,7 +139,7 @@ func (c *Client) Provision(ctx context.Context, setup driver.Setup, places []dri
 	names := map[string]bool{}
 	for _, node := range nodes {
 		if node.Name == "" || len(node.Name) > mostName || protocol.Line(node.Name) != node.Name || names[node.Name] {
-			return nil, Failf(nil, "plugin %s provisions a node called %.40q: each needs a short name of its own", c.store, node.Name)
+			return nil, Failf(nil, "plugin %s provisions a node called %.40q: node names must be short and unique", c.store, node.Name)
 		}
 		names[node.Name] = true
 	}
@@ -157,7 +157,7 @@ func (c *Client) Initiate(ctx context.Context, setup driver.Setup, places []driv
 	if err != nil {
 		return err
 	}
-	_, err = ask(ctx, c, "make a store of its nodes", c.rpc.Initiate, &driverpb.InitiateRequest{SetupJson: setupJSON, PlacesJson: placesJSON})
+	_, err = ask(ctx, c, "initialize the cluster", c.rpc.Initiate, &driverpb.InitiateRequest{SetupJson: setupJSON, PlacesJson: placesJSON})
 	if status.Code(errors.Unwrap(err)) == codes.Unimplemented {
 		return nil
 	}
@@ -184,7 +184,7 @@ const (
 // read decodes a JSON document from the plugin.
 func (c *Client) read(name string, document []byte, into any) error {
 	if len(document) > mostDocument {
-		return Failf(nil, "plugin %s: its %s of %d bytes is too large: there may be %d", c.store, name, len(document), mostDocument)
+		return Failf(nil, "plugin %s: its %s of %d bytes is too large: the limit is %d", c.store, name, len(document), mostDocument)
 	}
 	if err := json.Unmarshal(document, into); err != nil {
 		return Failf(err, "plugin %s: its %s cannot be read: %v", c.store, name, err)
@@ -239,10 +239,10 @@ func (c *Client) problem(what string, err error) error {
 	case codes.FailedPrecondition:
 		return fmt.Errorf("plugin %s: %s: %s", c.store, what, said)
 	case codes.ResourceExhausted:
-		return Failf(err, "plugin %s sent more than %d MiB at once %s: report this to the plugin's author", c.store, protocol.MaxMessage>>20, when)
+		return Failf(err, "plugin %s sent a message of more than %d MiB %s: report this to the plugin's author", c.store, protocol.MaxMessage>>20, when)
 	case codes.Unavailable, codes.Unknown, codes.Internal:
 		if strings.Contains(said, "failed to unmarshal") { // a local decoding error, so the plugin is still running
-			return Failf(err, "plugin %s sent what cannot be read %s: report this to the plugin's author", c.store, when)
+			return Failf(err, "plugin %s sent a malformed message %s: report this to the plugin's author", c.store, when)
 		}
 		if c.ended == nil {
 			break
@@ -251,7 +251,7 @@ func (c *Client) problem(what string, err error) error {
 			return crash
 		}
 		if s.Code() == codes.Unavailable {
-			return Failf(err, "plugin %s did not speak %s, though its process lives: %s", c.store, when, said)
+			return Failf(err, "plugin %s was unreachable %s, though its process is still running: %s", c.store, when, said)
 		}
 	}
 	return Failf(err, "plugin %s: %s: %s", c.store, what, said)
@@ -260,4 +260,6 @@ func (c *Client) problem(what string, err error) error {
 // Refused is the error for a setup or workload that a plugin does not support.
 type Refused struct{ Plugin, Reason string }
 
-func (r *Refused) Error() string { return fmt.Sprintf("plugin %s refuses: %s", r.Plugin, r.Reason) }
+func (r *Refused) Error() string {
+	return fmt.Sprintf("plugin %s rejected the request: %s", r.Plugin, r.Reason)
+}

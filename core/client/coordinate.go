@@ -20,15 +20,15 @@ func (c *Client) Clock(ctx context.Context) (clock.Probe, error) {
 	reply, err := c.rpc.Clock(ctx, &driverpb.ClockRequest{})
 	p.Received = clock.Now()
 	if status.Code(err) == codes.Unimplemented {
-		return p, Failf(err, "plugin %s cannot be one of several load generators: build it with the SDK of this benchctl", c.store)
+		return p, Failf(err, "plugin %s does not support multiple load generators: rebuild it with this version's SDK", c.store)
 	}
 	if err != nil {
-		return p, c.astray(ctx, "tell its time", err)
+		return p, c.astray(ctx, "report its clock", err)
 	}
 	reading := protocol.ReadReading(reply)
 	p.Asked, p.Answered = reading.Asked, reading.Answered
 	if p.Answered < p.Asked || p.RoundTrip() < 0 {
-		return p, Failf(nil, "plugin %s tells times that cannot be: it was asked at %v and answered at %v, and both took %v", c.store, p.Asked, p.Answered, p.Received-p.Sent)
+		return p, Failf(nil, "plugin %s reported impossible timestamps: request received at %v and answered at %v, in a round trip of %v", c.store, p.Asked, p.Answered, p.Received-p.Sent)
 	}
 	return p, nil
 }
@@ -65,10 +65,10 @@ func (c *Client) End(ctx context.Context, phase int) error {
 func (c *Client) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([]byte, error) {
 	reply, err := c.rpc.Acknowledged(ctx, a.Message())
 	if status.Code(err) == codes.Unimplemented {
-		return nil, Failf(err, "plugin %s cannot have watchers where it is one of several load generators: build it with the SDK of this benchctl", c.store)
+		return nil, Failf(err, "plugin %s does not support watchers with multiple load generators: rebuild it with this version's SDK", c.store)
 	}
 	if err != nil {
-		return nil, c.astray(ctx, "tell what was acknowledged", err)
+		return nil, c.astray(ctx, "report its acknowledged writes", err)
 	}
 	return reply.Memory, nil
 }

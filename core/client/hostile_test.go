@@ -134,11 +134,11 @@ func TestSilentRunTimesOut(t *testing.T) {
 		after  string
 		want   string
 	}{
-		{0, "", "plugin bad said nothing for 40ms while it was to open the store and its sessions: it hangs"},
-		{1, "started", "plugin bad said nothing for 50ms before the first phase: it hangs"},
-		{2, "phase", "plugin bad said nothing for 30ms in phase write: it hangs"},
-		{8, "end", "plugin bad said nothing for 50ms after phase write: it hangs"},
-		{15, "finished", "plugin bad said nothing for 30ms after the run had finished: it hangs"},
+		{0, "", "plugin bad hangs: it sent nothing for 40ms while opening the store and its sessions"},
+		{1, "started", "plugin bad hangs: it sent nothing for 50ms before the first phase"},
+		{2, "phase", "plugin bad hangs: it sent nothing for 30ms in phase write"},
+		{8, "end", "plugin bad hangs: it sent nothing for 50ms after phase write"},
+		{15, "finished", "plugin bad hangs: it sent nothing for 30ms after the run had finished"},
 	} {
 		t.Run(c.after, func(t *testing.T) {
 			client := dial(t, &hostile{deaf: c.events == 0, run: func(stream driverpb.Driver_RunServer) error {
@@ -179,7 +179,7 @@ func TestUnansweredCallTimesOut(t *testing.T) {
 		"stop node n":       func() error { return client.StopNode(ctx, "n") },
 		"kill node n":       func() error { return client.KillNode(ctx, "n") },
 	} {
-		want := "plugin bad did not answer within 20ms when it was asked to " + what + ": it hangs"
+		want := "plugin bad hangs: no reply within 20ms when it was asked to " + what
 		if err := ask(); !errors.Is(err, ErrPlugin) || err.Error() != want {
 			t.Errorf("\ngot  %v\nwant %s", err, want)
 		}
@@ -208,15 +208,15 @@ func TestRejectsInvalidResponses(t *testing.T) {
 		ask    func(*Client) error
 		want   string
 	}{
-		"another name":          {document(`{"name": "good"}`), describe, `plugin bad says that it serves the store "good": its binary has to be called benchctl-plugin-good`},
+		"another name":          {document(`{"name": "good"}`), describe, `plugin bad reports the store name "good": its binary must be named benchctl-plugin-good`},
 		"no JSON":               {document(`so`), describe, "plugin bad: its description cannot be read: invalid character 's' looking for beginning of value"},
 		"an unknown operation":  {document(`{"ops": ["fly"]}`), describe, `plugin bad: its description cannot be read: no operation "fly"`},
-		"a document of 5 MB":    {document(strings.Repeat(" ", 5<<20)), prepare, "plugin bad: its guarantees of 5242880 bytes is too large: there may be 4194304"},
-		"a message of 65 MB":    {failing(codes.ResourceExhausted, "received message larger than max"), prepare, "plugin bad sent more than 64 MiB at once when it was asked to prepare the setup: report this to the plugin's author"},
+		"a document of 5 MB":    {document(strings.Repeat(" ", 5<<20)), prepare, "plugin bad: its guarantees of 5242880 bytes is too large: the limit is 4194304"},
+		"a message of 65 MB":    {failing(codes.ResourceExhausted, "received message larger than max"), prepare, "plugin bad sent a message of more than 64 MiB when it was asked to prepare the setup: report this to the plugin's author"},
 		"a number for a text":   {document(`{"reads": 3}`), prepare, "plugin bad: its guarantees cannot be read: json: cannot unmarshal number into Go struct field .plain.reads of type driver.Consistency"},
 		"a node too few":        {document(`[{"name": "a"}]`), provision, "plugin bad provisions 1 nodes instead of 2"},
-		"two nodes of one name": {document(`[{"name": "a"}, {"name": "a"}]`), provision, `plugin bad provisions a node called "a": each needs a short name of its own`},
-		"a node without a name": {document(`[{}, {"name": "a"}]`), provision, `plugin bad provisions a node called "": each needs a short name of its own`},
+		"two nodes of one name": {document(`[{"name": "a"}, {"name": "a"}]`), provision, `plugin bad provisions a node called "a": node names must be short and unique`},
+		"a node without a name": {document(`[{}, {"name": "a"}]`), provision, `plugin bad provisions a node called "": node names must be short and unique`},
 		"a stop of its own":     {failing(codes.Canceled, "enough"), describe, "plugin bad: describe itself: enough"},
 		"a word without end":    {failing(codes.Internal, strings.Repeat("x", 1e5)), describe, "plugin bad: describe itself: " + strings.Repeat("x", mostSaid) + "…"},
 	} {
@@ -290,7 +290,7 @@ func TestSingleOperationsOfAHostilePlugin(t *testing.T) {
 		return session
 	}
 	none := open(t, func(*driverpb.Outcome) {})
-	const want = "the plugin names 0 keys, and should name the one that it has created"
+	const want = "the plugin returned 0 keys, want only the key that it created"
 	if _, err := none.CreateSequential(t.Context(), nil, nil); err == nil || err.Error() != want {
 		t.Errorf("\ngot  %v\nwant %s", err, want)
 	}
@@ -298,7 +298,7 @@ func TestSingleOperationsOfAHostilePlugin(t *testing.T) {
 		t.Errorf("\ngot  %v\nwant %s", err, want)
 	}
 	unknown := open(t, func(o *driverpb.Outcome) { o.Status, o.Error = 256, "so" })
-	if err := unknown.Create(t.Context(), nil, nil); err == nil || err.Error() != "it ended with the status 256, which does not exist: so" {
+	if err := unknown.Create(t.Context(), nil, nil); err == nil || err.Error() != "the operation ended with the unknown status 256: so" {
 		t.Error(err)
 	}
 	empty := open(t, func(o *driverpb.Outcome) { o.Last = false })

@@ -49,13 +49,13 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case errors.Is(cause, errSilent):
-			return Failf(nil, "plugin %s said nothing for %v %s: it hangs", c.store, i.patience(), i.when())
+			return Failf(nil, "plugin %s hangs: it sent nothing for %v %s", c.store, i.patience(), i.when())
 		case cause != nil:
 			return cause
 		case !errors.Is(err, io.EOF):
 			return c.problem("run", err)
 		case !i.finished:
-			return Failf(nil, "plugin %s ended the run without a word on how it went: report this to the plugin's author", c.store)
+			return Failf(nil, "plugin %s ended the run without reporting a result: report this to the plugin's author", c.store)
 		}
 		return nil
 	}
@@ -77,7 +77,7 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 		}
 		if over := event.GetPhaseEnded(); over != nil && i.stages[over.Phase].Faulty {
 			// The sink returns only once the cluster is healthy again.
-			if _, err := ask(running, c, "go on", c.rpc.Proceed, &driverpb.ProceedRequest{}); err != nil {
+			if _, err := ask(running, c, "continue the run", c.rpc.Proceed, &driverpb.ProceedRequest{}); err != nil {
 				return err
 			}
 		}

@@ -20,18 +20,18 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	p, name := &i.phase, i.stages[i.next].Name
 	own := i.place(int(e.Thread))
 	if own < 0 {
-		return breach("a Chunk of phase %s is of thread %d, and the load generator has %d from number %d on", name, e.Thread, len(p.threads), i.own.First)
+		return breach("a Chunk of phase %s is from thread %d, but the load generator has %d threads starting at %d", name, e.Thread, len(p.threads), i.own.First)
 	}
 	thread := &p.threads[own]
 	if e.First != thread.samples {
-		return breach("a Chunk of phase %s, thread %d begins with sample %d, and sample %d comes next", name, e.Thread, e.First, thread.samples)
+		return breach("a Chunk of phase %s, thread %d begins with sample %d, want sample %d", name, e.Thread, e.First, thread.samples)
 	}
 	var err error
 	if p.decoded, err = p.decoder.Decode(p.decoded[:0], e.Data); err != nil {
 		return breach("a Chunk of phase %s, thread %d cannot be read: %v", name, e.Thread, err)
 	}
 	if len(p.decoded) != int(e.Count) {
-		return breach("a Chunk of phase %s, thread %d has %d samples and says %d", name, e.Thread, len(p.decoded), e.Count)
+		return breach("a Chunk of phase %s, thread %d has %d samples but declares %d", name, e.Thread, len(p.decoded), e.Count)
 	}
 	watches := own >= i.own.Threads
 	if at, why := p.disorder(p.decoded, thread.end, int64(i.now()), watches); why != "" {
@@ -49,7 +49,7 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 		most = min(most, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
 	}
 	if thread.samples > most {
-		return breach("%d samples of phase %s came from thread %d, which can have executed %d", thread.samples, name, e.Thread, most)
+		return breach("%d samples of phase %s came from thread %d, which can have executed at most %d", thread.samples, name, e.Thread, most)
 	}
 	return nil
 }
@@ -76,19 +76,19 @@ func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bo
 		s := &samples[at]
 		switch {
 		case s.Intended < p.began-skew:
-			return at, "arrives before the phase began"
+			return at, "has an intended start before the phase began"
 		case s.Intended > s.Start:
-			return at, "starts before it arrives"
+			return at, "starts before its intended start"
 		case s.Latency < 0:
 			return at, "ends before it starts"
 		case s.Start > now || s.Latency > now-s.Start:
 			return at, "lies ahead of benchctl's clock"
 		case watches && s.End() < end, !watches && s.Start < end:
-			return at, "comes before the one ahead of it has ended"
+			return at, "overlaps the previous sample"
 		case watches && s.Op != sample.OpWatch, !watches && !p.ops[s.Op]:
-			return at, "is of the operation " + s.Op.String() + ", which the phase does not have"
+			return at, "has the operation " + s.Op.String() + ", which the phase does not have"
 		case !s.Status.Known():
-			return at, "ended as " + s.Status.String() + ", which does not exist"
+			return at, "ended as " + s.Status.String() + ", which is not a known status"
 		}
 		if s.Status != sample.OK {
 			kind := failureKind{s.Op, s.Status}

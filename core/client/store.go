@@ -69,7 +69,7 @@ func (s *Store) listen() {
 	for {
 		outcome, err := s.stream.Recv()
 		if err != nil {
-			s.why = fmt.Errorf("the plugin has gone: %s", status.Convert(err).Message())
+			s.why = fmt.Errorf("lost the connection to the plugin: %s", status.Convert(err).Message())
 			close(s.ended)
 			return
 		}
@@ -146,14 +146,14 @@ const CancelWithin = 10 * time.Second
 
 // ErrDeaf is the error of an operation whose driver ignored the cancellation of its
 // context.
-var ErrDeaf = fmt.Errorf("the driver did not come back within %v after its context had ended", CancelWithin)
+var ErrDeaf = fmt.Errorf("the driver did not return within %v after its context ended", CancelWithin)
 
 func failureOf(o *driverpb.Outcome) error {
 	switch class := sample.Status(o.Status); {
 	case o.Status == int32(sample.OK):
 		return nil
 	case int32(class) != o.Status || !class.Known():
-		return fmt.Errorf("it ended with the status %d, which does not exist: %s", o.Status, o.Error)
+		return fmt.Errorf("the operation ended with the unknown status %d: %s", o.Status, o.Error)
 	default:
 		return driver.Classed(class, errors.New(o.Error))
 	}
@@ -162,7 +162,7 @@ func failureOf(o *driverpb.Outcome) error {
 // keyOf returns the single key that an outcome must contain.
 func keyOf(o *driverpb.Outcome, err error) (string, error) {
 	if err == nil && len(o.Keys) != 1 {
-		err = fmt.Errorf("the plugin names %d keys, and should name the one that it has created", len(o.Keys))
+		err = fmt.Errorf("the plugin returned %d keys, want only the key that it created", len(o.Keys))
 	}
 	if err != nil {
 		return "", err
@@ -177,7 +177,7 @@ func (s *Store) end(i *driverpb.Instruction) error {
 	defer cancel()
 	_, err := s.ask(ctx, i)
 	if errors.Is(err, ErrDeaf) {
-		return fmt.Errorf("the driver did not end a session or the store within %v", s.grace+CancelWithin)
+		return fmt.Errorf("the driver did not close a session or the store within %v", s.grace+CancelWithin)
 	}
 	return err
 }

@@ -41,7 +41,7 @@ func (i *inspector) patience() time.Duration {
 func (i *inspector) when() string {
 	switch {
 	case !i.started:
-		return "while it was to open the store and its sessions"
+		return "while opening the store and its sessions"
 	case i.finished:
 		return "after the run had finished"
 	case i.on:
@@ -67,7 +67,7 @@ func (i *inspector) overdue(waited time.Duration) string {
 	// the planned duration.
 	if sliced := i.paired && !stage.Warmup; stage.For > 0 && !sliced {
 		if p.waited > stage.For+late {
-			return fmt.Sprintf("phase %s was to last %v and has not ended %v later", stage.Name, stage.For, late)
+			return fmt.Sprintf("phase %s should last %v but is still running %v after that", stage.Name, stage.For, late)
 		}
 		return ""
 	}

@@ -48,7 +48,7 @@ func (s Setup) Await(ctx context.Context, store, servers string, knock func(cont
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("no %s serves at %s: %w: %s", servers, at, telling, s.diagnose(ctx))
+			return fmt.Errorf("no %s is ready at %s: %w: %s", servers, at, telling, s.diagnose(ctx))
 		case <-time.After(knockEvery):
 		}
 	}
@@ -68,7 +68,7 @@ func misconfigured(err error) bool {
 // diagnose returns advice on what to check after Await has timed out. If the servers
 // accept connections they are running, so the cause must be something else.
 func (s Setup) diagnose(ctx context.Context) string {
-	const down = "are they running, and enough of them?"
+	const down = "check that enough servers are running"
 	if !s.External || len(s.Endpoints) == 0 || errors.Is(ctx.Err(), context.Canceled) {
 		return down
 	}

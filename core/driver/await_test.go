@@ -42,7 +42,7 @@ func TestAwaitNamesTheCause(t *testing.T) {
 		"unknown authority":   {secure, handshake, false, "failed to verify certificate"},
 		"unknown host":        {plain, fails(&net.DNSError{Err: "no such host", IsNotFound: true}), false, "no such host"},
 		"another protocol":    {plain, fails(io.EOF), true, "EOF: every endpoint accepts connections"},
-		"nothing listens":     {stopped, fails(errors.New("refused")), true, "refused: are they running"},
+		"nothing listens":     {stopped, fails(errors.New("refused")), true, "refused: check that enough servers are running"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			within := time.Minute

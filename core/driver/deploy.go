@@ -166,5 +166,5 @@ func (s Setup) CheckReads(store string, has ...Consistency) error {
 	for i, c := range has {
 		names[i] = string(c)
 	}
-	return fmt.Errorf("%s has %s reads, not %s", store, strings.Join(names, " and "), s.Reads)
+	return fmt.Errorf("%s supports %s reads, not %s", store, strings.Join(names, " and "), s.Reads)
 }

@@ -39,7 +39,7 @@ func checkEndpoint(endpoint string, usual int) error {
 		return fmt.Errorf("endpoint %s has no host: write host:port, such as localhost:%s", endpoint, port)
 	}
 	if n, err := net.LookupPort("tcp", port); err != nil || n < 1 {
-		return fmt.Errorf("endpoint %s has the port %s, which is none: write host:port, such as %s", endpoint, port, net.JoinHostPort(host, strconv.Itoa(usual)))
+		return fmt.Errorf("endpoint %s has the invalid port %s: write host:port, such as %s", endpoint, port, net.JoinHostPort(host, strconv.Itoa(usual)))
 	}
 	return nil
 }

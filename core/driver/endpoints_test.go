@@ -22,9 +22,9 @@ func TestEndpointsHaveAPort(t *testing.T) {
 		"::1":                     "endpoint ::1 has no port: write host:port, such as [::1]:2379",
 		"[::1]":                   "endpoint [::1] has no port: write host:port, such as [::1]:2379",
 		":2379":                   "endpoint :2379 has no host: write host:port, such as localhost:2379",
-		"foo:0":                   "endpoint foo:0 has the port 0, which is none: write host:port, such as foo:2379",
-		"foo:99999":               "endpoint foo:99999 has the port 99999, which is none: write host:port, such as foo:2379",
-		"http://foo:port-of-mine": "endpoint http://foo:port-of-mine has the port port-of-mine, which is none: write host:port, such as foo:2379",
+		"foo:0":                   "endpoint foo:0 has the invalid port 0: write host:port, such as foo:2379",
+		"foo:99999":               "endpoint foo:99999 has the invalid port 99999: write host:port, such as foo:2379",
+		"http://foo:port-of-mine": "endpoint http://foo:port-of-mine has the invalid port port-of-mine: write host:port, such as foo:2379",
 	} {
 		got := ""
 		if err := (driver.Setup{External: true, Endpoints: []string{"a:1", endpoint}}).CheckEndpoints(2379); err != nil {

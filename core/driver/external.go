@@ -23,10 +23,10 @@ const (
 // archived.
 func ExternalOptions(store string) []Option {
 	return []Option{
-		{Name: optionCA, Type: Path, Help: "file with the certificates (PEM) that the servers' are signed with; turns TLS on"},
-		{Name: optionCertificate, Type: Path, Help: "file with the client's certificate (PEM); turns TLS on"},
-		{Name: optionKey, Type: Path, Help: "file with the key (PEM) of the client's certificate"},
-		{Name: optionCredentials, Type: Path, Help: "file with user:password on one line; else $" + CredentialsVariable(store) + " holds them"},
+		{Name: optionCA, Type: Path, Help: "PEM file with the CA certificates that verify the servers; enables TLS"},
+		{Name: optionCertificate, Type: Path, Help: "PEM file with the client certificate; enables TLS"},
+		{Name: optionKey, Type: Path, Help: "PEM file with the client certificate's private key"},
+		{Name: optionCredentials, Type: Path, Help: "file with user:password on one line; if unset, they are read from $" + CredentialsVariable(store) + " holds them"},
 	}
 }
 
@@ -48,7 +48,7 @@ func (s Setup) TLS() (*tls.Config, error) {
 		return nil, nil
 	}
 	if !s.External {
-		return nil, fmt.Errorf("%s, %s and %s are for clusters that run already: leave them out", optionCA, optionCertificate, optionKey)
+		return nil, fmt.Errorf("%s, %s and %s apply only to existing clusters: omit them", optionCA, optionCertificate, optionKey)
 	}
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if ca != "" {
@@ -58,11 +58,11 @@ func (s Setup) TLS() (*tls.Config, error) {
 		}
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, fmt.Errorf("%s: there is no certificate in PEM form in %s", optionCA, ca)
+			return nil, fmt.Errorf("%s: no PEM certificate found in %s", optionCA, ca)
 		}
 	}
 	if (certificate == "") != (key == "") {
-		return nil, fmt.Errorf("%s and %s belong together: name both", optionCertificate, optionKey)
+		return nil, fmt.Errorf("%s and %s must be set together", optionCertificate, optionKey)
 	}
 	if certificate != "" {
 		pair, err := readPair(certificate, key)
@@ -80,7 +80,7 @@ func (s Setup) Credentials(store string) (user, password string, err error) {
 	text, source := os.Getenv(CredentialsVariable(store)), "$"+CredentialsVariable(store)
 	if file := s.Option(optionCredentials); file != "" {
 		if !s.External {
-			return "", "", fmt.Errorf("%s is for clusters that run already: leave it out", optionCredentials)
+			return "", "", fmt.Errorf("%s applies only to existing clusters: omit it", optionCredentials)
 		}
 		content, err := readFile(file)
 		if err != nil {
@@ -93,7 +93,7 @@ func (s Setup) Credentials(store string) (user, password string, err error) {
 	}
 	user, password, ok := strings.Cut(text, ":")
 	if !ok || user == "" {
-		return "", "", errors.New(source + " should hold user:password")
+		return "", "", errors.New(source + " must contain user:password")
 	}
 	return user, password, nil
 }
@@ -109,9 +109,9 @@ func readFile(path string) ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is no regular file: it is read again for every run, so a folder, a pipe or a device will not do", path)
+		return nil, fmt.Errorf("%s is not a regular file: it is read again for every run, so it cannot be a directory, pipe or device", path)
 	case info.Size() > longest:
-		return nil, fmt.Errorf("%s has %d bytes, more than such a file may have (%d)", path, info.Size(), longest)
+		return nil, fmt.Errorf("%s is too large: %d bytes, but the limit is %d", path, info.Size(), longest)
 	}
 	content, err := os.ReadFile(path)
 	return bytes.TrimPrefix(content, []byte("\ufeff")), err

@@ -126,13 +126,13 @@ func (g Guarantees) Of(setup Setup) Guarantees {
 func (g Guarantees) Check() error {
 	switch {
 	case !slices.Contains(Durabilities, g.Durability):
-		return fmt.Errorf("the durability %q is declared, which is none of %v", g.Durability, Durabilities)
+		return fmt.Errorf("invalid durability %q: want one of %v", g.Durability, Durabilities)
 	case !slices.Contains(AllHolders, g.HeldBy):
-		return fmt.Errorf("writes are declared to be held by %q, which is none of %v", g.HeldBy, AllHolders)
+		return fmt.Errorf("invalid held_by %q: want one of %v", g.HeldBy, AllHolders)
 	case !slices.Contains(Consistencies, g.Reads):
-		return fmt.Errorf("reads are declared to be %q, which is none of %v", g.Reads, Consistencies)
+		return fmt.Errorf("invalid read consistency %q: want one of %v", g.Reads, Consistencies)
 	case (g.Durability == DurableInterval) != (g.Window > 0):
-		return fmt.Errorf("the durability %s is declared with a window of %v: interval has one, and no other", g.Durability, g.Window)
+		return fmt.Errorf("durability %s is declared with a window of %v: interval durability requires a window, and the others must not have one", g.Durability, g.Window)
 	}
 	return nil
 }

@@ -36,11 +36,11 @@ func TestRejectsInvalidGuarantees(t *testing.T) {
 		t.Error(err)
 	}
 	for want, change := range map[string]func(*Guarantees){
-		`durability "disk"`:               func(g *Guarantees) { g.Durability = "disk" },
-		`held by ""`:                      func(g *Guarantees) { g.HeldBy = "" },
-		`reads are declared to be "good"`: func(g *Guarantees) { g.Reads = "good" },
-		"interval has one":                func(g *Guarantees) { g.Window = 0 },
-		"and no other":                    func(g *Guarantees) { g.Durability = DurableFsync },
+		`durability "disk"`:       func(g *Guarantees) { g.Durability = "disk" },
+		`held_by ""`:              func(g *Guarantees) { g.HeldBy = "" },
+		`read consistency "good"`: func(g *Guarantees) { g.Reads = "good" },
+		"requires a window":       func(g *Guarantees) { g.Window = 0 },
+		"must not have one":       func(g *Guarantees) { g.Durability = DurableFsync },
 	} {
 		g := sound
 		change(&g)

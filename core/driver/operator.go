@@ -109,5 +109,5 @@ func Operate(ctx context.Context, d Driver, setup Setup, what Capability, endpoi
 			return do(ctx, setup, endpoint)
 		}
 	}
-	return fmt.Errorf("the driver cannot %s", what)
+	return fmt.Errorf("the driver does not support %s", what)
 }

@@ -85,7 +85,7 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 }
 
 // forms describes the valid values of each type, for error messages.
-var forms = map[OptionType]string{Int: "a whole number", Bool: "true or false", Duration: "one such as 500ms or 5s"}
+var forms = map[OptionType]string{Int: "a whole number", Bool: "true or false", Duration: "a duration such as 500ms or 5s"}
 
 func (o Option) check(value string) error {
 	var err error
@@ -98,13 +98,13 @@ func (o Option) check(value string) error {
 	case Duration:
 		_, err = time.ParseDuration(value)
 	default:
-		return fmt.Errorf("type %q is none of string, int, bool, duration, path, program", o.Type)
+		return fmt.Errorf("unknown type %q: want string, int, bool, duration, path or program", o.Type)
 	}
 	if err != nil {
-		return fmt.Errorf("%q is no %s: give %s", value, o.Type, forms[o.Type])
+		return fmt.Errorf("invalid %s %q: want %s", o.Type, value, forms[o.Type])
 	}
 	if len(o.Allowed) > 0 && !slices.Contains(o.Allowed, value) {
-		return fmt.Errorf("%q is none of %v", value, o.Allowed)
+		return fmt.Errorf("invalid value %q: want one of %v", value, o.Allowed)
 	}
 	return nil
 }
@@ -115,11 +115,11 @@ func (o Option) resolve(value string) (string, error) {
 	case value == "" || o.Type != Path && o.Type != Program:
 		return value, nil
 	case strings.ContainsRune(value, 0) || !utf8.ValidString(value):
-		return "", fmt.Errorf("%q is no path in UTF-8: name another", value)
+		return "", fmt.Errorf("path %q is not valid UTF-8", value)
 	case o.Type == Program && filepath.Base(value) == value:
 		found, err := exec.LookPath(value)
 		if err != nil {
-			return "", fmt.Errorf("there is no program %s on PATH: name its path, such as ./%s", value, value)
+			return "", fmt.Errorf("program %s not found on PATH: give its path, such as ./%s", value, value)
 		}
 		value = found
 	}
@@ -154,7 +154,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 // Check validates the driver's name, session type and option defaults.
 func (i Info) Check() error {
 	if !namePattern.MatchString(i.Name) {
-		return fmt.Errorf("driver name %q: use lower-case letters, digits and hyphens, a letter first", i.Name)
+		return fmt.Errorf("invalid driver name %q: use lower-case letters, digits and hyphens, starting with a letter", i.Name)
 	}
 	if i.Session == nil {
 		return fmt.Errorf("driver %s: Info.Session is nil: set it to a nil pointer of the session's type, so that its capabilities are known", i.Name)

@@ -32,7 +32,7 @@ func TestPathsAreMadeAbsolute(t *testing.T) {
 			t.Errorf("%s=%s: %q, %v, want %q", test.option, test.given, filled[test.option], err, test.want)
 		}
 	}
-	for given, want := range map[string]string{"none": "there is no program none on PATH: name its path, such as ./none", "a\xff": "is no path in UTF-8"} {
+	for given, want := range map[string]string{"none": "program none not found on PATH: give its path, such as ./none", "a\xff": "is not valid UTF-8"} {
 		if _, err := FillOptions("x", options, map[string]string{"program": given}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %s", err, want)
 		}

@@ -22,10 +22,10 @@ func (s Setup) Server(store, option, command string) ([]string, error) {
 	}
 	info, err := os.Stat(binary)
 	if err == nil && (info.IsDir() || info.Mode()&0o111 == 0) {
-		err = fmt.Errorf("%s is no program", binary)
+		err = fmt.Errorf("%s is not an executable file", binary)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s.%s: %w: name the path of a server of %s, or leave the option out", store, option, err, store)
+		return nil, fmt.Errorf("%s.%s: %w: give the path of the %s server binary, or omit the option", store, option, err, store)
 	}
 	return []string{binary}, nil
 }
@@ -47,5 +47,5 @@ func (s Setup) Installed(store, option, todo string, programs ...string) (string
 			return found, nil
 		}
 	}
-	return "", fmt.Errorf("there is no %s on PATH: %s, or name its path with the option %s.%s", strings.Join(programs, " or "), todo, store, option)
+	return "", fmt.Errorf("%s not found on PATH: %s, or set its path with the option %s.%s", strings.Join(programs, " or "), todo, store, option)
 }

@@ -24,12 +24,12 @@ type alarm struct {
 func newAlarm() (*alarm, error) {
 	fd, err := unix.TimerfdCreate(unix.CLOCK_MONOTONIC, unix.TFD_NONBLOCK|unix.TFD_CLOEXEC)
 	if err != nil {
-		return nil, fmt.Errorf("make a timer: %w: raise the limit of open files (ulimit -n)", err)
+		return nil, fmt.Errorf("create a timer: %w: raise the limit of open files (ulimit -n)", err)
 	}
 	a := &alarm{file: os.NewFile(uintptr(fd), "timer")}
 	a.rung = a.ring
 	if a.waiter, err = a.file.SyscallConn(); err != nil {
-		return nil, fmt.Errorf("make a timer: %w", err)
+		return nil, fmt.Errorf("create a timer: %w", err)
 	}
 	return a, nil
 }

@@ -51,7 +51,7 @@ func NewLead(stages int) *Lead {
 
 var (
 	errOver  = errors.New("the run is over")
-	errTwice = errors.New("it was asked for that before")
+	errTwice = errors.New("duplicate request")
 )
 
 // Ready waits until the load generator is ready to begin a stage, and returns its threads'

@@ -203,7 +203,7 @@ func TestWatchEndedByDriver(t *testing.T) {
 		t.Fatal(err)
 	}
 	verdict := s.verdicts[1]["watch"]
-	if verdict.Result != record.Violated || !strings.HasSuffix(verdict.Detail, "50 were acknowledged: the store or its driver ended the watch") {
+	if verdict.Result != record.Violated || !strings.HasSuffix(verdict.Detail, "50 changes were acknowledged: the store or its driver ended the watch") {
 		t.Errorf("%+v", verdict)
 	}
 	if s.samples != 1000+50+10 {

@@ -69,7 +69,7 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 	verdict := record.Verdict{Property: propertyLinearizable, Result: record.Undecided}
 	switch {
 	case !v.recordsHistories():
-		verdict.Detail = fmt.Sprintf("the driver declares only %s reads, which may be late, and no write tells what it has overwritten, as read-modify-write does", v.guarantees.Reads)
+		verdict.Detail = fmt.Sprintf("the driver declares only %s reads, which may be stale, and no write reveals the value that it overwrote, as read-modify-write would", v.guarantees.Reads)
 		return verdict
 	case v.keysExpired():
 		verdict.Detail = keysHaveExpired
@@ -82,7 +82,7 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 	found := history.Check(ctx, recorders, historyWithin)
 	verdict.Checked, verdict.Detail, verdict.History = int64(found.Operations), found.Detail, found.History
 	if v.readsLate() {
-		verdict.Detail += fmt.Sprintf("; that is of writes, as the driver declares only %s reads, which may be late", v.guarantees.Reads)
+		verdict.Detail += fmt.Sprintf("; only writes were checked, as the driver declares only %s reads, which may be stale", v.guarantees.Reads)
 	}
 	switch {
 	case found.Result == history.Violated:
@@ -90,7 +90,7 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 	case found.Result == history.Held && found.Ends > v.began:
 		verdict.Result = record.Held
 	case found.Ends <= v.began:
-		verdict.Detail += ": the phase began later, so spread the operations over more keys"
+		verdict.Detail += ": the phase began after that, so spread the operations over more keys"
 	}
 	return verdict
 }

@@ -259,7 +259,7 @@ func TestLinearizableWritesWithStaleReads(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			verdicts, _ := verified(t, asked{c.driver}, mixed(20, 3000, all), 4, driver.Sequential, load.VerifyLinearizable)
 			v := verdicts[1]["linearizable"]
-			if v.Result != c.want || v.Checked < 1000 || !strings.HasSuffix(v.Detail, "; that is of writes, as the driver declares only sequential reads, which may be late") {
+			if v.Result != c.want || v.Checked < 1000 || !strings.HasSuffix(v.Detail, "; only writes were checked, as the driver declares only sequential reads, which may be stale") {
 				t.Errorf("%+v", v)
 			}
 		})
@@ -280,11 +280,11 @@ func TestPartialLinearizabilityCheck(t *testing.T) {
 	w.Phases[2].Name = "again"
 	verdicts, _ = verified(t, memory.Driver(), w, 2, driver.Linearizable, load.VerifyLinearizable)
 	v = verdicts[1]["linearizable"]
-	if v.Result != record.Held || v.Checked < 10_000 || !strings.Contains(v.Detail, " of the run, when there was no room for more") {
+	if v.Result != record.Held || v.Checked < 10_000 || !strings.Contains(v.Detail, ", when the history reached its size limit") {
 		t.Errorf("one key: %+v", v)
 	}
 	v = verdicts[2]["linearizable"]
-	if v.Result != record.Undecided || !strings.HasSuffix(v.Detail, "no room for more: the phase began later, so spread the operations over more keys") {
+	if v.Result != record.Undecided || !strings.HasSuffix(v.Detail, "reached its size limit: the phase began after that, so spread the operations over more keys") {
 		t.Errorf("one key, later: %+v", v)
 	}
 }
@@ -307,7 +307,7 @@ func TestLinearizableIsUndecided(t *testing.T) {
 		verify   load.Verify
 		want     string // empty if no verdict is expected
 	}{
-		"late reads":   {mixed(20, 1000, plain), driver.Sequential, load.VerifyLinearizable, "the driver declares only sequential reads, which may be late"},
+		"late reads":   {mixed(20, 1000, plain), driver.Sequential, load.VerifyLinearizable, "the driver declares only sequential reads, which may be stale"},
 		"small values": {small, driver.Linearizable, load.VerifyLinearizable, "keys had values of less than 8 bytes"},
 		"read-back":    {mixed(20, 1000, plain), driver.Linearizable, load.VerifyReadBack, ""},
 		"none":         {mixed(20, 1000, plain), driver.Linearizable, load.VerifyNone, ""},

@@ -218,7 +218,7 @@ func TestSearchEndsAtStoreCapacity(t *testing.T) {
 			ended = append(ended, e.Detail)
 		}
 	}
-	if len(tried) == 0 || len(ended) != 1 || !strings.HasPrefix(tried[0], "50 arrivals a second: ") {
+	if len(tried) == 0 || len(ended) != 1 || !strings.HasPrefix(tried[0], "50 arrivals per second: ") {
 		t.Fatalf("%q, %q", tried, ended)
 	}
 	// No machine meets the target at 600 a second, and a busy one may not meet it at any

@@ -107,7 +107,7 @@ func (r *recipe) queued(prefix string) claim {
 func (r *recipe) queue(ctx context.Context, folder string) (place string, err error) {
 	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(folder+"n-"), nil)
 	if err != nil {
-		return place, step("take a place in the queue", err)
+		return place, step("join the queue", err)
 	}
 	for {
 		places, err := r.session.List(ctx, []byte(folder))
@@ -120,10 +120,10 @@ func (r *recipe) queue(ctx context.Context, folder string) (place string, err er
 		case at == 0:
 			return place, nil
 		case at < 0:
-			return place, driver.Classed(sample.Unavailable, fmt.Errorf("the place %s is gone: its session has expired", place))
+			return place, driver.Classed(sample.Unavailable, fmt.Errorf("queue entry %s is gone: its session has expired", place))
 		}
 		if err := r.able.awaiter.AwaitAbsent(ctx, []byte(places[at-1])); err != nil {
-			return place, step("wait for the one before", err)
+			return place, step("wait for the predecessor", err)
 		}
 	}
 }

@@ -57,7 +57,7 @@ func (o *Outbox) Put(event *driverpb.RunEvent) error {
 		return nil
 	}
 	if err := o.spill(event); err != nil {
-		o.err = fmt.Errorf("keep samples that benchctl has not taken in %s: %w: free space there, or set TMPDIR to a larger disk", o.dir, err)
+		o.err = fmt.Errorf("spill unsent samples to %s: %w: free space there, or set TMPDIR to a larger disk", o.dir, err)
 	}
 	return o.err
 }

@@ -164,12 +164,12 @@ func (r *recipe) openAndClose(ctx context.Context, _ []byte) {
 func (r *recipe) expire(ctx context.Context, key []byte) {
 	mortal, err := r.store.Session(ctx, r.thread)
 	if err != nil {
-		r.part(sample.OpExpire, step("open the session that is to die", err))
+		r.part(sample.OpExpire, step("open the session to be expired", err))
 		return
 	}
 	defer mortal.Close()
 	if err := mortal.(driver.EphemeralCreator).CreateEphemeral(ctx, key, r.operations.Value()); err != nil {
-		r.part(sample.OpExpire, step("create the key that goes with the session", err))
+		r.part(sample.OpExpire, step("create the ephemeral key", err))
 		return
 	}
 	r.start = time.Since(r.zero)
@@ -178,7 +178,7 @@ func (r *recipe) expire(ctx context.Context, key []byte) {
 		r.part(sample.OpExpire, step("abandon the session", err))
 		return
 	}
-	r.part(sample.OpExpire, step("wait until the key has gone", r.able.awaiter.AwaitAbsent(ctx, key)))
+	r.part(sample.OpExpire, step("wait for the ephemeral key to be deleted", r.able.awaiter.AwaitAbsent(ctx, key)))
 }
 
 // enterAndLeave passes a double barrier: all threads enter before any goes on,
@@ -187,14 +187,14 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 	folder := string(key)
 	own := fmt.Appendf(nil, "%st%d", folder, r.thread)
 	open := strings.TrimSuffix(folder, "/") + "-open"
-	err := step("create its own key", r.able.ephemeral.CreateEphemeral(ctx, own, nil))
+	err := step("create the participant's key", r.able.ephemeral.CreateEphemeral(ctx, own, nil))
 	if err == nil {
 		err = r.awaitAll(ctx, folder, open)
 	}
 	if !r.part(sample.OpBarrierEnter, err) {
 		return
 	}
-	if err = step("delete its own key", r.session.Delete(ctx, own)); err == nil {
+	if err = step("delete the participant's key", r.session.Delete(ctx, own)); err == nil {
 		err = r.awaitNone(ctx, folder)
 	}
 	if r.part(sample.OpBarrierLeave, err) && r.thread == 0 {
@@ -207,10 +207,10 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 func (r *recipe) awaitAll(ctx context.Context, folder, open string) error {
 	entered, err := r.session.List(ctx, []byte(folder))
 	if err != nil {
-		return step("list who has entered", err)
+		return step("list the barrier's participants", err)
 	}
 	if len(entered) < r.meeting.threads {
-		return step("wait for the others", r.able.awaiter.AwaitPresent(ctx, []byte(open)))
+		return step("wait for the other participants", r.able.awaiter.AwaitPresent(ctx, []byte(open)))
 	}
 	if err := r.session.Create(ctx, []byte(open), nil); err != nil && driver.Classify(err) != sample.Exists {
 		return step("open the barrier", err)
@@ -223,10 +223,10 @@ func (r *recipe) awaitNone(ctx context.Context, folder string) error {
 	for {
 		left, err := r.session.List(ctx, []byte(folder))
 		if err != nil || len(left) == 0 {
-			return step("list who is still in", err)
+			return step("list the remaining participants", err)
 		}
 		if err := r.able.awaiter.AwaitAbsent(ctx, []byte(left[0])); err != nil {
-			return step("wait for the others to leave", err)
+			return step("wait for the other participants to leave", err)
 		}
 	}
 }

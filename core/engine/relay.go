@@ -63,7 +63,7 @@ func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 	defer x.mu.Unlock()
 	for _, m := range a.Memories {
 		if err := x.take(m); err != nil {
-			return nil, fmt.Errorf("read what another load generator has written: %w", err)
+			return nil, fmt.Errorf("decode another load generator's acknowledged writes: %w", err)
 		}
 	}
 	if x.missing == 0 {
@@ -86,7 +86,7 @@ func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 	}
 	var data bytes.Buffer
 	if err := gob.NewEncoder(&data).Encode(news); err != nil {
-		return nil, fmt.Errorf("pass on what was written: %w", err)
+		return nil, fmt.Errorf("encode the acknowledged writes: %w", err)
 	}
 	return data.Bytes(), nil
 }
@@ -97,7 +97,7 @@ func (x *relay) take(m protocol.Memory) error {
 		return err
 	}
 	if news.First < 0 || news.First+len(news.Threads) > len(x.acks) || news.Over != nil && len(news.Over.Ledgers) != len(news.Threads) {
-		return errors.New("its threads are not those of this run")
+		return errors.New("the load generator's threads do not belong to this run")
 	}
 	for i, w := range news.Threads {
 		x.acks[news.First+i].extend(w)

@@ -71,18 +71,18 @@ func (s *search) observe(samples []sample.Sample) {
 func (s *search) end(rate float64, unstarted int64) (kept bool, why string) {
 	succeeded := s.latencies.TotalCount()
 	if s.failed+unstarted > int64(searchFailing*float64(succeeded+s.failed+unstarted)) || succeeded == 0 {
-		why = fmt.Sprintf("%d operations succeeded, %d failed and %d were not started: broken", succeeded, s.failed, unstarted)
+		why = fmt.Sprintf("%d operations succeeded, %d failed and %d were not started: target missed", succeeded, s.failed, unstarted)
 	} else {
 		value := s.value()
 		kept = value < int64(s.phase.Until.Below)
-		why = fmt.Sprintf("%s %.4g ms: %s", s.phase.Until.Of, float64(value)/1e6, map[bool]string{true: "kept", false: "broken"}[kept])
+		why = fmt.Sprintf("%s %.4g ms: %s", s.phase.Until.Of, float64(value)/1e6, map[bool]string{true: "target met", false: "target missed"}[kept])
 	}
 	if kept {
 		s.kept = max(s.kept, rate)
 	} else if s.broken == 0 || rate < s.broken {
 		s.broken = rate
 	}
-	return kept, fmt.Sprintf("%.6g arrivals a second: %s", rate, why)
+	return kept, fmt.Sprintf("%.6g arrivals per second: %s", rate, why)
 }
 
 // percentiles lists the percentiles that a latency target may use.

@@ -128,7 +128,7 @@ func (e *engine) judge(s *search, stage load.Stage, phase load.Phase, ended endi
 	kept, text := s.end(phase.Rate, ended.unstarted)
 	if stage.Try > 0 {
 		if f := ended.failed.first(); f != nil && !kept {
-			text += fmt.Sprintf("; the first that failed said %s", f)
+			text += fmt.Sprintf("; first error: %s", f)
 		}
 		return e.outbox.Put(protocol.Incident(ended.at, driver.Incident{Kind: SearchTried, Detail: text}))
 	}

@@ -137,7 +137,7 @@ func (v *verifier) whyIncomplete() string {
 	return "the verification state reached its memory limit"
 }
 
-const keysHaveExpired = "sessions have expired, and ephemeral keys with them"
+const keysHaveExpired = "sessions expired, which deleted their ephemeral keys"
 
 // keysExpired reports whether the store may have deleted ephemeral keys because a session
 // expired.
@@ -154,9 +154,9 @@ func (v *verifier) sequence() record.Verdict {
 		created += j.Sequence.Created
 		switch {
 		case j.Sequence.Twice != "":
-			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("%s was given to thread %d twice", j.Sequence.Twice, thread)
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequential key %s was assigned to thread %d twice", j.Sequence.Twice, thread)
 		case j.Sequence.Backwards != "" && verdict.Result == record.Held:
-			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("thread %d was given %s after one with a greater number", thread, j.Sequence.Backwards)
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("thread %d was assigned %s after a key with a higher sequence number", thread, j.Sequence.Backwards)
 		}
 	}
 	verdict.Checked = created
@@ -166,11 +166,11 @@ func (v *verifier) sequence() record.Verdict {
 	if v.Load.Keys.Space == load.SpaceShared && len(journals) > 1 { // otherwise each thread has its own sequence
 		var number int64
 		if number, verdict.Checked = journal.Duplicate(journals); number >= 0 {
-			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("the number %d was given to two threads", number)
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequence number %d was assigned to two threads", number)
 			return verdict
 		}
 	}
-	verdict.Detail = "checked " + format.Coverage(verdict.Checked, created) + ": no number was given twice, and each session's numbers grow"
+	verdict.Detail = "checked " + format.Coverage(verdict.Checked, created) + ": no sequence number was assigned twice, and each session's numbers increase"
 	if verdict.Checked < created || slices.ContainsFunc(journals, func(j *journal.Journal) bool { return j.Full }) {
 		verdict.Result, verdict.Detail = record.Undecided, verdict.Detail+"; "+v.whyIncomplete()
 	}

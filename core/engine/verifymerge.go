@@ -39,7 +39,7 @@ func (e *engine) recollect() ([]byte, error) {
 	}
 	var data bytes.Buffer
 	if err := gob.NewEncoder(&data).Encode(r); err != nil {
-		return nil, fmt.Errorf("pass on what threads remember: %w", err)
+		return nil, fmt.Errorf("encode the verification state: %w", err)
 	}
 	return data.Bytes(), nil
 }
@@ -59,7 +59,7 @@ func (v *verifier) gather(ctx context.Context, stage int) error {
 	for _, m := range memories {
 		var r recollection
 		if err := gob.NewDecoder(bytes.NewReader(m.Data)).Decode(&r); err != nil {
-			return fmt.Errorf("read what the threads of another load generator remember: %w", err)
+			return fmt.Errorf("decode another load generator's verification state: %w", err)
 		}
 		v.expiredElsewhere = v.expiredElsewhere || r.Expired
 		if v.heard != nil && r.Heard != nil {

@@ -114,7 +114,7 @@ func (w *watcher) missUntil(thread int, before int64, at time.Duration) {
 	}
 }
 
-var errNotTold = errors.New("the watcher was not told of the change")
+var errNotTold = errors.New("the watcher did not receive the event")
 
 // miss records that the watcher had not received a write by the time until. It ignores
 // writes that were not acknowledged.

@@ -109,17 +109,17 @@ func TestWatchEventsMissedDuringFaults(t *testing.T) {
 		verdict record.Result
 		detail  string
 	}{
-		{"none", forgetful{keeps: none}, 0, record.Held, "1 watchers were told of 50 changes in all, and missed 0; there were 50 for each"},
+		{"none", forgetful{keeps: none}, 0, record.Held, "1 watchers received 50 events in total and missed 0; 50 were expected per watcher"},
 		{"a change of which nobody knew whether it was one", forgetful{keeps: none, late: true}, 0, record.Held,
-			"1 watchers were told of 50 changes in all, and missed 0; there were 49 for each"},
+			"1 watchers received 50 events in total and missed 0; 49 were expected per watcher"},
 		{"the store forgets some, and the last", forgetful{keeps: func(set int) bool { return set > 20 && set <= 25 || set == 50 }}, 6, record.Violated,
-			"watcher 0 was told of 44 changes and 0 that it missed, and 50 were acknowledged"},
+			"watcher 0 received 44 events and is known to have missed 0, but 50 changes were acknowledged"},
 		{"the watch ends and begins anew", forgetful{keeps: none, ends: 20, again: 26}, 5, record.Held,
-			"1 watchers were told of 45 changes in all, and missed 0; there were 50 for each"},
+			"1 watchers received 45 events in total and missed 0; 50 were expected per watcher"},
 		{"the store promises the last change of a key alone", forgetful{keeps: func(set int) bool { return set != 50 }, coalesces: true}, 0, record.Held,
-			"1 watchers were told of 1 changes in all, and missed 0; there were 50 for each"},
+			"1 watchers received 1 events in total and missed 0; 50 were expected per watcher"},
 		{"which it forgets", forgetful{keeps: func(set int) bool { return set == 50 }, coalesces: true}, 1, record.Violated,
-			"watcher 0 was not told of the last change of /bench/k/00000000"},
+			"watcher 0 did not receive the last change of /bench/k/00000000"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -26,7 +26,7 @@ func (h *heard) add(other heard) {
 
 func (h *heard) verdict() record.Verdict {
 	v := record.Verdict{Property: propertyWatch, Result: record.Held, Checked: h.Told}
-	v.Detail = fmt.Sprintf("%d watchers were told of %d changes in all, and missed %d; there were %d for each", h.Watchers, h.Told, h.Missed, h.Changes)
+	v.Detail = fmt.Sprintf("%d watchers received %d events in total and missed %d; %d were expected per watcher", h.Watchers, h.Told, h.Missed, h.Changes)
 	if h.Broken != "" {
 		v.Result, v.Detail = record.Violated, h.Broken
 	}
@@ -53,14 +53,14 @@ func (on *watching) heard() *heard {
 		case w.disorder != "":
 			violate("watcher %d: %s", w.number, w.disorder)
 		case told+missed > most:
-			violate("watcher %d was told of %d changes and %d that it missed, and there were %d", w.number, told, missed, most)
+			violate("watcher %d received %d events and missed %d, but there were only %d changes", w.number, told, missed, most)
 		case on.suffers && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
 			continue
 		case !coalesces && told+missed < least:
-			violate("watcher %d was told of %d changes and %d that it missed, and %d were acknowledged%s", w.number, told, missed, least, w.why())
+			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged%s", w.number, told, missed, least, w.why())
 		}
 		if key := w.behind(expected); key != "" {
-			violate("watcher %d was not told of the last change of %s%s", w.number, key, w.why())
+			violate("watcher %d did not receive the last change of %s%s", w.number, key, w.why())
 		}
 	}
 	on.engine.missed += h.Missed

@@ -83,7 +83,7 @@ func abilitiesOf(s driver.Session) (a abilities) {
 func check(s driver.Session, ops []sample.Op) error {
 	for _, op := range ops {
 		if !driver.Can(s, op) {
-			return fmt.Errorf("the driver's sessions lack the operation %s", op)
+			return fmt.Errorf("the driver's sessions do not support the operation %s", op)
 		}
 	}
 	return nil

@@ -62,19 +62,19 @@ func (s *session) Execute(ctx context.Context, until time.Time) ([]engine.Execut
 			return nil, s.own.malformed(err)
 		}
 		if len(s.done) == count {
-			return nil, s.own.malformed(fmt.Errorf("%d operations have more results", count))
+			return nil, s.own.malformed(fmt.Errorf("more results than the %d operations sent", count))
 		}
 		if due := s.dues[len(s.done)]; r.start < max(last, due) {
-			return nil, s.own.malformed(fmt.Errorf("an operation began %v before it could", time.Duration(max(last, due)-r.start)))
+			return nil, s.own.malformed(fmt.Errorf("an operation began %v too early", time.Duration(max(last, due)-r.start)))
 		}
 		last = r.start + int64(r.latency)
 		s.done = append(s.done, engine.Executed{Start: s.store.clock.time(r.start), Latency: r.latency, Data: r.data, Err: r.err()})
 	}
 	if len(s.done) == 0 {
-		return nil, s.own.malformed(errors.New("of the operations that it was sent not even the first has a result"))
+		return nil, s.own.malformed(errors.New("no result for any operation of the batch"))
 	}
 	if late := last - s.store.clock.shows(time.Now()); late > int64(slack) {
-		return nil, s.own.malformed(fmt.Errorf("an operation ended %v after its result came", time.Duration(late)))
+		return nil, s.own.malformed(fmt.Errorf("an operation ended %v after its result was received", time.Duration(late)))
 	}
 	return s.done, nil
 }

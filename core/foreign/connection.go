@@ -48,7 +48,7 @@ type connection struct {
 func dial(ctx context.Context, address string, s *store) (*connection, error) {
 	socket, err := new(net.Dialer).DialContext(ctx, "unix", address)
 	if err != nil {
-		return nil, &engine.Fault{Text: fmt.Sprintf("its process takes no connection: %v", err), Gone: true}
+		return nil, &engine.Fault{Text: fmt.Sprintf("cannot connect to the driver process: %v", err), Gone: true}
 	}
 	return &connection{socket: socket, in: bufio.NewReaderSize(socket, 64<<10), store: s}, nil
 }
@@ -77,7 +77,7 @@ func (c *connection) exchange(ctx context.Context, kind byte, frame []byte, with
 		}
 	}
 	if len(frame)-frameHead > largest {
-		return nil, driver.Classed(driver.Other, fmt.Errorf("it has %d bytes, more than the %d that can be sent", len(frame)-frameHead, largest))
+		return nil, driver.Classed(driver.Other, fmt.Errorf("the request has %d bytes, more than the %d that can be sent", len(frame)-frameHead, largest))
 	}
 	order.PutUint32(frame, uint32(len(frame)-frameHead))
 	frame[4] = kind
@@ -111,7 +111,7 @@ func (c *connection) answer(ctx context.Context, kind byte, until time.Time, wit
 				return nil, err
 			}
 		case kind != 0 && got != kind:
-			return nil, c.malformed(fmt.Errorf("it is a frame of kind %d", got))
+			return nil, c.malformed(fmt.Errorf("unexpected frame kind %d", got))
 		default:
 			return body, nil
 		}
@@ -127,7 +127,7 @@ func (c *connection) read() (kind byte, body []byte, err error) {
 		}
 		size := order.Uint32(head)
 		if size > largest {
-			return 0, nil, noAnswer{fmt.Errorf("it has %d bytes, more than %d", size, largest)}
+			return 0, nil, noAnswer{fmt.Errorf("the frame has %d bytes, more than %d", size, largest)}
 		}
 		c.begun, c.kind, c.have = true, head[4], 0
 		c.body = slices.Grow(c.body[:0], int(size))[:size]
@@ -154,16 +154,16 @@ func (c *connection) broken(err error, within time.Duration) error {
 	case errors.As(err, &none):
 		return c.malformed(none.error)
 	case errors.Is(err, os.ErrDeadlineExceeded):
-		return c.fail(false, "its process did not answer within %v", within.Round(100*time.Millisecond))
+		return c.fail(false, "the driver process did not answer within %v", within.Round(100*time.Millisecond))
 	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
-		return c.fail(true, "its process closed the connection instead of answering")
+		return c.fail(true, "the driver process closed the connection instead of answering")
 	}
-	return c.fail(true, "its process cannot be reached: %v", err)
+	return c.fail(true, "the driver process cannot be reached: %v", err)
 }
 
 // malformed is like broken, for an invalid response.
 func (c *connection) malformed(err error) error {
-	return c.fail(false, "its process sent what is no answer: %v", err)
+	return c.fail(false, "the driver process sent a malformed reply: %v", err)
 }
 
 func (c *connection) fail(gone bool, format string, args ...any) error {
@@ -177,7 +177,7 @@ func (c *connection) fail(gone bool, format string, args ...any) error {
 func (c *connection) incident(body []byte) error {
 	var said struct{ Incident, Node, Detail string }
 	if err := json.Unmarshal(body, &said); err != nil {
-		return c.malformed(fmt.Errorf("an incident: %w", err))
+		return c.malformed(fmt.Errorf("decode an incident: %w", err))
 	}
 	if c.store != nil {
 		c.store.incident(driver.Incident{Kind: driver.IncidentKind(said.Incident), Node: said.Node, Detail: said.Detail})

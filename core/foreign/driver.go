@@ -21,7 +21,7 @@ import (
 // aheadOption sets the maximum number of pipelined operations per batch.
 var aheadOption = driver.Option{
 	Name: "ahead", Type: driver.Int, Default: "256",
-	Help: "how many operations are sent to the driver's process ahead of their turn, at most; 1: none is, and the hop to that process is part of each latency",
+	Help: "maximum number of operations pipelined to the driver process; 1 disables pipelining, so every latency includes the IPC overhead",
 }
 
 // most is the upper limit of aheadOption.
@@ -48,7 +48,7 @@ func Connect(ctx context.Context, address string) (driver.Driver, error) {
 		return nil, err
 	}
 	if slices.ContainsFunc(f.description.Options, func(o driver.Option) bool { return o.Name == aheadOption.Name }) {
-		return nil, fmt.Errorf("it has an option %s, which is what every plugin without an engine has: name it otherwise", aheadOption.Name)
+		return nil, fmt.Errorf("the option name %s is reserved in plugins that use benchctl-engine: rename the option", aheadOption.Name)
 	}
 	if f.description.Has(driver.CapabilityProvision) {
 		return provisioner{f}, nil
@@ -94,11 +94,11 @@ type prepared struct {
 
 func (f *foreign) prepare(ctx context.Context, setup driver.Setup) (p prepared, err error) {
 	if n := setup.Int(aheadOption.Name); n < 1 || n > most {
-		return p, fmt.Errorf("%s is %d, and should be 1 to %d", aheadOption.Name, n, most)
+		return p, fmt.Errorf("%s is %d, want 1 to %d", aheadOption.Name, n, most)
 	}
 	err = f.ask(ctx, question{Ask: "prepare", Setup: f.setup(setup)}, &p)
 	if err == nil && p.Guarantees == nil {
-		err = errors.New("its driver declares no guarantees")
+		err = errors.New("the driver declares no guarantees")
 	}
 	return p, err
 }
@@ -108,9 +108,9 @@ func (f *foreign) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 	if err != nil {
 		return driver.Guarantees{}, err
 	}
-	note := "its driver is another process, which times what is sent to it ahead of its turn; other operations have the hop to it in their latency"
+	note := "the driver runs in a separate process, which times pipelined operations itself; the latency of other operations includes the IPC overhead"
 	if setup.Int(aheadOption.Name) == 1 {
-		note = "its driver is another process, and the hop to it is part of every latency"
+		note = "the driver runs in a separate process, so every latency includes the IPC overhead"
 	}
 	p.Guarantees.Notes = append(p.Guarantees.Notes, note)
 	return *p.Guarantees, nil

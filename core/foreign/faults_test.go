@@ -58,21 +58,21 @@ func TestDriverProcessFailures(t *testing.T) {
 		answer []byte
 		want   string
 	}{
-		"nothing":                  {nil, "its process closed the connection instead of answering"},
-		"half a frame":             {frame(2, ok)[:9], "its process closed the connection instead of answering"},
-		"silence":                  {frame(2, ok)[:3], "its process did not answer within D"},
-		"another kind":             {frame(1, []byte("{}")), "its process sent what is no answer: it is a frame of kind 1"},
-		"a frame of 2 GiB":         {[]byte{0x80, 0, 0, 0, 2}, "its process sent what is no answer: it has 2147483648 bytes, more than 67108864"},
-		"no result":                {frame(2), "its process sent what is no answer: of the operations that it was sent not even the first has a result"},
-		"half a result":            {frame(2, ok[:20]), "its process sent what is no answer: it ends in the middle of a part"},
-		"data that are not there":  {frame(2, resultOf(0, due, 5, "data")[:22]), "its process sent what is no answer: it ends in the middle of a part"},
-		"a status that is none":    {frame(2, resultOf(7, due, 5, "")), "its process sent what is no answer: the status 7 is none"},
-		"a negative latency":       {frame(2, resultOf(0, due, -5, "")), "its process sent what is no answer: an operation began at 1000000 and took -5 ns"},
-		"three results":            {frame(2, ok, resultOf(0, due+5, 0, ""), resultOf(0, due+5, 0, "")), "its process sent what is no answer: 2 operations have more results"},
-		"one begun too early":      {frame(2, resultOf(0, due-100, 5, "")), "its process sent what is no answer: an operation began 100ns before it could"},
-		"one begun in another":     {frame(2, ok, resultOf(0, due+2, 5, "")), "its process sent what is no answer: an operation began 3ns before it could"},
-		"one from the future":      {frame(2, resultOf(0, due, int64(time.Hour), "")), "its process sent what is no answer: an operation ended D after its result came"},
-		"an incident that is none": {frame(4, []byte("lost")), "its process sent what is no answer: an incident: invalid character 'l' looking for beginning of value"},
+		"nothing":                  {nil, "the driver process closed the connection instead of answering"},
+		"half a frame":             {frame(2, ok)[:9], "the driver process closed the connection instead of answering"},
+		"silence":                  {frame(2, ok)[:3], "the driver process did not answer within D"},
+		"another kind":             {frame(1, []byte("{}")), "the driver process sent a malformed reply: unexpected frame kind 1"},
+		"a frame of 2 GiB":         {[]byte{0x80, 0, 0, 0, 2}, "the driver process sent a malformed reply: the frame has 2147483648 bytes, more than 67108864"},
+		"no result":                {frame(2), "the driver process sent a malformed reply: no result for any operation of the batch"},
+		"half a result":            {frame(2, ok[:20]), "the driver process sent a malformed reply: the frame is truncated"},
+		"data that are not there":  {frame(2, resultOf(0, due, 5, "data")[:22]), "the driver process sent a malformed reply: the frame is truncated"},
+		"a status that is none":    {frame(2, resultOf(7, due, 5, "")), "the driver process sent a malformed reply: unknown status 7"},
+		"a negative latency":       {frame(2, resultOf(0, due, -5, "")), "the driver process sent a malformed reply: invalid timing: an operation began at 1000000 and took -5 ns"},
+		"three results":            {frame(2, ok, resultOf(0, due+5, 0, ""), resultOf(0, due+5, 0, "")), "the driver process sent a malformed reply: more results than the 2 operations sent"},
+		"one begun too early":      {frame(2, resultOf(0, due-100, 5, "")), "the driver process sent a malformed reply: an operation began 100ns too early"},
+		"one begun in another":     {frame(2, ok, resultOf(0, due+2, 5, "")), "the driver process sent a malformed reply: an operation began 3ns too early"},
+		"one from the future":      {frame(2, resultOf(0, due, int64(time.Hour), "")), "the driver process sent a malformed reply: an operation ended D after its result was received"},
+		"an incident that is none": {frame(4, []byte("lost")), "the driver process sent a malformed reply: decode an incident: invalid character 'l' looking for beginning of value"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -70,7 +70,7 @@ type result struct {
 	data    []byte // the data that was read, or the error text
 }
 
-var errShort = errors.New("it ends in the middle of a part")
+var errShort = errors.New("the frame is truncated")
 
 // cutResult decodes the first result in body, and returns the rest of body.
 func cutResult(body []byte) (r result, rest []byte, err error) {
@@ -86,9 +86,9 @@ func cutResult(body []byte) (r result, rest []byte, err error) {
 	}
 	switch {
 	case r.status > sample.Other:
-		return r, nil, fmt.Errorf("the status %d is none", body[0])
+		return r, nil, fmt.Errorf("unknown status %d", body[0])
 	case r.latency < 0 || r.start < 0:
-		return r, nil, fmt.Errorf("an operation began at %d and took %d ns", r.start, int64(r.latency))
+		return r, nil, fmt.Errorf("invalid timing: an operation began at %d and took %d ns", r.start, int64(r.latency))
 	}
 	return r, rest[size:], nil
 }
@@ -106,7 +106,7 @@ func cutChange(body []byte) (e driver.WatchEvent, rest []byte, err error) {
 		return e, nil, errShort
 	}
 	if int(body[0]) >= len(changeTypes) {
-		return e, nil, fmt.Errorf("the type %d of a change is none", body[0])
+		return e, nil, fmt.Errorf("unknown event type %d", body[0])
 	}
 	e = driver.WatchEvent{Type: changeTypes[body[0]], Missed: int(order.Uint32(body[1:])), Key: string(rest[:key])}
 	if e.Type != driver.Deleted {

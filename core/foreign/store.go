@@ -141,7 +141,7 @@ func (s *store) measure(ctx context.Context) error {
 		latest = min(latest, back-time.Duration(r.start)-r.latency)
 	}
 	if earliest > latest {
-		return s.own.fail(false, "its process has a clock that does not go as this machine's monotonic one does: time operations by that")
+		return s.own.fail(false, "the driver process's clock does not match this machine's monotonic clock: time operations with the monotonic clock")
 	}
 	slices.Sort(took)
 	s.hop = took[len(took)/2]

@@ -187,7 +187,7 @@ func TestWatchersAcrossGenerators(t *testing.T) {
 					}
 				}
 			}
-			want := fmt.Sprintf("4 watchers were told of %d changes in all, and missed 0; there were %d for each", 4*changes, changes)
+			want := fmt.Sprintf("4 watchers received %d events in total and missed 0; %d were expected per watcher", 4*changes, changes)
 			if v := got.verdict(t, "watch"); v.Result != record.Held || v.Detail != want || changes == 0 {
 				t.Errorf("%+v, want %s", v, want)
 			}
@@ -203,7 +203,7 @@ func TestRemoteWatcherMissesEvent(t *testing.T) {
 	d := newTelling(0)
 	d.keeps = func(thread int, key string) bool { return thread == 5+3 && strings.HasSuffix(key, "3") }
 	got := executeApart(t, d, request(t, &w), elsewhere{}, elsewhere{})
-	if v := got.verdict(t, "watch"); v.Result != record.Violated || !strings.HasPrefix(v.Detail, "watcher 3 was told of ") {
+	if v := got.verdict(t, "watch"); v.Result != record.Violated || !strings.HasPrefix(v.Detail, "watcher 3 received ") {
 		t.Errorf("%+v", v)
 	}
 }

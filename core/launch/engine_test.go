@@ -34,7 +34,7 @@ func TestPluginWithoutEngine(t *testing.T) {
 	engine := binary(t, "benchctl-engine")
 	for _, c := range []struct{ folder, want string }{
 		{t.TempDir(), "plugin " + path + " has no engine, and benchctl-engine, which is one, is not there: put it beside benchctl or on PATH"},
-		{filepath.Dir(engine), "plugin " + path + " cannot serve: its process closed the connection instead of answering; its last lines:\nout of luck"},
+		{filepath.Dir(engine), "plugin " + path + " cannot serve: the driver process closed the connection instead of answering; its last lines:\nout of luck"},
 	} {
 		t.Setenv("PATH", c.folder)
 		p, err := launch.Launch(t.Context(), "engineless", path, launch.Options{})

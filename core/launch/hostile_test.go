@@ -49,7 +49,7 @@ func TestUnresponsivePlugin(t *testing.T) {
 	if strings.Contains(fmt.Sprint(err), "too busy to start it") { // the handshake timed out
 		err = describe(20 * time.Second)
 	}
-	want := "plugin mute did not speak when it was asked to describe itself, though its process lives: connection error: "
+	want := "plugin mute was unreachable when it was asked to describe itself, though its process is still running: connection error: "
 	if !errors.Is(err, client.ErrPlugin) || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("\ngot  %v\nwant %s", err, want)
 	}

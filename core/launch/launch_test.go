@@ -94,7 +94,7 @@ func TestDistinguishesRejectionsFromFailures(t *testing.T) {
 	many := setup("")
 	many.Nodes = 9
 	var refused *client.Refused
-	if _, _, err := p.Prepare(ctx, many); !errors.As(err, &refused) || err.Error() != "plugin scripted refuses: 9 nodes are too many: use at most 5" {
+	if _, _, err := p.Prepare(ctx, many); !errors.As(err, &refused) || err.Error() != "plugin scripted rejected the request: 9 nodes are too many: use at most 5" {
 		t.Errorf("Prepare: %v", err)
 	}
 	if _, err := p.Provision(ctx, setup("fail"), nil); errors.Is(err, client.ErrPlugin) || err == nil || err.Error() != "plugin scripted: provision nodes: there is no server binary: install one" {

@@ -96,7 +96,7 @@ func TestFailingRuns(t *testing.T) {
 	}
 	s := &sink{}
 	err := launched(t, "bare", launch.Options{}).Run(t.Context(), bareRequest(t, 3), s)
-	if !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin bare ended the run without a word on how it went: report this to the plugin's author" || s.samples != 3*sample.MaxCount {
+	if !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin bare ended the run without reporting a result: report this to the plugin's author" || s.samples != 3*sample.MaxCount {
 		t.Errorf("error %v after %d samples", err, s.samples)
 	}
 }

@@ -11,8 +11,8 @@ import (
 )
 
 var (
-	errIncapable = errors.New("the driver's sessions cannot do this")
-	errUneven    = errors.New("there should be as many values as keys")
+	errIncapable = errors.New("the driver's sessions do not support this operation")
+	errUneven    = errors.New("the numbers of keys and values differ")
 )
 
 // with calls use if the session implements the optional interface Capable, and otherwise
@@ -69,7 +69,7 @@ func do(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome 
 func executeOne(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error {
 	op := sample.Op(i.Op)
 	if int(op) >= sample.OpCount || requests[op] == nil {
-		return fmt.Errorf("operation %s is not one request", op)
+		return fmt.Errorf("operation %s is not a single request", op)
 	}
 	return requests[op](ctx, s, i, outcome)
 }

@@ -309,19 +309,19 @@ func TestRejectsInvalidRequests(t *testing.T) {
 			func(r *driverpb.RunRequest) {
 				r.WorkloadJson = request(t, 1, load.Phase{Name: "p", Mix: only(sample.OpCreateEphemeral), Ops: 1}).WorkloadJson
 			},
-			"lack the operation create-ephemeral",
+			"do not support the operation create-ephemeral",
 		},
 		"recipe that is lacking": {
 			func(r *driverpb.RunRequest) {
 				r.WorkloadJson = request(t, 1, load.Phase{Name: "p", Mix: only(sample.OpElection), Ops: 1}).WorkloadJson
 			},
-			"lack the operation election",
+			"do not support the operation election",
 		},
-		"verification":   {func(r *driverpb.RunRequest) { r.Verify = "all" }, `verify: "all" is none of [none read-back linearizable]`},
-		"no threads":     {func(r *driverpb.RunRequest) { r.Threads = 0 }, "0 threads"},
+		"verification":   {func(r *driverpb.RunRequest) { r.Verify = "all" }, `verify: invalid value "all": want one of [none read-back linearizable]`},
+		"no threads":     {func(r *driverpb.RunRequest) { r.Threads = 0 }, "invalid thread count 0"},
 		"workload":       {func(r *driverpb.RunRequest) { r.WorkloadJson = []byte(`{}`) }, "workload: "},
 		"setup":          {func(r *driverpb.RunRequest) { r.SetupJson = []byte(`[]`) }, "setup: "},
-		"no nodes":       {func(r *driverpb.RunRequest) { r.SetupJson = []byte(`{}`) }, "0 nodes"},
+		"no nodes":       {func(r *driverpb.RunRequest) { r.SetupJson = []byte(`{}`) }, "invalid node count 0"},
 		"unknown option": {func(r *driverpb.RunRequest) { r.SetupJson = []byte(`{"nodes":1,"options":{"x":"y"}}`) }, `has no option "x"`},
 	}
 	for name, c := range cases {

@@ -16,7 +16,7 @@ type mistaken struct{ scripted }
 func (*mistaken) Info() driver.Info { return driver.Info{Name: "My Store"} }
 
 func TestReportsInvalidDriver(t *testing.T) {
-	want := protocol.CannotServe + `driver name "My Store": use lower-case letters, digits and hyphens, a letter first`
+	want := protocol.CannotServe + `invalid driver name "My Store": use lower-case letters, digits and hyphens, starting with a letter`
 	if err := serve(&mistaken{}, nil); err == nil || err.Error() != want {
 		t.Error(err)
 	}

@@ -83,7 +83,7 @@ func (s *server) Prepare(ctx context.Context, request *driverpb.PrepareRequest) 
 			return nil, failure(codes.InvalidArgument, err)
 		}
 		if ports < 0 || ports > protocol.MaxPorts {
-			return nil, status.Errorf(codes.Internal, "the driver asks for %d ports of each node, which is not within 0 to %d", ports, protocol.MaxPorts)
+			return nil, status.Errorf(codes.Internal, "the driver asks for %d ports per node: want 0 to %d", ports, protocol.MaxPorts)
 		}
 		reply.PortsPerNode = int32(ports)
 	}
@@ -93,7 +93,7 @@ func (s *server) Prepare(ctx context.Context, request *driverpb.PrepareRequest) 
 func (s *server) Provision(ctx context.Context, request *driverpb.ProvisionRequest) (*driverpb.ProvisionReply, error) {
 	p, ok := s.driver.(driver.Provisioner)
 	if !ok {
-		return nil, status.Error(codes.Unimplemented, "the plugin cannot deploy its store: name the endpoints of one that runs")
+		return nil, status.Error(codes.Unimplemented, "the plugin cannot deploy its store: give the endpoints of an existing cluster")
 	}
 	setup, places, err := s.placed(request.SetupJson, request.PlacesJson)
 	if err != nil {
@@ -111,7 +111,7 @@ func (s *server) Provision(ctx context.Context, request *driverpb.ProvisionReque
 func (s *server) Initiate(ctx context.Context, request *driverpb.InitiateRequest) (*driverpb.InitiateReply, error) {
 	i, ok := s.driver.(driver.Initiator)
 	if !ok {
-		return nil, status.Error(codes.Unimplemented, "the plugin's nodes are a store when they serve")
+		return nil, status.Error(codes.Unimplemented, "the plugin's nodes need no cluster initialization")
 	}
 	setup, places, err := s.placed(request.SetupJson, request.PlacesJson)
 	if err != nil {
@@ -139,7 +139,7 @@ func (s *server) placed(setupJSON, placesJSON []byte) (driver.Setup, []driver.Pl
 func (s *server) ControlNode(ctx context.Context, request *driverpb.ControlNodeRequest) (*driverpb.ControlNodeReply, error) {
 	nodes, ok := s.driver.(driver.NodeController)
 	if !ok {
-		return nil, status.Error(codes.Unimplemented, "the plugin has no nodes of its own")
+		return nil, status.Error(codes.Unimplemented, "the plugin has no in-process nodes")
 	}
 	var err error
 	switch request.Action {
@@ -161,7 +161,7 @@ func (s *server) ControlNode(ctx context.Context, request *driverpb.ControlNodeR
 func (s *server) Operate(ctx context.Context, request *driverpb.OperateRequest) (*driverpb.OperateReply, error) {
 	what := driver.Capability(request.What)
 	if !slices.Contains(driver.OperationsOf(s.driver), what) {
-		return nil, status.Errorf(codes.Unimplemented, "the plugin cannot %s", what)
+		return nil, status.Errorf(codes.Unimplemented, "the plugin does not support %s", what)
 	}
 	setup, err := s.setup(request.SetupJson)
 	if err != nil {
@@ -181,7 +181,7 @@ func (s *server) Run(request *driverpb.RunRequest, stream driverpb.Driver_RunSer
 	ctx, stop := context.WithCancel(stream.Context())
 	defer stop()
 	if p.Proceed = s.begin(stop); p.Proceed == nil {
-		return status.Error(codes.FailedPrecondition, "a run is under way in this plugin already")
+		return status.Error(codes.FailedPrecondition, "this plugin is already executing a run")
 	}
 	defer s.end()
 	if !p.Alone() {
@@ -228,7 +228,7 @@ func deliver(outbox *engine.Outbox, stream driverpb.Driver_RunServer) error {
 			return err
 		}
 		if err := stream.Send(event); err != nil {
-			outbox.Fail(errors.New("benchctl has gone"))
+			outbox.Fail(errors.New("lost the connection to benchctl"))
 			return err
 		}
 	}
@@ -284,7 +284,7 @@ func (s *server) setup(document []byte) (driver.Setup, error) {
 	}
 	setup.Options = options
 	if setup.Nodes < 1 || setup.Nodes > protocol.MaxNodes {
-		return setup, status.Errorf(codes.InvalidArgument, "setup: %d nodes are not within 1 to %d", setup.Nodes, protocol.MaxNodes)
+		return setup, status.Errorf(codes.InvalidArgument, "setup: invalid node count %d: want 1 to %d", setup.Nodes, protocol.MaxNodes)
 	}
 	return setup, nil
 }
@@ -305,10 +305,10 @@ func (s *server) plan(message *driverpb.RunRequest) (engine.Plan, error) {
 		return refuse("workload: %v", err)
 	}
 	if r.Threads < 1 || r.Threads > protocol.MaxThreads {
-		return refuse("%d threads are not within 1 to %d", r.Threads, protocol.MaxThreads)
+		return refuse("invalid thread count %d: want 1 to %d", r.Threads, protocol.MaxThreads)
 	}
 	if own := r.Own(); own.First < 0 || own.Threads < 1 || own.First+own.Threads > r.Threads {
-		return refuse("%d threads from number %d on are not among the run's %d", own.Threads, own.First, r.Threads)
+		return refuse("%d threads starting at %d are outside the run's %d threads", own.Threads, own.First, r.Threads)
 	}
 	if why := r.Load.Undivided(); why != "" && !r.Alone() {
 		return refuse("workload: %s", why)
@@ -320,7 +320,7 @@ func (s *server) plan(message *driverpb.RunRequest) (engine.Plan, error) {
 		r.Verify = load.VerifyNone
 	}
 	if !slices.Contains(load.Verifications, r.Verify) {
-		return refuse("verify: %q is none of %v", r.Verify, load.Verifications)
+		return refuse("verify: invalid value %q: want one of %v", r.Verify, load.Verifications)
 	}
 	r.Setup = setup
 	return engine.Plan{Driver: s.driver, RunRequest: r}, nil

@@ -25,7 +25,7 @@ func (s *server) Converse(stream driverpb.Driver_ConverseServer) error {
 		return err
 	}
 	if first.Verb != driverpb.Instruction_VERB_OPEN_STORE {
-		return status.Error(codes.InvalidArgument, "the first instruction should open the store")
+		return status.Error(codes.InvalidArgument, "the first instruction must open the store")
 	}
 	setup, err := s.setup(first.SetupJson)
 	if err != nil {

@@ -65,10 +65,10 @@ func (r RunRequest) Alone() bool { return r.Part == Part{} }
 // Message encodes the request.
 func (r RunRequest) Message() (*driverpb.RunRequest, error) {
 	if r.Threads < 0 || r.Threads > MaxThreads { // the plugin rejects 0
-		return nil, fmt.Errorf("%d threads are not within 1 to %d", r.Threads, MaxThreads)
+		return nil, fmt.Errorf("invalid thread count %d: want 1 to %d", r.Threads, MaxThreads)
 	}
 	if p := r.Part; p.First < 0 || p.Threads < 0 || p.First+p.Threads > MaxThreads {
-		return nil, fmt.Errorf("%d threads from number %d on are not within %d", p.Threads, p.First, MaxThreads)
+		return nil, fmt.Errorf("%d threads starting at %d exceed the limit of %d threads", p.Threads, p.First, MaxThreads)
 	}
 	setup, err := json.Marshal(r.Setup)
 	if err != nil {

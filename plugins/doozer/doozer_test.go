@@ -99,7 +99,7 @@ func TestGuarantees(t *testing.T) {
 		}
 	}
 	t.Setenv("PATH", "")
-	const missing = "there is no doozerd on PATH: build it from source (no distribution packages it), or name its path with the option doozer.binary"
+	const missing = "doozerd not found on PATH: build it from source (no distribution packages it), or set its path with the option doozer.binary"
 	if _, err := Driver().Guarantees(t.Context(), driver.Setup{Nodes: 1, Reads: driver.Linearizable}); err == nil || err.Error() != missing {
 		t.Errorf("%v\nwant %s", err, missing)
 	}

@@ -218,22 +218,22 @@ func TestRejectsInvalidSetups(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, setup := range map[string]driver.Setup{
-		"etcd runs on 1, 3, 5 or 7 nodes":              {Nodes: 2},
-		"not stale":                                    {Nodes: 1, Reads: driver.Stale},
-		"etcd.election should be at most 50s":          {Nodes: 1, Options: map[string]string{"election": "1m"}},
-		"unsupported scheme":                           {Nodes: 1, External: true, Endpoints: []string{"redis://127.0.0.1:1"}},
-		"five times":                                   {Nodes: 1, Options: map[string]string{"election": "200ms"}},
-		"etcd.quota should be at least 1":              {Nodes: 1, Options: map[string]string{"quota": "0"}},
-		"the shortest lease that etcd grants":          {Nodes: 1, Options: map[string]string{"session-timeout": "1s"}},
-		"are for clusters that run already":            {Nodes: 1, Options: map[string]string{"tls-ca": "x"}},
-		"credentials is for clusters that run already": {Nodes: 1, Options: map[string]string{"credentials": "x"}},
-		"read tls-ca: stat /nowhere":                   {Nodes: 1, External: true, Options: map[string]string{"tls-ca": "/nowhere"}},
-		"tls-cert and tls-key belong together":         {Nodes: 1, External: true, Options: map[string]string{"tls-cert": "/x"}},
-		"read credentials: stat /nowhere":              {Nodes: 1, External: true, Options: map[string]string{"credentials": "/nowhere"}},
-		"there is no certificate in PEM form in ":      {Nodes: 1, External: true, Options: map[string]string{"tls-ca": empty}},
-		"etcd.binary: stat /nowhere/etcd: no such file or directory: name the path of a server of etcd": {Nodes: 1, Options: map[string]string{"binary": "/nowhere/etcd"}},
-		"is no program":                {Nodes: 1, Options: map[string]string{"binary": t.TempDir()}},
-		"/dev/null is no regular file": {Nodes: 1, External: true, Options: map[string]string{"tls-ca": "/dev/null"}},
+		"etcd runs on 1, 3, 5 or 7 nodes":               {Nodes: 2},
+		"not stale":                                     {Nodes: 1, Reads: driver.Stale},
+		"etcd.election should be at most 50s":           {Nodes: 1, Options: map[string]string{"election": "1m"}},
+		"unsupported scheme":                            {Nodes: 1, External: true, Endpoints: []string{"redis://127.0.0.1:1"}},
+		"five times":                                    {Nodes: 1, Options: map[string]string{"election": "200ms"}},
+		"etcd.quota should be at least 1":               {Nodes: 1, Options: map[string]string{"quota": "0"}},
+		"the shortest lease that etcd grants":           {Nodes: 1, Options: map[string]string{"session-timeout": "1s"}},
+		"apply only to existing clusters":               {Nodes: 1, Options: map[string]string{"tls-ca": "x"}},
+		"credentials applies only to existing clusters": {Nodes: 1, Options: map[string]string{"credentials": "x"}},
+		"read tls-ca: stat /nowhere":                    {Nodes: 1, External: true, Options: map[string]string{"tls-ca": "/nowhere"}},
+		"tls-cert and tls-key must be set together":     {Nodes: 1, External: true, Options: map[string]string{"tls-cert": "/x"}},
+		"read credentials: stat /nowhere":               {Nodes: 1, External: true, Options: map[string]string{"credentials": "/nowhere"}},
+		"no PEM certificate found in ":                  {Nodes: 1, External: true, Options: map[string]string{"tls-ca": empty}},
+		"etcd.binary: stat /nowhere/etcd: no such file or directory: give the path of the etcd server binary": {Nodes: 1, Options: map[string]string{"binary": "/nowhere/etcd"}},
+		"is not an executable file":       {Nodes: 1, Options: map[string]string{"binary": t.TempDir()}},
+		"/dev/null is not a regular file": {Nodes: 1, External: true, Options: map[string]string{"tls-ca": "/dev/null"}},
 	} {
 		filled, err := driver.FillOptions(name, Driver().Info().Options, setup.Options)
 		if err != nil {

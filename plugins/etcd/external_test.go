@@ -90,7 +90,7 @@ func TestPasswords(t *testing.T) {
 	refused("the server rejected the user or password: see the option etcd.credentials", asExternal(t, deployed, options))
 	refused("the server requires a user and password: see the option etcd.credentials", asExternal(t, deployed, nil))
 	write("no colon")
-	refused(file+" should hold user:password", asExternal(t, deployed, options))
+	refused(file+" must contain user:password", asExternal(t, deployed, options))
 }
 
 func TestPasswordsInTheEnvironment(t *testing.T) {
@@ -133,7 +133,7 @@ func TestUnreachable(t *testing.T) {
 	t.Parallel()
 	setup := driver.Setup{Nodes: 1, Reads: driver.Linearizable, External: true, Endpoints: []string{"127.0.0.1:1"}, Options: map[string]string{}}
 	_, err := Driver().Open(t.Context(), setup)
-	if err == nil || !strings.Contains(err.Error(), "no etcd server serves at 127.0.0.1:1: ") || !strings.Contains(err.Error(), "connection refused") {
+	if err == nil || !strings.Contains(err.Error(), "no etcd server is ready at 127.0.0.1:1: ") || !strings.Contains(err.Error(), "connection refused") {
 		t.Error(err)
 	}
 }

@@ -151,7 +151,7 @@ func TestGuarantees(t *testing.T) {
 		{driver.Setup{Nodes: 7}, "a bucket has at most 5 replicas"},
 		{driver.Setup{Nodes: 1, External: true, Endpoints: []string{"http://127.0.0.1:4222"}}, "has the scheme http"},
 		{driver.Setup{Nodes: 1, Options: map[string]string{"sync-interval": "never"}}, `want "always" or a duration such as 2m`},
-		{driver.Setup{Nodes: 1, Options: map[string]string{"binary": "/nowhere/nats-server"}}, "name the path of a server of nats"},
+		{driver.Setup{Nodes: 1, Options: map[string]string{"binary": "/nowhere/nats-server"}}, "give the path of the nats server binary"},
 		{driver.Setup{Nodes: 1, External: true, Endpoints: []string{"a"}}, "such as a:4222"},
 	} {
 		var err error

@@ -182,7 +182,7 @@ func TestGuarantees(t *testing.T) {
 		{3, "appendfsync=no,wait=all", "writes acknowledged in memory of all nodes"},
 		{3, "appendfsync=no,wait=none", "writes acknowledged in memory of the primary"},
 		{1, "session-timeout=10ms", "redis.session-timeout should be at least 1s"},
-		{1, "binary=/nowhere/redis", "name the path of a server of redis"},
+		{1, "binary=/nowhere/redis", "give the path of the redis server binary"},
 	} {
 		given := map[string]string{}
 		for _, option := range strings.Split(p.options, ",") {

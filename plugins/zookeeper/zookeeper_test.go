@@ -354,7 +354,7 @@ func TestRejectsInvalidSetups(t *testing.T) {
 		"flush-delay should be whole milli":    {Nodes: 1, Options: map[string]string{"flush-delay": "500us"}},
 		"tick-time should be whole milli":      {Nodes: 1, Options: map[string]string{"tick-time": "600h", "session-timeout": "1200h"}},
 		"flush-delay should not be negative":   {Nodes: 1, Options: map[string]string{"flush-delay": "-1s"}},
-		"are for clusters that run already":    {Nodes: 1, Options: map[string]string{"tls-ca": "x"}},
+		"apply only to existing clusters":      {Nodes: 1, Options: map[string]string{"tls-ca": "x"}},
 	} {
 		filled, err := driver.FillOptions(name, Driver().Info().Options, setup.Options)
 		if err != nil {

@@ -46,10 +46,10 @@ func (p powerless) survives(t *testing.T) {
 	for i := range repeats(3) {
 		acknowledged = append(acknowledged, p.losePower(t, i)...)
 		if missing, why := p.lookFor(t.Context(), acknowledged); missing > 0 {
-			t.Fatalf("after %d losses of power %d of %d acknowledged keys are missing: %v", i+1, missing, len(acknowledged), why)
+			t.Fatalf("after %d power losses, %d of %d acknowledged keys are missing: %v", i+1, missing, len(acknowledged), why)
 		}
 	}
-	t.Logf("%d acknowledged keys are there", len(acknowledged))
+	t.Logf("all %d acknowledged keys survived", len(acknowledged))
 }
 
 // LosesWithPower tests a setup that acknowledges writes before fsync. The test fails if no
@@ -62,7 +62,7 @@ func LosesWithPower(t *testing.T, d driver.Driver, setup driver.Setup) {
 		acknowledged := p.losePower(t, 0)
 		missing, why := p.lookFor(t.Context(), acknowledged)
 		if missing == 0 {
-			t.Errorf("all of %d acknowledged keys are there", len(acknowledged))
+			t.Errorf("all %d acknowledged keys survived, want some to be lost", len(acknowledged))
 		}
 		t.Logf("%d of %d acknowledged keys are missing: %v", missing, len(acknowledged), why)
 		if err := p.Close(); err != nil {
@@ -98,7 +98,7 @@ type powerless struct {
 func deployOnDisks(t *testing.T, d driver.Driver, setup driver.Setup) powerless {
 	t.Helper()
 	if !called {
-		t.Fatal("disks are served by the test's own binary: call drivertest.Commands(…) first in TestMain")
+		t.Fatal("simulated disks run in the test binary: call drivertest.Commands(…) first in TestMain")
 	}
 	testenv.NeedFUSE(t)
 	return powerless{deploy(t, d, setup, true), d}
@@ -136,7 +136,7 @@ func (p powerless) losePower(t *testing.T, i int) (acknowledged []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Logf("loss %d, %q: %d changes of names and %d bytes in %d files are taken back", i+1, how, lost.Names, lost.Bytes, lost.Files)
+		t.Logf("power loss %d, %q: rolled back %d directory changes and %d bytes in %d files", i+1, how, lost.Names, lost.Bytes, lost.Files)
 	}
 	return acknowledged
 }

@@ -48,17 +48,17 @@ func ReplacesMembers(t *testing.T, d driver.Driver, setup driver.Setup) {
 		return nil
 	}))
 	lost, err := deployed.Leader(ctx)
-	must("ask who leads", err)
+	must("find the leader", err)
 	must("lose the leader", deployed.LoseNode(ctx, lost))
 	at := slices.Index(deployed.Names(), lost)
-	must("replace it", driver.Operate(ctx, d, deployed.Setup, driver.CapabilityReplaceMember, deployed.Endpoints()[at]))
-	must("start the new one", deployed.StartNode(ctx, lost))
-	must("kill another", deployed.KillNode(ctx, deployed.Names()[(at+1)%3]))
+	must("replace the lost node", driver.Operate(ctx, d, deployed.Setup, driver.CapabilityReplaceMember, deployed.Endpoints()[at]))
+	must("start the new node", deployed.StartNode(ctx, lost))
+	must("kill another node", deployed.KillNode(ctx, deployed.Names()[(at+1)%3]))
 	for {
 		err := within(func(s driver.Session) error {
 			there, err := s.List(ctx, []byte("/replaced/"))
 			if err == nil && len(there) != keys {
-				t.Fatalf("%d of %d keys are there", len(there), keys)
+				t.Fatalf("found %d of %d keys", len(there), keys)
 			}
 			return errors.Join(err, s.Set(ctx, []byte("/replaced/0"), []byte("2")))
 		})
@@ -66,7 +66,7 @@ func ReplacesMembers(t *testing.T, d driver.Driver, setup driver.Setup) {
 			return
 		}
 		if ctx.Err() != nil {
-			t.Fatalf("with the new node the store does not serve: %v", err)
+			t.Fatalf("the store is not ready with the new node: %v", err)
 		}
 		time.Sleep(20 * time.Millisecond)
 	}

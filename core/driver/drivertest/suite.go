@@ -25,7 +25,7 @@ func Run(t *testing.T, d driver.Driver, setup driver.Setup, cases ...string) {
 		t.Run(name, func(t *testing.T) {
 			switch result := suite.Try(t.Context(), name); result.Verdict {
 			case conformance.Lacking:
-				testenv.Skip(t, testenv.Capability, "the driver does not offer it")
+				testenv.Skip(t, testenv.Capability, "the driver does not support this capability")
 			case conformance.Failed:
 				t.Errorf("%s\n%s%s", result.Detail, conformance.Table(result.History), drawn(t, result))
 			default:
@@ -66,9 +66,9 @@ func drawn(t testing.TB, result conformance.Result) string {
 	}
 	path := filepath.Join(t.ArtifactDir(), result.Case+".html")
 	if err := result.Draw(path); err != nil {
-		return "it could not be drawn: " + err.Error()
+		return "cannot visualize the history: " + err.Error()
 	}
-	return "drawn in " + path
+	return "history visualized in " + path
 }
 
 // Subsets of the suite, for a setup that differs in one respect from a setup that passes

@@ -333,7 +333,7 @@ func TestUndecidableHistories(t *testing.T) {
 	}{
 		"too many at once": {
 			conflict + tangle.String(), Undecided, 0,
-			"0 operations since the run began, on 1 keys (chosen from 100 % of all), are linearizable, and 29 more could not be checked; on /k too many were under way at once, or without an answer: use more keys or fewer threads",
+			"0 operations since the run began, on 1 keys (chosen from 100 % of all), are linearizable, and 29 more could not be checked; on /k too many operations were concurrent or unanswered: use more keys or fewer threads",
 		},
 		"at the end of a long history": {
 			long + tangle.String(), Held, 565,
@@ -341,10 +341,10 @@ func TestUndecidableHistories(t *testing.T) {
 		},
 		"values without a stamp": {
 			"0 1-2 create 0:0 ok\n0 3-4 get ? ok", Undecided, 0,
-			"1 keys had values of less than 8 bytes, which do not tell who wrote them: make all values larger",
+			"1 keys had values of less than 8 bytes, too short to identify the writer: make all values larger",
 		},
 		"nothing": {
-			"0 1-2 create 0:0 not-found", Undecided, 0, "nothing that can be checked was done to the keys that were chosen",
+			"0 1-2 create 0:0 not-found", Undecided, 0, "no checkable operation ran on the sampled keys",
 		},
 	}
 	for name, c := range cases {
@@ -392,7 +392,7 @@ func TestLongViolationsAreTruncated(t *testing.T) {
 		}})
 	}
 	text := lines(strings.Repeat("k", 96), h.operations)
-	if n := strings.Count(text, "\n"); n != linesMost+2 || !strings.HasPrefix(text, "4800 operations before these are left out\nthread ") {
+	if n := strings.Count(text, "\n"); n != linesMost+2 || !strings.HasPrefix(text, "4800 earlier operations omitted\nthread ") {
 		t.Errorf("%d lines: %.200s", n, text)
 	}
 	if len(text) > 64<<10 {

@@ -32,21 +32,21 @@ func (f *findings) verdict() Verdict {
 		detail += fmt.Sprintf(", and %d more could not be checked", f.left)
 	}
 	if f.ends != forever {
-		detail += fmt.Sprintf(", up to %v of the run, when there was no room for more", v.Ends.Round(time.Millisecond))
+		detail += fmt.Sprintf(", up to t=%v, when the history reached its size limit", v.Ends.Round(time.Millisecond))
 	}
 	switch {
 	case f.operations == 0:
-		v.Result, detail = Undecided, "nothing that can be checked was done to the keys that were chosen"
+		v.Result, detail = Undecided, "no checkable operation ran on the sampled keys"
 	case len(f.tangled) > 0:
 		v.Result = Undecided
 		detail += fmt.Sprintf("; on %s", f.tangled[0])
 		if more := len(f.tangled) - 1; more > 0 {
 			detail += fmt.Sprintf(" and %d other keys", more)
 		}
-		detail += " too many were under way at once, or without an answer: use more keys or fewer threads"
+		detail += " too many operations were concurrent or unanswered: use more keys or fewer threads"
 	case f.unstamped > 0:
 		v.Result = Undecided
-		detail += fmt.Sprintf("; %d keys had values of less than 8 bytes, which do not tell who wrote them: make all values larger", f.unstamped)
+		detail += fmt.Sprintf("; %d keys had values of less than 8 bytes, too short to identify the writer: make all values larger", f.unstamped)
 	}
 	v.Detail = detail
 	return v
@@ -60,7 +60,7 @@ func (f *findings) violated(k *key, shown history) Verdict {
 			last = o
 		}
 	}
-	detail := fmt.Sprintf("%s: no order explains all that was answered by %.6f s of the run, when a %s of thread %d ended",
+	detail := fmt.Sprintf("%s: no linearization exists for the operations completed by t=%.6f s, when a %s of thread %d ended",
 		k.name, seconds(last.Return), last.Op, last.thread)
 	listed := slices.Clone(shown.operations)
 	for _, o := range shown.operations {
@@ -95,7 +95,7 @@ func lines(key string, operations []operation) string {
 	var text strings.Builder
 	if left := len(operations) - linesMost; left > 0 {
 		operations = operations[left:]
-		fmt.Fprintf(&text, "%d operations before these are left out\n", left)
+		fmt.Fprintf(&text, "%d earlier operations omitted\n", left)
 	}
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "thread\tfrom (s)\tto (s)\toperation\tkey\tvalue\tresult")
