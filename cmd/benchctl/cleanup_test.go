@@ -160,7 +160,7 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 					_ = syscall.Kill(pid, syscall.SIGKILL) // it may have ended
 				}
 			}
-			s.ends("all nodes have ended", exitFailed)
+			s.ends("all nodes exited", exitFailed)
 
 			s = who.suffers(t, next(), "50s", "60s")
 			s.suffering()

@@ -205,11 +205,11 @@ func TestAllNodesAreKilledMidRun(t *testing.T) {
 			if code := s.wait(); code != exitFailed {
 				t.Errorf("exit code %d, want %d", code, exitFailed)
 			}
-			want := "benchctl: 1 of 1 runs failed; the first: all nodes have ended during the run: what they said last is in their logs, which `benchctl show 1` prints\n"
+			want := "benchctl: 1 of 1 runs failed; the first: all nodes exited during the run: `benchctl show 1` prints their logs\n"
 			if !strings.HasSuffix(s.stderr.String(), want) {
 				t.Errorf("standard error:\n%s\nwant\n%s", s.stderr.String(), want)
 			}
-			s.expect("select state, error like 'all nodes have ended%' from runs", "failed,1")
+			s.expect("select state, error like 'all nodes exited%' from runs", "failed,1")
 			s.expect("select count(*) from events where kind = 'node-exited' and detail = 'signal: killed'", "3")
 			s.expect("select count(distinct node) > 0 from events where kind = 'node-log'", "1")
 			s.expect("select sum(ops) > 0, sum(errors) > 0 from summaries where not warmup", "1,1")

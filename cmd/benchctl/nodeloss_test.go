@@ -106,7 +106,7 @@ func TestFullDatabase(t *testing.T) {
 		return s
 	}
 	s := run()
-	if lines := s.stderr.String(); !strings.Contains(lines, "phase create: of ") || !strings.Contains(lines, " not one succeeded; the first said other: etcdserver: mvcc: database space exceeded") {
+	if lines := s.stderr.String(); !regexp.MustCompile(`phase create: [0-9,]+ operations? failed and none succeeded; first error: other: etcdserver: mvcc: database space exceeded`).MatchString(lines) {
 		t.Errorf("standard error:\n%s", lines)
 	}
 	s.expect("select count(*) > 0, min(error like '%database space exceeded%') from failures where op = 'create'", "1,1")

@@ -96,16 +96,16 @@ func lacksFor(lacks func(driver.Node) string, n driver.Node, plugin protocol.Des
 	}
 	for _, o := range plugin.Options {
 		if slices.Contains(o.Allowed, processes) {
-			return fmt.Sprintf("it lives inside the plugin: set the option %s.%s to %s", plugin.Name, o.Name, processes)
+			return fmt.Sprintf("the node runs inside the plugin: set the option %s.%s to %s", plugin.Name, o.Name, processes)
 		}
 	}
-	return "it lives inside the plugin: choose a store whose nodes are processes"
+	return "the node runs inside the plugin: choose a store whose nodes are processes"
 }
 
 // lacksProcess returns why a node's processes cannot be paused, or "".
 func lacksProcess(n driver.Node) string {
 	if n.Cgroup != "" {
-		return "its processes are another program's: kill or stop it instead"
+		return "another program manages the node's processes, so they cannot be paused: use kill or stop instead"
 	}
 	return ""
 }
@@ -113,7 +113,7 @@ func lacksProcess(n driver.Node) string {
 // lacksHost returns why a node cannot run on its own emulated host, or "".
 func lacksHost(n driver.Node) string {
 	if n.Cgroup != "" {
-		return "its processes are another program's, which has a network of its own"
+		return "another program manages the node's processes and network"
 	}
 	return ""
 }
@@ -129,7 +129,7 @@ func onDisks(wrong func(load.Fault) disk.Fault) func(context.Context, victim, lo
 // lacksDisk returns why a node cannot be given a fault-injecting disk, or "".
 func lacksDisk(n driver.Node) string {
 	if n.Cgroup != "" {
-		return "its processes are another program's, which has their data"
+		return "another program manages the node's processes and data"
 	}
 	return ""
 }
@@ -148,7 +148,7 @@ func toEach(do, undo func(Cluster, context.Context, string) error) func(context.
 // lacksData returns why a node's data cannot be removed, or "".
 func lacksData(n driver.Node) string {
 	if n.Data == "" {
-		return "the plugin does not say in which folder its data is"
+		return "the plugin does not report the node's data directory"
 	}
 	return ""
 }
@@ -161,7 +161,7 @@ func replace(ctx context.Context, v victim, f load.Fault, nodes []string) ([]str
 		for _, name := range lost {
 			endpoint := v.setup.Endpoints[slices.Index(v.names(), name)]
 			if err := v.plugin.Operate(ctx, v.setup, driver.CapabilityReplaceMember, endpoint); err != nil {
-				return fmt.Errorf("have the others expect a new %s: %w", name, err)
+				return fmt.Errorf("add the replacement for %s to the cluster: %w", name, err)
 			}
 		}
 		return begin(ctx)

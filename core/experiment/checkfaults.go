@@ -24,7 +24,7 @@ func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes
 				Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes, Disks: r.needsDisks(),
 			})
 			if errors.Is(err, node.ErrNoDisks) {
-				return &Refused{fmt.Sprintf("%s has faults that need disks which can fail: %v", r, err)}
+				return &Refused{fmt.Sprintf("%s needs fault-injecting disks: %v", r, err)}
 			}
 		}
 		return err
@@ -35,7 +35,7 @@ func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes
 		}
 		for _, n := range described {
 			if lacks := lacksFor(lacksHost, n, plugin); lacks != "" {
-				return &Refused{fmt.Sprintf("%s cannot live on a network: of %s, %s", r.where(), n.Name, lacks)}
+				return &Refused{fmt.Sprintf("%s cannot run on an emulated network: %s: %s", r.where(), n.Name, lacks)}
 			}
 		}
 	}
@@ -51,7 +51,7 @@ func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes
 				why = lacking(f, described[i], len(described), plugin)
 			}
 			if why != "" {
-				return &Refused{fmt.Sprintf("%s cannot be done to %s: %s", f, r.where(), why)}
+				return &Refused{fmt.Sprintf("cannot inject %s into %s: %s", f, r.where(), why)}
 			}
 		}
 	}
@@ -76,31 +76,31 @@ func (r Run) impossible(f load.Fault, plugin protocol.Description, setup driver.
 	ours := !operator || ways[f.Do].away // the fault needs nodes that benchctl started
 	switch {
 	case operator && !plugin.Has(driver.Capability(f.Do)):
-		return fmt.Sprintf("the plugin lacks %s: take the fault away, or choose a store that has it", f.Do)
+		return fmt.Sprintf("the plugin does not support %s: remove the fault, or choose a store that supports it", f.Do)
 	case ours && !plugin.Has(driver.CapabilityProvision):
-		return "the plugin starts no nodes: take the fault away, or choose a store whose nodes can suffer it"
+		return "the plugin starts no nodes: remove the fault, or choose a store whose nodes benchctl starts"
 	case ours && setup.External:
-		return "its nodes are not benchctl's: take the endpoints away, so that it starts nodes of its own, or take the fault away"
+		return "the cluster is external: remove the endpoints so that benchctl starts the nodes, or remove the fault"
 	case needs.Disk && !r.Here():
-		return "only nodes on this machine have disks that fail: take the hosts of nodes away, or the fault"
+		return "disk faults need nodes on this machine: remove the node hosts or the fault"
 	case setup.External && (f.To == load.ToLeader || f.To == load.ToFollower):
-		return "who leads is known only of nodes that benchctl has started: name any, or the number of an endpoint"
+		return "the leader of an external cluster is unknown: use the target \"any\" or an endpoint number"
 	case needs.Links && !r.Networked():
-		return fmt.Sprintf("the network of nodes on %s is not benchctl's: take their hosts away, or the fault", strings.Join(r.NodeHosts, ", "))
+		return fmt.Sprintf("benchctl does not control the network of nodes on %s: remove the node hosts or the fault", strings.Join(r.NodeHosts, ", "))
 	case needs.Links && f.From == load.FromNodes && setup.Nodes == 1:
-		return "there is no other node: run it on 3 nodes or more, or from clients"
+		return "there is no other node: use at least 3 nodes, or apply the fault to the links to clients (\"from: clients\")"
 	case f.To.Number() > setup.Nodes:
-		return fmt.Sprintf("its nodes are numbered from 1 to %d: name one of them", setup.Nodes)
+		return fmt.Sprintf("the target node does not exist: want a node number from 1 to %d", setup.Nodes)
 	case f.To != "" && f.To.Count(setup.Nodes) == 0:
-		return fmt.Sprintf("%s has no %s: run it on 3 nodes or more, or name another target", count(setup.Nodes, "node"), f.To)
+		return fmt.Sprintf("a cluster of %s has no %s: use at least 3 nodes, or choose another target", count(setup.Nodes, "node"), f.To)
 	case needs.Rest && f.To.Count(setup.Nodes) > (setup.Nodes-1)/2 && setup.Nodes > 2:
-		return "the nodes that are left have to be a majority: name fewer"
+		return "the remaining nodes must form a majority: target fewer nodes"
 	case needs.Rest && setup.Nodes < 3:
-		return "the nodes that are left have to be a majority: run it on 3 nodes or more"
+		return "the remaining nodes must form a majority: use at least 3 nodes"
 	case f.Do == load.ReplaceMember && r.needsDisks():
-		return "the disks that other faults of the run need would go on with what the lost one had: take this fault away, or those"
+		return "the run also has disk faults, whose disks would keep the replaced node's data: remove this fault or the disk faults"
 	case setup.Nodes < needs.Nodes:
-		return fmt.Sprintf("it takes %s: run it on 3 nodes or more", count(needs.Nodes, "node"))
+		return fmt.Sprintf("the fault needs %s: use at least 3 nodes", count(needs.Nodes, "node"))
 	}
 	return ""
 }
@@ -109,10 +109,10 @@ func (r Run) impossible(f load.Fault, plugin protocol.Description, setup driver.
 // number of nodes, or "".
 func lacking(f load.Fault, n driver.Node, nodes int, plugin protocol.Description) string {
 	if asks := f.To == load.ToLeader || f.To == load.ToFollower; asks && nodes > 1 && n.Leads.Address == "" {
-		return "the plugin does not say how to see who leads: name any, or the number of a node"
+		return "the plugin cannot identify the leader: use the target \"any\" or a node number"
 	}
 	if lacks := lacksFor(ways[f.Do].lacks, n, plugin); lacks != "" {
-		return fmt.Sprintf("of %s, %s", n.Name, lacks)
+		return fmt.Sprintf("%s: %s", n.Name, lacks)
 	}
 	return ""
 }

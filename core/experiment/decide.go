@@ -59,7 +59,7 @@ func (s Spec) checkDecided() error {
 }
 
 // ErrNoPair matches the error for a plan that has no pair to decide.
-var ErrNoPair = errors.New("no pair")
+var ErrNoPair = errors.New("no pair to compare")
 
 // maxPairs keeps the time of an interim analysis negligible.
 var maxPairs = limits.Pairs.Int()
@@ -75,9 +75,9 @@ func (p *Plan) checkPairs() error {
 	}
 	switch {
 	case n == 0:
-		return errkind.Errorf(ErrNoPair, "there is nothing to decide: stores and setups are compared that have the same workload, parameters, threads and nodes, and this experiment has no two of them; name two stores or two setups")
+		return errkind.Errorf(ErrNoPair, "there is nothing to decide: a comparison needs two stores or setups with the same workload, parameters, threads and nodes; name two stores or two setups")
 	case n > maxPairs:
-		return fmt.Errorf("these are %d pairs to decide, more than an experiment may have (%d): shorten its lists or make several of it", n, maxPairs)
+		return fmt.Errorf("the experiment has %d pairs to compare, and the limit is %d: shorten the lists or split the experiment", n, maxPairs)
 	}
 	return nil
 }

@@ -303,7 +303,7 @@ func TestRejectsUndecidablePlans(t *testing.T) {
 		"few blocks":  {func(s *Spec) { s.Repeat = 5 }, "when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 5 blocks: want 6"},
 		"many blocks": {func(s *Spec) { s.Repeat = 201 }, "when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 201 blocks"},
 		"no pair":     {func(s *Spec) { s.Stores, s.Setups[0].Nodes = []string{"a"}, []int{1, 3} }, "there is nothing to decide: "},
-		"many pairs":  {func(s *Spec) { s.Stores = manyStores(46) }, "these are 1035 pairs to decide, more than an experiment may have (1000)"},
+		"many pairs":  {func(s *Spec) { s.Stores = manyStores(46) }, "the experiment has 1035 pairs to compare, and the limit is 1000"},
 	}
 	for name, c := range cases {
 		s := spec(t)

@@ -32,7 +32,7 @@ func (p *Plan) Document() ([]byte, error) {
 
 // ErrOldPlan is returned for a plan from an older benchctl that did not archive complete
 // plans.
-var ErrOldPlan = errors.New("the plan is not archived whole")
+var ErrOldPlan = errors.New("the archived plan is incomplete")
 
 // ErrPlan matches errors for an invalid archived plan.
 var ErrPlan = errors.New("the archived plan cannot be read")
@@ -48,14 +48,14 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	if read.Version != planVersion {
-		return nil, fmt.Errorf("read the plan: it has version %d, this benchctl knows %d: upgrade benchctl", read.Version, planVersion)
+		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, planVersion)
 	}
 	plan := &read.Plan
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {
-		return nil, errkind.Errorf(ErrPlan, "read the plan: it lacks its runs or their timeout")
+		return nil, errkind.Errorf(ErrPlan, "read the plan: the runs or the timeout are missing")
 	}
 	if plan.UntilDecided != 0 && !isMargin(plan.UntilDecided) {
-		return nil, errkind.Errorf(ErrPlan, "read the plan: it is to run until it is decided within a margin of %v", plan.UntilDecided)
+		return nil, errkind.Errorf(ErrPlan, "read the plan: invalid margin %v for running until decided", plan.UntilDecided)
 	}
 	known := map[string]*workload.Definition{}
 	find := func(ref string) (_ *workload.Definition, err error) {
@@ -91,7 +91,7 @@ var storePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]*$`)
 func (p *Plan) Outside() []string {
 	seen := map[string]bool{}
 	if p.DataDir != "" {
-		seen["the data folder "+p.DataDir] = true
+		seen["the data directory "+p.DataDir] = true
 	}
 	for _, host := range p.Hosts {
 		if host != Local {
@@ -121,13 +121,13 @@ func (p *Plan) Outside() []string {
 func (r *Run) restore(position int, find func(ref string) (*workload.Definition, error)) (err error) {
 	switch {
 	case r.Position != position:
-		return errkind.Errorf(ErrPlan, "it is numbered %d", r.Position)
+		return errkind.Errorf(ErrPlan, "unexpected position number %d", r.Position)
 	case !storePattern.MatchString(r.Store):
-		return errkind.Errorf(ErrPlan, "%.40q is no name of a store", r.Store)
+		return errkind.Errorf(ErrPlan, "invalid store name %.40q", r.Store)
 	case r.Nodes < 1 || r.Threads < 1 || r.Repeat < 0:
-		return errkind.Errorf(ErrPlan, "it lacks its nodes or threads")
+		return errkind.Errorf(ErrPlan, "invalid number of nodes, threads or repeats")
 	case !slices.Contains(driver.ReadConsistencies, r.Reads):
-		return errkind.Errorf(ErrPlan, "reads are %q", r.Reads)
+		return errkind.Errorf(ErrPlan, "invalid read consistency %q", r.Reads)
 	}
 	if r.definition, err = find(r.Workload); err != nil {
 		return err

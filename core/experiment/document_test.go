@@ -32,7 +32,7 @@ func TestOutside(t *testing.T) {
 		{Store: "etcd", Options: map[string]string{"binary": "./x", "quota": "5"}, Env: map[string]string{"LD_PRELOAD": "x.so"}},
 		{Store: "etcd", Endpoints: []string{"10.0.0.1:2379"}, Options: map[string]string{"binary": "./x"}},
 	}}
-	want := []string{"LD_PRELOAD=x.so in the environment of etcd", "etcd at 10.0.0.1:2379", "etcd.binary=./x", "the data folder /data"}
+	want := []string{"LD_PRELOAD=x.so in the environment of etcd", "etcd at 10.0.0.1:2379", "etcd.binary=./x", "the data directory /data"}
 	if diff := cmp.Diff(want, plan.Outside()); diff != "" {
 		t.Error(diff)
 	}

@@ -235,7 +235,7 @@ func (f *faults) befall(stage load.Stage, fault load.Fault, nodes []string) {
 
 // within returns a context with the timeout for injecting a fault or recovering from it.
 func (f *faults) within() (context.Context, context.CancelFunc) {
-	return context.WithTimeoutCause(f.running, f.back, fmt.Errorf("%v have passed", f.back))
+	return context.WithTimeoutCause(f.running, f.back, fmt.Errorf("timed out after %v", f.back))
 }
 
 // record archives a fault that has begun, and returns it with its number.

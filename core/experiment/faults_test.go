@@ -146,7 +146,7 @@ func TestFaults(t *testing.T) {
 			faults:   "{do: kill, to: 2, at: 1s}",
 			happens:  func(c *fakeCluster) { c.takes = time.Hour },
 			want:     "1s to never kill node-2",
-			warnings: lost + ": node node-2 did not serve in time: 1m0s have passed",
+			warnings: lost + ": node node-2 did not serve in time: timed out after 1m0s",
 		},
 		"a node that cannot be killed": {
 			faults:   "{do: kill, to: 2, at: 1s}",
@@ -331,69 +331,69 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 	}{
 		"nobody follows": {
 			fault: "{do: kill, to: follower, at: 1s}", nodes: 1, node: alone,
-			want: "kill follower at 1s cannot be done to a with 1 node: 1 node has no follower: run it on 3 nodes or more, or name another target",
+			want: "cannot inject kill follower at 1s into a with 1 node: a cluster of 1 node has no follower: use at least 3 nodes, or choose another target",
 		},
 		"no such node": {
 			fault: "{do: kill, to: 4, at: 1s}", nodes: 3, node: alone,
-			want: "kill node 4 at 1s cannot be done to a with 3 nodes: its nodes are numbered from 1 to 3: name one of them",
+			want: "cannot inject kill node 4 at 1s into a with 3 nodes: the target node does not exist: want a node number from 1 to 3",
 		},
 		"who leads is not said": {
 			fault: "{do: kill, to: leader, at: 1s}", nodes: 3, node: mute,
-			want: "kill leader at 1s cannot be done to a with 3 nodes: the plugin does not say how to see who leads: name any, or the number of a node",
+			want: "cannot inject kill leader at 1s into a with 3 nodes: the plugin cannot identify the leader: use the target \"any\" or a node number",
 		},
 		"who leads need not be said": {fault: "{do: kill, to: leader, at: 1s}", nodes: 1, node: mute},
 		"a pause inside the plugin": {
 			fault: "{do: pause, to: any, at: 1s, for: 1s}", nodes: 3, node: inside,
-			want: "pause any at 1s for 1s cannot be done to a with 3 nodes: of node-1, it lives inside the plugin: choose a store whose nodes are processes",
+			want: "cannot inject pause any at 1s for 1s into a with 3 nodes: node-1: the node runs inside the plugin: choose a store whose nodes are processes",
 		},
 		"a kill inside the plugin": {fault: "{do: kill, to: any, at: 1s, for: 1s}", nodes: 3, node: inside},
 		"a pause of a container": {
 			fault: "{do: pause, to: any, at: 1s, for: 1s}", nodes: 3, node: contained,
-			want: "pause any at 1s for 1s cannot be done to a with 3 nodes: of node-1, its processes are another program's: kill or stop it instead",
+			want: "cannot inject pause any at 1s for 1s into a with 3 nodes: node-1: another program manages the node's processes, so they cannot be paused: use kill or stop instead",
 		},
 		"a disk inside the plugin": {
 			fault: "{do: power, to: all, at: 1s}", nodes: 3, node: inside,
-			want: "power all at 1s cannot be done to a with 3 nodes: of node-1, it lives inside the plugin: choose a store whose nodes are processes",
+			want: "cannot inject power all at 1s into a with 3 nodes: node-1: the node runs inside the plugin: choose a store whose nodes are processes",
 		},
 		"a disk of a container": {
 			fault: "{do: slow-disk, by: 1ms, to: any, at: 1s, for: 1s}", nodes: 3, node: contained,
-			want: "slow-disk by 1ms any at 1s for 1s cannot be done to a with 3 nodes: of node-1, its processes are another program's, which has their data",
+			want: "cannot inject slow-disk by 1ms any at 1s for 1s into a with 3 nodes: node-1: another program manages the node's processes and data",
 		},
 		"nodes of others": {
 			fault: "{do: kill, to: any, at: 1s}", nodes: 1, node: alone, setup: func(s *Setup) { s.Endpoints = map[string][]string{"a": {"h:1"}} },
-			want: "kill any at 1s cannot be done to a at h:1: its nodes are not benchctl's: take the endpoints away, so that it starts nodes of its own, or take the fault away",
+			want: "cannot inject kill any at 1s into a at h:1: the cluster is external: remove the endpoints so that benchctl starts the nodes, or remove the fault",
 		},
 		"a partition of one": {
 			fault: "{do: partition, to: any, from: nodes, at: 1s, for: 1s}", nodes: 1, node: alone,
-			want: "partition any from nodes at 1s for 1s cannot be done to a with 1 node: there is no other node: run it on 3 nodes or more, or from clients",
+			want: "cannot inject partition any from nodes at 1s for 1s into a with 1 node: there is no other node: use at least 3 nodes, or apply the fault to the links to clients (\"from: clients\")",
 		},
 		"a partition on machines of others": {
 			fault: "{do: partition, to: any, way: in, at: 1s, for: 1s}", nodes: 3, node: alone, setup: func(s *Setup) { s.NodeHosts = []string{"ssh:n1"} },
-			want: "partition any one way in at 1s for 1s cannot be done to a with 3 nodes: the network of nodes on ssh:n1 is not benchctl's: take their hosts away, or the fault",
+			want: "cannot inject partition any one way in at 1s for 1s into a with 3 nodes: benchctl does not control the network of nodes on ssh:n1: remove the node hosts or the fault",
 		},
 		"a partition inside the plugin": {
 			fault: "{do: delay, by: 5ms, to: any, at: 1s, for: 1s}", nodes: 3, node: inside,
-			want: "a with 3 nodes cannot live on a network: of node-1, it lives inside the plugin: choose a store whose nodes are processes",
+			want: "a with 3 nodes cannot run on an emulated network: node-1: the node runs inside the plugin: choose a store whose nodes are processes",
 		},
 		"a lost majority": {
 			fault: "{do: replace-member, to: majority, at: 1s}", nodes: 3, node: alone, world: replaces,
-			want: "replace-member majority at 1s cannot be done to a with 3 nodes: the nodes that are left have to be a majority: name fewer",
+			want: "cannot inject replace-member majority at 1s into a with 3 nodes: the remaining nodes must form a majority: target fewer nodes",
 		},
 		"a lost node with a disk that fails": {
 			fault: "{do: replace-member, to: 1, at: 1s}, {do: power, to: 2, at: 1s}", nodes: 3, node: alone, world: replaces,
-			want: "replace-member node 1 at 1s cannot be done to a with 3 nodes: the disks that other faults of the run need would go on with what the lost one had: take this fault away, or those",
+			want: "cannot inject replace-member node 1 at 1s into a with 3 nodes: the run also has disk faults, whose disks would keep the replaced node's data: remove this fault or the disk faults",
 		},
 		"data that is nowhere": {
 			fault: "{do: replace-member, to: 1, at: 1s}", nodes: 3, node: alone, world: replaces,
-			want: "replace-member node 1 at 1s cannot be done to a with 3 nodes: of node-1, the plugin does not say in which folder its data is",
+			want: "cannot inject replace-member node 1 at 1s into a with 3 nodes: node-1: the plugin does not report the node's data directory",
 		},
 		"a new member of others": {
 			fault: "{do: replace-member, to: 1, at: 1s}", nodes: 3, node: alone, world: replaces, setup: func(s *Setup) { s.Endpoints = map[string][]string{"a": {"h:1", "h:2", "h:3"}} },
-			want: "replace-member node 1 at 1s cannot be done to a at h:1, h:2, h:3: its nodes are not benchctl's: take the endpoints away, so that it starts nodes of its own, or take the fault away",
+			want: "cannot inject replace-member node 1 at 1s into a at h:1, h:2, h:3: the cluster is external: remove the endpoints so that benchctl starts the nodes, or remove the fault",
 		},
 		"no nodes": {
 			fault: "{do: kill, to: any, at: 1s}", nodes: 1, node: alone, world: func(w *world) { w.description.Capabilities = nil },
-			want: "kill any at 1s cannot be done to a with 1 node: the plugin starts no nodes: take the fault away, or choose a store whose nodes can suffer it",
+			want: "cannot inject kill any at 1s into a with 1 node: the plugin starts no nodes: remove the fault, or choose a store whose nodes benchctl starts",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -73,11 +73,11 @@ func (p *reading) experiment(root ast.Node) {
 	top := p.Fields(root, "an experiment", experimentFields...)
 	for _, name := range []string{"name", "stores", "workloads"} {
 		if _, ok := top[name]; !ok {
-			p.Fail(p.At(root), "the experiment lacks %s", name)
+			p.Fail(p.At(root), "the experiment is missing the field %q", name)
 		}
 	}
 	if p.Name = p.NameOf(top["name"]); !namePattern.MatchString(p.Name) {
-		p.Fail(p.At(top["name"].Value), "name: %q should be lower-case letters, digits and hyphens, a letter first", p.Name)
+		p.Fail(p.At(top["name"].Value), "invalid name %q: want lower-case letters, digits and hyphens, starting with a letter", p.Name)
 	}
 	if e, ok := top["summary"]; ok {
 		if p.Summary = p.TextOf(e); p.Summary == "" || strings.Contains(p.Summary, "\n") {
@@ -93,7 +93,7 @@ func (p *reading) experiment(root ast.Node) {
 			p.Hosts = append(p.Hosts, p.value(host))
 		}
 		if len(p.Hosts) == 0 {
-			p.Fail(p.At(e.Value), "hosts is an empty list: name at least one, such as %s, or leave it out", Local)
+			p.Fail(p.At(e.Value), "hosts is an empty list: name at least one, such as %s, or omit the field", Local)
 		}
 	}
 	if e, ok := top["until_decided"]; ok {
@@ -114,7 +114,7 @@ func (p *reading) experiment(root ast.Node) {
 	}
 	if e, ok := top["verify"]; ok {
 		if p.Verify = load.Verify(p.TextOf(e)); !slices.Contains(load.Verifications, p.Verify) {
-			p.Fail(p.At(e.Value), "verify: %q is none of %s", p.Verify, verifications())
+			p.Fail(p.At(e.Value), "verify: invalid value %q: want one of %s", p.Verify, verifications())
 		}
 	}
 	if e, ok := top["key_prefix"]; ok {
@@ -149,14 +149,14 @@ func list[T comparable](p *reading, e yamlfile.Entry, read func(yamlfile.Entry) 
 		items = p.Items(e)
 	}
 	if len(items) == 0 {
-		p.Fail(p.At(e.Value), "%s is an empty list: name at least one, or leave it out", e.Name)
+		p.Fail(p.At(e.Value), "%s is an empty list: name at least one, or omit the field", e.Name)
 	}
 	var values []T
 	seen := map[T]bool{}
 	for _, item := range items {
 		value := read(item)
 		if seen[value] {
-			p.Fail(item.At, "%s has %v twice", e.Name, value)
+			p.Fail(item.At, "%s lists %v twice", e.Name, value)
 		}
 		seen[value] = true
 		values = append(values, value)
@@ -167,7 +167,7 @@ func list[T comparable](p *reading, e yamlfile.Entry, read func(yamlfile.Entry) 
 func (p *reading) store(e yamlfile.Entry) string {
 	name := p.NameOf(e)
 	if !namePattern.MatchString(name) {
-		p.Fail(p.At(e.Value), "%s: %q is no name of a store, such as etcd", e.Name, name)
+		p.Fail(p.At(e.Value), "%s: invalid store name %q: want a name such as etcd", e.Name, name)
 	}
 	return name
 }
@@ -182,9 +182,9 @@ func (p *reading) duration(e yamlfile.Entry) time.Duration {
 	d, err := time.ParseDuration(text)
 	switch {
 	case err != nil:
-		p.Fail(at, "%s: %q is no duration such as 500ms, 10s or 2m", e.Name, text)
+		p.Fail(at, "%s: invalid duration %q: want a value such as 500ms, 10s or 2m", e.Name, text)
 	case d <= 0:
-		p.Fail(at, "%s: %v should be above 0", e.Name, d)
+		p.Fail(at, "%s: invalid duration %v: want a positive value", e.Name, d)
 	}
 	return d
 }
@@ -193,7 +193,7 @@ func (p *reading) distance(e yamlfile.Entry) time.Duration {
 	text, at := p.Scalar(e)
 	d, err := time.ParseDuration(text)
 	if err != nil {
-		p.Fail(at, "%s: %q is no duration such as 500us or 2ms", e.Name, text)
+		p.Fail(at, "%s: invalid duration %q: want a value such as 500us or 2ms", e.Name, text)
 	}
 	return d
 }
@@ -221,12 +221,12 @@ func (p *reading) setups(setups yamlfile.Entry) {
 	for _, item := range p.Items(setups) {
 		setup := p.setup(item.Value)
 		if setup.Name != "" && slices.ContainsFunc(p.Setups, func(other Setup) bool { return other.Name == setup.Name }) {
-			p.Fail(item.At, "two setups are called %s: give each a name of its own", setup.Name)
+			p.Fail(item.At, "two setups are called %s: give each a unique name", setup.Name)
 		}
 		p.Setups = append(p.Setups, setup)
 	}
 	if len(p.Setups) == 0 {
-		p.Fail(p.At(setups.Value), "setups is an empty list: name at least one, or leave it out")
+		p.Fail(p.At(setups.Value), "setups is an empty list: name at least one, or omit the field")
 	}
 }
 
@@ -235,7 +235,7 @@ func (p *reading) setup(node ast.Node) Setup {
 	fields := p.Fields(node, "a setup", setupFields...)
 	if e, ok := fields["name"]; ok {
 		if setup.Name = p.NameOf(e); !namePattern.MatchString(setup.Name) {
-			p.Fail(p.At(e.Value), "name: %q should be lower-case letters, digits and hyphens, a letter first", setup.Name)
+			p.Fail(p.At(e.Value), "invalid name %q: want lower-case letters, digits and hyphens, starting with a letter", setup.Name)
 		}
 	}
 	if e, ok := fields["reads"]; ok {
@@ -283,7 +283,7 @@ func (p *reading) setup(node ast.Node) Setup {
 func (p *reading) consistency(e yamlfile.Entry) driver.Consistency {
 	c := driver.Consistency(p.value(e))
 	if !slices.Contains(driver.ReadConsistencies, c) {
-		p.Fail(p.At(e.Value), "%s: %q is none of linearizable, sequential, stale", e.Name, c)
+		p.Fail(p.At(e.Value), "%s: invalid value %q: want one of linearizable, sequential, stale", e.Name, c)
 	}
 	return c
 }
@@ -332,7 +332,7 @@ func (p *reading) workload(item yamlfile.Entry) Workload {
 	fields := p.Fields(item.Value, "a workload", workloadFields...)
 	ref, ok := fields["workload"]
 	if !ok {
-		p.Fail(item.At, "the workload lacks its name: write workload: read-write, or that of a file")
+		p.Fail(item.At, "the field \"workload\" is missing: give a workload name such as read-write, or a file path")
 	}
 	w := Workload{Definition: p.definition(ref), Params: map[string][]string{}}
 	if params, ok := fields["params"]; ok {
@@ -403,7 +403,7 @@ func (p *reading) exclusions(exclude yamlfile.Entry) {
 		expression := p.excluded(item)
 		excludes := func(run Run) bool { return selects(expression, run.planned(p.Labels)) }
 		if !slices.ContainsFunc(combinations, excludes) {
-			p.Fail(item.At, "%q excludes nothing: no run of this experiment is selected by it", expression)
+			p.Fail(item.At, "%q excludes nothing: it matches no run of this experiment", expression)
 		}
 		left = slices.DeleteFunc(slices.Clone(left), excludes)
 		p.Exclude = append(p.Exclude, expression)
@@ -423,11 +423,11 @@ func (p *reading) excluded(e yamlfile.Entry) *selection.Expression {
 		p.Fail(p.At(e.Value), "%v", err)
 	}
 	if expression.Last() > 0 {
-		p.Fail(p.At(e.Value), "selection %q: last:N is of runs that were executed", text)
+		p.Fail(p.At(e.Value), "selection %q: last:N applies only to archived runs", text)
 	}
 	for _, key := range expression.Keys() {
 		if known, _ := selection.Lookup(key); !known.Planned {
-			p.Fail(p.At(e.Value), "selection %q: %s is not known before a run is executed; what is known are %s",
+			p.Fail(p.At(e.Value), "selection %q: %s is not known before a run is executed; use one of %s",
 				text, key, selection.Names(func(k selection.Key) bool { return k.Planned }))
 		}
 	}

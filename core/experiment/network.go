@@ -41,7 +41,7 @@ func (r Run) onNetwork() Run {
 }
 
 // ErrNetwork matches errors for a setup that cannot use an emulated network.
-var ErrNetwork = errors.New("no network for the nodes")
+var ErrNetwork = errors.New("cannot use an emulated network")
 
 // checkNetwork rejects a setup that mixes the emulated network with other hosts, or sets a
 // distance for nodes that are not on it.
@@ -49,17 +49,17 @@ func (s Setup) checkNetwork() error {
 	networked := slices.Contains(s.NodeHosts, selection.OnNetwork)
 	switch {
 	case networked && len(s.NodeHosts) > 1:
-		return errkind.Errorf(ErrNetwork, "%s gives each node a host of its own: name no others beside it", selection.OnNetwork)
+		return errkind.Errorf(ErrNetwork, "the node host %q gives each node its own emulated host and cannot be combined with other hosts", selection.OnNetwork)
 	case len(s.Distance) > 0 && len(s.NodeHosts) > 0 && !networked:
-		return errkind.Errorf(ErrNetwork, "the distance between nodes on %s is what it is: let them live on %s, or take the distance away", s.NodeHosts[0], selection.OnNetwork)
+		return errkind.Errorf(ErrNetwork, "cannot emulate a round-trip time between nodes on %s: set the node hosts to %q, or remove \"distance\"", s.NodeHosts[0], selection.OnNetwork)
 	case len(s.Distance) > 0 && len(s.Endpoints) > 0:
-		return errkind.Errorf(ErrNetwork, "the distance between nodes that run already is what it is: take the endpoints away, or the distance")
+		return errkind.Errorf(ErrNetwork, "cannot emulate a round-trip time in an external cluster: remove the endpoints or \"distance\"")
 	case (networked || len(s.Distance) > 0) && slices.Max(s.Nodes) >= network.Most:
-		return errkind.Errorf(ErrNetwork, "a network on this machine has a host for the load and at most %d for nodes, not %d: take fewer nodes, or their hosts away", network.Most-1, slices.Max(s.Nodes))
+		return errkind.Errorf(ErrNetwork, "an emulated network supports at most %d nodes, not %d: use fewer nodes, or run without the emulated network", network.Most-1, slices.Max(s.Nodes))
 	}
 	for _, distance := range s.Distance {
 		if distance < 0 {
-			return errkind.Errorf(ErrNetwork, "a distance of %v is less than none", distance)
+			return errkind.Errorf(ErrNetwork, "invalid distance %v: the round-trip time cannot be negative", distance)
 		}
 	}
 	return nil
@@ -95,7 +95,7 @@ func (k *deployments) launchOnNetwork(ctx context.Context, r Run) (*deployment, 
 // overhead is measured once per experiment.
 func (e *execution) costOfDistance(ctx context.Context) (record.Warning, error) {
 	if e.networkCost == nil {
-		e.executor.Observer.Doing("measuring what a network costs")
+		e.executor.Observer.Doing("measuring the overhead of the emulated network")
 		cost, err := e.executor.NetworkCost(ctx)
 		if err != nil {
 			return record.Warning{}, err

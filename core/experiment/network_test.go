@@ -92,11 +92,11 @@ func TestDistances(t *testing.T) {
 func TestRejectsInvalidNetworkSetups(t *testing.T) {
 	far := []time.Duration{time.Millisecond}
 	for want, setup := range map[string]Setup{
-		"network gives each node a host of its own: name no others beside it":                                                       {NodeHosts: []string{"network", "ssh:n1"}},
-		"the distance between nodes on ssh:n1 is what it is: let them live on network, or take the distance away":                   {NodeHosts: []string{"ssh:n1"}, Distance: far},
-		"the distance between nodes that run already is what it is: take the endpoints away, or the distance":                       {Endpoints: map[string][]string{"a": {"h:1"}}, Distance: far},
-		"a distance of -1ms is less than none":                                                                                      {Distance: []time.Duration{-time.Millisecond}},
-		"a network on this machine has a host for the load and at most 31 for nodes, not 32: take fewer nodes, or their hosts away": {Nodes: []int{32}, NodeHosts: []string{"network"}},
+		"the node host \"network\" gives each node its own emulated host and cannot be combined with other hosts":             {NodeHosts: []string{"network", "ssh:n1"}},
+		"cannot emulate a round-trip time between nodes on ssh:n1: set the node hosts to \"network\", or remove \"distance\"": {NodeHosts: []string{"ssh:n1"}, Distance: far},
+		"cannot emulate a round-trip time in an external cluster: remove the endpoints or \"distance\"":                       {Endpoints: map[string][]string{"a": {"h:1"}}, Distance: far},
+		"invalid distance -1ms: the round-trip time cannot be negative":                                                       {Distance: []time.Duration{-time.Millisecond}},
+		"an emulated network supports at most 31 nodes, not 32: use fewer nodes, or run without the emulated network":         {Nodes: []int{32}, NodeHosts: []string{"network"}},
 	} {
 		setup.Reads = []driver.Consistency{driver.Linearizable}
 		if setup.Nodes == nil {

@@ -89,7 +89,7 @@ func TestRunEndsAfterLastNodeExits(t *testing.T) {
 			t.Errorf("%+v after %v, %v", outcome, time.Since(began), err)
 		}
 		run := w.runs[0]
-		if run.state != record.Failed || !strings.HasPrefix(run.failure, "all nodes have ended during the run") {
+		if run.state != record.Failed || !strings.HasPrefix(run.failure, "all nodes exited during the run") {
 			t.Errorf("%s: %s", run.state, run.failure)
 		}
 		expect(t, "events", run.history(node.Serving), "4s node-exited node-1 signal: killed; 4s node-exited node-2 signal: killed; 4s node-exited node-3 signal: killed; "+

@@ -83,12 +83,12 @@ func (p *Plan) checkPaired() error {
 		}
 		switch n := len(round); {
 		case n == 1:
-			return refuse("%s has no other side with the same workload, parameters, threads and nodes: name two stores or two setups", round[0])
+			return refuse("%s has no other store or setup with the same workload, parameters, threads and nodes: name two stores or two setups", round[0])
 		case n > maxSides:
-			return refuse("%d sides would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
+			return refuse("%d clusters would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
 		}
 		if endpoint := sharedEndpoint(round); endpoint != "" {
-			return refuse("two sides use the cluster at %s, so the work that it defers for one would slow the other down", endpoint)
+			return refuse("two setups use the cluster at %s, so background work caused by one would slow down the other", endpoint)
 		}
 	}
 	return nil
@@ -101,7 +101,7 @@ func unsliceable(p load.Phase) string {
 	}
 	switch {
 	case len(p.Faults) > 0:
-		return "injects faults, and the store would recover during the other sides' slices"
+		return "injects faults, and the store would recover during the other stores' time slices"
 	case p.Until != nil:
 		return "searches for a rate, and pauses would let the store sustain a rate that it cannot"
 	case p.Warmup:
@@ -109,11 +109,11 @@ func unsliceable(p load.Phase) string {
 	case p.Rate > 0:
 		return "is an open loop, and pauses would hide the queueing that it measures"
 	case p.Think > 0:
-		return "has think time, and every slice would start all threads at the same moment"
+		return "has think time, and every slice would start all threads at the same time"
 	case p.Active > 0:
 		return "limits or ramps its active threads, and every slice starts all threads"
 	case p.Watchers > 0:
-		return "has watchers, whose events would arrive during the other sides' slices"
+		return "has watchers, whose events would arrive during the other stores' time slices"
 	case has(func(op sample.Op) bool { return op.Target() == sample.TargetBarrier }):
 		return "has a barrier, at which threads would wait for those whose slice has ended"
 	case has(func(op sample.Op) bool { return op == sample.OpExpire }):

@@ -162,10 +162,10 @@ func NewPlan(spec Spec) (*Plan, error) {
 // Sentinel errors for an invalid spec, for use with errors.Is.
 var (
 	ErrNoStore   = errors.New("no store")
-	ErrNumber    = errors.New("too few or too many") // repeats, threads or nodes
-	ErrEndpoints = errors.New("not an endpoint for each node")
-	ErrOption    = errors.New("option of another store")
-	ErrHosts     = errors.New("hosts that the load cannot come from")
+	ErrNumber    = errors.New("number out of range") // repeats, threads or nodes
+	ErrEndpoints = errors.New("want one endpoint per node")
+	ErrOption    = errors.New("option for a store that is not in the experiment")
+	ErrHosts     = errors.New("unusable load generator hosts")
 )
 
 func (s Spec) check() error {
@@ -227,7 +227,7 @@ func (s Spec) checkSetup(setup Setup) error {
 		}
 	}
 	if _, taken := s.Labels[selection.SetupLabel]; taken && setup.Name != "" {
-		return fmt.Errorf("the label %s is the name of each run's setup here, such as %q: call the other label something else", selection.SetupLabel, setup.Name)
+		return fmt.Errorf("the label %q is reserved for setup names such as %q: rename your label", selection.SetupLabel, setup.Name)
 	}
 	return nil
 }

@@ -82,9 +82,9 @@ func TestRejectsInvalidSpecs(t *testing.T) {
 		"nodes with URLs": {func(s *Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"x:1"}} },
 			"store a has 1 endpoint, so the number of nodes must be 1"},
 		"password in a URL": {func(s *Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"http://me:secret@x:1"}} },
-			"an endpoint of a has a user or password in it, and endpoints are archived"},
+			"an endpoint of a contains a user name or password, which would be archived"},
 		"label of a setup": {func(s *Spec) { s.Setups[0].Name, s.Labels = "durable", map[string]string{"setup": "x"} },
-			`the label setup is the name of each run's setup here, such as "durable"`},
+			`the label "setup" is reserved for setup names such as "durable"`},
 		"too many":        {func(s *Spec) { s.Repeat = 1e5 }, "number of runs is 1,600,000, which exceeds the limit of 100,000"},
 		"nothing is left": {func(s *Spec) { s.Exclude = append(s.Exclude, expression(t, "nodes:(1 OR 3)")) }, "every run is excluded"},
 	}
@@ -193,7 +193,7 @@ func TestRejectsOperationUnsupportedByPlugin(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = plan.DriverSetup(protocol.Description{Name: "a", Ops: []sample.Op{sample.OpCreate, sample.OpSet}}, plan.Runs[0])
-	if err == nil || err.Error() != "workload create-set-delete@1 needs the operation delete, which plugin a lacks; it has create, set" {
+	if err == nil || err.Error() != "workload create-set-delete@1 needs the operation delete, which plugin a does not support; it supports create, set" {
 		t.Error(err)
 	}
 }

@@ -65,13 +65,13 @@ func TestPlansThatCannotBeResumed(t *testing.T) {
 	}
 	cases := map[string]struct{ old, new, want string }{
 		"no JSON":      {`{"version"`, `{version`, "read the plan: invalid character 'v'"},
-		"newer":        {`"version":1`, `"version":2`, "it has version 2, this benchctl knows 1: upgrade benchctl"},
-		"no runs":      {`"runs":[`, `"runs":[],"more":[`, "it lacks its runs or their timeout"},
-		"no timeout":   {`"timeout_ns":5000000000`, `"timeout_ns":0`, "it lacks its runs or their timeout"},
-		"no margin":    {`"timeout_ns"`, `"until_decided":1.5,"timeout_ns"`, "it is to run until it is decided within a margin of 1.5"},
-		"other order":  {`"position":1,`, `"position":7,`, "run at position 1: it is numbered 7"},
-		"no threads":   {`"threads":1,`, `"threads":0,`, "it lacks its nodes or threads"},
-		"other reads":  {`"reads":"linearizable"`, `"reads":"late"`, `run at position 0: reads are "late"`},
+		"newer":        {`"version":1`, `"version":2`, "unsupported version 2 (this benchctl supports version 1): upgrade benchctl"},
+		"no runs":      {`"runs":[`, `"runs":[],"more":[`, "the runs or the timeout are missing"},
+		"no timeout":   {`"timeout_ns":5000000000`, `"timeout_ns":0`, "the runs or the timeout are missing"},
+		"no margin":    {`"timeout_ns"`, `"until_decided":1.5,"timeout_ns"`, "invalid margin 1.5 for running until decided"},
+		"other order":  {`"position":1,`, `"position":7,`, "run at position 1: unexpected position number 7"},
+		"no threads":   {`"threads":1,`, `"threads":0,`, "invalid number of nodes, threads or repeats"},
+		"other reads":  {`"reads":"linearizable"`, `"reads":"late"`, `run at position 0: invalid read consistency "late"`},
 		"no workload":  {`"workload":"create-set-delete@1"`, `"workload":"x@1"`, `no workload "x@1" is shipped`},
 		"no parameter": {`"size":"`, `"sise":"`, `has no parameter "sise"`},
 	}

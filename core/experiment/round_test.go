@@ -212,9 +212,9 @@ func TestPlansThatCannotBePaired(t *testing.T) {
 	for want, change := range map[string]func(*Plan){
 		"cannot be reused":   func(p *Plan) { p.ReuseClusters = true },
 		"one load generator": func(p *Plan) { p.Hosts = []string{Local, Local} },
-		"has no other side":  func(p *Plan) { p.Runs = p.Runs[:1] },
+		"has no other store": func(p *Plan) { p.Runs = p.Runs[:1] },
 		"the limit is 8":     func(p *Plan) { p.Runs = slices.Repeat(p.Runs, 5) },
-		"two sides use the cluster": func(p *Plan) {
+		"two setups use the cluster": func(p *Plan) {
 			p.Runs[0].Endpoints, p.Runs[1].Endpoints = []string{"localhost:1"}, []string{"http://127.0.0.1:1"}
 		},
 		"injects faults":      phase(load.Phase{Warmup: true, Faults: []load.Fault{{}}}),

@@ -211,7 +211,7 @@ func (p *Plan) Title() string {
 func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Setup, error) {
 	for _, op := range run.load.Ops() {
 		if !description.Can(op) {
-			return driver.Setup{}, &Refused{fmt.Sprintf("workload %s needs the operation %s, which plugin %s lacks; it has %s",
+			return driver.Setup{}, &Refused{fmt.Sprintf("workload %s needs the operation %s, which plugin %s does not support; it supports %s",
 				run.Workload, op, description.Name, names(description.Ops))}
 		}
 	}

@@ -152,7 +152,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		err = nil // the load was stopped deliberately
 	}
 	if err == nil && len(s.violations) == 0 && r.noneRuns() {
-		return fmt.Errorf("all nodes have ended during the run: what they said last is in their logs, which `benchctl show %d` prints", r.writer.ID())
+		return fmt.Errorf("all nodes exited during the run: `benchctl show %d` prints their logs", r.writer.ID())
 	}
 	if err == nil {
 		err = s.failure()

@@ -131,7 +131,7 @@ func (s *sink) succeeded(p load.Stage, samples int64) {
 	}
 	text := fmt.Sprintf("%s, phase %s: no operation was executed", s.run, p.Name)
 	if failed > 0 {
-		text = fmt.Sprintf("%s, phase %s: of %s not one succeeded; the first said %s", s.run, p.Name, format.Count(int(failed), "operation"), firstOf(s.failed))
+		text = fmt.Sprintf("%s, phase %s: %s failed and none succeeded; first error: %s", s.run, p.Name, format.Count(int(failed), "operation"), firstOf(s.failed))
 	}
 	s.empty = append(s.empty, errors.New(text))
 }
@@ -186,7 +186,7 @@ func (s *sink) Finished(f protocol.Finished) error {
 
 // ErrViolated matches the failure of a run in which the store lost or contradicted an
 // acknowledged operation. The finding stands even if other runs pass.
-var ErrViolated = errors.New("the store has not kept what it acknowledged")
+var ErrViolated = errors.New("the store lost or contradicted an acknowledged operation")
 
 // failure returns the error, if any, that fails a run whose load ran to completion.
 func (s *sink) failure() error {
@@ -201,7 +201,7 @@ func (s *sink) several(errs []error, other string) error {
 	if len(errs) < 2 {
 		return errors.Join(errs...)
 	}
-	return fmt.Errorf("%w; and %s: `benchctl show %d` has all of them", errs[0], count(len(errs)-1, other), s.writer.ID())
+	return fmt.Errorf("%w; and %s: `benchctl show %d` lists them all", errs[0], count(len(errs)-1, other), s.writer.ID())
 }
 
 func (s *sink) warn(warnings ...record.Warning) { warn(s.writer, s.run, warnings...) }

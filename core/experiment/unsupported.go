@@ -13,7 +13,7 @@ import (
 // Lack is an operation that a load needs and a setup cannot execute.
 type Lack struct {
 	What string // such as "transaction" or "set with values of 2 MiB"
-	But  string // such as "lacks it" or "takes 1 MiB at most"
+	But  string // such as "does not support it" or "accepts at most 1 MiB"
 }
 
 // roomForKey is the number of bytes that each key of a transaction counts towards
@@ -34,7 +34,7 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 	here := plugin.Of(g)
 	for _, op := range l.Ops() {
 		if !here.Can(op) {
-			add(op, "", "lacks it; it has "+names(here.Ops))
+			add(op, "", "does not support it; it supports "+names(here.Ops))
 		}
 	}
 	value := l.Values.Largest()
@@ -47,11 +47,11 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 			switch {
 			case !op.TakesValue():
 			case !op.Several() && large(value):
-				add(op, " with values of "+size(value), "takes "+size(g.LargestValue)+" at most")
+				add(op, " with values of "+size(value), "accepts at most "+size(g.LargestValue))
 			case op.Several() && g.LargestTransaction > 0 && keys > g.LargestTransaction:
-				add(op, fmt.Sprintf(" with %d keys", keys), fmt.Sprintf("takes %d at most", g.LargestTransaction))
+				add(op, fmt.Sprintf(" with %d keys", keys), fmt.Sprintf("accepts at most %d", g.LargestTransaction))
 			case op.Several() && large(bytes):
-				add(op, " with "+size(bytes)+" of keys and values", "takes "+size(g.LargestValue)+" at most")
+				add(op, " with "+size(bytes)+" of keys and values", "accepts at most "+size(g.LargestValue))
 			}
 		}
 	}

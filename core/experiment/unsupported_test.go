@@ -48,13 +48,13 @@ func TestRejectsOperationsUnsupportedBySetup(t *testing.T) {
 		{deployed, driver.Guarantees{}, ""},
 		{deployed, driver.Guarantees{LargestValue: 62_500, LargestTransaction: 50}, ""},
 		{deployed, driver.Guarantees{Lacks: []driver.Capability{driver.CapabilityTransaction}},
-			"workload many@1 needs the operation transaction, and a with 3 nodes (sync=no) lacks it; it has create, set"},
+			"workload many@1 needs the operation transaction, and a with 3 nodes (sync=no) does not support it; it supports create, set"},
 		{external, driver.Guarantees{LargestTransaction: 49},
-			"workload many@1 needs the operation transaction with 50 keys, and a at h:1 takes 49 at most"},
+			"workload many@1 needs the operation transaction with 50 keys, and a at h:1 accepts at most 49"},
 		{external, driver.Guarantees{LargestValue: 62_499},
-			"workload many@1 needs the operation transaction with 62,500 B of keys and values, and a at h:1 takes 62,499 B at most"},
+			"workload many@1 needs the operation transaction with 62,500 B of keys and values, and a at h:1 accepts at most 62,499 B"},
 		{external, driver.Guarantees{LargestValue: 999},
-			"workload many@1 needs the operation create with values of 1,000 B, and a at h:1 takes 999 B at most"},
+			"workload many@1 needs the operation create with values of 1,000 B, and a at h:1 accepts at most 999 B"},
 	} {
 		got := ""
 		if err := c.run.CheckGuarantees(plugin, c.guarantees); err != nil {

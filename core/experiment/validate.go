@@ -24,18 +24,18 @@ func CheckEndpoints(store string, endpoints []string) error {
 	first := map[string]string{}
 	for _, endpoint := range endpoints {
 		if strings.Contains(endpoint, "@") {
-			return fmt.Errorf("an endpoint of %s has a user or password in it, and endpoints are archived: name them without, and give credentials by the option %s.credentials", store, store)
+			return fmt.Errorf("an endpoint of %s contains a user name or password, which would be archived: remove it and use the option %s.credentials", store, store)
 		}
 		address := address(endpoint)
 		if address == "" {
-			return errkind.Errorf(ErrEndpoints, "an endpoint of %s is empty: give each node's, such as 10.0.0.1:2379", store)
+			return errkind.Errorf(ErrEndpoints, "an endpoint of %s is empty: give each node's address, such as 10.0.0.1:2379", store)
 		}
 		if other, twice := first[address]; twice {
 			same := fmt.Sprintf("%s twice", endpoint)
 			if other != endpoint {
-				same = fmt.Sprintf("%s and %s, which are the same", other, endpoint)
+				same = fmt.Sprintf("%s and %s, which are the same address", other, endpoint)
 			}
-			return errkind.Errorf(ErrEndpoints, "the endpoints of %s have %s: name each node once", store, same)
+			return errkind.Errorf(ErrEndpoints, "the endpoints of %s include %s: name each node once", store, same)
 		}
 		first[address] = endpoint
 	}

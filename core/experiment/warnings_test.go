@@ -176,7 +176,7 @@ func failing(in string, failed, succeeded int64) func(context.Context, protocol.
 }
 
 func TestPhaseWithoutSuccessFailsRun(t *testing.T) {
-	const text = "a, 3 nodes, 1 thread, phase %s: of 6 operations not one succeeded; the first said other: mvcc: database space exceeded"
+	const text = "a, 3 nodes, 1 thread, phase %s: 6 operations failed and none succeeded; first error: other: mvcc: database space exceeded"
 	cases := map[string]struct {
 		load    func(context.Context, protocol.RunRequest, protocol.Sink) error
 		failure string
@@ -215,5 +215,5 @@ func TestPhasesWithoutASuccess(t *testing.T) {
 	if outcome, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil || outcome.Failed != 1 {
 		t.Errorf("%+v, %v", outcome, err)
 	}
-	expect(t, "failure", w.runs[0].failure, "a, 3 nodes, 1 thread, phase create: no operation was executed; and 2 other phases: `benchctl show 1` has all of them")
+	expect(t, "failure", w.runs[0].failure, "a, 3 nodes, 1 thread, phase create: no operation was executed; and 2 other phases: `benchctl show 1` lists them all")
 }

@@ -133,7 +133,7 @@ func (c *conductor) execute(ctx context.Context, phase int) error {
 	for i := range c.clocks {
 		bounds := c.clocks[i].At(now)
 		if !bounds.Possible() {
-			return fmt.Errorf("the clock of load generator %s was set or stood still, or drifts by more than %g ppm: times of its threads cannot be told", c.Members[i].Name, clock.Drift*1e6)
+			return fmt.Errorf("the clock of load generator %s jumped, stalled or drifted by more than %g ppm, so its timestamps are unreliable", c.Members[i].Name, clock.Drift*1e6)
 		}
 		offsets[i] = bounds.Middle()
 		in = max(in, startsInTrips*c.clocks[i].RoundTrip())
