@@ -283,7 +283,7 @@ func TestBadChunksFailTheRun(t *testing.T) {
 		"gap":            {sample.Header{First: 7, Count: 2}, encode(good), "the samples before it end at 2"},
 		"count":          {sample.Header{First: 2, Count: 3}, encode(good), "it holds 2 samples, should hold 3"},
 		"checksum":       {sample.Header{First: 2, Count: 2}, damaged, "checksum"},
-		"nothing":        {sample.Header{First: 2, Count: 2}, nil, "0 bytes are too few"},
+		"nothing":        {sample.Header{First: 2, Count: 2}, nil, "too short (0 bytes)"},
 		"backwards":      {sample.Header{First: 2, Count: 2}, encode(backwards), "sample 3 ends before"},
 	}
 	a := open(t)

@@ -325,7 +325,7 @@ func TestVerifyFindsProblems(t *testing.T) {
 	testenv.WithoutRace(t)
 	const flip = "update chunks set data = cast(substr(data, 1, length(data) - 1) || x'5a' as blob) where run_id = 1 and phase = 1 and thread = 0 and first = 300"
 	cases := []struct{ name, change, want string }{
-		{"chunk", flip, "run 1: phase create, thread 0, chunk from sample 300: damaged chunk: checksum"},
+		{"chunk", flip, "run 1: phase create, thread 0, chunk from sample 300: corrupt chunk: checksum"},
 		{"lost chunk", "delete from chunks where run_id = 1 and phase = 1 and thread = 0 and first = 300", "run 1: phase create, thread 0, chunk from sample 600: the samples before it end at 300"},
 		{"lost last chunk", "delete from chunks where run_id = 1 and phase = 1 and thread = 0 and first = 600", "run 1: phase create has 1500 samples, and phases says 1800"},
 		{"count", "update chunks set count = 299 where run_id = 1 and phase = 2 and thread = 1 and first = 600", "it holds 300 samples, should hold 299"},
@@ -393,7 +393,7 @@ func TestSamplesOfCorruptChunk(t *testing.T) {
 		}
 		err = rows.Err()
 	}
-	const want = "run 1, thread 0, chunk 2: damaged chunk: checksum"
+	const want = "run 1, thread 0, chunk 2: corrupt chunk: checksum"
 	if !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), want) {
 		t.Errorf("SQL: %v", err)
 	}

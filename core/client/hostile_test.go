@@ -210,7 +210,7 @@ func TestRejectsInvalidResponses(t *testing.T) {
 	}{
 		"another name":          {document(`{"name": "good"}`), describe, `plugin bad reports the store name "good": its binary must be named benchctl-plugin-good`},
 		"no JSON":               {document(`so`), describe, "plugin bad: its description cannot be read: invalid character 's' looking for beginning of value"},
-		"an unknown operation":  {document(`{"ops": ["fly"]}`), describe, `plugin bad: its description cannot be read: no operation "fly"`},
+		"an unknown operation":  {document(`{"ops": ["fly"]}`), describe, `plugin bad: its description cannot be read: unknown operation "fly"`},
 		"a document of 5 MB":    {document(strings.Repeat(" ", 5<<20)), prepare, "plugin bad: its guarantees of 5242880 bytes is too large: the limit is 4194304"},
 		"a message of 65 MB":    {failing(codes.ResourceExhausted, "received message larger than max"), prepare, "plugin bad sent a message of more than 64 MiB when it was asked to prepare the setup: report this to the plugin's author"},
 		"a number for a text":   {document(`{"reads": 3}`), prepare, "plugin bad: its guarantees cannot be read: json: cannot unmarshal number into Go struct field .plain.reads of type driver.Consistency"},

@@ -191,7 +191,7 @@ func TestReportsProtocolViolations(t *testing.T) {
 		"a negative thread":           {2, instead, chunk(0, -1, 0, ok), "a Chunk of phase write is from thread -1, but the load generator has 3 threads starting at 0"},
 		"samples that are left out":   {2, instead, chunk(0, 0, 7, ok), "a Chunk of phase write, thread 0 begins with sample 7, want sample 0"},
 		"samples that come twice":     {3, before, chunk(0, 0, 0, ok), "a Chunk of phase write, thread 0 begins with sample 0, want sample 3"},
-		"damaged samples":             {2, instead, damaged, "a Chunk of phase write, thread 0 cannot be read: damaged chunk: checksum is"},
+		"damaged samples":             {2, instead, damaged, "a Chunk of phase write, thread 0 cannot be read: corrupt chunk: checksum is"},
 		"more samples than are there": {2, instead, uncounted, "a Chunk of phase write, thread 0 has 1 samples but declares 2"},
 		"a time in 200 years":         {2, instead, with(func(s *sample.Sample) { s.Start += int64(200 * year); s.Intended = s.Start }), "sample 0 of phase write, thread 0 lies ahead of benchctl's clock"},
 		"a latency of 200 years":      {2, instead, with(func(s *sample.Sample) { s.Latency = int64(200 * year) }), "sample 0 of phase write, thread 0 lies ahead of benchctl's clock"},

@@ -330,7 +330,7 @@ func TestMargins(t *testing.T) {
 		}
 	}
 	for _, text := range []string{"", "5", "0.05", "0%", "100%", "-5%", "five%", "1e1%", "5%%"} {
-		if got, err := ParseMargin(text); err == nil || err.Error() != fmt.Sprintf("%q is no percentage above 0 and below 100, such as 5%%", text) {
+		if got, err := ParseMargin(text); err == nil || err.Error() != fmt.Sprintf("%q is not a percentage above 0 and below 100, such as 5%%", text) {
 			t.Errorf("%s: %v, %v", text, got, err)
 		}
 	}
@@ -350,7 +350,7 @@ func TestParseFileWithUntilDecided(t *testing.T) {
 	}
 	for more, want := range map[string]string{
 		"until_decided: 5\n":             "x.yaml:5:16: until_decided is a number: it should be text",
-		"until_decided: soon\n":          `x.yaml:5:16: until_decided: "soon" is no percentage above 0 and below 100, such as 5%`,
+		"until_decided: soon\n":          `x.yaml:5:16: until_decided: "soon" is not a percentage above 0 and below 100, such as 5%`,
 		"until_decided: 5%\nrepeat: 3\n": "x.yaml:1:1: when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 3 blocks: want 6 (the minimum for a verdict) to 200",
 	} {
 		if _, err := parse(file + more); err == nil || err.Error() != want {

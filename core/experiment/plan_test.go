@@ -78,7 +78,7 @@ func TestRejectsInvalidSpecs(t *testing.T) {
 		"many nodes":    {func(s *Spec) { s.Setups[0].Nodes = []int{1<<32 + 1} }, "nodes 4294967297: want at most 1000"},
 		"many repeats":  {func(s *Spec) { s.Repeat = 1 << 40 }, "repeats 1099511627776: want at most 100000"},
 		"other option":  {func(s *Spec) { s.Setups[0].Options = map[string]map[string][]string{"c": {}} }, "store c, but the experiment uses only a, b"},
-		"bad parameter": {func(s *Spec) { s.Workloads[0].Params["size"] = []string{"x"} }, `"x" is no whole number`},
+		"bad parameter": {func(s *Spec) { s.Workloads[0].Params["size"] = []string{"x"} }, `"x" is not an integer`},
 		"nodes with URLs": {func(s *Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"x:1"}} },
 			"store a has 1 endpoint, so the number of nodes must be 1"},
 		"password in a URL": {func(s *Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"http://me:secret@x:1"}} },

@@ -19,9 +19,9 @@ type Measure string
 
 // The measures.
 const (
-	ByTime  Measure = "how much longer it takes, such as 50ms"
-	ByShare Measure = "the share that is lost, such as 5%"
-	ByRate  Measure = "what passes in a second at most, such as 10Mbit"
+	ByTime  Measure = "the added latency, such as 50ms"
+	ByShare Measure = "the packet loss, such as 5%"
+	ByRate  Measure = "the bandwidth limit, such as 10Mbit"
 )
 
 // measure returns the kind of the amount, or "" for the zero value.
@@ -56,7 +56,7 @@ func ParseAmount(text string) (Amount, error) {
 	if d, err := time.ParseDuration(text); err == nil && d > 0 {
 		return Amount{Time: d}, nil
 	}
-	return Amount{}, fmt.Errorf("%q is no amount above 0 such as 50ms, 5%% or 10Mbit", text)
+	return Amount{}, fmt.Errorf("invalid amount %q: want a positive value such as 50ms, 5%% or 10Mbit", text)
 }
 
 // counted parses a positive number followed by the given unit.

@@ -243,30 +243,30 @@ func (f Fault) String() string {
 func (f Fault) Breach(p Phase) *Breach {
 	needs, known := f.Do.Needs()
 	if !known {
-		return rule(false, "do", "do: %q is none of %s", f.Do, ActionNames())
+		return rule(false, "do", "do: %q is not one of %s", f.Do, ActionNames())
 	}
 	first, field := f.At, "at"
 	if f.Every != 0 {
 		first, field = f.Every, "every"
 	}
 	return cmp.Or(
-		rule(needs.Target != Must || f.To != "", "do", "%s lacks to, whom it befalls: one of %s, or the number of a node", f.Do, Targets),
-		rule(needs.Target != No || f.To == "", "to", "%s is done to the store as a whole: take to away", f.Do),
-		rule(f.To == "" || f.To.Number() > 0 || slices.Contains(Targets, f.To), "to", "to: %q is none of %s, and no number of a node, from 1", f.To, Targets),
-		rule(f.Every == 0 || f.At == 0, "at", "a fault comes at a moment of the phase or every so often: give one of at and every"),
+		rule(needs.Target != Must || f.To != "", "do", "%s needs a target (`to`): one of %s, or a node number", f.Do, Targets),
+		rule(needs.Target != No || f.To == "", "to", "%s applies to the whole cluster: remove the target (`to`)", f.Do),
+		rule(f.To == "" || f.To.Number() > 0 || slices.Contains(Targets, f.To), "to", "to: %q is not one of %s, or a node number starting at 1", f.To, Targets),
+		rule(f.Every == 0 || f.At == 0, "at", "a fault needs exactly one of `at` and `every`"),
 		rule(first >= 0, field, "%s: %v is negative", field, first),
 		rule(f.For >= 0, "for", "for: %v is negative", f.For),
-		rule(needs.By != "" || f.By == Amount{}, "by", "%s is not done by an amount: take by away", f.Do),
-		rule(needs.By == f.By.measure(), "do", "%s needs by, %s", f.Do, needs.By),
-		rule(needs.Links || f.From == "", "from", "%s befalls nodes, and not their links: take from away", f.Do),
-		rule(needs.Links || f.Way == "", "way", "%s befalls nodes, and not their links: take way away", f.Do),
-		rule(f.From == "" || slices.Contains(AllPeers, f.From), "from", "from: %q is none of %s", f.From, AllPeers),
-		rule(f.Way == "" || slices.Contains(Ways, f.Way), "way", "way: %q is none of %s", f.Way, Ways),
-		rule(f.To != ToEach || f.Every > 0, "to", "each takes the nodes in their order, the next one each time: give every instead of at"),
-		rule(needs.Time != Must || f.For > 0, "do", "%s lacks for, how long it lasts", f.Do),
-		rule(needs.Time != No || f.For == 0, "for", "%s lasts as long as it takes: take for away", f.Do),
-		rule(f.Every == 0 || f.For < f.Every, "for", "what lasts %v and comes every %v is never over: make for shorter than every", f.For, f.Every),
-		rule(p.For == 0 || first < p.For, field, "%s is to come %v after the phase's start, and the phase ends after %v: let it come earlier, or the phase last longer", f.Do, first, p.For),
+		rule(needs.By != "" || f.By == Amount{}, "by", "%s takes no amount: remove `by`", f.Do),
+		rule(needs.By == f.By.measure(), "do", "%s needs an amount (`by`): %s", f.Do, needs.By),
+		rule(needs.Links || f.From == "", "from", "%s is not a network fault: remove `from`", f.Do),
+		rule(needs.Links || f.Way == "", "way", "%s is not a network fault: remove `way`", f.Do),
+		rule(f.From == "" || slices.Contains(AllPeers, f.From), "from", "from: %q is not one of %s", f.From, AllPeers),
+		rule(f.Way == "" || slices.Contains(Ways, f.Way), "way", "way: %q is not one of %s", f.Way, Ways),
+		rule(f.To != ToEach || f.Every > 0, "to", "target `each` picks the next node on every repetition: use `every` instead of `at`"),
+		rule(needs.Time != Must || f.For > 0, "do", "%s needs a duration, such as @1s+5s (in YAML, `for: 5s`)", f.Do),
+		rule(needs.Time != No || f.For == 0, "for", "%s takes no duration: remove `for`", f.Do),
+		rule(f.Every == 0 || f.For < f.Every, "for", "a fault that lasts %v and repeats every %v never ends: make `for` shorter than `every`", f.For, f.Every),
+		rule(p.For == 0 || first < p.For, field, "%s is scheduled at %v, but the phase ends after %v: inject it earlier, or lengthen the phase", f.Do, first, p.For),
 	)
 }
 
@@ -276,10 +276,10 @@ func (p Phase) breachOfFaults() *Breach {
 		return nil
 	}
 	broken := cmp.Or(
-		rule(len(p.Faults) <= MaxFaults, "faults", "%d faults are more than a phase may have (%d)", len(p.Faults), MaxFaults),
-		rule(!p.Warmup, "faults", "nothing is measured in a warm-up: let the faults come in a phase that is measured"),
-		rule(!p.Fill, "faults", "fill creates the keys that later phases need: let the faults come in another one"),
-		rule(p.Until == nil, "faults", "until holds rates against each other, and a fault would spoil some of them: take until or the faults away"),
+		rule(len(p.Faults) <= MaxFaults, "faults", "too many faults in one phase: %d (the maximum is %d)", len(p.Faults), MaxFaults),
+		rule(!p.Warmup, "faults", "a warm-up phase cannot have faults: move them to a measured phase"),
+		rule(!p.Fill, "faults", "a fill phase cannot have faults: move them to another phase"),
+		rule(p.Until == nil, "faults", "faults would distort a rate search: remove `until` or `faults`"),
 	)
 	for i := 0; i < len(p.Faults) && broken == nil; i++ {
 		broken = p.Faults[i].Breach(p)

@@ -17,24 +17,24 @@ type Share struct {
 // BreachOfOp returns an error if the operation is not allowed in a mix.
 func BreachOfOp(op sample.Op) *Breach {
 	instead := op.Instead()
-	return rule(instead == "", "mix", "%s is not chosen from a mix: %s", op, instead)
+	return rule(instead == "", "mix", "%s cannot be used in a mix: %s", op, instead)
 }
 
 func breachOfMix(mix []Share) *Breach {
 	if len(mix) == 0 {
-		return rule(false, "mix", "its mix is empty: name at least one operation")
+		return rule(false, "mix", "the mix is empty: name at least one operation")
 	}
 	sum := 0.0
 	for _, share := range mix {
 		if !share.Op.Known() || !(share.Weight > 0) {
-			return rule(false, "mix", "its mix gives %s the share %v", share.Op, share.Weight)
+			return rule(false, "mix", "the mix gives %s the invalid fraction %v", share.Op, share.Weight)
 		}
 		if broken := BreachOfOp(share.Op); broken != nil {
 			return broken
 		}
 		sum += share.Weight
 	}
-	return rule(math.Abs(sum-1) <= 1e-6, "mix", "the shares of its mix sum to %v, not 1", sum)
+	return rule(math.Abs(sum-1) <= 1e-6, "mix", "the fractions of the mix sum to %v, not 1", sum)
 }
 
 // breachOfOps checks that the phase meets the requirements of each operation in its mix.
@@ -42,8 +42,8 @@ func (p Phase) breachOfOps(space Space) *Breach {
 	for _, share := range p.Mix {
 		alone, shares := share.Op.Alone(), share.Op.Shares()
 		if broken := cmp.Or(
-			rule(alone == "" || len(p.Mix) == 1, "mix", "%s: it should be alone in its mix", alone),
-			rule(alone == "" || p.Rate == 0 && p.Active == 0, "mix", "%s: take rate and active away", alone),
+			rule(alone == "" || len(p.Mix) == 1, "mix", "%s, so the mix cannot have other operations", alone),
+			rule(alone == "" || p.Rate == 0 && p.Active == 0, "mix", "%s: remove `rate` and `active`", alone),
 			rule(shares == "" || space == SpaceShared, "mix", "%s %s: it needs space: shared", share.Op, shares),
 		); broken != nil {
 			return broken

@@ -57,18 +57,18 @@ func (p Phase) Breach(l *Load) *Breach {
 	return cmp.Or(
 		within("keys-per-transaction", p.KeysPerTransaction, Limits.KeysPerTransaction),
 		within("watchers", p.Watchers, Limits.Watchers),
-		rule(ends == 1 && p.For >= 0 && p.Ops >= 0, "", "exactly one of for, ops and fill must end it"),
+		rule(ends == 1 && p.For >= 0 && p.Ops >= 0, "", "exactly one of `for`, `ops` and `fill` must be set"),
 		breachOfMix(p.Mix),
 		p.breachOfPace(),
 		p.breachOfAuto(),
-		rule(!p.Fill || shared, "", "fill creates the keys of a shared space, and this workload's space is %s", space),
+		rule(!p.Fill || shared, "", "`fill` needs `space: shared`, but the key space is %s", space),
 		rule(!p.Fill || len(p.Mix) == 1 && p.Mix[0].Op == sample.OpCreate, "mix", "fill only creates keys: its mix can only be {create: 1}"),
 		p.breachOfOps(space),
-		rule(shared || p.Watchers == 0, "watchers", "watchers watch the keys that threads share: they need space: shared"),
-		rule(transactions || p.KeysPerTransaction == 0, "keys-per-transaction", "keys-per-transaction belongs to a mix with transaction: add it to the mix, or take keys-per-transaction away"),
+		rule(shared || p.Watchers == 0, "watchers", "`watchers` needs `space: shared`"),
+		rule(transactions || p.KeysPerTransaction == 0, "keys-per-transaction", "`keys-per-transaction` needs transaction in the mix: add the operation, or remove the field"),
 		rule(!transactions || p.KeysPerTransaction != 0, "mix", "a transaction needs keys-per-transaction"),
 		rule(!transactions || !shared || p.KeysPerTransaction <= l.Keys.Count, "keys-per-transaction", "a transaction of %d keys does not fit into a shared space of %d: raise count", p.KeysPerTransaction, l.Keys.Count),
 		p.breachOfFaults(),
-		rule(!transactions || int64(p.KeysPerTransaction*l.Values.Largest()) <= Limits.Size.Most, "keys-per-transaction", "the values of a transaction of %d keys may have %d bytes together, which is more than %d: make them smaller or fewer", p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Most),
+		rule(!transactions || int64(p.KeysPerTransaction*l.Values.Largest()) <= Limits.Size.Most, "keys-per-transaction", "a transaction of %d keys can hold %d bytes of values, above the limit of %d: use smaller values or fewer keys", p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Most),
 	)
 }

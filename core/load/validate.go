@@ -25,7 +25,7 @@ func rule(kept bool, field, format string, args ...any) *Breach {
 
 // oneOf checks that value is one of the allowed values.
 func oneOf[T ~string](field string, value T, allowed Words[T]) *Breach {
-	return rule(slices.Contains(allowed, value), field, "%s: %q is none of %s", field, value, allowed)
+	return rule(slices.Contains(allowed, value), field, "%s: %q is not one of %s", field, value, allowed)
 }
 
 // within checks that a number is in range. Zero means unset and is always accepted.

@@ -45,7 +45,7 @@ func (v Values) Breach() *Breach {
 		within("size-to", v.SizeTo, Limits.Size),
 		within("compressible", v.Compressible, Limits.Compressible),
 		rule(v.SizeTo == 0 || v.SizeTo >= v.Size, "size-to", "size-to: %d is less than size, which is %d", v.SizeTo, v.Size),
-		rule(v.Sizes == nil || v.Size == 0 && v.SizeTo == 0, "sizes", "values has size and sizes: one thing can say how large they are"),
+		rule(v.Sizes == nil || v.Size == 0 && v.SizeTo == 0, "sizes", "`size` and `sizes` cannot be combined: remove one"),
 		rule(len(v.Sizes) <= MaxSizes, "sizes", "sizes lists %d sizes: there should be 1 to %d", len(v.Sizes), MaxSizes),
 	)
 	if broken != nil || v.Sizes == nil {
@@ -57,12 +57,12 @@ func (v Values) Breach() *Breach {
 		if broken := cmp.Or(
 			rule(problem == "", "sizes", "sizes: %s", problem),
 			rule(s.Size > before, "sizes", "sizes should ascend, and %d comes after %d", s.Size, before),
-			rule(s.Weight > 0, "sizes", "sizes gives %d the share %v", s.Size, s.Weight),
+			rule(s.Weight > 0, "sizes", "sizes gives %d the invalid fraction %v", s.Size, s.Weight),
 		); broken != nil {
 			return broken
 		}
 		before = s.Size
 		sum += s.Weight
 	}
-	return rule(math.Abs(sum-1) <= 1e-6, "sizes", "the shares of sizes sum to %v, not 1", sum)
+	return rule(math.Abs(sum-1) <= 1e-6, "sizes", "the fractions of sizes sum to %v, not 1", sum)
 }

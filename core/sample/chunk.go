@@ -33,7 +33,7 @@ const (
 )
 
 // ErrDamaged means that a chunk is corrupt. Every decoding error wraps it.
-var ErrDamaged = errors.New("damaged chunk")
+var ErrDamaged = errors.New("corrupt chunk")
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
@@ -144,7 +144,7 @@ func NewDecoder() *Decoder {
 // Check verifies a chunk's checksum without decoding it. An error wraps ErrDamaged.
 func Check(chunk []byte) error {
 	if len(chunk) < prefixSize {
-		return fmt.Errorf("%w: %d bytes are too few", ErrDamaged, len(chunk))
+		return fmt.Errorf("%w: too short (%d bytes)", ErrDamaged, len(chunk))
 	}
 	if want, got := binary.LittleEndian.Uint32(chunk[1:]), checksum(chunk); want != got {
 		return fmt.Errorf("%w: checksum is %08x, should be %08x", ErrDamaged, got, want)
@@ -185,7 +185,7 @@ func (r *reader) head() (flags byte, count int, start int64, err error) {
 	n := r.uvarint()
 	start = r.varint()
 	if r.failed || n == 0 || n > MaxCount || flags&^(flagIntended|flagOverlap) != 0 {
-		return 0, 0, 0, fmt.Errorf("%w: bad head", ErrDamaged)
+		return 0, 0, 0, fmt.Errorf("%w: invalid header", ErrDamaged)
 	}
 	return flags, int(n), start, nil
 }
@@ -196,7 +196,7 @@ func (r *reader) run(left int) (op Op, status Status, length int, err error) {
 	op, status = Op(r.byte()), Status(r.byte())
 	n := r.uvarint()
 	if r.failed || n == 0 || n > uint64(left) {
-		return 0, 0, 0, fmt.Errorf("%w: bad run of operations", ErrDamaged)
+		return 0, 0, 0, fmt.Errorf("%w: invalid run-length encoding of operations", ErrDamaged)
 	}
 	return op, status, int(n), nil
 }
@@ -285,7 +285,7 @@ func (d *Decoder) Latencies(chunk []byte) (Latencies, error) {
 		latency := int64(r.uvarint())
 		all.Least, all.Most = min(all.Least, latency), max(all.Most, latency)
 		if all.Sum += latency; latency < 0 || all.Sum < 0 {
-			return Latencies{}, fmt.Errorf("%w: its latencies add up to centuries", ErrDamaged)
+			return Latencies{}, fmt.Errorf("%w: the sum of latencies overflows", ErrDamaged)
 		}
 	}
 	if flags&flagIntended != 0 {

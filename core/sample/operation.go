@@ -99,14 +99,14 @@ var operations = [...]operation{
 		name: "open-session", recipe: true,
 	},
 	OpCloseSession: {
-		name: "close-session", origin: FromRecipe, instead: "open-session closes what it has opened",
+		name: "close-session", origin: FromRecipe, instead: "open-session closes its own sessions",
 	},
 	OpExpire: {
 		name: "expire", target: TargetClient, requires: KeyAbsent, value: true, recipe: true, passing: true,
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAbandon, CapabilityAwait},
 	},
 	OpWatch: {
-		name: "watch", origin: FromWatcher, instead: "sessions beside the threads watch: give the phase watchers, their number",
+		name: "watch", origin: FromWatcher, instead: "set `watchers` in the phase to the number of watching sessions",
 		needs: []Capability{CapabilityWatch},
 	},
 	OpLock: {
@@ -114,7 +114,7 @@ var operations = [...]operation{
 		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait},
 	},
 	OpUnlock: {
-		name: "unlock", origin: FromRecipe, instead: "lock gives back what it holds", passing: true,
+		name: "unlock", origin: FromRecipe, instead: "lock releases the lock itself", passing: true,
 		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait},
 	},
 	OpElection: {
@@ -126,7 +126,7 @@ var operations = [...]operation{
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 	OpBarrierLeave: {
-		name: "barrier-leave", origin: FromRecipe, instead: "barrier-enter leaves again when all have entered", passing: true,
+		name: "barrier-leave", origin: FromRecipe, instead: "barrier-enter leaves the barrier once all threads have entered", passing: true,
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 }
@@ -180,5 +180,5 @@ func ParseOp(name string) (Op, error) {
 			return op, nil
 		}
 	}
-	return 0, fmt.Errorf("no operation %q", name)
+	return 0, fmt.Errorf("unknown operation %q", name)
 }

@@ -20,7 +20,7 @@ func ParseMargin(text string) (float64, error) {
 			return percent / 100, nil
 		}
 	}
-	return 0, fmt.Errorf("%q is no percentage above 0 and below 100, such as 5%%", text)
+	return 0, fmt.Errorf("%q is not a percentage above 0 and below 100, such as 5%%", text)
 }
 
 // Decide reads the verdict from the interval alone, so that the two cannot disagree:

@@ -120,12 +120,12 @@ func (d *Definition) Answers() Answers {
 func (p *reading) readAnswers(e yamlfile.Entry) {
 	entries := p.Fields(e.Value, "answers", "figures", "phases", "ops")
 	if _, ok := entries["figures"]; !ok {
-		p.Fail(e.At, "answers lacks figures, such as [p50, p99]")
+		p.Fail(e.At, "`answers` needs `figures`, such as [p50, p99]")
 	}
 	p.eachWord(entries, "figures", func(at place, word string) {
 		m, known := metric.Find(word)
 		if !known {
-			p.Fail(at, "answers: %q is none of %s", word, Figures)
+			p.Fail(at, "answers: %q is not one of %s", word, Figures)
 		}
 		if p.answers.Has(Figure(m.Name)) { // already listed under an alias
 			p.Fail(at, "answers: figures has %q twice", m.Name)
@@ -147,11 +147,11 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 	})
 	searched := func(phase phaseDefinition) bool { return phase.fields["until"].given }
 	if p.answers.Has(FigureRate) && !slices.ContainsFunc(p.phases, searched) {
-		p.Fail(e.At, "answers: rate is what a search finds, and no phase has until")
+		p.Fail(e.At, "answers: metric rate needs a phase with a rate search (`until`)")
 	}
 	suffers := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
 	if i := slices.IndexFunc(p.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(p.phases, suffers) {
-		p.Fail(e.At, "answers: %s is what faults cost, and no phase has any", p.answers.Figures[i])
+		p.Fail(e.At, "answers: metric %s needs a phase with faults", p.answers.Figures[i])
 	}
 }
 

@@ -69,14 +69,14 @@ func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 
 func TestInvalidPrimaryMetrics(t *testing.T) {
 	for text, want := range map[string]string{
-		"{}":                               "w.yaml:10:1: answers lacks figures, such as [p50, p99]",
-		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is none of rate, offered, throughput, throughput-per-thread, p50, p90, p95, p99, p999, max, mean, `,
+		"{}":                               "w.yaml:10:1: `answers` needs `figures`, such as [p50, p99]",
+		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is not one of rate, offered, throughput, throughput-per-thread, p50, p90, p95, p99, p999, max, mean, `,
 		"{figures: [p50, median]}":         `w.yaml:10:26: answers: figures has "p50" twice`,
 		"{figures: [p99, p99]}":            `w.yaml:10:26: answers: figures has "p99" twice`,
 		"{figures: [p99], phases: [fill]}": `w.yaml:10:36: answers: there is no measured phase "fill"`,
 		"{figures: [p99], ops: [sett]}":    `w.yaml:10:33: answers: `,
-		"{figures: [rate]}":                "w.yaml:10:1: answers: rate is what a search finds, and no phase has until",
-		"{figures: [p99, recovery]}":       "w.yaml:10:1: answers: recovery is what faults cost, and no phase has any",
+		"{figures: [rate]}":                "w.yaml:10:1: answers: metric rate needs a phase with a rate search (`until`)",
+		"{figures: [p99, recovery]}":       "w.yaml:10:1: answers: metric recovery needs a phase with faults",
 		"{figures: p99}":                   "w.yaml:10:20: figures is a single value: it should be a list",
 		"{figures: [p99], of: [set]}":      `w.yaml:10:27: answers has no field "of"; it can have figures, phases, ops`,
 	} {

@@ -76,7 +76,7 @@ func (b *binder) integer(fs fields, name string, s load.Span[int64]) int64 {
 	}
 	n, err := strconv.ParseInt(b.value(f), 10, 64)
 	if err != nil {
-		b.fail(f.place, "%s: %q is no whole number", b.what(name, f), b.value(f))
+		b.fail(f.place, "%s: %q is not an integer", b.what(name, f), b.value(f))
 	} else if problem := s.Refuse(n); problem != "" {
 		b.fail(f.place, "%s: %s", b.what(name, f), problem)
 	}
@@ -90,7 +90,7 @@ func (b *binder) number(fs fields, name string, s load.Span[float64]) float64 {
 	}
 	x, err := strconv.ParseFloat(b.value(f), 64)
 	if err != nil {
-		b.fail(f.place, "%s: %q is no number", b.what(name, f), b.value(f))
+		b.fail(f.place, "%s: %q is not a number", b.what(name, f), b.value(f))
 	} else if problem := s.Refuse(x); problem != "" {
 		b.fail(f.place, "%s: %s", b.what(name, f), problem)
 	}
@@ -104,7 +104,7 @@ func (b *binder) duration(fs fields, name string) time.Duration {
 	}
 	d, err := time.ParseDuration(b.value(f))
 	if err != nil {
-		b.fail(f.place, "%s: %q is no duration such as 500ms, 10s or 2m", b.what(name, f), b.value(f))
+		b.fail(f.place, "%s: %q is not a duration such as 500ms, 10s or 2m", b.what(name, f), b.value(f))
 	}
 	return b.limited(name, f, d)
 }
@@ -124,7 +124,7 @@ func bindWord[T ~string](b *binder, fs fields, name string, allowed load.Words[T
 	}
 	word := T(b.value(f))
 	if !slices.Contains(allowed, word) {
-		b.fail(f.place, "%s: %q is none of %s", b.what(name, f), word, allowed)
+		b.fail(f.place, "%s: %q is not one of %s", b.what(name, f), word, allowed)
 	}
 	return word
 }
@@ -134,7 +134,7 @@ func (b *binder) weight(of string, f field) float64 {
 	name := "the weight of " + of
 	x, err := strconv.ParseFloat(b.value(f), 64)
 	if err != nil || math.IsNaN(x) || math.IsInf(x, 0) {
-		b.fail(f.place, "%s: %q is no number", b.what(name, f), b.value(f))
+		b.fail(f.place, "%s: %q is not a number", b.what(name, f), b.value(f))
 	} else if x < 0 {
 		b.fail(f.place, "%s: %g is negative", b.what(name, f), x)
 	}

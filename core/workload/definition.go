@@ -182,13 +182,13 @@ func (t ParamType) canonical(text string) (string, error) {
 	case ParamInt:
 		n, err := strconv.ParseInt(yamlfile.WithoutZeroFraction(text), 10, 64)
 		if err != nil {
-			return "", fmt.Errorf("%q is no whole number", text)
+			return "", fmt.Errorf("%q is not an integer", text)
 		}
 		return strconv.FormatInt(n, 10), nil
 	case ParamFloat:
 		x, err := strconv.ParseFloat(text, 64)
 		if err != nil || math.IsNaN(x) || math.IsInf(x, 0) {
-			return "", fmt.Errorf("%q is no number", text)
+			return "", fmt.Errorf("%q is not a number", text)
 		}
 		return strconv.FormatFloat(x, 'g', -1, 64), nil
 	case ParamDuration:
@@ -198,7 +198,7 @@ func (t ParamType) canonical(text string) (string, error) {
 		}
 		d, err := time.ParseDuration(text)
 		if err != nil {
-			return "", fmt.Errorf("%q is no duration such as 500ms, 10s or 2m", text)
+			return "", fmt.Errorf("%q is not a duration such as 500ms, 10s or 2m", text)
 		}
 		return d.String(), nil
 	}

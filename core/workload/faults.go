@@ -39,10 +39,10 @@ func (p *reading) readFaults(e yamlfile.Entry) (faults []faultDefinition) {
 	for _, item := range p.Items(e) {
 		fault := faultDefinition{place: p.At(item.Value), fields: p.scalars(item.Value, "a fault", faultFields)}
 		if !fault.fields["do"].given {
-			p.Fail(fault.place, "the fault lacks do, what is done: one of %s", load.ActionNames())
+			p.Fail(fault.place, "a fault needs an action (`do`): one of %s", load.ActionNames())
 		}
 		if fault.fields["at"].given == fault.fields["every"].given {
-			p.Fail(fault.place, "a fault comes at a moment of the phase or every so often: give one of at and every")
+			p.Fail(fault.place, "a fault needs exactly one of `at` and `every`")
 		}
 		for _, name := range faultTimes {
 			f := fault.fields[name]
@@ -68,7 +68,7 @@ func (p *reading) readFaults(e yamlfile.Entry) (faults []faultDefinition) {
 		faults = append(faults, fault)
 	}
 	if len(faults) == 0 {
-		p.Fail(e.At, "faults is empty: name at least one, such as {do: kill, to: leader, at: 5s}, or take faults away")
+		p.Fail(e.At, "`faults` is empty: add a fault, such as {do: kill, to: leader, at: 5s}, or remove the field")
 	}
 	return faults
 }
@@ -90,7 +90,7 @@ func spelledTime(text string) (string, error) {
 	}
 	d, err := time.ParseDuration(text)
 	if err != nil {
-		return "", fmt.Errorf("%q is no duration such as 500ms, 10s or 2m, and no share of the phase such as 25%%", text)
+		return "", fmt.Errorf("%q is not a duration such as 500ms, 10s or 2m, or a percentage of the phase such as 25%%", text)
 	}
 	return d.String(), nil
 }
@@ -141,7 +141,7 @@ func (b *binder) timeOf(of faultDefinition, name string, phase *load.Phase) time
 	text := b.value(f)
 	if percent, ok := share(text); ok {
 		if phase.For == 0 {
-			b.fail(f.place, "%s: %s of the phase is a moment only where for ends it: give a duration", b.what(name, f), text)
+			b.fail(f.place, "%s: %s needs a phase with a duration (`for`): use a time such as 5s", b.what(name, f), text)
 		}
 		return time.Duration(percent / 100 * float64(phase.For)).Round(time.Millisecond)
 	}
@@ -164,7 +164,7 @@ func parseFaults(text string) (faults []faultDefinition, err error) {
 	}
 	words := strings.Fields(text)
 	if len(words) == 0 {
-		return nil, fmt.Errorf("%q names no fault: give one such as kill:leader@5s, or %s", text, NoFaults)
+		return nil, fmt.Errorf("no fault in %q: want a fault such as kill:leader@5s, or %s", text, NoFaults)
 	}
 	for _, word := range words {
 		fault, err := parseFault(word)
@@ -181,11 +181,11 @@ func parseFaults(text string) (faults []faultDefinition, err error) {
 
 func parseFault(word string) (faultDefinition, error) {
 	if strings.Contains(word, ",") {
-		return faultDefinition{}, errors.New("several faults are separated by spaces, or given each by itself")
+		return faultDefinition{}, errors.New("separate faults with spaces, or pass each one separately")
 	}
 	parts := faultPattern.FindStringSubmatch(word)
 	if parts == nil {
-		return faultDefinition{}, errors.New("a fault is written as kill:leader@5s, as pause:any@5s+2s if it lasts, and as delay=50ms:any@5s+2s with an amount")
+		return faultDefinition{}, errors.New("invalid fault: want a form such as kill:leader@5s, pause:any@5s+2s (with a duration) or delay=50ms:any@5s+2s (with an amount)")
 	}
 	fault := faultDefinition{fields: fields{"do": {text: parts[1], given: true}}}
 	// Times can depend on the phase's duration, so validate with placeholders for them.
@@ -203,7 +203,7 @@ func parseFault(word string) (faultDefinition, error) {
 		case known.Way == "" && slices.Contains(load.Ways, load.Way(of)):
 			name, known.Way = "way", load.Way(of)
 		default:
-			return fault, fmt.Errorf("%q says of no links which: there are %s, and behind them %s", of, load.AllPeers, load.Ways)
+			return fault, fmt.Errorf("invalid link selector %q: want peers (%s), then a direction (%s)", of, load.AllPeers, load.Ways)
 		}
 		fault.fields[name] = field{text: of, given: true}
 	}

@@ -54,20 +54,20 @@ func TestFaultsCanBeAddedToAnyWorkload(t *testing.T) {
 func TestRejectsInvalidFaultStrings(t *testing.T) {
 	d := parsed(t, valid)
 	for text, want := range map[string]string{
-		"":                        `"" names no fault: give one such as kill:leader@5s, or none`,
-		"kill":                    "a fault is written as kill:leader@5s, as pause:any@5s+2s if it lasts, and as delay=50ms:any@5s+2s with an amount",
-		"kill:leader@soon":        `"soon" is no duration such as 500ms, 10s or 2m, and no share of the phase such as 25%`,
-		"kill:leader@1s+":         "a fault is written as kill:leader@5s, as pause:any@5s+2s if it lasts, and as delay=50ms:any@5s+2s with an amount",
-		"kill:leader@1s+101%":     `"101%" is no duration such as 500ms, 10s or 2m, and no share of the phase such as 25%`,
-		"slow-disk:any@1s+1s":     "slow-disk needs by, how much longer it takes, such as 50ms",
-		"slow-disk=x:any@1s+1s":   `"x" is no amount above 0 such as 50ms, 5% or 10Mbit`,
-		"kill=1s:any@1s":          "kill is not done by an amount: take by away",
-		"pause:any@1s":            "pause lacks for, how long it lasts",
-		"kill:any@1s,stop:any@2s": "several faults are separated by spaces, or given each by itself",
-		"loss=5%:1:node@1s+1s":    `"node" says of no links which: there are all, nodes, clients, and behind them both, in, out`,
-		"loss=5%:1:in:all@1s+1s":  `"all" says of no links which: there are all, nodes, clients, and behind them both, in, out`,
-		"burn:any@1s":             `do: "burn" is none of ` + load.ActionNames().String(),
-		"kill:any@1s burn:any@1s": `burn:any@1s: do: "burn" is none of ` + load.ActionNames().String(),
+		"":                        `no fault in "": want a fault such as kill:leader@5s, or none`,
+		"kill":                    "invalid fault: want a form such as kill:leader@5s, pause:any@5s+2s (with a duration) or delay=50ms:any@5s+2s (with an amount)",
+		"kill:leader@soon":        `"soon" is not a duration such as 500ms, 10s or 2m, or a percentage of the phase such as 25%`,
+		"kill:leader@1s+":         "invalid fault: want a form such as kill:leader@5s, pause:any@5s+2s (with a duration) or delay=50ms:any@5s+2s (with an amount)",
+		"kill:leader@1s+101%":     `"101%" is not a duration such as 500ms, 10s or 2m, or a percentage of the phase such as 25%`,
+		"slow-disk:any@1s+1s":     "slow-disk needs an amount (`by`): the added latency, such as 50ms",
+		"slow-disk=x:any@1s+1s":   `invalid amount "x": want a positive value such as 50ms, 5% or 10Mbit`,
+		"kill=1s:any@1s":          "kill takes no amount: remove `by`",
+		"pause:any@1s":            "pause needs a duration, such as @1s+5s (in YAML, `for: 5s`)",
+		"kill:any@1s,stop:any@2s": "separate faults with spaces, or pass each one separately",
+		"loss=5%:1:node@1s+1s":    `invalid link selector "node": want peers (all, nodes, clients), then a direction (both, in, out)`,
+		"loss=5%:1:in:all@1s+1s":  `invalid link selector "all": want peers (all, nodes, clients), then a direction (both, in, out)`,
+		"burn:any@1s":             `do: "burn" is not one of ` + load.ActionNames().String(),
+		"kill:any@1s burn:any@1s": `burn:any@1s: do: "burn" is not one of ` + load.ActionNames().String(),
 	} {
 		if _, err := d.ParamValue(ParamFaults, text); err == nil || err.Error() != "w.yaml:1:1: parameter faults="+text+": "+want {
 			t.Errorf("%q: %v", text, err)
@@ -76,7 +76,7 @@ func TestRejectsInvalidFaultStrings(t *testing.T) {
 	if _, _, err := d.Bind(map[string]string{ParamFaults: "kill:any@-1s"}); err == nil || err.Error() != "w.yaml:15:5: phase mix: at: -1s is negative" {
 		t.Errorf("%v", err)
 	}
-	const late = "w.yaml:15:5: phase mix: kill is to come 5s after the phase's start, and the phase ends after 2s: let it come earlier, or the phase last longer"
+	const late = "w.yaml:15:5: phase mix: kill is scheduled at 5s, but the phase ends after 2s: inject it earlier, or lengthen the phase"
 	if _, _, err := d.Bind(map[string]string{ParamFaults: "kill:any@5s"}); err == nil || err.Error() != late {
 		t.Errorf("%v", err)
 	}

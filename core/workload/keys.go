@@ -27,7 +27,7 @@ var keyFields = []fieldType{
 func (p *reading) readKeys(e yamlfile.Entry) {
 	p.keys = p.scalars(e.Value, "keys", keyFields)
 	if !p.keys["space"].given {
-		p.Fail(e.At, "keys lacks space: thread (each has its own keys) or shared (all use the same)")
+		p.Fail(e.At, "`keys` needs `space`: thread (each thread has its own keys) or shared (all use the same keys)")
 	}
 }
 

@@ -36,7 +36,7 @@ func (p *reading) readMix(mix yamlfile.Entry) (place, []shareDefinition) {
 			weight = p.typed(e, ParamFloat)
 		}
 		if rests > 1 {
-			p.Fail(weight.place, "two operations have the weight rest: only one can have what the others leave")
+			p.Fail(weight.place, "only one operation can have the weight `rest`")
 		}
 		shares = append(shares, shareDefinition{op: op, weight: weight})
 	}
@@ -79,14 +79,14 @@ func (b *binder) mix(p phaseDefinition) []load.Share {
 	}
 	if remainder >= 0 {
 		if sum > 100 {
-			b.fail(p.mixPlace, "phase %s: nothing is left for %s: the others already have %g of 100", p.name, shares[remainder].Op, sum)
+			b.fail(p.mixPlace, "phase %s: no weight is left for %s: the other operations already have %g of 100", p.name, shares[remainder].Op, sum)
 			return nil
 		}
 		shares[remainder].Weight = 100 - sum
 		sum = 100
 	}
 	if !(sum > 0) || math.IsInf(sum, 0) {
-		b.fail(p.mixPlace, "phase %s: its mix sums to nothing: give at least one operation a weight above 0", p.name)
+		b.fail(p.mixPlace, "phase %s: the weights of the mix sum to 0: give at least one operation a weight above 0", p.name)
 		return nil
 	}
 	shares = slices.DeleteFunc(shares, func(s load.Share) bool { return s.Weight == 0 })

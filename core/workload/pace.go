@@ -19,15 +19,15 @@ var boundPattern = regexp.MustCompile(`^([a-z0-9]+)\s*<\s*(\S+)$`)
 func parseBound(text string) (*load.Bound, error) {
 	parts := boundPattern.FindStringSubmatch(text)
 	if parts == nil {
-		return nil, fmt.Errorf("%q is no bound such as p99 < 10ms", text)
+		return nil, fmt.Errorf("invalid latency target %q: want a form such as p99 < 10ms", text)
 	}
 	of := load.Statistic(parts[1])
 	if !slices.Contains(load.Statistics, of) {
-		return nil, fmt.Errorf("%q is none of %s", of, load.Statistics)
+		return nil, fmt.Errorf("%q is not one of %s", of, load.Statistics)
 	}
 	below, err := time.ParseDuration(parts[2])
 	if err != nil || below <= 0 {
-		return nil, fmt.Errorf("%q is no duration above 0, such as 500us, 10ms or 1s", parts[2])
+		return nil, fmt.Errorf("invalid duration %q: want a positive value such as 10ms", parts[2])
 	}
 	return &load.Bound{Of: of, Below: below}, nil
 }

@@ -108,7 +108,7 @@ func (p *reading) typedFields(entries map[string]yamlfile.Entry, types []fieldTy
 func (p *reading) name(e yamlfile.Entry) string {
 	name := p.NameOf(e)
 	if !namePattern.MatchString(name) {
-		p.Fail(p.At(e.Value), "name: %q should be lower-case letters, digits and hyphens, a letter first", name)
+		p.Fail(p.At(e.Value), "name: %q should be lower-case letters, digits and hyphens, starting with a letter", name)
 	}
 	return name
 }

@@ -40,7 +40,7 @@ func (p *reading) readPhases(phases yamlfile.Entry) {
 	for i := list.ArrayRange(); i.Next(); {
 		phase := p.readPhase(i.Value())
 		if slices.ContainsFunc(p.phases, func(other phaseDefinition) bool { return other.name == phase.name }) {
-			p.Fail(phase.place, "two phases are called %s: give each a name of its own", phase.name)
+			p.Fail(phase.place, "duplicate phase name %s", phase.name)
 		}
 		measured = measured || !phase.warmup
 		p.phases = append(p.phases, phase)
@@ -49,7 +49,7 @@ func (p *reading) readPhases(phases yamlfile.Entry) {
 	case len(p.phases) == 0:
 		p.Fail(phases.At, "phases is empty: there should be at least one that is measured")
 	case len(p.phases) > load.MaxPhases:
-		p.Fail(phases.At, "%d phases are more than there may be (%d)", len(p.phases), load.MaxPhases)
+		p.Fail(phases.At, "too many phases: %d (the maximum is %d)", len(p.phases), load.MaxPhases)
 	case !measured:
 		p.Fail(phases.At, "all phases are warm-up: there should be at least one that is measured")
 	}
@@ -105,9 +105,9 @@ func (p *reading) oneEnd(phase phaseDefinition) {
 	}
 	switch {
 	case len(ends) == 0:
-		p.Fail(phase.place, "phase %s can never end: give it for (a time), ops (operations of each thread) or fill: true", phase.name)
+		p.Fail(phase.place, "phase %s can never end: set `for` (a duration), `ops` (operations per thread) or `fill: true`", phase.name)
 	case len(ends) > 1:
-		p.Fail(phase.place, "phase %s has %s: one thing can end it", phase.name, strings.Join(ends, " and "))
+		p.Fail(phase.place, "phase %s has %s: set only one of these fields", phase.name, strings.Join(ends, " and "))
 	}
 }
 

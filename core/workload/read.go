@@ -40,7 +40,7 @@ func (p *reading) definition(node ast.Node) {
 	for i, param := range p.Params {
 		unit, used := p.units[param.Name]
 		if !used {
-			p.Fail(top["params"].At, "parameter %s is not used: write $%s where its value belongs, or take it away", param.Name, param.Name)
+			p.Fail(top["params"].At, "parameter %s is not used: refer to it as $%s, or remove it", param.Name, param.Name)
 		}
 		p.Params[i].Unit = unit
 	}
@@ -49,10 +49,10 @@ func (p *reading) definition(node ast.Node) {
 func (p *reading) params(params yamlfile.Entry) {
 	for _, e := range p.Entries(params.Value, "params") {
 		if !namePattern.MatchString(e.Name) {
-			p.Fail(e.At, "parameter %q should be lower-case letters, digits and hyphens, a letter first", e.Name)
+			p.Fail(e.At, "parameter %q should be lower-case letters, digits and hyphens, starting with a letter", e.Name)
 		}
 		if e.Name == ParamFaults {
-			p.Fail(e.At, "parameter %s: every workload has one of that name: call this one something else", e.Name)
+			p.Fail(e.At, "parameter %s: this name is reserved; choose another", e.Name)
 		}
 		fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help")
 		for _, name := range []string{"default", "help"} {

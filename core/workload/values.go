@@ -30,11 +30,11 @@ func (p *reading) readValues(e yamlfile.Entry) {
 	}
 	switch size, to := p.values["size"], p.values["size-to"]; {
 	case !size.given && !histogram:
-		p.Fail(e.At, "values lacks size, the bytes of a value, or sizes, such as {100: 90, 1000: 10}")
+		p.Fail(e.At, "`values` needs `size` (in bytes) or `sizes`, such as {100: 90, 1000: 10}")
 	case size.given && histogram:
-		p.Fail(weighed.At, "values has size and sizes: one thing can say how large they are")
+		p.Fail(weighed.At, "`size` and `sizes` cannot be combined: remove one")
 	case to.given && histogram:
-		p.Fail(to.place, "size-to belongs to size, where the sizes begin: give it instead of sizes, or take size-to away")
+		p.Fail(to.place, "`size-to` needs `size`: use `size` instead of `sizes`, or remove `size-to`")
 	}
 }
 
@@ -42,7 +42,7 @@ func (p *reading) readValues(e yamlfile.Entry) {
 func (p *reading) readSizes(e yamlfile.Entry) []sizeDefinition {
 	mapping, ok := e.Value.(ast.MapNode)
 	if !ok {
-		p.Fail(p.At(e.Value), "sizes is %s: it should give bytes and their weights, such as {100: 90, 1000: 10}", yamlfile.Describe(e.Value))
+		p.Fail(p.At(e.Value), "sizes is %s: it should map sizes in bytes to weights, such as {100: 90, 1000: 10}", yamlfile.Describe(e.Value))
 	}
 	var histogram []sizeDefinition
 	for i := mapping.MapRange(); i.Next(); {
@@ -50,7 +50,7 @@ func (p *reading) readSizes(e yamlfile.Entry) []sizeDefinition {
 		text := i.Key().GetToken().Value
 		size, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {
-			p.Fail(at, "sizes: %q is no whole number of bytes", text)
+			p.Fail(at, "sizes: %q is not an integer number of bytes", text)
 		}
 		if problem := load.Limits.Size.Refuse(size); problem != "" {
 			p.Fail(at, "sizes: %s", problem)
@@ -90,7 +90,7 @@ func (b *binder) bindValues(d *Definition) load.Values {
 		}
 	}
 	if d.sizes != nil && (!(sum > 0) || math.IsInf(sum, 0)) {
-		b.fail(d.sizesPlace, "sizes sum to nothing: give at least one a weight above 0")
+		b.fail(d.sizesPlace, "the weights of `sizes` sum to 0: give at least one size a weight above 0")
 	}
 	for i := range v.Sizes {
 		v.Sizes[i].Weight /= sum

@@ -58,7 +58,7 @@ func (f *File) checkTokens(tokens token.Tokens) {
 		at := placeOf(t)
 		switch t.Type {
 		case token.AnchorType, token.AliasType, token.MergeKeyType, token.TagType:
-			f.Fail(at, "anchors, aliases, merges and tags are not part of the language: write the value out, or make it a parameter")
+			f.Fail(at, "YAML anchors, aliases, merges and tags are not supported: write the value out, or make it a parameter")
 		case token.SequenceStartType:
 			items++
 			depth.brackets++

@@ -31,7 +31,7 @@ func TestSyntaxErrorsDescribeInput(t *testing.T) {
 		"reserved character":      {"a: @me\n", "1:4: a value that begins with @ or ` needs quotes"},
 		"Markdown fence":          {"```yaml\na: 1\n```\n", "1:1: this is a Markdown code fence: delete the lines with ```"},
 		"field twice":             {"a: 1\nb: 1\na: 2\n", `3:1: field "a" is already set on line 1`},
-		"huge value":              {"b: " + strings.Repeat("x", 100_000), `xxx" is no whole number`},
+		"huge value":              {"b: " + strings.Repeat("x", 100_000), `xxx" is not an integer`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := &File{Path: "x"}

@@ -47,7 +47,7 @@ func (f *File) Whole(e Entry, least, most uint64) uint64 {
 	text, at := f.Scalar(e)
 	n, err := strconv.ParseUint(WithoutZeroFraction(text), 10, 64)
 	if err != nil {
-		f.Fail(at, "%s: %q is no whole number", e.Name, text)
+		f.Fail(at, "%s: %q is not an integer", e.Name, text)
 	}
 	if n < least || n > most {
 		f.Fail(at, "%s: %d is not within %d to %d", e.Name, n, least, most)

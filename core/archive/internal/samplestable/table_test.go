@@ -141,11 +141,11 @@ func TestConditionsAreLookedUp(t *testing.T) {
 func TestErrors(t *testing.T) {
 	const dropped = "delete from chunks where run_id = 2; update runs set pruned_at = '2026-05-04T03:02:01.123Z' where id = 2"
 	cases := []struct{ name, change, query, want string }{
-		{"checksum", "update chunks set data = cast(data || x'00' as blob) where id = 7", "select count(*) from samples", "run 1, thread 1, chunk 7: damaged chunk: checksum"},
-		{"count", "update chunks set count = 4 where id = 2", "select count(*) from samples", "run 1, thread 0, chunk 2: damaged chunk: it holds 3 samples, should hold 4"},
-		{"too few", "update chunks set count = 2 where id = 1", "select count(*) from samples", "chunk 1: damaged chunk: it holds 3 samples, should hold 2"},
-		{"impossible count", "update chunks set count = 70000 where id = 2", "select count(*) from samples", "chunk 2: damaged chunk: a count of 70000"},
-		{"empty", "update chunks set data = x'' where id = 2", "select count(*) from samples", "chunk 2: damaged chunk: 0 bytes are too few"},
+		{"checksum", "update chunks set data = cast(data || x'00' as blob) where id = 7", "select count(*) from samples", "run 1, thread 1, chunk 7: corrupt chunk: checksum"},
+		{"count", "update chunks set count = 4 where id = 2", "select count(*) from samples", "run 1, thread 0, chunk 2: corrupt chunk: it holds 3 samples, should hold 4"},
+		{"too few", "update chunks set count = 2 where id = 1", "select count(*) from samples", "chunk 1: corrupt chunk: it holds 3 samples, should hold 2"},
+		{"impossible count", "update chunks set count = 70000 where id = 2", "select count(*) from samples", "chunk 2: corrupt chunk: a count of 70000"},
+		{"empty", "update chunks set data = x'' where id = 2", "select count(*) from samples", "chunk 2: corrupt chunk: too short (0 bytes)"},
 		{"lost first chunk", "delete from chunks where id = 1", "select count(*) from samples", "run 1, thread 0, chunk 2: it begins at sample 3, and the samples before it end at 0"},
 		{"lost last chunk", "delete from chunks where id = 2", "select count(*) from samples", "run 1, phase warm: chunks with 9 samples are there, and it has 12"},
 		{"lost chunk of another thread", "delete from chunks where id = 2", "select count(*) from samples where run_id = 1 and thread = 1", "run 1, phase warm: chunks with 9 samples are there, and it has 12"},
@@ -158,8 +158,8 @@ func TestErrors(t *testing.T) {
 		{"dropped", dropped, "select max(latency_ns) from samples", "the samples of run 2 were dropped on 2026-05-04"},
 		{"dropped of one run", dropped, "select max(latency_ns) from samples where run_id = 2 and thread = 1", "the samples of run 2 were dropped on 2026-05-04"},
 		{"dropped, and lost of another", dropped + "; delete from chunks where run_id = 1 and phase = 1", "select count(*) from samples", "the chunks of 1 phases are there, and 2 have samples"},
-		{"checksum, of whole chunks", "update chunks set data = cast(data || x'00' as blob) where id = 7", "select sum(chunk_count) from samples", "run 1, thread 1, chunk 7: damaged chunk: checksum"},
-		{"count, of whole chunks", "update chunks set count = 4 where id = 2", "select sum(chunk_count) from samples", "run 1, thread 0, chunk 2: damaged chunk: it holds 3 samples, should hold 4"},
+		{"checksum, of whole chunks", "update chunks set data = cast(data || x'00' as blob) where id = 7", "select sum(chunk_count) from samples", "run 1, thread 1, chunk 7: corrupt chunk: checksum"},
+		{"count, of whole chunks", "update chunks set count = 4 where id = 2", "select sum(chunk_count) from samples", "run 1, thread 0, chunk 2: corrupt chunk: it holds 3 samples, should hold 4"},
 		{"chunks and samples", "", "select chunk_count, latency_ns from samples", "a query reads columns of chunks or of samples, not both"},
 		{"no tables", "drop table chunks", "select count(*) from samples", "no such table"},
 		{"write", "", "delete from samples", "table samples may not be modified"},
