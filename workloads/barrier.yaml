@@ -1,17 +1,16 @@
 name: barrier
 version: 2
-summary: All threads meet at double barriers, one after the other
+summary: All threads repeatedly enter and leave a double barrier
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, table 3, which measures double barriers with growing numbers of clients'
 description: |
-  How long it takes until a whole group has entered, and until it has left. Each
-  thread creates an ephemeral key; who sees that all are there opens the barrier
-  for the others. To leave, each deletes its key and waits until the folder is
-  empty. The time until all are there is that of the slowest thread: it grows with
-  --threads, as every thread lists the folder.
+  Measures how long a group takes to enter and leave a barrier. Each thread creates an
+  ephemeral key, and the thread that sees all keys opens the barrier. To leave, each
+  thread deletes its key and waits until the directory is empty. Entry time is set by
+  the slowest thread and grows with --threads, because every thread lists the directory.
 params:
   duration:
     default: 5s
-    help: how long barriers are passed; the one under way then is passed to its end
+    help: how long barriers are measured; a barrier in progress is completed
   warmup:
     default: auto
     help: how long the mix runs before the measurement

@@ -1,25 +1,24 @@
 name: compaction
 version: 2
-summary: The history is compacted and nodes are defragmented, under a load of writes
+summary: Compaction and defragmentation under a write load
 source: 'etcd, "Maintenance" (etcd.io/docs/v3.5/op-guide/maintenance), sections history compaction and defragmentation'
 description: |
-  What clients notice of the upkeep that a store with a history needs: the compaction,
-  which runs beside them, and the defragmentation, in which a node answers nobody. It
-  needs three nodes. The more was written before, the more there is to do: give it a
-  longer --duration or larger values.
+  Measures the impact of maintenance on clients. Compaction runs concurrently with
+  requests, while defragmentation blocks the node. Needs three nodes. The work grows
+  with the amount written, so use a longer --duration or larger values to increase it.
 params:
   reads:
     default: 20
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 30s
-    help: how long the mix is measured; something is done after each quarter of it
+    help: how long the mix is measured; a maintenance operation starts after each quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

@@ -1,24 +1,24 @@
 name: config-push
 version: 2
-summary: One writer changes a configuration now and then, and many readers are told
+summary: One writer updates a configuration at a low rate while many readers watch it
 source: configuration services, in which a change has to reach every process
 description: |
-  How long a new configuration takes to reach the last of its readers: the slowest
-  watch of the run. One thread writes at a low rate, and every reader is a session
-  that watches. The values are of the size of a configuration file.
+  Measures how long a new configuration takes to reach its last reader (the maximum
+  watch latency). One thread writes at a low rate, and each reader is a watching
+  session. Values are the size of a configuration file.
 params:
   readers:
     default: 100
     help: sessions that watch the configuration
   entries:
     default: 1
-    help: keys of the configuration
+    help: number of configuration keys
   rate:
     default: 5
-    help: changes a second
+    help: changes per second
   size:
     default: 4096
-    help: bytes of an entry
+    help: entry size in bytes
   duration:
     default: 10s
     help: how long changes are pushed

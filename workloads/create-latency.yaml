@@ -1,15 +1,15 @@
 name: create-latency
 version: 2
-summary: Every thread creates one key after the other, with values of 1 KiB
+summary: Each thread creates keys with 1 KiB values, one at a time
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, table 2, which has 1, 10 and 20 workers create on 3 to 9 servers'
 description: |
-  How long a single create takes, and how many there are in a second, as workers
-  and servers are added: run it with --threads 1,10,20 and --nodes 1,3,5. The
-  source has its workers delete each key again without waiting; here they stay.
+  Measures create latency and throughput as threads and nodes are added: run it with
+  --threads 1,10,20 and --nodes 1,3,5. The source deletes each key asynchronously; this
+  workload keeps the keys.
 params:
   size:
     default: 1024
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 5s
     help: how long creation is measured

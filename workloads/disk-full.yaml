@@ -1,27 +1,27 @@
 name: disk-full
 version: 2
-summary: The disk of the leader has no room left for a while
+summary: The leader's disk is temporarily full
 source: 'Ganesan, Alagappan, Arpaci-Dusseau, Arpaci-Dusseau, "Redundancy Does Not Imply Fault Tolerance", FAST 2017, which lets writes of single nodes fail'
 description: |
-  Whether one full disk stops a store whose other nodes have room. Files of the node cannot
-  grow. Stores that make room beforehand notice late, others end at once; a node that has
-  ended is started again when there is room.
+  Tests whether one full disk stops a cluster whose other nodes have free space. The
+  node's files cannot grow. Stores that preallocate notice late, and others exit
+  immediately. A node that exited is restarted when space is available again.
 params:
   lasts:
     default: 25%
-    help: how long there is no room, such as 5s, or a share of the duration
+    help: how long the disk is full, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

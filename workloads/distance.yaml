@@ -1,23 +1,24 @@
 name: distance
 version: 2
-summary: All threads read and set the same keys, on nodes that are near or far from each other
+summary: Reads and sets on shared keys, with emulated round-trip times between nodes
 source: 'etcd, "Tuning" (etcd.io/docs/v3.5/tuning), section time parameters, by which the round trip between members decides on heartbeats and elections'
 description: |
-  What it costs to spread a store over racks, zones or regions. A write waits for a
-  majority, which is one round trip between nodes at least; whether a read waits for
-  anybody depends on what it promises (--reads). Sweep the distance with --nodes 3
-  --distance 0s,500us,2ms,10ms. The load is near to all nodes. From about 50 ms on the
-  store's heartbeats and election timeouts have to be longer than they are by default.
+  Measures the cost of spreading a cluster over racks, zones or regions. A write waits
+  for a majority, which takes at least one round trip between nodes. Whether a read also
+  waits depends on its consistency level (--reads). Sweep the round-trip time with
+  --nodes 3 --distance 0s,500us,2ms,10ms. No delay is added between clients and nodes.
+  From about 50 ms, raise the store's heartbeat interval and election timeout above
+  their defaults.
 params:
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 5s
     help: how long the mix is measured

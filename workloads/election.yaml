@@ -1,18 +1,17 @@
 name: election
 version: 2
-summary: All threads stand for election; who leads resigns at once
+summary: All threads campaign in one election; each winner resigns immediately
 source: the recipe for leader election of the ZooKeeper documentation, "ZooKeeper Recipes and Solutions"
 description: |
-  How long the hand-over of leadership takes: from the moment at which a leader
-  begins to resign until the next one knows that it leads. Each candidate waits
-  for the one before it only. With one thread there is no hand-over: what is then
-  measured is standing for election alone. It uses the store's native election if the
-  driver has one. Otherwise it uses the generic recipe, as version 1 does for all
-  stores. The output says which.
+  Measures leadership handover, from when a leader starts to resign until its successor
+  knows that it leads. Each candidate waits only for its predecessor. With one thread
+  there is no handover, so only the campaign is measured. It uses the store's native
+  election if the driver has one. Otherwise it uses the generic recipe, as version 1
+  does for all stores. The output says which.
 params:
   duration:
     default: 5s
-    help: how long leadership goes round
+    help: how long elections are measured
   warmup:
     default: auto
     help: how long the mix runs before the measurement

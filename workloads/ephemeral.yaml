@@ -1,19 +1,19 @@
 name: ephemeral
 version: 2
-summary: Every thread creates keys that are bound to its session, and deletes them
+summary: Each thread creates and deletes ephemeral keys
 source: the comparison "Zookeeper vs Etcd" (about 2014), which names ephemeral nodes as what distinguishes the stores
 description: |
-  What it costs that a key goes with its session: compare with create and delete
-  of create-set-delete. In etcd the key hangs on a lease, in ZooKeeper it is a
-  kind of znode. Each thread has one session, so the number of keys of a session
-  grows with the duration.
+  Measures the overhead of tying a key to a session: compare it with the create and
+  delete phases of create-set-delete. etcd attaches the key to a lease, and ZooKeeper
+  uses an ephemeral znode. Each thread has one session, so the number of keys per
+  session grows with the duration.
 params:
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 2s
-    help: the longest that each of the two measured phases lasts; delete ends earlier once a thread has deleted all its keys
+    help: maximum duration of each of the two measured phases; delete ends earlier once a thread has deleted all its keys
   warmup:
     default: auto
     help: how long both operations are executed before the measurement, on other keys

@@ -1,39 +1,38 @@
 name: find-max-rate
 version: 1
-summary: Search for the highest rate of reads and sets at which latency keeps a bound
+summary: Search for the highest rate of reads and sets that meets a latency target
 source: the throughput at a latency objective that capacity planning asks for, as in SPECjbb2015's critical-jOPS
 description: |
-  How much load a setup takes before latency leaves its bound. The rate doubles
-  until the bound is broken and is then narrowed down; every rate that was tried is
-  archived, as a warm-up phase, with an event that says what came of it. The phase
-  search itself is then run at the highest rate that kept the bound: its
-  throughput is the answer. A rate at which more than one in a hundred operations
-  fails or cannot be started breaks the bound too.
+  Finds the highest load at which a setup meets a latency target. The rate doubles until
+  the target is missed, and the range is then narrowed. Each rate tried is archived as a
+  warm-up phase, with an event that records the result. The search phase then runs at
+  the highest rate that met the target, and its throughput is the result. A rate also
+  misses the target if more than 1% of operations fail or cannot be started.
 params:
   bound:
     default: p99 < 10ms
-    help: what latency has to keep, p50, p90, p95, p99, p999, max or mean below a time
+    help: latency target, as an upper limit on p50, p90, p95, p99, p999, max or mean
   from:
     default: 100
-    help: arrivals a second at which the search begins
+    help: lowest rate to try, in operations per second
   to:
     default: 100000
-    help: arrivals a second at which it ends
+    help: highest rate to try, in operations per second
   tries:
     default: 14
-    help: rates that are tried at most
+    help: maximum number of rates to try
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 3s
-    help: how long each rate is tried, and the one that is found measured
+    help: duration of each trial and of the final measurement
   warmup:
     default: 1s
     help: how long the first rate runs before the search

@@ -1,27 +1,27 @@
 name: follower-kill
 version: 2
-summary: A node that does not lead is killed while all threads read and set the same keys
+summary: A follower is killed while all threads read and set shared keys
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper", USENIX ATC 2010, figure 8, whose first two events are the failure and recovery of a follower'
 description: |
-  What clients notice of the death of a node that does not lead. The store goes on
-  with the others: what is left are the clients that were connected to it, and the
-  work of bringing it up to date when it is back.
+  Measures the impact of a follower crash on clients. The cluster stays available, so
+  the impact comes from the clients that were connected to the follower and from its
+  catch-up after the restart.
 params:
   down:
     default: 25%
-    help: how long the node is away, such as 5s, or a share of the duration
+    help: how long the node is down, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

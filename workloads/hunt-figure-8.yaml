@@ -1,24 +1,24 @@
 name: hunt-figure-8
 version: 2
-summary: Followers and leaders fail one after the other, under reads and some writes
+summary: Followers and leaders fail in sequence under a read-heavy load
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, figure 8'
 description: |
-  Throughput over time while nodes fail, by the events of the source: a follower fails
-  and recovers; another follower does; the leader fails; two followers fail one after
-  the other and recover together; the leader fails, and recovers. The source has five
-  servers, so run it with --nodes 5, and 1 KiB a value. It does not say at which
-  moments the events were: here they are spread over the duration. It keeps 100
-  requests of each of 250 clients outstanding; here each thread has one.
+  Measures throughput over time during the failures in the source: a follower fails and
+  recovers; another follower does the same; the leader fails; two followers fail in turn
+  and recover together; the leader fails and recovers. The source uses 1 KiB values and
+  five servers, so run it with --nodes 5. It gives no times for the failures; here they
+  are spread over the duration. It keeps 100 requests in flight for each of 250 clients;
+  here each thread has one.
 params:
   reads:
     default: 70
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 1024
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 100s
     help: how long the mix is measured; the events are spread over it

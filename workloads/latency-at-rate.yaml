@@ -1,30 +1,29 @@
 name: latency-at-rate
 version: 2
-summary: All threads read and set the same keys, at a rate that does not wait for the store
+summary: Reads and sets on shared keys at a fixed arrival rate (open loop)
 source: 'Schroeder, Wierman, Harchol-Balter, "Open Versus Closed: A Cautionary Tale", NSDI 2006, on why a load that waits for answers hides how long they take'
 description: |
-  What latency is at a load that comes whether or not the store keeps up, as the
-  load of many independent users does. Latencies count from when an operation
-  should have started, so that a stall is charged with all that it delays; service
-  times, from when it did, stand beside them. Sweep it with
-  --param rate=500,1000,2000,4000. Arrivals are a Poisson process; give enough
-  threads that each is idle most of the time.
+  Measures latency under a load that arrives whether or not the store keeps up, like
+  that of many independent users. Latency is measured from the intended start, which
+  avoids coordinated omission. Service time, measured from the actual start, is reported
+  too. Sweep the rate with --param rate=500,1000,2000,4000. Arrivals are a Poisson
+  process; use enough threads that each is idle most of the time.
 params:
   rate:
     default: 1000
-    help: arrivals a second, of all threads together
+    help: operations per second, across all threads
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 10s
-    help: how long the rate is kept up
+    help: how long the rate is sustained
   warmup:
     default: auto
     help: how long the mix runs before the measurement

@@ -1,29 +1,29 @@
 name: leader-kill
 version: 2
-summary: The node that leads is killed while all threads read and set the same keys
+summary: The leader is killed while all threads read and set shared keys
 source: 'Ongaro, Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)", 2014, section 9.3 and figure 16, which crash the leader of five servers'
 description: |
-  How long clients wait when the leader dies: until the others notice, agree on
-  another, and clients have found it. The source measures the time without a leader on
-  its servers; here it is seen by the clients, with all that their library adds.
-  Repeat it, since it depends on chance: --repeat 20 --nodes 3,5. With --param down=0s
-  the node is started again at once, as a supervisor does.
+  Measures how long clients wait after a leader crash, while the other nodes detect it
+  and elect a new leader and the clients find that leader. The source measures the
+  leaderless time on the servers; this workload measures at the clients, including
+  delays in the client library. Results vary randomly, so repeat it: --repeat 20 --nodes
+  3,5. With --param down=0s the node is restarted immediately, as by a supervisor.
 params:
   down:
     default: 25%
-    help: how long the node is away, such as 5s, or a share of the duration
+    help: how long the node is down, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

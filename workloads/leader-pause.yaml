@@ -1,30 +1,29 @@
 name: leader-pause
 version: 2
-summary: The node that leads hangs for a while, and goes on as if nothing had been
+summary: The leader is suspended and later resumed
 source: 'Jepsen (github.com/jepsen-io/jepsen), whose nemesis hammer-time stops processes by SIGSTOP and lets them go on'
 description: |
-  What a stop of the leader costs that is no crash: a long collection of garbage, a
-  virtual machine that is moved, a disk that does not answer. Its connections stay
-  open, so that clients have only their timeouts to notice it by, and when it goes on
-  it believes that it still leads. Pause it for less than the election timeout and for
-  more: --param pause=100ms,1s,5s. raftembed needs --option
-  raftembed.placement=processes.
+  Measures the impact of a leader that stalls without crashing, as in a long garbage
+  collection, a VM migration or a disk hang. Its connections stay open, so clients
+  notice only through timeouts, and on resuming it believes that it is still the leader.
+  Try pauses below and above the election timeout: --param pause=100ms,1s,5s. raftembed
+  needs --option raftembed.placement=processes.
 params:
   pause:
     default: 25%
-    help: how long the node hangs, such as 5s, or a share of the duration
+    help: how long the node is suspended, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

@@ -1,26 +1,26 @@
 name: list-depth
 version: 2
-summary: All threads list folders of a tree whose shape parameters set
+summary: All threads list directories in a key tree of configurable shape
 source: configuration trees and registries, which are read a folder at a time
 description: |
-  How the cost of a list depends on how many keys are in the folder. Keys spread
-  evenly over fan-out to the power of depth folders, so with 1,000 keys a depth of
-  0 lists all of them at once, 1 with a fan-out of 10 a hundred, 2 ten. In
-  ZooKeeper folders are znodes and a list is one request for each level below;
-  in etcd and raftembed it is one range of keys at any depth.
+  Measures how the cost of a list depends on the number of keys in the directory. Keys
+  are spread evenly over fan-out^depth directories. With 1,000 keys and a fan-out of 10,
+  a list returns 1,000 keys at depth 0, 100 at depth 1 and 10 at depth 2. In ZooKeeper,
+  directories are znodes and a list takes one request for each level below it. In etcd
+  and raftembed, a list is one key range at any depth.
 params:
   keys:
     default: 1000
     help: keys in the tree
   depth:
     default: 1
-    help: folders between the root and a key
+    help: directory levels in the key tree
   fan-out:
     default: 10
-    help: folders in each folder
+    help: subdirectories per directory
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 5s
     help: how long lists are measured

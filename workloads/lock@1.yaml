@@ -1,16 +1,16 @@
 name: lock
 version: 1
-summary: All threads take the same locks, and give them back at once
+summary: All threads acquire shared locks and release them immediately
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, section 2.4, simple locks without herd effect'
 description: |
-  How fast a contended lock goes from hand to hand. A thread creates an ephemeral
-  numbered key, waits until the one before it is gone, and then holds the lock;
-  each waits for one other only, so that a release wakes one. lock lasts from the
-  request until the lock is held, all waiting included; unlock is the deletion.
+  Measures how fast a contended lock passes from thread to thread. A thread creates an
+  ephemeral sequential key and holds the lock once the key before it is gone, so a
+  release wakes only one waiter. The lock operation lasts from the request until the
+  lock is held, including all waiting; unlock is the deletion.
 params:
   locks:
     default: 1
-    help: locks, of which each operation takes one
+    help: number of locks; each operation acquires one
   duration:
     default: 5s
     help: how long the locks are contended

@@ -1,28 +1,28 @@
 name: majority-lost
 version: 2
-summary: A majority of the nodes is killed at once, and comes back
+summary: A majority of the nodes is killed simultaneously and later restarted
 source: 'etcd, "Failure modes" (etcd.io/docs/v3.5/op-guide/failures), section majority failure'
 description: |
-  How a store takes it that it cannot write any more, and how soon it does again once
-  a majority is back. No write can succeed in between; whether reads do depends on
-  what they promise (--reads). What was acknowledged before must be there afterwards,
-  which is checked as in every run.
+  Measures how a store behaves without a quorum, and how soon it accepts writes once a
+  majority is back. No write can succeed in between. Whether reads succeed depends on
+  their consistency level (--reads). As in every run, benchctl verifies that
+  acknowledged writes survive.
 params:
   down:
     default: 25%
-    help: how long the nodes are away, such as 5s, or a share of the duration
+    help: how long the nodes are down, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

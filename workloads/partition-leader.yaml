@@ -1,29 +1,29 @@
 name: partition-leader
 version: 2
-summary: The node that leads is cut off from the others and from clients for a while, and comes back
+summary: The leader is temporarily partitioned from the other nodes and from clients
 source: 'Alquraan, Takruri, Alfatafta, Al-Kiswany, "An Analysis of Network-Partitioning Failures in Cloud Systems", OSDI 2018, which found that most of 136 failures take no more than one node that is isolated'
 description: |
-  A cable that is pulled, or a switch that dies. Unlike one that is killed, the leader
-  closes no connection: the others and the clients have only their timeouts to notice
-  it by, and it believes for a while that it still leads. When it comes back it must have
-  acknowledged nothing that the others do not know, which --verify linearizable checks.
-  The nodes live on hosts of a network on this machine (docs/network.md).
+  Simulates a pulled cable or a failed switch. Unlike a killed leader, a partitioned
+  leader closes no connections, so nodes and clients notice only through timeouts, and
+  for a while it believes that it is still the leader. It must not acknowledge writes
+  that the other nodes do not have; --verify linearizable checks this. The nodes run in
+  an emulated network on this machine (docs/network.md).
 params:
   lasts:
     default: 25%
-    help: how long the partition lasts, such as 5s, or a share of the duration
+    help: how long the partition lasts, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

@@ -1,28 +1,28 @@
 name: partition-minority
 version: 2
-summary: As many nodes as can be spared are cut off from the other nodes, and clients reach all
+summary: The largest minority is partitioned from the other nodes; clients can reach all nodes
 source: 'Jepsen (github.com/jepsen-io/jepsen), whose nemesis partition-random-halves cuts the links between two halves of the nodes'
 description: |
-  The network falls into two parts, and there are clients in both. Those of the smaller
-  part can write nothing there, and have to find it out and go to another node. Whether
-  they read anything, and how old that is, depends on what the store promises (--reads).
-  The nodes live on hosts of a network on this machine (docs/network.md).
+  The cluster splits in two, with clients on both sides. Clients of the minority cannot
+  write, and must detect this and switch to another node. Whether they can read, and how
+  stale the data is, depends on the consistency level (--reads). The nodes run in an
+  emulated network on this machine (docs/network.md).
 params:
   lasts:
     default: 25%
-    help: how long the partition lasts, such as 5s, or a share of the duration
+    help: how long the partition lasts, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

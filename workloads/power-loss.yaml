@@ -1,22 +1,22 @@
 name: power-loss
 version: 2
-summary: All nodes lose power at once while every thread creates keys
+summary: All nodes lose power simultaneously while each thread creates keys
 source: 'Alagappan, Ganesan, Patel, Pillai, Arpaci-Dusseau, Arpaci-Dusseau, "Correlated Crash Vulnerabilities", OSDI 2016, in which all replicas crash together'
 description: |
-  Whether what was acknowledged is there when a rack had no power. Nodes are killed, their
-  disks lose what no fsync had asked for, and they are started again. Each key is written
-  once, so that nothing written later hides a loss: a store that lost an acknowledged
-  write fails its run. How long clients wait is told too.
+  Tests whether acknowledged writes survive a power failure. The nodes are killed, their
+  disks lose all data that was not fsynced, and they are restarted. Each key is written
+  once, so a later write cannot hide a loss. The run fails if the store lost an
+  acknowledged write. The length of the outage is also reported.
 params:
   down:
     default: 1s
-    help: how long there is no power, such as 5s, or a share of the duration
+    help: how long the power is off, such as 5s, or a percentage of the duration
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long keys are created while it is measured; the fault comes after a quarter of it
+    help: how long creation is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long keys are created before the measurement

@@ -1,22 +1,21 @@
 name: read-write
 version: 2
-summary: All threads read and set the same keys, in shares that a parameter sets
+summary: Reads and sets on shared keys, with a configurable read percentage
 source: Hunt, Konar, Junqueira, Reed, "ZooKeeper", USENIX ATC 2010, figure 5, which sweeps the share of reads
 description: |
-  How throughput and latency change between a load of writes only and one of
-  reads only. The keys exist before the measurement and are chosen uniformly.
-  The source keeps 100 requests of each of 250 clients outstanding; here each
-  thread has one.
+  Measures how throughput and latency change from a write-only to a read-only load. Keys
+  are created before the measurement and chosen uniformly. The source keeps 100 requests
+  in flight for each of 250 clients; here each thread has one.
 params:
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 1024
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 5s
     help: how long the mix is measured

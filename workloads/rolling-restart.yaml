@@ -1,24 +1,25 @@
 name: rolling-restart
 version: 2
-summary: One node after the other is stopped and started again, as for an upgrade
+summary: Nodes are restarted one at a time, as in a rolling upgrade
 source: 'etcd, "Upgrade etcd from 3.4 to 3.5" (etcd.io/docs/v3.5/upgrades/upgrade_3_5), which stops and replaces the servers one by one'
 description: |
-  What an upgrade costs the clients of a store, which should cost them nothing. Each
-  node is asked to end, so that a leader can hand over first where the store has that,
-  and started again. There are six restarts, on three nodes two of each.
+  Measures the impact of a rolling upgrade on clients, which ideally is none. Each node
+  is shut down gracefully, so that a leader can transfer leadership if the store
+  supports it, and then restarted. There are six restarts, or two per node in a
+  three-node cluster.
 params:
   down:
     default: 1%
-    help: how long each node is away, such as 2s, or a share of the duration
+    help: how long each node is down, such as 2s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 60s
     help: how long the mix is measured; a node is stopped after each 15 % of it

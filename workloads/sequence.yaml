@@ -1,17 +1,16 @@
 name: sequence
 version: 2
-summary: All threads create keys that the store numbers, in one folder
+summary: All threads create sequential keys in one directory
 source: the comparison "Zookeeper vs Etcd" (about 2014), which names the sequence flag as what distinguishes the stores
 description: |
-  How many numbers a store gives out in a second when everybody wants the next
-  one. ZooKeeper's leader numbers by itself; on etcd a number is a transaction on
-  a counter, which fails and is tried again when another session was first, so
-  that contention costs requests. Whether numbers are unique and grow is checked
-  in every run.
+  Measures how many sequence numbers a store issues per second under contention. In
+  ZooKeeper the leader assigns the numbers. In etcd each number takes a transaction on a
+  counter, which is retried on conflict, so contention costs extra requests. Every run
+  verifies that the numbers are unique and increasing.
 params:
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 5s
     help: how long the mix is measured

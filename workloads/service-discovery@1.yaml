@@ -1,12 +1,13 @@
 name: service-discovery
 version: 1
-summary: Instances come and go, clients look them up, and some watch
+summary: Instances register and deregister while clients look them up and watch
 source: registries of services, in which every instance is an ephemeral key and clients watch what they depend on
 description: |
-  The everyday load of a registry: most operations are look-ups, some list a
-  service, and a small share are instances that register (an ephemeral key), leave,
-  or change their entry. Meanwhile sessions watch the whole registry, as the
-  proxies of a mesh do. The shares are ours: set writes to what you see.
+  Models the normal load of a service registry. Most operations are lookups, some list a
+  service, and a small fraction register an instance (an ephemeral key), deregister it
+  or update its entry. Meanwhile, sessions watch the whole registry, like the proxies of
+  a service mesh. The proportions are benchctl's choice: set the writes parameter to
+  match your own load.
 params:
   instances:
     default: 200
@@ -16,10 +17,10 @@ params:
     help: sessions that watch the registry
   writes:
     default: 1
-    help: operations in every 100 that update an entry; as many register an instance, and as many take one away
+    help: percentage of updates; registrations and deregistrations each have the same percentage
   size:
     default: 200
-    help: bytes of an entry
+    help: entry size in bytes
   duration:
     default: 10s
     help: how long the mix is measured

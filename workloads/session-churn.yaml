@@ -1,12 +1,12 @@
 name: session-churn
 version: 2
-summary: Every thread opens sessions and closes them
+summary: Each thread repeatedly opens and closes sessions
 source: restarts of large fleets of clients, at which all of them connect at once
 description: |
-  What a connection and a session cost the store: open-session lasts until the new
-  session has answered, close-session until it has ended in order. In ZooKeeper
-  both are transactions of the ensemble; in etcd a session is a connection, to
-  which a lease comes only with its first ephemeral key.
+  Measures the cost of connections and sessions. open-session lasts until the new
+  session has responded, and close-session until it has closed gracefully. In ZooKeeper
+  both are transactions of the ensemble. In etcd a session is a connection, which gets a
+  lease only with its first ephemeral key.
 params:
   duration:
     default: 5s

@@ -1,18 +1,18 @@
 name: session-expiry
 version: 1
-summary: Clients die that hold an ephemeral key, and others wait until it is gone
+summary: Clients crash while holding an ephemeral key, and others wait for it to expire
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, section 2.1, on sessions and their timeouts'
 description: |
-  How long the store takes to notice that a client has died, which is how long a
-  lock or an entry in service discovery outlives its owner. Each operation opens a
-  session, creates an ephemeral key in it, cuts its connection without a word, and
-  waits in another session until the key is gone. It depends on the option
-  session-timeout, whose defaults differ between stores: set it alike to compare
-  them. One operation takes as long as that, so there are few.
+  Measures how long the store takes to detect a dead client, which is how long a lock or
+  a service registration outlives its owner. Each operation opens a session, creates an
+  ephemeral key, drops the connection without closing the session, and waits in another
+  session until the key is gone. The result depends on the session-timeout option, whose
+  default differs between stores: set the same value to compare them. Each operation
+  takes about that long, so there are few samples.
 params:
   rounds:
     default: 1
-    help: clients of each thread that die, one after the other
+    help: number of client crashes per thread
 keys:
   space: thread
 values:

@@ -1,30 +1,30 @@
 name: slow-disk-leader
 version: 2
-summary: The disk of the leader is slow for a while
+summary: The leader's disk is temporarily slow
 source: 'Do, Hao, Leesatapornwongsa, Patana-anake, Gunawi, "Limplock: Understanding the Impact of Limpware on Scale-Out Cloud Systems", SoCC 2013, which slows disks and links of ZooKeeper among others'
 description: |
-  What clients notice of a disk that limps, and does not fail, where it hurts most: a write
-  is acknowledged when a majority has it, and some leaders wait for their own disk.
-  slow-disk-follower is the same elsewhere.
+  Measures the impact of a slow but working disk on the leader, where it matters most. A
+  write is acknowledged once a majority has it, but some leaders also wait for their own
+  disk. slow-disk-follower injects the same fault into a follower.
 params:
   by:
     default: 100ms
-    help: how much longer each fsync takes
+    help: latency added to each fsync
   lasts:
     default: 25%
-    help: how long the disk is slow, such as 5s, or a share of the duration
+    help: how long the disk is slow, such as 5s, or a percentage of the duration
   reads:
     default: 50
-    help: reads in every 100 operations; the others set
+    help: percentage of reads; the rest are sets
   keys:
     default: 1000
-    help: keys that all threads share
+    help: number of shared keys
   size:
     default: 100
-    help: bytes of a value
+    help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault comes after a quarter of it
+    help: how long the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement

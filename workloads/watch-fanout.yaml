@@ -1,15 +1,14 @@
 name: watch-fanout
 version: 2
-summary: Threads set few keys at a rate, and many sessions watch all of them
+summary: Threads set a few keys at a fixed rate while many sessions watch them all
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, section 2.1, which has watches take the place of polling'
 description: |
-  How long after a write was acknowledged its watchers know, and how that grows
-  with their number: run it with --param watchers=1,10,100. The latency of watch
-  counts from the acknowledgement to the watcher's callback; one that is told
-  before the writer is has waited no time at all. The rate is low on purpose, so
-  that what is measured is the way to the watcher and no queue. Where a store
-  tells every change, one that is missing fails the run; where it tells the latest
-  state only, what it coalesced is counted and warned of.
+  Measures watch latency and how it grows with the number of watchers: run it with
+  --param watchers=1,10,100. Watch latency is the time from the write's acknowledgement
+  to the watcher's callback, or zero if the event arrives first. The rate is
+  deliberately low, to measure delivery without queueing. If the store guarantees an
+  event for every change, a missing event fails the run. If it delivers only the latest
+  state, coalesced events are counted and reported in a warning.
 params:
   watchers:
     default: 10
@@ -19,10 +18,10 @@ params:
     help: keys that are watched
   rate:
     default: 100
-    help: changes a second
+    help: changes per second
   size:
     default: 100
-    help: bytes of a value, at least 8 so that a change can be told from another
+    help: value size in bytes, at least 8 so that changes can be distinguished
   duration:
     default: 5s
     help: how long the mix is measured

@@ -1,17 +1,17 @@
 name: ycsb-a
 version: 2
-summary: Half reads, half updates, of few popular keys
+summary: Half reads and half updates, skewed to popular keys
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload A
 description: |
-  The update-heavy one of YCSB's core workloads, such as a store of sessions.
-  A record is one value here: reads and updates of single fields are left out.
+  YCSB's update-heavy core workload, which models a session store. Each record is a
+  single value here, so there are no reads or updates of individual fields.
 params:
   keys:
     default: 1000
     help: records
   size:
     default: 1000
-    help: bytes of a record; the source has 10 fields of 100 bytes
+    help: record size in bytes; YCSB uses 10 fields of 100 bytes
   duration:
     default: 5s
     help: how long the mix is measured

@@ -1,17 +1,17 @@
 name: ycsb-b
 version: 1
-summary: Mostly reads, some updates, of few popular keys
+summary: Mostly reads with some updates, skewed to popular keys
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload B
 description: |
-  The read-mostly one of YCSB's core workloads, such as tags of photos.
-  A record is one value here: reads and updates of single fields are left out.
+  YCSB's read-mostly core workload, which models photo tagging. Each record is a single
+  value here, so there are no reads or updates of individual fields.
 params:
   keys:
     default: 1000
     help: records
   size:
     default: 1000
-    help: bytes of a record; the source has 10 fields of 100 bytes
+    help: record size in bytes; YCSB uses 10 fields of 100 bytes
   duration:
     default: 5s
     help: how long the mix is measured

@@ -1,17 +1,17 @@
 name: ycsb-c
 version: 1
-summary: Only reads, of few popular keys
+summary: Reads only, skewed to popular keys
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload C
 description: |
-  The read-only one of YCSB's core workloads, such as a cache of profiles.
-  A record is one value here: reads and updates of single fields are left out.
+  YCSB's read-only core workload, which models a user profile cache. Each record is a
+  single value here, so there are no reads or updates of individual fields.
 params:
   keys:
     default: 1000
     help: records
   size:
     default: 1000
-    help: bytes of a record; the source has 10 fields of 100 bytes
+    help: record size in bytes; YCSB uses 10 fields of 100 bytes
   duration:
     default: 5s
     help: how long the mix is measured

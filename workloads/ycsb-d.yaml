@@ -1,20 +1,20 @@
 name: ycsb-d
 version: 2
-summary: Mostly reads of the newest keys, some new keys
+summary: Mostly reads of the newest keys, with some inserts
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload D
 description: |
-  The one of YCSB's core workloads in which what was written last is read most, as
-  with status updates. Popularity goes by age among the keys that a thread can
-  know of: those of the fill and, behind them, its own; those that other threads
-  add are not read, since a thread does not know whether they are there yet.
-  A record is one value here: reads and updates of single fields are left out.
+  YCSB's read-latest core workload, which models status updates. Each thread ranks keys
+  by age: its own inserts are the newest, followed by the keys of the fill phase. It
+  does not read keys inserted by other threads, because it cannot know whether they
+  exist yet. Each record is a single value here, so there are no reads or updates of
+  individual fields.
 params:
   keys:
     default: 1000
     help: records
   size:
     default: 1000
-    help: bytes of a record; the source has 10 fields of 100 bytes
+    help: record size in bytes; YCSB uses 10 fields of 100 bytes
   duration:
     default: 5s
     help: how long the mix is measured

@@ -1,20 +1,21 @@
 name: ycsb-e
 version: 2
-summary: Mostly lists of folders, some new keys
+summary: Mostly directory lists, with some inserts
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload E
 description: |
-  An approximation of YCSB's workload E, which scans 1 to 100 records with their values
-  from a chosen key on. Some stores have such a scan (etcd's Range), but others do not,
-  so the operations that all drivers share include none. This workload lists one directory
-  of a tree instead, which returns the names of its keys (ten at first) without values.
-  A record is one value here: reads and updates of single fields are left out.
+  An approximation of YCSB's workload E, which scans 1 to 100 records with their values,
+  starting at a chosen key. Some stores have such a scan (etcd's Range), but others do
+  not, so the operations that all drivers share include none. This workload lists one
+  directory of a tree instead, which returns the names of its keys (ten at first)
+  without values. Each record is a single value here, so there are no reads or updates
+  of individual fields.
 params:
   keys:
     default: 1000
     help: records
   size:
     default: 1000
-    help: bytes of a record; the source has 10 fields of 100 bytes
+    help: record size in bytes; YCSB uses 10 fields of 100 bytes
   duration:
     default: 5s
     help: how long the mix is measured

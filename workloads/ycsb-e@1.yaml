@@ -1,20 +1,20 @@
 name: ycsb-e
 version: 1
-summary: Mostly lists of folders, some new keys
+summary: Mostly directory lists, with some inserts
 source: Cooper, Silberstein, Tam, Ramakrishnan, Sears, "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, workload E
 description: |
-  YCSB's core workload of short scans, as far as it applies: the stores have no
-  scan that begins at a key and has a length. A list of one folder of a tree takes
-  its place, which gives the names of the keys (ten, as they are spread over a
-  hundred folders) and not their values; the uniform length of a scan is left out.
-  A record is one value here: reads and updates of single fields are left out.
+  An approximation of YCSB's short-scan core workload. The operations that all drivers
+  share include no scan with a start key and a length, so this workload lists one
+  directory of a tree instead. A list returns key names (ten, as the keys are spread
+  over 100 directories) without values, and scan lengths do not vary. Each record is a
+  single value here, so there are no reads or updates of individual fields.
 params:
   keys:
     default: 1000
     help: records
   size:
     default: 1000
-    help: bytes of a record; the source has 10 fields of 100 bytes
+    help: record size in bytes; YCSB uses 10 fields of 100 bytes
   duration:
     default: 5s
     help: how long the mix is measured

@@ -1,19 +1,18 @@
 name: ycsb-f
 version: 2
-summary: Half reads, half read-modify-writes, of few popular keys
+summary: Half reads and half read-modify-writes, skewed to popular keys
 source: workload F of the core workloads that YCSB ships (Cooper et al., "Benchmarking Cloud Serving Systems with YCSB", SoCC 2010, has A to E)
 description: |
-  The one of YCSB's core workloads in which records are read, changed and written
-  back, such as a database of users. Here the write is on condition that nobody
-  else has written since, and begins again if somebody has; YCSB writes blindly.
-  A record is one value here: reads and updates of single fields are left out.
+  YCSB's read-modify-write core workload, which models a user database. Here the write
+  is conditional and is retried on conflict, whereas YCSB writes unconditionally. Each
+  record is a single value here, so there are no reads or updates of individual fields.
 params:
   keys:
     default: 1000
     help: records
   size:
     default: 1000
-    help: bytes of a record; the source has 10 fields of 100 bytes
+    help: record size in bytes; YCSB uses 10 fields of 100 bytes
   duration:
     default: 5s
     help: how long the mix is measured
