@@ -14,15 +14,22 @@ type Amount struct {
 	Rate  float64       // bandwidth limit in bits per second
 }
 
-// Measure is a kind of Amount. Its value describes the kind for error messages.
+// Measure is a kind of Amount. The values are part of the released API and cannot change.
 type Measure string
 
 // The measures.
 const (
-	ByTime  Measure = "the added latency, such as 50ms"
-	ByShare Measure = "the packet loss, such as 5%"
-	ByRate  Measure = "the bandwidth limit, such as 10Mbit"
+	ByTime  Measure = "how much longer it takes, such as 50ms"
+	ByShare Measure = "the share that is lost, such as 5%"
+	ByRate  Measure = "what passes in a second at most, such as 10Mbit"
 )
+
+// measureHelp describes each Measure in error messages.
+var measureHelp = map[Measure]string{
+	ByTime:  "the added latency, such as 50ms",
+	ByShare: "the packet loss, such as 5%",
+	ByRate:  "the bandwidth limit, such as 10Mbit",
+}
 
 // measure returns the kind of the amount, or "" for the zero value.
 func (a Amount) measure() Measure {

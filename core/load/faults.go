@@ -257,7 +257,7 @@ func (f Fault) Breach(p Phase) *Breach {
 		rule(first >= 0, field, "%s: %v is negative", field, first),
 		rule(f.For >= 0, "for", "for: %v is negative", f.For),
 		rule(needs.By != "" || f.By == Amount{}, "by", "%s takes no amount: remove `by`", f.Do),
-		rule(needs.By == f.By.measure(), "do", "%s needs an amount (`by`): %s", f.Do, needs.By),
+		rule(needs.By == f.By.measure(), "do", "%s needs an amount (`by`): %s", f.Do, measureHelp[needs.By]),
 		rule(needs.Links || f.From == "", "from", "%s is not a network fault: remove `from`", f.Do),
 		rule(needs.Links || f.Way == "", "way", "%s is not a network fault: remove `way`", f.Do),
 		rule(f.From == "" || slices.Contains(AllPeers, f.From), "from", "from: %q is not one of %s", f.From, AllPeers),
