@@ -14,8 +14,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// bareLoopCommand ENDPOINT THREADS makes the calls of create-set-delete, does
-// nothing else, and prints the rate of each operation as JSON.
+// bareLoopCommand ENDPOINT THREADS makes the same ZooKeeper calls as create-set-delete
+// without any harness, and prints each operation's rate as JSON.
 const bareLoopCommand = "bare-zookeeper-loop"
 
 func runBareLoopCommand() {
@@ -27,7 +27,7 @@ func runBareLoopCommand() {
 	l.close()
 }
 
-// must ends the command: a pair in which something failed is none.
+// must exits on an error, because a measurement with failures is invalid.
 func must(err error) {
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "%s: %v\n", bareLoopCommand, err)
@@ -37,7 +37,7 @@ func must(err error) {
 
 var bareACL = zk.WorldACL(zk.PermAll)
 
-// bareLoop is connections of go-zookeeper, each with a folder of its own.
+// bareLoop holds go-zookeeper connections, each with its own key prefix.
 type bareLoop struct {
 	conns   []*zk.Conn
 	folders []string
@@ -46,7 +46,7 @@ type bareLoop struct {
 
 func newBareLoop(endpoint string, threads int) *bareLoop {
 	l := &bareLoop{value: make([]byte, peerValue)}
-	run := fmt.Sprintf("0-%08x", time.Now().UnixNano()&0xffffffff) // a new folder, and as long as ours
+	run := fmt.Sprintf("0-%08x", time.Now().UnixNano()&0xffffffff) // a new prefix, of the same length as benchctl's
 	for thread := range threads {
 		conn, _, err := zk.Connect([]string{endpoint}, 10*time.Second, zk.WithLogInfo(false))
 		must(err)
@@ -84,14 +84,14 @@ func (l *bareLoop) delete(thread, i int) error {
 	return l.conns[thread].Delete(l.key(thread, i), -1)
 }
 
-// warmUp makes all three calls in turn, for as long as benchctl does.
+// warmUp cycles through the three calls for as long as benchctl warms up.
 func (l *bareLoop) warmUp() {
 	l.phase(time.Second, func(thread, i int) (bool, error) {
 		return true, errors.Join(l.create(thread, i), l.set(thread, i), l.delete(thread, i))
 	})
 }
 
-// run creates for a time, sets what was created for as long, and deletes it.
+// run measures a timed create phase, an equally long set phase and a delete phase.
 func (l *bareLoop) run() map[string]rate {
 	created, deleted := make([]int, len(l.conns)), make([]int, len(l.conns))
 	rates := map[string]rate{}
@@ -109,7 +109,7 @@ func (l *bareLoop) run() map[string]rate {
 		deleted[thread] = i + 1
 		return true, l.delete(thread, i)
 	})
-	for thread := range l.conns { // what was left when the first thread was through
+	for thread := range l.conns { // delete the keys left when the first thread finished
 		for i := deleted[thread]; i < created[thread]; i++ {
 			must(l.delete(thread, i))
 		}
@@ -117,8 +117,7 @@ func (l *bareLoop) run() map[string]rate {
 	return rates
 }
 
-// phase calls from all threads until the time is over or one of them has
-// nothing left to do.
+// phase repeats call on all threads until the time is up or one thread runs out of work.
 func (l *bareLoop) phase(lasts time.Duration, call func(thread, i int) (bool, error)) rate {
 	var calls atomic.Int64
 	var over atomic.Bool
@@ -142,7 +141,7 @@ func (l *bareLoop) phase(lasts time.Duration, call func(thread, i int) (bool, er
 	return rate{Ops: n / time.Since(began).Seconds(), CPU: (processorTime() - spent).Seconds() / n}
 }
 
-// processorTime is what this process has used.
+// processorTime returns this process's CPU time.
 func processorTime() time.Duration {
 	var usage unix.Rusage
 	must(unix.Getrusage(unix.RUSAGE_SELF, &usage))

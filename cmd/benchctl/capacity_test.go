@@ -13,7 +13,7 @@ func TestCapacity(t *testing.T) {
 	small := capacity{memory: 8 * gib, process: 4 * gib, disk: 100 * gib, dataDir: "/data"}
 	embedded := driver.Guarantees{Durability: driver.DurableMemory}
 	durable := driver.Guarantees{Durability: driver.DurableFsync, Connections: 1}
-	stored := func(keys string) func(*experiment.Spec) { // of 16 MiB each
+	stored := func(keys string) func(*experiment.Spec) { // each value is 16 MiB
 		return func(s *experiment.Spec) {
 			s.Workloads[0].Params = map[string][]string{"keys": {keys}, "size": {"16777216"}}
 		}

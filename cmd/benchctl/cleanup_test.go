@@ -17,15 +17,15 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// somebody is a user who runs benchctl.
+// somebody is a user account that runs benchctl.
 type somebody struct {
 	name string
-	id   int    // 0: who runs the test
-	bin  string // with programs that he may execute, and a device for FUSE
+	id   int    // 0 means the user that runs the test
+	bin  string // directory with executables for this user, and a FUSE device
 }
 
-// nobody is a user without rights. He has a copy of the programs, as they are in a folder
-// that he cannot read.
+// nobody returns an unprivileged user. It gets a copy of the programs, because it cannot
+// read their original directory.
 func nobody(t *testing.T) somebody {
 	t.Helper()
 	const id = 65534
@@ -54,13 +54,13 @@ func nobody(t *testing.T) somebody {
 	return somebody{"nobody", id, bin}
 }
 
-// as has a user execute a command.
+// as makes a command run as the given user.
 func as(id int, cmd *exec.Cmd) *exec.Cmd {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(id), Gid: uint32(id)}}
 	return cmd
 }
 
-// folderOf returns a folder of the test that belongs to a user, who can go there.
+// folderOf returns a temporary directory that the given user owns and can access.
 func folderOf(t *testing.T, id int) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -76,10 +76,11 @@ func folderOf(t *testing.T, id int) string {
 	return dir
 }
 
-// become executes a command as a user who may use FUSE, as on most machines.
+// become is a shell script that runs a command as a user with access to FUSE, as on most
+// machines.
 const become = `mount --bind "$0/fuse" /dev/fuse && id=$1 && shift && exec setpriv --reuid "$id" --regid "$id" --clear-groups "$@"`
 
-// suffers starts a run of his whose nodes suffer faults for so long, all at once.
+// suffers starts a run as this user, with concurrent faults of the given duration.
 func (who somebody) suffers(t *testing.T, faults []string, lasts string, duration string) *started {
 	t.Helper()
 	args := []string{"run", "read-write", "--store", "raftembed", "--nodes", "3", "--threads", "3", "--param", "keys=10", "--duration", duration, "--warmup", "50ms",
@@ -103,7 +104,8 @@ func (who somebody) suffers(t *testing.T, faults []string, lasts string, duratio
 // kindsOfFaults are sets of faults that each use other resources that could be left behind.
 var kindsOfFaults = [][]string{{"partition:1@50ms+", "loss=20%:2@50ms+"}, {"hang-disk:1@50ms+", "slow-disk=20ms:2@50ms+"}}
 
-// suffering waits until one node has been killed and is back, and the others suffer.
+// suffering waits until one node has been killed and restarted, and faults are active on
+// the others.
 func (s *started) suffering() {
 	s.t.Helper()
 	defer func() {
@@ -111,15 +113,15 @@ func (s *started) suffering() {
 			s.t.Logf("%s\n%s", s.ask("select fault, action, injected_ns, undone_ns from faults"), s.stderr.String())
 		}
 	}()
-	// If root looked before benchctl has the archive open, SQLite would make files beside it
-	// that are root's for a moment.
+	// If root opened the archive before benchctl did, SQLite would briefly create side
+	// files owned by root.
 	eventually(s.t, "nodes run", func() bool { return len(s.nodes(raftembedSubject)) > 0 })
 	eventually(s.t, "nodes suffer", func() bool {
 		return s.is("count(*) = 3 and sum(undone_ns is null) = 2 and sum(action = 'kill' and undone_ns is not null) = 1 from faults")
 	})
 }
 
-// ends waits for the end of benchctl, by one of some exit codes, and looks for what is left.
+// ends waits for benchctl to exit with one of the given codes, and checks for leftovers.
 func (s *started) ends(how string, codes ...int) {
 	s.t.Helper()
 	if code := s.wait(); !slices.Contains(codes, code) {
@@ -130,8 +132,9 @@ func (s *started) ends(how string, codes ...int) {
 	}
 }
 
-// TestNothingIsLeftOfRunsWithFaults looks for what remains of runs whose nodes suffer while they
-// end in any way. KILLED_TEST_LONG has benchctl killed at twenty moments instead of three.
+// TestNothingIsLeftOfRunsWithFaults checks for leftovers after runs that end in various
+// ways while faults are active. With KILLED_TEST_LONG, it kills benchctl at twenty random
+// times instead of three.
 func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 	t.Parallel()
 	needNamespaces(t)
@@ -157,7 +160,7 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 			s.suffering()
 			for pid, name := range s.processes() {
 				if strings.HasSuffix(name, " node") {
-					_ = syscall.Kill(pid, syscall.SIGKILL) // it may have ended
+					_ = syscall.Kill(pid, syscall.SIGKILL) // the process may have exited
 				}
 			}
 			s.ends("all nodes exited", exitFailed)
@@ -171,9 +174,9 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 
 			for range moments {
 				s := who.suffers(t, next(), "1s", "2s")
-				moment := rand.N(5 * time.Second) // in which it begins, suffers and ends
+				moment := rand.N(5 * time.Second) // covers startup, the faults and shutdown
 				time.Sleep(moment)
-				_ = s.cmd.Process.Kill() // it may have ended
+				_ = s.cmd.Process.Kill() // the process may have exited
 				s.ends("a kill after "+moment.String(), -1, exitDone, exitFailed)
 			}
 		})

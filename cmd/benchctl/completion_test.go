@@ -14,8 +14,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// completed returns what a shell is told at a prompt: words, and what else it may
-// complete with.
+// completed returns the completions and the directive that a shell would receive.
 func completed(t *testing.T, archive string, words ...string) (found []string, directive cobra.ShellCompDirective) {
 	t.Helper()
 	var out, log bytes.Buffer
@@ -36,7 +35,7 @@ func completed(t *testing.T, archive string, words ...string) (found []string, d
 	return lines[:len(lines)-1], cobra.ShellCompDirective(n)
 }
 
-// withFiles are the places where a file or a folder belongs.
+// withFiles lists the flags and arguments that take a file or directory.
 var withFiles = map[string]cobra.ShellCompDirective{
 	"--archive": cobra.ShellCompDirectiveFilterFileExt, "--baseline": cobra.ShellCompDirectiveFilterFileExt, "--plot": cobra.ShellCompDirectiveFilterFileExt, "--data-dir": cobra.ShellCompDirectiveFilterDirs, "--kube-patch": cobra.ShellCompDirectiveFilterFileExt,
 	"benchctl plot --output": cobra.ShellCompDirectiveFilterFileExt, "benchctl plot --from": cobra.ShellCompDirectiveFilterFileExt, "benchctl report --output": cobra.ShellCompDirectiveFilterDirs,
@@ -48,7 +47,7 @@ var withFiles = map[string]cobra.ShellCompDirective{
 	"benchctl plugin new --output":     cobra.ShellCompDirectiveFilterDirs, "benchctl plugin new --source": cobra.ShellCompDirectiveFilterDirs,
 }
 
-// TestOnlyPathArgumentsCompleteFiles walks every flag and argument of every command.
+// TestOnlyPathArgumentsCompleteFiles checks every flag and argument of every command.
 func TestOnlyPathArgumentsCompleteFiles(t *testing.T) {
 	places := 0
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
@@ -86,7 +85,7 @@ func TestOnlyPathArgumentsCompleteFiles(t *testing.T) {
 
 func TestCompletionOffersExistingValues(t *testing.T) {
 	defer func(before time.Duration) { describeWithin = before }(describeWithin)
-	describeWithin = time.Minute // nobody waits here, and the machine may be busy
+	describeWithin = time.Minute // the test machine may be busy
 	dir := t.TempDir()
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	s.must(t, "benchctl run --store memory --nodes 1 --threads 1,3 --duration 20ms --warmup 20ms --label host=x1 --label 'rack=a b' --env GOGC=150")

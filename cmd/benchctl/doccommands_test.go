@@ -21,16 +21,16 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
-// documented is a command line of a page or of a help text.
+// documented is a command line from the docs or a help text.
 type documented struct{ at, line string }
 
 var commandLine = regexp.MustCompile(`^(bin/)?benchctl [a-z-]`)
 
-// commandLines returns the command lines in the indented and fenced blocks of a
-// page, those that go over several lines as one.
+// commandLines returns the command lines in a page's code blocks, with continuation lines
+// joined.
 func commandLines(at, text string) []documented {
 	var found []documented
-	var open string // a command that is not whole
+	var open string // a command that continues on the next line
 	fenced := false
 	for _, line := range strings.Split(text, "\n") {
 		code := strings.TrimSpace(line)
@@ -56,7 +56,7 @@ func commandLines(at, text string) []documented {
 	return found
 }
 
-// allDocumented returns the command lines of the README, the pages and the help.
+// allDocumented returns the command lines in the README, the docs and the help texts.
 func allDocumented(t *testing.T) []documented {
 	t.Helper()
 	var all []documented
@@ -90,7 +90,7 @@ func allDocumented(t *testing.T) []documented {
 	return all
 }
 
-// shell runs lines in a folder as a person would who has just run benchctl there.
+// shell runs command lines in a working directory, as a user would.
 type shell struct {
 	dir string
 	env []string
@@ -109,7 +109,7 @@ func (s shell) run(line string) (stdout, stderr string, code int, err error) {
 	return out.String(), log.String(), 0, err
 }
 
-// must runs a line that is to succeed.
+// must runs a line and fails the test if the line fails.
 func (s shell) must(t *testing.T, line string) string {
 	t.Helper()
 	stdout, stderr, code, err := s.run(line)
@@ -119,8 +119,8 @@ func (s shell) must(t *testing.T, line string) string {
 	return stdout
 }
 
-// documentedShell is a shell in a folder with all that the pages speak of: bin/,
-// their files, and an archive with some runs of each store that they select.
+// documentedShell returns a shell whose directory has everything that the docs refer to:
+// bin/, the example files, and an archive with runs of each store that they select.
 func documentedShell(t *testing.T) shell {
 	t.Helper()
 	dir := t.TempDir()
@@ -133,9 +133,9 @@ func documentedShell(t *testing.T) shell {
 	experiment := example.FindStringSubmatch(page(t, "experiments.md"))
 	pipeline := example.FindAllStringSubmatch(page(t, "pipeline.md"), -1)
 	paired := example.FindAllStringSubmatch(page(t, "paired.md"), -1)
-	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // a program that is there
+	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // any existing executable will do
 	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(pipeline[1][1], server)
-	for _, name := range []string{"doozerd", "old/consul", "new/consul"} { // which nothing here starts
+	for _, name := range []string{"doozerd", "old/consul", "new/consul"} { // placeholders that are never started
 		path := filepath.Join(dir, name)
 		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.Symlink(server, path)); err != nil {
 			t.Fatal(err)
@@ -160,7 +160,7 @@ func documentedShell(t *testing.T) shell {
 		}
 	}
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "BENCHCTL_PLUGIN_PATH="+filepath.Join(dir, "plugins", "pymap"),
-		"GODEBUG=madvdontneed=1")} // of which a line takes GODEBUG
+		"GODEBUG=madvdontneed=1")} // one documented line passes on GODEBUG
 	s.must(t, "benchctl run latency-at-rate --nodes 3 --threads 2 --param rate=200 --param keys=10 --fault kill:leader@100ms --duration 1500ms --warmup 20ms --option raftembed.heartbeat=100ms --option raftembed.election=100ms")
 	for _, name := range []string{"leader-kill --param down=50ms", "leader-pause --param pause=50ms"} {
 		s.must(t, "benchctl run "+name+" --nodes 3 --threads 2 --param keys=10 --duration 500ms --warmup 20ms --option raftembed.placement=processes")
@@ -168,7 +168,7 @@ func documentedShell(t *testing.T) shell {
 	const short = " --duration 20ms --warmup 20ms"
 	s.must(t, "benchctl run --nodes 1,3 --threads 1,10"+short)
 	s.must(t, "benchctl run read-write --param reads=0,50,100 --param keys=10 --threads 10 --label 'host=rack 7'"+short)
-	// All that selects by store is drawn as well if the stores have other names.
+	// Selections by store work equally well on runs whose store was merely renamed.
 	for _, store := range []string{"etcd", "zookeeper", "memory", "raftembed"} {
 		s.must(t, "benchctl run --nodes 1 --store memory"+short)
 		s.must(t, "benchctl run read-write --param keys=10 --nodes 3"+short)
@@ -186,7 +186,7 @@ func documentedShell(t *testing.T) shell {
 	return s
 }
 
-// change makes of the archive's runs what the pages speak of.
+// change edits the archive so that its runs match the docs.
 func (s shell) change(t *testing.T, statement string) {
 	t.Helper()
 	db, err := sql.Open("sqlite3", filepath.Join(s.dir, "benchctl.db"))
@@ -199,9 +199,8 @@ func (s shell) change(t *testing.T, statement string) {
 	}
 }
 
-// TestDocumentedCommandLines executes every command line of the pages and of the
-// help as it stands there, through a shell, and says of each that cannot be
-// executed whole how it was tried.
+// TestDocumentedCommandLines executes every command line in the docs and help texts
+// verbatim, through a shell. Lines that cannot run in full are checked as far as possible.
 func TestDocumentedCommandLines(t *testing.T) {
 	t.Parallel()
 	// The lines build on each other, and some need installed programs.
@@ -227,7 +226,7 @@ func TestDocumentedCommandLines(t *testing.T) {
 
 var (
 	synopsis  = regexp.MustCompile(`\[[A-Z-]|\b(NAME|FILE|DIR|SELECT|KIND|RUN|QUERY|EXPERIMENT)\b.*[…|\[]|…`)
-	elsewhere = regexp.MustCompile(`--endpoints (https://)?a:|--node-hosts (ssh:n1|kube:)`) // hosts that only the pages have
+	elsewhere = regexp.MustCompile(`--endpoints (https://)?a:|--node-hosts (ssh:n1|kube:)`) // hosts that exist only in the docs
 	checks    = regexp.MustCompile(`benchctl plugin check (.*)`)
 	runs      = regexp.MustCompile(`benchctl run\b`)
 )
@@ -236,29 +235,29 @@ func (s shell) try(t *testing.T, line string) {
 	switch {
 	case synopsis.MatchString(line):
 		s.synopsis(t, line)
-	case strings.Contains(line, "hosts clean"): // of hosts that only the pages have
+	case strings.Contains(line, "hosts clean"): // the hosts exist only in the docs
 		s.synopsis(t, strings.ReplaceAll(line, "ssh:", "HOST:"))
-	case strings.Contains(line, "plugin install"): // of files that only the pages have
+	case strings.Contains(line, "plugin install"): // the files exist only in the docs
 		s.synopsis(t, regexp.MustCompile(` [^- ][^ ]*[./][^ ]*`).ReplaceAllString(line, " FILE"))
 	case checks.MatchString(line):
-		// The suite itself takes minutes: without a folder for the nodes it ends
-		// when everything that the line says has been accepted.
+		// The suite takes minutes. An invalid data directory stops the command right after
+		// its arguments have been accepted.
 		_, stderr, code, err := s.run(checks.FindString(withoutComment(line)) + " --data-dir /dev/null/none")
 		if err != nil || code != exitDone && (code != exitFailed || !strings.Contains(stderr, "--data-dir")) {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case strings.Contains(line, "benchctl import"):
-		s.must(t, line+" --archive others.db") // where no other line finds the newest runs
+		s.must(t, line+" --archive others.db") // a separate archive, so that other lines' newest runs do not change
 	case strings.Contains(line, "| benchstat"):
 		if out, err := exec.Command("go", "build", "-o", filepath.Join(s.dir, "benchstat"), "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
 		s.must(t, strings.ReplaceAll(line, "| benchstat", "| ./benchstat"))
 	case strings.Contains(line, "plugin new mystore"):
-		s.must(t, strings.ReplaceAll(line, "mystore", "another")) // mystore is there, for what follows
+		s.must(t, strings.ReplaceAll(line, "mystore", "another")) // mystore already exists, for later lines
 	case elsewhere.MatchString(line):
-		// All is right but that there are no such hosts.
-		_, stderr, code, err := s.run("KUBECONFIG=/dev/null " + line + " --dry-run --ready-timeout 1s --timeout 1s") // not in a cluster of whoever runs this
+		// The only acceptable error is that the hosts do not exist.
+		_, stderr, code, err := s.run("KUBECONFIG=/dev/null " + line + " --dry-run --ready-timeout 1s --timeout 1s") // KUBECONFIG keeps the test away from the developer's cluster
 		if err != nil || code == exitUsage || code == exitWorkload || code != exitDone && !strings.Contains(stderr, "a:") && !strings.Contains(stderr, " cannot be reached by ssh") && !strings.Contains(stderr, "kubectl") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
@@ -267,13 +266,13 @@ func (s shell) try(t *testing.T, line string) {
 	case strings.Contains(line, "benchctl serve"):
 		s.tryServe(t, line)
 	case strings.Contains(line, "plot cost"):
-		// The archive's phases are too short for nodes to be sampled in.
+		// The archived phases are too short to have resource usage samples.
 		_, stderr, code, err := s.run(line)
 		if err != nil || code != exitDone && !strings.Contains(stderr, "every phase was shorter than 1 s") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case strings.Contains(line, "--fail-on"):
-		// The archive has too few runs for a verdict, which is all that is wrong.
+		// The only acceptable error is that the archive has too few runs for a verdict.
 		_, stderr, code, err := s.run(line)
 		if err != nil || code != exitFailed || !strings.Contains(stderr, "cannot be judged") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
@@ -283,7 +282,7 @@ func (s shell) try(t *testing.T, line string) {
 	}
 }
 
-// tryServe shows the archive until the address is printed, at a port that is free.
+// tryServe runs a serve command on a free port until it prints its address.
 func (s shell) tryServe(t *testing.T, line string) {
 	line = strings.ReplaceAll(withoutComment(line), ":7070", ":0")
 	if !strings.Contains(line, "--listen") {
@@ -307,14 +306,14 @@ func (s shell) tryServe(t *testing.T, line string) {
 	}
 }
 
-// withoutComment is a line without the remark at its end.
+// withoutComment strips a trailing shell comment.
 func withoutComment(line string) string {
 	before, _, _ := strings.Cut(line, " #")
 	return strings.TrimSpace(before)
 }
 
-// tryRun plans what a line says, and if that are few runs on stores that need
-// nothing else, runs it with short phases.
+// tryRun does a dry run of a run command. If the plan is small and its stores need nothing
+// installed, it also executes the plan with short phases.
 func (s shell) tryRun(t *testing.T, line string) {
 	line = withoutComment(line)
 	plan := s.must(t, line+" --dry-run --json")
@@ -323,7 +322,7 @@ func (s shell) tryRun(t *testing.T, line string) {
 		t.Fatalf("%v:\n%s", err, plan)
 	}
 	if len(planned.Runs) > 4 || strings.Contains(line, "--dry-run") || strings.Contains(line, "find-max-rate") ||
-		strings.Contains(line, "--fault") { // which comes later than short phases end
+		strings.Contains(line, "--fault") { // the fault would come after a shortened phase has ended
 		return
 	}
 	for _, r := range planned.Runs {
@@ -337,7 +336,7 @@ func (s shell) tryRun(t *testing.T, line string) {
 	s.must(t, line)
 }
 
-// synopsis looks whether there are a command and flags that a line has in general.
+// synopsis checks that the command and flags in a usage synopsis exist.
 func (s shell) synopsis(t *testing.T, line string) {
 	words := regexp.MustCompile(`^(bin/)?benchctl( [a-z]+)+`).FindString(line)
 	help := s.must(t, words+" --help")

@@ -21,8 +21,8 @@ func page(t *testing.T, path string) string {
 	return string(text)
 }
 
-// TestDocumentedFunctionTable looks at the shape of the table that plugin check
-// has made: a row for each function, a column for each plugin, nothing failed.
+// TestDocumentedFunctionTable checks the `plugin check` table in the docs: it has a row
+// per feature, a column per plugin and no failures.
 func TestDocumentedFunctionTable(t *testing.T) {
 	const by = "<!-- functions: made by benchctl plugin check "
 	_, after, ok := strings.Cut(page(t, "plugins.md"), by)
@@ -59,7 +59,7 @@ func TestDocumentedFunctionTable(t *testing.T) {
 	}
 }
 
-// TestDocsListEveryConformanceCase compares the table of cases with the suite.
+// TestDocsListEveryConformanceCase compares the documented table of cases with the suite.
 func TestDocsListEveryConformanceCase(t *testing.T) {
 	_, table, _ := strings.Cut(page(t, "plugins.md"), "| case | function | what it proves |")
 	table, _, _ = strings.Cut(table, "\n\n")
@@ -72,8 +72,7 @@ func TestDocsListEveryConformanceCase(t *testing.T) {
 	}
 }
 
-// TestDocsMentionEveryFlag compares what --help lists with what the pages for
-// users say.
+// TestDocsMentionEveryFlag checks that the user docs mention every flag in --help.
 func TestDocsMentionEveryFlag(t *testing.T) {
 	text := page(t, "reference/commands.md") + page(t, "command.md")
 	usage := regexp.MustCompile(`(?m)^ +(?:-(\w), )?--([a-z-]+)`)

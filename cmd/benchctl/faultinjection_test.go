@@ -25,14 +25,14 @@ import (
 	"github.com/benchctl/benchctl/plugins/redis"
 )
 
-// state is the letter that the kernel has for what a process does.
+// state returns a process's state letter from /proc.
 func state(pid int) string {
-	stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid)) // it may have ended
+	stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid)) // the process may have exited
 	_, rest, _ := strings.Cut(string(stat), ") ")
 	return rest[:min(1, len(rest))]
 }
 
-// TestInterruptStopsPausedNode finds no process that is left.
+// TestInterruptStopsPausedNode checks that no process is left behind.
 func TestInterruptStopsPausedNode(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--store", "etcd", "--nodes", "3", "--threads", "1", "--duration", "2m",
@@ -55,25 +55,25 @@ func TestInterruptStopsPausedNode(t *testing.T) {
 	s.expect("select state, (select action from faults where undone_ns is null) from runs", "interrupted,pause")
 }
 
-// witness looks at the second node of a run through the kernel alone.
+// witness observes the second node of a run using only the kernel.
 type witness struct {
 	t      *testing.T
 	s      *started
-	folder string   // that the node runs in
-	pids   []int    // its processes
-	mounts *os.File // the namespace in which it sees its disk
+	folder string   // the node's working directory
+	pids   []int    // the node's processes
+	mounts *os.File // the node's mount namespace
 	links  *netlink.Handle
 	resent int    // TCP retransmissions of all hosts before the fault
-	calm   int    // bytes a second that came before faults, at most
-	told   string // to who wrote to its disk last
+	calm   int    // peak bytes per second received before the faults
+	told   string // output of the last write to the node's disk
 }
 
-// running returns the processes of the node by the folder that they run in: some servers
-// write over their arguments and environment.
+// running finds the node's processes by their working directory, because some servers
+// overwrite their arguments and environment.
 func (w *witness) running() (pids []int, folder string) {
 	all, _ := filepath.Glob("/proc/[0-9]*/cwd")
 	for _, link := range all {
-		at, _ := os.Readlink(link) // the process may have ended
+		at, _ := os.Readlink(link) // the process may have exited
 		if strings.HasPrefix(at, w.s.temporary) && filepath.Base(at) == "node-2" {
 			pid, _ := strconv.Atoi(strings.Split(link, "/")[2])
 			pids, folder = append(pids, pid), at
@@ -82,7 +82,7 @@ func (w *witness) running() (pids []int, folder string) {
 	return pids, folder
 }
 
-// find waits until the node runs, which has other processes after some faults.
+// find waits until the node is running. Some faults restart it with new PIDs.
 func (w *witness) find() {
 	w.t.Helper()
 	eventually(w.t, "the node runs", func() bool {
@@ -109,7 +109,7 @@ func (w *witness) find() {
 	}
 }
 
-// close lets go of the namespaces, which would stay.
+// close releases the namespaces, which open handles would keep alive.
 func (w *witness) close() {
 	if w.mounts != nil {
 		w.mounts.Close()
@@ -119,7 +119,8 @@ func (w *witness) close() {
 	}
 }
 
-// ended reports whether the processes have that ran before the fault: others may run by then.
+// ended reports whether the processes from before the fault have exited. New ones may be
+// running by then.
 func (w *witness) ended() bool {
 	return !slices.ContainsFunc(w.pids, func(pid int) bool { return strings.Trim(state(pid), "ZX") != "" })
 }
@@ -128,9 +129,9 @@ func (w *witness) stopped() bool {
 	return slices.ContainsFunc(w.pids, func(pid int) bool { return state(pid) == "T" })
 }
 
-// connections returns what the kernel knows of those of the node.
+// connections returns the kernel's statistics for the node's TCP connections.
 func (w *witness) connections() (all []*netlink.TCPInfo) {
-	found, _ := w.links.SocketDiagTCPInfo(unix.AF_INET) // they change while they are listed
+	found, _ := w.links.SocketDiagTCPInfo(unix.AF_INET) // connections can change during the listing
 	for _, c := range found {
 		if c.TCPInfo != nil {
 			all = append(all, c.TCPInfo)
@@ -139,7 +140,7 @@ func (w *witness) connections() (all []*netlink.TCPInfo) {
 	return all
 }
 
-// sentAgain counts the segments that any host has had to send again.
+// sentAgain returns the total TCP retransmissions of all hosts.
 func (w *witness) sentAgain() (sum int) {
 	hosts := map[string]int{}
 	for pid := range w.s.processes() {
@@ -158,12 +159,12 @@ func (w *witness) waitsForAnswers() bool {
 	return slices.ContainsFunc(w.connections(), func(c *netlink.TCPInfo) bool { return time.Duration(c.Rtt)*time.Microsecond > 50*time.Millisecond })
 }
 
-// rate returns how many bytes a second reach the node.
+// rate returns the bytes per second that the node receives.
 func (w *witness) rate() int {
 	received := func() (sum int) {
 		var table []byte
 		for i := 0; i < len(w.pids) && len(table) == 0; i++ {
-			table, _ = os.ReadFile(fmt.Sprintf("/proc/%d/net/dev", w.pids[i])) // one may have ended
+			table, _ = os.ReadFile(fmt.Sprintf("/proc/%d/net/dev", w.pids[i])) // a process may have exited
 		}
 		for line := range strings.Lines(string(table)) {
 			if device, counters, ok := strings.Cut(line, ":"); ok && strings.TrimSpace(device) != "lo" {
@@ -182,12 +183,11 @@ func (w *witness) hearsLess() bool    { return w.rate() < w.calm/2 }
 func (w *witness) hearsNothing() bool { return w.calm > 0 && w.rate() == 0 }
 func (w *witness) losesMuch() bool    { return w.sentAgain() > w.resent+2 }
 
-// write has another program write a file to the node's disk, and returns how long that took and
-// what it said.
+// write runs dd on the node's disk and returns its duration and output.
 func (w *witness) write() (took time.Duration, said string) {
 	ctx, cancel := context.WithTimeout(w.t.Context(), 700*time.Millisecond)
 	defer cancel()
-	// It writes more than there is room for where a server has removed something from a full disk.
+	// Write enough to fail on a full disk even if the server has freed some space.
 	cmd := exec.CommandContext(ctx, "nsenter", "--mount=/proc/self/fd/3", "dd", "if=/dev/zero", "of="+filepath.Join(w.folder, rand.Text()), "bs=1M", "count=1", "conv=fsync")
 	cmd.ExtraFiles = []*os.File{w.mounts}
 	began := time.Now()
@@ -196,7 +196,7 @@ func (w *witness) write() (took time.Duration, said string) {
 	return time.Since(began), w.told
 }
 
-// writes is what a witness sees if its writes take so long, and say so.
+// writes returns a check of the duration and output of a write to the node's disk.
 func writes(within time.Duration, says string) func(*witness) bool {
 	return func(w *witness) bool {
 		took, said := w.write()
@@ -204,7 +204,7 @@ func writes(within time.Duration, says string) func(*witness) bool {
 	}
 }
 
-// suffering is a fault that a node of any store can suffer, and how a witness sees it.
+// suffering is a fault that applies to any store, with a check that detects its effect.
 type suffering struct {
 	fault string
 	seen  func(*witness) bool
@@ -225,7 +225,7 @@ var sufferings = []suffering{
 	{"full-disk", writes(0, "No space left on device")},
 }
 
-// TestFaultsAreVisibleToKernel has a node of every store suffer one fault after the other.
+// TestFaultsAreVisibleToKernel injects each fault in turn into a node of every store.
 func TestFaultsAreVisibleToKernel(t *testing.T) {
 	t.Parallel()
 	testenv.NeedRoot(t) // to enter the namespaces of a node
@@ -256,8 +256,9 @@ func witnessFaults(t *testing.T, store subject, faults []suffering) {
 	w.s = onNetwork(t, append([]string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "1s"}, store.flags(store.options)...)...)
 	for i, f := range faults {
 		w.find()
-		// The witness looks from before the fault on, so it does not depend on how soon the
-		// archive shows the fault. Only a sighting after the archived injection counts.
+		// The witness starts watching before the fault, so it does not depend on how soon
+		// the archive shows the fault. Only an observation after the archived injection
+		// time counts.
 		var sighting time.Time
 		w.resent = w.sentAgain()
 		is := func(what string) bool {

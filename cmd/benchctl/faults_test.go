@@ -22,16 +22,16 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
-// onTakenPorts is a driver for whose nodes another process takes a port: early,
-// before they are started, or late, so that a server meets it. $TAKE_PORT says
-// which; without it the driver is as it was.
+// onTakenPorts wraps a driver so that one of a node's ports is already in use.
+// $TAKE_PORT=early takes the port before the nodes start, and late takes it so that the
+// server itself fails to bind. Without the variable, the driver is unchanged.
 func onTakenPorts(d driver.Driver) driver.Driver {
 	when := os.Getenv("TAKE_PORT")
 	if when == "" {
 		return d
 	}
 	return drivertest.Provisioned{Driver: d, By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
-		port := 0 // any
+		port := 0 // any free port
 		if when == "early" {
 			port = places[0].Ports[0]
 		}
@@ -46,18 +46,18 @@ func onTakenPorts(d driver.Driver) driver.Driver {
 	}}
 }
 
-// subject is a store that is done harm to: it is quick to notice, and seen from
-// outside of benchctl.
+// subject is a store under fault injection. It is configured to detect failures quickly,
+// and can be observed without benchctl.
 type subject struct {
 	driver  driver.Driver
 	options map[string]string
-	node    string                                    // what processes calls its nodes
-	leads   func(dir string, arguments []string) bool // where and how a node was started
+	node    string                                    // the name under which processes lists its nodes
+	leads   func(dir string, arguments []string) bool // reports whether the node with this directory and command line is the leader
 }
 
 func (s subject) name() string { return s.driver.Info().Name }
 
-// flags gives options to a command.
+// flags converts driver options to command-line flags.
 func (s subject) flags(options map[string]string) []string {
 	var flags []string
 	for key, value := range options {
@@ -82,7 +82,7 @@ var etcdSubject = subject{
 	},
 }
 
-// forSeconds are flags for a JVM that does not live long enough for more to pay.
+// forSeconds holds JVM flags that suit a process that lives for only seconds.
 const forSeconds = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 
 var zookeeperSubject = subject{
@@ -104,14 +104,14 @@ var zookeeperSubject = subject{
 	},
 }
 
-// creating is a definition whose threads create keys, and leave the machine to the
-// store's elections.
+// creating writes a workload that creates keys slowly enough to leave CPU for the store's
+// elections.
 func creating(t *testing.T) string {
 	t.Helper()
 	return creatingUntil(t, "for: $duration", "params: {duration: {default: 1s, help: how long}}")
 }
 
-// creatingUntil is the same with another end of its phase, and the parameters which that takes.
+// creatingUntil is like creating, with a custom end condition and its parameters.
 func creatingUntil(t *testing.T, end, params string) string {
 	t.Helper()
 	load := filepath.Join(t.TempDir(), "load.yaml")
@@ -133,7 +133,7 @@ phases:
 	return load
 }
 
-// underLoad starts a run on three nodes and waits until it measures.
+// underLoad starts a run on three nodes and waits until a measured phase has begun.
 func underLoad(t *testing.T, store subject, end string) *started {
 	t.Helper()
 	drivertest.Needs(t, store.driver)
@@ -159,7 +159,7 @@ func TestTheLeaderIsKilledMidRun(t *testing.T) {
 	for _, store := range []subject{etcdSubject, zookeeperSubject} {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
-			s := underLoad(t, store, "ops: 400") // which last the longer, the longer an election does
+			s := underLoad(t, store, "ops: 400") // a fixed count, so that a slow election extends the phase
 			leader := 0
 			eventually(t, "a node leads", func() bool {
 				for _, pid := range s.nodes(store) {

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed"
 )
 
-// faulty is raftembed with sessions that break one of the promises that it
-// declares. The story of verification runs one after the other.
+// faulty is raftembed with sessions that violate one of its declared guarantees.
+// testdata/verification.txtar runs each variant.
 type faulty struct {
 	driver.Driver
 	driver.NodeController
@@ -38,7 +38,7 @@ type faultyStore struct {
 	driver.Store
 	wrap   func(*faultySession)
 	writes atomic.Int64
-	before sync.Map // the value that a key had before, by key
+	before sync.Map // the previous value of each key
 }
 
 func (s *faultyStore) Session(ctx context.Context, thread int) (driver.Session, error) {
@@ -54,7 +54,7 @@ func (s *faultyStore) Session(ctx context.Context, thread int) (driver.Session, 
 	return session, nil
 }
 
-// faultySession calls functions that a fault may replace.
+// faultySession has replaceable operations, for planting bugs.
 type faultySession struct {
 	driver.Session
 	store  *faultyStore
@@ -98,8 +98,8 @@ func lossy(s *faultySession) {
 	s.create, s.set = losing(s.create), losing(s.set)
 }
 
-// stale serves every tenth read the value before the last, though the setup
-// declares linearizable reads.
+// stale returns the previous value for every tenth read, although the setup declares
+// linearizable reads.
 func stale(s *faultySession) {
 	set, get := s.set, s.get
 	s.set = func(ctx context.Context, key, value []byte) error {
@@ -124,7 +124,7 @@ func stale(s *faultySession) {
 	}
 }
 
-// repeating gives every tenth number of a session a second time.
+// repeating duplicates every tenth sequence number of a session.
 func repeating(s *faultySession) {
 	number, last := s.number, ""
 	s.number = func(ctx context.Context, prefix, value []byte) (string, error) {

@@ -17,7 +17,7 @@ func TestOneLoadGeneratorIsKilled(t *testing.T) {
 	t.Parallel()
 	s := divided(t)
 	s.measuring()
-	if err := syscall.Kill(s.pidOf("benchctl-plugin-raftembed"), syscall.SIGKILL); err != nil { // any of them
+	if err := syscall.Kill(s.pidOf("benchctl-plugin-raftembed"), syscall.SIGKILL); err != nil { // any one of the load generators
 		t.Fatal(err)
 	}
 	if code := s.wait(); code != exitPlugin {

@@ -22,8 +22,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// installed is the directory with benchctl and the plugins. Most are links to the test's
-// own binary, which costs no build.
+// installed returns the directory with benchctl and the plugins. Most are links to the
+// test binary, so they need no build.
 func installed(t testing.TB) string {
 	t.Helper()
 	found, err := exec.LookPath("benchctl")
@@ -33,11 +33,10 @@ func installed(t testing.TB) string {
 	return filepath.Dir(found)
 }
 
-// bin is the folder that built has made.
+// bin is the directory that built has created.
 var bin string
 
-// built is the folder with the binaries that people have, for what is measured of
-// them. They are built once.
+// built builds the real binaries once, for benchmarks, and returns their directory.
 var built = sync.OnceValues(func() (_ string, err error) {
 	if bin, err = os.MkdirTemp("", "benchctl-bin-*"); err != nil {
 		return "", err
@@ -49,13 +48,13 @@ var built = sync.OnceValues(func() (_ string, err error) {
 	return bin, nil
 })
 
-// suite is all tests, and removes what they have built.
+// suite runs all tests and then removes the binaries that they built.
 type suite struct{ *testing.M }
 
 func (s suite) Run() int {
 	defer func() { os.RemoveAll(bin) }()
 	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
-		if signal.Ignored(s) { // as behind nohup or an ampersand: what is started would ignore it too
+		if signal.Ignored(s) { // as under nohup or &; child processes would inherit the ignored signal
 			signal.Notify(make(chan os.Signal, 1), s)
 		}
 	}
@@ -80,12 +79,12 @@ func buildCommonPlugins() error {
 	return nil
 }
 
-// started is a benchctl on its way.
+// started is a running benchctl process.
 type started struct {
 	t         *testing.T
 	cmd       *exec.Cmd
 	bin       string
-	temporary string // its temporary folder
+	temporary string // its $TMPDIR
 	archive   string
 	stderr    bytes.Buffer
 	stdout    bytes.Buffer
@@ -97,7 +96,7 @@ func start(t *testing.T, archive string, args ...string) *started {
 	return startIn(t, "", nil, archive, args...)
 }
 
-// startIn runs it in a folder, with more in its environment.
+// startIn is like start, with a working directory and extra environment variables.
 func startIn(t *testing.T, dir string, env []string, archive string, args ...string) *started {
 	t.Helper()
 	s := prepared(t, dir, env, archive, args...)
@@ -105,7 +104,7 @@ func startIn(t *testing.T, dir string, env []string, archive string, args ...str
 	return s
 }
 
-// prepared is one that has not begun.
+// prepared is like startIn, but does not start the process.
 func prepared(t *testing.T, dir string, env []string, archive string, args ...string) *started {
 	t.Helper()
 	s := &started{t: t, bin: installed(t), temporary: t.TempDir(), archive: archive}
@@ -123,7 +122,7 @@ func (s *started) begin() {
 	}
 	s.t.Cleanup(func() {
 		_ = s.cmd.Process.Kill()
-		if s.t.Failed() && s.cmd.ProcessState == nil { // what the test has waited for in vain, it may explain
+		if s.t.Failed() && s.cmd.ProcessState == nil { // the output may explain why the test timed out
 			s.t.Logf("benchctl ended with %d, and said:\n%s", s.waitWithin(time.Minute), &s.stderr)
 		}
 	})
@@ -152,7 +151,7 @@ func (s *started) waitWithin(patience time.Duration) int {
 	}
 }
 
-// ask runs a query on the archive and returns its answer as CSV without header.
+// ask runs a query on the archive and returns the result as CSV without a header.
 func (s *started) ask(query string) string {
 	s.t.Helper()
 	out, err := exec.Command(filepath.Join(s.bin, "benchctl"), "sql", "--format", "csv", "--archive", s.archive, query).CombinedOutput()
@@ -163,7 +162,7 @@ func (s *started) ask(query string) string {
 	return strings.TrimSpace(rows)
 }
 
-// expect runs a query on the archive and compares its answer.
+// expect runs a query on the archive and checks the result.
 func (s *started) expect(query, want string) {
 	s.t.Helper()
 	if got := s.ask(query); got != want {
@@ -171,7 +170,7 @@ func (s *started) expect(query, want string) {
 	}
 }
 
-// eventually waits until a question has the answer.
+// eventually waits until ok returns true.
 func eventually(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	deadline := time.Now().Add(2 * time.Minute)
@@ -183,8 +182,8 @@ func eventually(t *testing.T, what string, ok func() bool) {
 	}
 }
 
-// is reports whether a condition holds in the archive. A process for each look, as
-// ask starts one, would cost more than the run that is waited for.
+// is reports whether an SQL condition holds in the archive. Unlike ask, it starts no
+// process, because polling that way would cost more than the run itself.
 func (s *started) is(condition string) bool {
 	s.t.Helper()
 	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(s.archive)+"?mode=ro")
@@ -205,12 +204,12 @@ func (s *started) measuring() {
 	})
 }
 
-// processes returns those that benchctl and its children have started, by the
-// name of their program and their first argument.
+// processes returns the processes that this benchctl and its children started, as a map
+// from PID to program name and first argument.
 func (s *started) processes() map[int]string { return processes(s.temporary) }
 
-// processes returns those that know of a temporary folder from their
-// environment or their arguments.
+// processes returns the processes whose environment or arguments mention a temporary
+// directory.
 func processes(temporary string) map[int]string {
 	found := map[int]string{}
 	entries, _ := os.ReadDir("/proc")
@@ -226,7 +225,7 @@ func processes(temporary string) map[int]string {
 		}
 		program, err := os.Readlink(filepath.Join("/proc", entry.Name(), "exe"))
 		if err != nil {
-			continue // it has just ended
+			continue // the process has just exited
 		}
 		found[pid] = strings.Join(append([]string{filepath.Base(program)}, words[1:min(2, len(words))]...), " ")
 	}
@@ -239,7 +238,7 @@ func arguments(pid int) []string {
 	return strings.Split(strings.TrimRight(string(line), "\x00"), "\x00")
 }
 
-// pidOf returns a process of ours by what processes calls it.
+// pidOf returns the PID of the process that processes lists under name.
 func (s *started) pidOf(name string) int {
 	s.t.Helper()
 	for pid, called := range s.processes() {
@@ -251,8 +250,7 @@ func (s *started) pidOf(name string) int {
 	return 0
 }
 
-// noneLeft expects that soon no process of ours runs and the temporary folder
-// is empty.
+// noneLeft expects all processes to exit soon and the temporary directory to become empty.
 func (s *started) noneLeft() {
 	s.t.Helper()
 	if left := remains(s.temporary); left != "" {
@@ -260,8 +258,9 @@ func (s *started) noneLeft() {
 	}
 }
 
-// remains waits until nothing is left of a benchctl with a temporary folder, and
-// says what stays. A namespace stays as long as a process is in it or a mount keeps it.
+// remains waits for a benchctl's processes, mounts and temporary files to disappear, and
+// describes any that do not. This covers namespaces too, since only a process or a mount
+// keeps one alive.
 func remains(temporary string) string {
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
 		running := processes(temporary)
@@ -277,11 +276,11 @@ func remains(temporary string) string {
 	}
 }
 
-// mounted says what is mounted in a folder, for any process.
+// mounted describes the mounts under a directory, in the mount namespace of any process.
 func mounted(folder string) string {
 	tables, _ := filepath.Glob("/proc/[0-9]*/mountinfo")
 	for _, table := range tables {
-		mounts, _ := os.ReadFile(table) // its process may have ended
+		mounts, _ := os.ReadFile(table) // the process may have exited
 		for mount := range strings.Lines(string(mounts)) {
 			if strings.Contains(mount, folder) {
 				return table + " has " + mount
@@ -291,7 +290,7 @@ func mounted(folder string) string {
 	return ""
 }
 
-// noneLeft does the same for a story.
+// noneLeft is the testscript version of started.noneLeft.
 func noneLeft(ts *testscript.TestScript, _ bool, _ []string) {
 	if left := remains(ts.Getenv("TMPDIR")); left != "" {
 		ts.Fatalf("left behind: %s", left)

@@ -23,7 +23,7 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// unplanned returns why a spec is refused that is sound but for a change.
+// unplanned applies a change to a valid spec and returns the planning error.
 func unplanned(change func(*experiment.Spec)) error {
 	definition, err := workloads.Find("create-set-delete")
 	if err != nil {
@@ -43,7 +43,7 @@ func TestHintsNameFlags(t *testing.T) {
 	fromPlugin := &client.Refused{Plugin: "a", Reason: "nodes 3 is too many: use --nodes 1"}
 	cases := map[string]struct {
 		err  error
-		want string // the end
+		want string // suffix of the message
 	}{
 		"no data directory": {missing, "/nowhere: no such file or directory; choose another directory with --data-dir"},
 		"no node directory": {unmade, "no such file or directory; choose another directory with --data-dir"},
@@ -94,9 +94,9 @@ func TestEveryRemedyNamesExistingFlags(t *testing.T) {
 	}
 }
 
-// flagsLeft are the files of core that may: one is a command line of its own, a plugin's,
-// one writes a file that says which command made it, and the others speak of those of
-// other programs.
+// flagsLeft lists the files in core that may mention flags. One is the plugin's own
+// command line, one writes a file that names the command that created it, and the rest use
+// other programs' flags.
 var flagsLeft = []string{"plugin/serve.go", "launch/lock.go", "host/kube", "disk/server.go", "network/privileges_linux.go"}
 
 func TestCoreNamesNoFlags(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
 )
 
-// startOn runs benchctl with nodes on servers.
+// startOn runs benchctl with nodes on the given SSH servers.
 func startOn(t *testing.T, servers []*sshtest.Server, args ...string) *started {
 	t.Helper()
 	var names []string
@@ -34,7 +34,7 @@ func TestNodesOnRemoteHosts(t *testing.T) {
 		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds where node <> 'client'":                              "3,1",
 		"select group_concat(process || ' on ' || host, '; ' order by process), min(environment ->> 'cores') > 0 from hosts":    "client on local; node-1 on ssh:n1; node-2 on ssh:n2; node-3 on ssh:n3,1",
 		"select count(*), min(value) > 0 from hosts, json_each(round_trips_ns)":                                                 "9,1",
-		"select count(sent_bytes) from node_seconds":                                                                            "0", // others use these machines too
+		"select count(sent_bytes) from node_seconds":                                                                            "0", // the hosts' network is shared, so traffic is not recorded
 	} {
 		if got := s.ask(query); got != want {
 			t.Errorf("%s:\n%s, want %s", query, got, want)
@@ -64,8 +64,8 @@ func TestRemoteHostsAreCleanedUpAfterKill(t *testing.T) {
 	}
 }
 
-// TestLoadFromRemoteHosts has load generators on two machines and nodes on a third, and
-// compares what they write with what one load generator does.
+// TestLoadFromRemoteHosts runs load generators on two hosts and nodes on a third, and
+// compares their writes with those of a single load generator.
 func TestLoadFromRemoteHosts(t *testing.T) {
 	t.Parallel()
 	servers := sshtest.Servers(t, 3)
@@ -105,7 +105,8 @@ phases:
 	}
 }
 
-// runsOn returns a process whose program lies on a server, as that of a load generator does.
+// runsOn returns a process whose executable is on the given server, such as a load
+// generator.
 func runsOn(t *testing.T, server *sshtest.Server) int {
 	t.Helper()
 	found, err := filepath.Glob("/proc/[0-9]*/cmdline")

@@ -12,14 +12,14 @@ import (
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
 )
 
-// TestEveryCommandThatPrintsResultsPrintsJSON asks each in the one way there is.
+// TestEveryCommandThatPrintsResultsPrintsJSON runs each command with --json.
 func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
 	s.must(t, "benchctl run --store memory --nodes 1 --threads 1,2 --duration 20ms --warmup 20ms")
 	s.must(t, "benchctl workload show lock > /dev/null; cp a.db b.db; cat > w.yaml <<EOF\nname: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\nEOF")
-	lines := map[string]string{ // by command, what its JSON has
+	lines := map[string]string{ // text expected in each command's JSON
 		"run":             "run --store memory --nodes 1 --duration 20ms --warmup 20ms",
 		"runs":            "runs threads:2",
 		"show":            "show last",
@@ -44,7 +44,8 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 		"version":         "version",
 		"import":          "import --published zookeeper-vs-etcd",
 	}
-	// What prints no results: a file is written, or text for a shell or an editor.
+	// These commands print no results. They write a file, or text for a shell or an
+	// editor.
 	others := []string{"plot", "export", "archive backup", "help", "plugin new", "workload schema", "man", "completion bash", "completion zsh", "completion fish", "completion powershell", "serve"}
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
 	var visit func(cmd *cobra.Command)

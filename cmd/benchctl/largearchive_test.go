@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// BenchmarkArchive10k runs the commands that read on an archive of 10,000 runs of a
-// year.
+// BenchmarkArchive10k runs the read-only commands on an archive with 10,000 runs spread
+// over a year.
 func BenchmarkArchive10k(b *testing.B) {
 	bin, dir := programs(b)
 	file := filepath.Join(dir, "many.db")
@@ -61,7 +61,8 @@ func BenchmarkArchive100M(b *testing.B) {
 	}
 }
 
-// programs are benchctl and manyruns, and a folder for what they make.
+// programs builds benchctl and manyruns, and returns their directory and a working
+// directory.
 func programs(b *testing.B) (bin, dir string) {
 	b.Helper()
 	bin, err := built()
@@ -79,8 +80,8 @@ func execute(b *testing.B, name string, args ...string) {
 	}
 }
 
-// measured executes a command as a whole process in each iteration, and reports the
-// median time, and the most memory that any had.
+// measured runs a command as a new process in each iteration, and reports the median time
+// and the peak memory.
 func measured(b *testing.B, name string, args ...string) time.Duration {
 	b.Helper()
 	var took []time.Duration
@@ -104,7 +105,7 @@ func measured(b *testing.B, name string, args ...string) time.Duration {
 	return median
 }
 
-// maxRSS returns the most memory that a process had, in bytes.
+// maxRSS returns a process's peak memory in bytes.
 func maxRSS(ended *os.ProcessState) int64 {
 	usage, ok := ended.SysUsage().(*syscall.Rusage)
 	if !ok {

@@ -95,7 +95,7 @@ func (legacyServer) Proceed(context.Context, *driverpb.ProceedRequest) (*driverp
 	return nil, status.Error(codes.Unimplemented, "unknown method Proceed")
 }
 
-// Describe has watch_coalesces, which the guarantees do not.
+// Describe reports watch_coalesces in the description instead of in the guarantees.
 func (s legacyServer) Describe(context.Context, *driverpb.DescribeRequest) (*driverpb.DescribeReply, error) {
 	description := protocol.Describe(s.driver)
 	description.WatchCoalesces, description.AutoWarmUp = true, false

@@ -13,15 +13,15 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed/raftembedtest"
 )
 
-// raftembedSubject has its nodes as processes.
+// raftembedSubject runs each node as a separate process.
 var raftembedSubject = subject{
 	driver:  raftembed.Driver(),
 	options: map[string]string{"placement": "processes", "heartbeat": "500ms", "election": "500ms"},
 	node:    "benchctl-plugin-raftembed node",
 }
 
-// serveBuggyRaftembed makes the test's binary, if it was started as raftembed's plugin, one
-// in which a deposed leader still answers reads.
+// serveBuggyRaftembed serves a raftembed plugin whose deposed leader still answers reads,
+// if the test binary was started as that plugin.
 func serveBuggyRaftembed() {
 	if filepath.Base(os.Args[0]) == "benchctl-plugin-raftembed" {
 		raftembedtest.AnswerWhenDeposed()
@@ -30,9 +30,10 @@ func serveBuggyRaftembed() {
 	}
 }
 
-// contending has threads on all nodes that read and write few keys, while the leader is cut
-// off from the others, and not from its clients, and later a node from all. Most
-// operations read, so that a thread whose node cannot write asks it again and again.
+// contending is a workload in which threads on all nodes read and write a few keys. First
+// the leader is partitioned from its peers but not from its clients, and later one node is
+// isolated completely. Most operations are reads, so a thread whose node cannot write
+// keeps querying that node.
 const contending = `name: contending
 version: 1
 summary: Threads on all nodes read and change the same keys while the nodes are parted
@@ -51,8 +52,8 @@ phases:
   - {name: healed, mix: {get: 1, set: 1, read-modify-write: 1}, think: 5ms, ops: 30}
 `
 
-// contend runs it on three nodes of a store and returns the exit code, and what the node has
-// logged that led. Operations have a time in which the store can create its first keys.
+// contend runs the contending workload on three nodes and returns the exit code and the
+// leader's log. timeout must be long enough for the store to create its first keys.
 func contend(t *testing.T, store subject, timeout string, env ...string) (s *started, code int, deposed string) {
 	t.Helper()
 	drivertest.Needs(t, store.driver)
@@ -78,14 +79,14 @@ func contend(t *testing.T, store subject, timeout string, env ...string) (s *sta
 	return s, code, string(text)
 }
 
-// TestLinearizabilityUnderPartition has the log of the leader for a witness of the partition.
+// TestLinearizabilityUnderPartition confirms the partition from the leader's log.
 func TestLinearizabilityUnderPartition(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		store   subject
 		timeout string
-		gaveUp  string // what it says then
-		checked string // what is said of the histories
+		gaveUp  string // log message of a leader that steps down
+		checked string // expected verification message
 	}{
 		{etcdSubject, "1s", "stepped down to follower since quorum is not active", "are linearizable"},
 		{raftembedSubject, "1s", "failed to contact quorum of nodes, stepping down", "are linearizable"},
@@ -106,7 +107,8 @@ func TestLinearizabilityUnderPartition(t *testing.T) {
 	}
 }
 
-// TestDetectsStaleReadsOfDeposedLeader plants the bug that such histories are to find.
+// TestDetectsStaleReadsOfDeposedLeader plants the bug that the linearizability check
+// exists to find.
 func TestDetectsStaleReadsOfDeposedLeader(t *testing.T) {
 	t.Parallel()
 	buggy := t.TempDir()

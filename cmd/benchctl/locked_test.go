@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// TestLockedArchiveLosesNoData locks the archive while a run is measured and
-// until long after its end.
+// TestLockedArchiveLosesNoData locks the archive from the middle of a run until long after
+// the run has ended.
 func TestLockedArchiveLosesNoData(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "memory", "--nodes", "1", "--threads", "2", "--duration", "500ms", "--warmup", "2s")

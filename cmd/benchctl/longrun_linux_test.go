@@ -11,9 +11,9 @@ import (
 	"time"
 )
 
-// BenchmarkLongRun loads the memory store at full speed for a minute. It says how the
-// memory of benchctl and of the plugin grew after the first ten seconds, and how long the
-// run took to end when its load had.
+// BenchmarkLongRun loads the memory store at full speed for a minute. It reports the
+// memory growth of benchctl and the plugin after the first ten seconds, and the time from
+// the end of the load to the end of the run.
 func BenchmarkLongRun(b *testing.B) {
 	bin, err := built()
 	if err != nil {
@@ -55,8 +55,8 @@ func BenchmarkLongRun(b *testing.B) {
 	}
 }
 
-// growth watches the memory of a process and of its child until it has ended, and
-// returns by how many percent the most of it is above that of a second.
+// growth watches the memory of a process and its child until the process exits. For each,
+// it returns the peak's increase in percent over the value at the given second.
 func growth(pid, second int, ended <-chan error) [2]float64 {
 	var then, most [2]float64
 	for n := 1; ; n++ {
@@ -89,7 +89,7 @@ func child(pid int) int {
 	return 0
 }
 
-// resident is what a process has resident, in pages; 0 of one that has ended.
+// resident returns a process's resident set size in pages, or 0 if it has exited.
 func resident(pid int) float64 {
 	data, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/statm")
 	if fields := strings.Fields(string(data)); len(fields) > 1 {

@@ -47,7 +47,7 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-redis":     func() { plugin.Serve(redis.Driver()) },
 		"benchctl-plugin-zookeeper": func() { plugin.Serve(noting(onTakenPorts(zookeeper.Driver()))) },
 
-		// as docs/plugins.md calls the plugin of an author
+		// the example plugin in docs/plugins.md
 		"benchctl-plugin-mystore": func() { plugin.Serve(newFaulty("mystore", func(*faultySession) {})) },
 
 		"benchctl-plugin-steering":  func() { plugin.Serve(newSteering()) },
@@ -73,7 +73,8 @@ func TestScripts(t *testing.T) {
 		ContinueOnError:     true, // report every failed assertion of a script
 		RequireExplicitExec: true,
 		Setup: func(e *testscript.Env) error {
-			// A temporary folder of the story's own shows what is left in it.
+			// Each script gets its own temporary directory, so that it can check for
+			// leftovers.
 			e.Setenv("TMPDIR", filepath.Join(e.WorkDir, "tmp"))
 			bin, _, _ := strings.Cut(e.Getenv("PATH"), string(filepath.ListSeparator))
 			e.Setenv("BIN", bin) // benchctl and the plugins
@@ -82,7 +83,7 @@ func TestScripts(t *testing.T) {
 				return err
 			}
 			e.Setenv("COMPAT", filepath.Join(archives, "../../../cmd/benchctl/testdata/compat"))
-			e.Setenv("ARCHIVES", archives) // that older benchctls have written
+			e.Setenv("ARCHIVES", archives) // written by older releases
 			plugins, err := filepath.Abs("../../plugins")
 			if err != nil {
 				return err
@@ -102,7 +103,7 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// testKey is the key of a script's test among its values.
+// testKey is the key of the script's test in Env.Values.
 type testKey struct{}
 
 // needs REQUIREMENT, the first command of a script, skips it as testenv.Need does.
@@ -151,7 +152,7 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// mountFull DIR KIB mounts a tmpfs of a size at a folder.
+// mountFull DIR KIB mounts a tmpfs of the given size on a directory.
 func mountFull(ts *testscript.TestScript, _ bool, args []string) {
 	dir := ts.MkAbs(args[0])
 	ts.Check(os.MkdirAll(dir, 0o700))
@@ -159,7 +160,7 @@ func mountFull(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Defer(func() { _ = unix.Unmount(dir, unix.MNT_DETACH) })
 }
 
-// readonly DIR makes a folder one that nobody, root included, can write to.
+// readonly DIR makes a directory read-only, even for root.
 func mountReadOnly(ts *testscript.TestScript, _ bool, args []string) {
 	dir := ts.MkAbs(args[0])
 	ts.Check(unix.Mount(dir, dir, "", unix.MS_BIND, ""))
@@ -200,7 +201,7 @@ func TestControllerKilledMidRun(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2", "--duration", "20s", "--warmup", "100ms")
 	s.measuring()
-	if running := s.processes(); len(running) != 6 { // benchctl, the plugin, three nodes and the janitor of their folder
+	if running := s.processes(); len(running) != 6 { // benchctl, the plugin, three nodes and the janitor that cleans up their directory
 		t.Errorf("processes: %v", running)
 	}
 	if err := s.cmd.Process.Kill(); err != nil {
@@ -209,7 +210,7 @@ func TestControllerKilledMidRun(t *testing.T) {
 	s.wait()
 	s.noneLeft()
 	archived := "select state, (select count(*) from samples where run_id = runs.id) > 0, (select sum(ops) from summaries) > 0 from runs"
-	if got := s.ask(archived); got != "running,1," { // to read changes nothing
+	if got := s.ask(archived); got != "running,1," { // reading does not modify the archive
 		t.Errorf("archived: %s", got)
 	}
 	if out, err := exec.Command(filepath.Join(s.bin, "benchctl"), "archive", "upgrade", "--archive", s.archive).CombinedOutput(); err != nil {

@@ -25,8 +25,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// machines makes five that ssh reaches, each with a network address of its own: n1 to n3 are
-// for nodes, n4 and n5 for load. benchctl's ssh is on a sixth. The clock of n5 is ahead.
+// machines creates five SSH hosts, each with its own network address: n1 to n3 for nodes,
+// and n4 and n5 for load generators. benchctl's ssh client runs on a sixth. The clock of
+// n5 is ahead.
 func machines(t *testing.T, ahead time.Duration) (*network.Network, []*sshtest.Server) {
 	t.Helper()
 	testenv.NeedRoot(t) // to run sshd and ssh in network namespaces
@@ -45,11 +46,11 @@ func onMachines(t *testing.T, servers []*sshtest.Server, args ...string) *starte
 		append(args, "--nodes", "3", "--node-hosts", "ssh:n1,ssh:n2,ssh:n3")...)
 }
 
-// notes names the folder in which a driver writes down what each thread does, and when by the
-// clock of its host.
+// notes is the environment variable for a directory in which the driver logs each thread's
+// operations, with its host's timestamps.
 const notes = "HOSTS_TEST_NOTES"
 
-// noting lets a driver do so where there is such a folder.
+// noting wraps a driver to log its operations if that variable is set.
 func noting(d driver.Driver) driver.Driver {
 	if dir := os.Getenv(notes); dir != "" {
 		return noted{d, d.(driver.Provisioner), dir}
@@ -90,7 +91,7 @@ func (s notedStore) Session(ctx context.Context, thread int) (driver.Session, er
 
 type notedSession struct {
 	driver.Session
-	file *os.File // until the process ends
+	file *os.File // stays open until the process exits
 }
 
 func (s *notedSession) note(op string, key, value []byte) error {
@@ -107,23 +108,23 @@ func (s *notedSession) Set(ctx context.Context, key, value []byte) error {
 	return cmp.Or(s.note("set", key, value), s.Session.Set(ctx, key, value))
 }
 
-// monotonic is the clock of the kernel, as processes of this host have it.
+// monotonic reads CLOCK_MONOTONIC as this host's processes see it.
 func monotonic() time.Duration {
 	var now unix.Timespec
 	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &now) // it cannot fail
 	return time.Duration(now.Nano())
 }
 
-// sinceMonotonicZero is what the wall clock shows when the monotonic one shows 0.
+// sinceMonotonicZero returns the offset of the wall clock from the monotonic clock.
 func sinceMonotonicZero() time.Duration {
 	least := time.Duration(math.MaxInt64)
-	for range 100 { // it may have to wait between the two looks
+	for range 100 { // the thread may be descheduled between the two readings
 		least = min(least, -monotonic()+time.Duration(time.Now().UnixNano()))
 	}
 	return least
 }
 
-// readNotes returns what each thread did, and when.
+// readNotes returns each thread's logged operations and their times.
 func readNotes(t *testing.T, dir string) (did map[int][]string, at map[int][]time.Duration) {
 	t.Helper()
 	did, at = map[int][]string{}, map[int][]time.Duration{}
@@ -155,7 +156,7 @@ func integer(t *testing.T, text string) int64 {
 	return n
 }
 
-// rows runs a query on the archive whose answer is integers.
+// rows runs a query that returns integers on the archive.
 func (s *started) rows(query string) (rows [][]int64) {
 	s.t.Helper()
 	for line := range strings.Lines(s.ask(query)) {
@@ -168,7 +169,8 @@ func (s *started) rows(query string) (rows [][]int64) {
 	return rows
 }
 
-// countedPhases are how many a load has that ends by counts: who executes it does the same.
+// countedPhases is the number of phases in the test workload. They end after fixed counts,
+// so the operations are the same on any number of hosts.
 const countedPhases = 16
 
 func counted(t *testing.T) string {
@@ -190,9 +192,9 @@ phases:
 	return file
 }
 
-// TestManyHostsExecuteOneLoad has the drivers for witnesses. They tell what each thread did, and
-// when: all hosts have the clock of this machine's kernel, from which that of n5 differs by what
-// is known.
+// TestManyHostsExecuteOneLoad checks the run against the drivers' own logs of each
+// thread's operations. The timestamps are comparable because all hosts share this
+// machine's kernel clock, apart from the known offset of n5.
 func TestManyHostsExecuteOneLoad(t *testing.T) {
 	const ahead = 90 * time.Minute
 	_, servers := machines(t, ahead)
@@ -220,7 +222,7 @@ func TestManyHostsExecuteOneLoad(t *testing.T) {
 				t.Errorf("one load generator does something else: %s", d)
 			}
 			if strings.Contains(of.hosts, ",") {
-				for thread := 2; thread < 5; thread++ { // those of n5
+				for thread := 2; thread < 5; thread++ { // the threads on n5
 					for i := range at[thread] {
 						at[thread][i] -= ahead
 					}
@@ -238,16 +240,15 @@ func TestManyHostsExecuteOneLoad(t *testing.T) {
 	}
 }
 
-// glance is what goes by, at the least, from the engine's look at the clock to that of noted.
+// glance is the minimum time between the engine's clock reading and the driver's.
 const glance = 20 * time.Microsecond
 
-// expectClocks compares the times of samples, which the clocks of two load generators have told,
-// with the true ones: their difference lies within the bounds that are archived. The second
-// load generator begins with thread 2.
+// expectClocks checks that the sample times from two load generators differ from the true
+// times by no more than the archived bounds. The second load generator starts at thread 2.
 func (s *started) expectClocks(at map[int][]time.Duration) {
 	s.t.Helper()
 	zero := time.Duration(s.rows("select zero_unix_ns from runs")[0][0]) - sinceMonotonicZero()
-	var off, began [2][countedPhases]time.Duration // of each load generator: the greatest difference, the first start
+	var off, began [2][countedPhases]time.Duration // per load generator: the largest difference and the earliest start
 	for i := range began {
 		for phase := range began[i] {
 			off[i][phase], began[i][phase] = math.MinInt64, math.MaxInt64
@@ -277,14 +278,14 @@ func (s *started) expectClocks(at map[int][]time.Duration) {
 		apart[phase] = (began[1][phase] - began[0][phase]).Abs()
 	}
 	s.t.Logf("the load generators began the phases within %v of each other, and their times were off by %v", apart, off)
-	// A thread may have had to wait for a processor, but not in all phases.
+	// A thread may wait for a CPU in some phases, but not in all of them.
 	if slices.Min(apart) > time.Millisecond {
 		s.t.Errorf("no phase began within a millisecond on both hosts")
 	}
 }
 
-// TestWatchersOnManyHosts has writers and watchers on two hosts whose clocks are 90 minutes
-// apart, and checks the history that both have written.
+// TestWatchersOnManyHosts runs writers and watchers on two hosts whose clocks are 90
+// minutes apart, and verifies their combined history.
 func TestWatchersOnManyHosts(t *testing.T) {
 	_, servers := machines(t, 90*time.Minute)
 	workload := filepath.Join(t.TempDir(), "watched.yaml")
@@ -311,8 +312,8 @@ phases:
 	s.noneLeft()
 }
 
-// TestCleanupOnManyHosts does harm to a run, and prints what is kept of it and how long it
-// takes until nothing is left where the harm was done.
+// TestCleanupOnManyHosts disrupts a run in several ways. It logs what the archive keeps
+// and how long the affected host takes to clean up.
 func TestCleanupOnManyHosts(t *testing.T) {
 	cut := func(number int) func(*testing.T, *network.Network, *started, *sshtest.Server) {
 		return func(t *testing.T, links *network.Network, _ *started, _ *sshtest.Server) {
@@ -323,10 +324,10 @@ func TestCleanupOnManyHosts(t *testing.T) {
 		}
 	}
 	for _, c := range []struct {
-		name   string // short, as paths of sockets have to be
+		name   string // short, because it becomes part of a socket path
 		harm   func(*testing.T, *network.Network, *started, *sshtest.Server)
-		on     int // the host that is looked at
-		code   int // of benchctl
+		on     int // index of the host to check
+		code   int // benchctl's exit code
 		kept   string
 		reason string
 	}{

@@ -20,8 +20,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// misbehaving is the memory store by a plugin that does, as its option says, what no
-// plugin should.
+// misbehaving is the memory store with a plugin that misbehaves in the way that an option
+// selects.
 type misbehaving struct{ driver.Driver }
 
 func (d misbehaving) Info() driver.Info {
@@ -31,8 +31,8 @@ func (d misbehaving) Info() driver.Info {
 	return info
 }
 
-// Guarantees ends the process when it is asked for the second time, by another one: the
-// first asks before the experiment.
+// Guarantees exits on the second call. The first call comes from the checks before the
+// experiment, in another process.
 func (d misbehaving) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	seen := filepath.Join(os.TempDir(), "seen")
 	if setup.Option("how") == "prepare" {
@@ -48,7 +48,7 @@ func (d misbehaving) Open(ctx context.Context, setup driver.Setup) (driver.Store
 	switch setup.Option("how") {
 	case "exit":
 		os.Exit(3)
-	case "leave": // what keeps the output open
+	case "leave": // leave a child that keeps the output open
 		if err := exec.Command("setsid", "sleep", "600").Start(); err != nil {
 			return nil, err
 		}
@@ -61,7 +61,7 @@ func (d misbehaving) Open(ctx context.Context, setup driver.Setup) (driver.Store
 	return d.Driver.Open(ctx, setup)
 }
 
-// misbehavingServer sends of a run something else than the engine does.
+// misbehavingServer corrupts the events that the engine sends during a run.
 type misbehavingServer struct{ driverpb.DriverServer }
 
 func (s misbehavingServer) Run(r *driverpb.RunRequest, stream driverpb.Driver_RunServer) error {
@@ -109,11 +109,11 @@ func serveMisbehaving() {
 	})
 }
 
-// TestMisbehavingPluginFailsOnlyItsRun has one experiment in which each run
-// meets another fault.
+// TestMisbehavingPluginFailsOnlyItsRun runs one experiment with a different plugin bug in
+// each run.
 func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 	t.Parallel()
-	faults := map[string]string{ // what is archived of the run, with * for what varies
+	faults := map[string]string{ // the archived outcome of each run, with * as a wildcard
 		"not":      "",
 		"prepare":  "plugin misbehaving ended when it was asked to prepare the setup (exit status 4)",
 		"exit":     "plugin misbehaving ended during the run (exit status 3)",
@@ -143,7 +143,7 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 			continue
 		}
 		s.expect("select state, iif(error glob '"+strings.ReplaceAll(want, "'", "''")+"', 'as expected', error)"+run, "failed,as expected")
-		if how == "total" || how == "warnings" { // what was sound stays
+		if how == "total" || how == "warnings" { // the valid data is kept
 			s.expect("select count(*) > 0 from summaries where ops > 0 and run_id = (select id"+run+")", "1")
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// onNetwork runs benchctl with nodes that are hosts of a network, or skips the test where
-// there can be none.
+// onNetwork runs benchctl with nodes on an emulated network, or skips the test if that is
+// unavailable.
 func onNetwork(t *testing.T, args ...string) *started {
 	t.Helper()
 	needNamespaces(t)
@@ -29,10 +29,10 @@ func TestNodesAndLoadOnANetwork(t *testing.T) {
 		"select state, setup ->> '$.node_hosts[0]', setup ->> '$.distance' from runs":                                           "complete,network,10ms",
 		"select group_concat(substr(detail, instr(detail, 'on ')), '; ' order by node) from events where kind = 'node-started'": "on network-1 (10.0.0.1); on network-2 (10.0.0.2); on network-3 (10.0.0.3)",
 		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds":                                                     "4,1",
-		// No write is sooner at another node and back than the distance lets it.
+		// No write is faster than the emulated round-trip time.
 		"select count(*) > 0, min(latency_ns) >= 10000000 from samples where op = 'set' and status = 'ok'":    "1,1",
 		"select count(*), min(value) >= 10000000 from hosts, json_each(round_trips_ns) where threads is null": "6,1",
-		// Each value has left the load generator, and come to a majority.
+		// Each value was sent by the load generator and received by a majority.
 		"select sum(sent_bytes) > (select sum(ops) * 100 from summaries where op = 'set') from node_seconds where node = 'client'":      "1",
 		"select sum(received_bytes) > (select sum(ops) * 200 from summaries where op = 'set') from node_seconds where node <> 'client'": "1",
 	} {
@@ -45,8 +45,8 @@ func TestNodesAndLoadOnANetwork(t *testing.T) {
 	s.noneLeft()
 }
 
-// TestEtcdLeaderPartition has the nodes' own logs for witnesses: a leader that hears of no
-// majority gives up.
+// TestEtcdLeaderPartition confirms the partition from the nodes' logs: a leader that loses
+// its majority steps down.
 func TestEtcdLeaderPartition(t *testing.T) {
 	t.Parallel()
 	data := t.TempDir()
@@ -76,9 +76,9 @@ func TestEtcdLeaderPartition(t *testing.T) {
 	s.noneLeft()
 }
 
-// resent returns how many segments the kernel has sent again for the host that a process is on.
+// resent returns the TCP retransmission count of a process's network namespace.
 func resent(pid int) int {
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/net/snmp", pid)) // it may have ended
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/net/snmp", pid)) // the process may have exited
 	var names []string
 	for line := range strings.Lines(string(text)) {
 		fields := strings.Fields(line)
@@ -94,8 +94,8 @@ func resent(pid int) int {
 	return 0
 }
 
-// TestNetworkIsRemovedAfterKill kills it while links are lossy, which the
-// kernel says.
+// TestNetworkIsRemovedAfterKill kills benchctl while the kernel reports packet loss on the
+// links.
 func TestNetworkIsRemovedAfterKill(t *testing.T) {
 	t.Parallel()
 	s := onNetwork(t, "run", "read-write", "--param", "keys=10", "--store", "etcd", "--nodes", "3", "--threads", "2", "--duration", "60s", "--warmup", "50ms",

@@ -16,18 +16,19 @@ import (
 	"github.com/benchctl/benchctl/plugins/etcd"
 )
 
-// says runs benchctl on the archive and expects that it prints text that matches.
+// says runs benchctl on the archive and checks its exit code and that its output matches
+// pattern.
 func (s *started) says(pattern string, code int, args ...string) {
 	s.t.Helper()
 	cmd := exec.Command(filepath.Join(s.bin, "benchctl"), append(args, "--archive", s.archive)...)
-	out, _ := cmd.CombinedOutput() // the code says how it went
+	out, _ := cmd.CombinedOutput() // the exit code is checked below
 	if got := cmd.ProcessState.ExitCode(); got != code || !regexp.MustCompile(pattern).Match(out) {
 		s.t.Errorf("%v: exit code %d, want %d and %s:\n%s", args, got, code, pattern, out)
 	}
 }
 
-// A run that lost a node is complete, is shown where it is all that there is, says so,
-// and is left out of what is compared unless it is asked for.
+// A run that lost a node is complete and carries a warning. Comparisons exclude it unless
+// it is selected explicitly or is the only run.
 func TestRunWithLostNodeIsExcluded(t *testing.T) {
 	t.Parallel()
 	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1..`"
@@ -116,8 +117,8 @@ func TestFullDatabase(t *testing.T) {
 	}
 }
 
-// The endpoint of a cluster that runs already, to which connections were lost, is
-// named.
+// When connections to an endpoint of an external cluster are lost, the warning names the
+// endpoint.
 func TestLostEndpointIsReported(t *testing.T) {
 	t.Parallel()
 	servers := drivertest.Deploy(t, etcd.Driver(), driver.Setup{Nodes: 3})

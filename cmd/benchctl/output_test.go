@@ -14,7 +14,7 @@ func text(s string) func(io.Writer) error {
 	return func(w io.Writer) error { _, err := io.WriteString(w, s); return err }
 }
 
-// content returns what a file holds, and that nothing lies beside it.
+// content returns a file's content and checks the number of other files in its directory.
 func content(t *testing.T, path string, others int) string {
 	t.Helper()
 	entries, err := os.ReadDir(filepath.Dir(path))
@@ -122,7 +122,7 @@ func TestFullDiskLeavesOutputFileUnchanged(t *testing.T) {
 		t.Fatal(err)
 	}
 	small := limit
-	small.Cur = 16 << 20 // more than the log that the tests of this process write
+	small.Cur = 16 << 20 // larger than the log that this test process writes
 	if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &small); err != nil {
 		t.Fatal(err)
 	}
@@ -136,7 +136,7 @@ func TestFullDiskLeavesOutputFileUnchanged(t *testing.T) {
 	if got := content(t, path, 0); err == nil || got != old {
 		t.Errorf("%v, and the file holds %q", err, got)
 	}
-	// the same in a folder that lets no file lie beside it
+	// the same for the in-place fallback
 	err = writeOver(path, large)
 	if got := content(t, path, 0); err == nil || got != old {
 		t.Errorf("%v, and the file that was written over holds %q", err, got)

@@ -20,18 +20,18 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
-// The peers that the load generator is measured against, on the same cluster
-// and in turn: etcd's own benchmark command, go-ycsb, and a loop round go-zookeeper.
-// Each iteration of a benchmark is one pair.
+// These benchmarks compare the load generator with peer tools on the same cluster: etcd's
+// benchmark command, go-ycsb and a bare go-zookeeper loop. Each iteration measures one
+// pair, benchctl and the peer.
 const (
 	etcdBenchmark = "go.etcd.io/etcd/v3/tools/benchmark@v3.6.8"
 	ycsb          = "github.com/pingcap/go-ycsb/cmd/go-ycsb@v1.0.3"
-	phaseLasts    = 3 * time.Second // long enough for whole seconds of processor time
+	phaseLasts    = 3 * time.Second // long enough to span whole seconds of CPU samples
 	peerKeys      = 10_000
 	peerValue     = 100
 )
 
-// carried is the etcd driver with servers that the built plugin runs.
+// carried is the etcd driver with the bundled server from the built plugin.
 type carried struct {
 	driver.Driver
 	binary string
@@ -49,17 +49,16 @@ func (c carried) Provision(ctx context.Context, setup driver.Setup, places []dri
 	return nodes, err
 }
 
-// rate is what one side of a pair reached with one operation.
+// rate is one tool's result for one operation.
 type rate struct {
-	Ops float64 // a second
-	CPU float64 // the load generator's, in seconds an operation; 0: in no whole second
+	Ops float64 // per second
+	CPU float64 // the load generator's CPU seconds per operation; 0 if no whole second was sampled
 }
 
-// pairs runs two sides in turn, now the one first and now the other, and
-// reports for each operation the medians and those of the ratios within the
-// pairs.
+// pairs runs both tools in alternating order. For each operation it reports their medians
+// and the median ratio within a pair.
 func pairs(b *testing.B, ops []string, ours, theirs func() map[string]rate) {
-	ours() // nobody is measured on a cold server
+	ours() // warm up the server
 	var mine, other []map[string]rate
 	sides := []func(){func() { mine = append(mine, ours()) }, func() { other = append(other, theirs()) }}
 	for b.Loop() {
@@ -89,7 +88,7 @@ func pairs(b *testing.B, ops []string, ours, theirs func() map[string]rate) {
 		report(op, "a second", func(of map[string]rate) float64 { return of[op].Ops })
 		report(op+"-cpu", "µs of the load generator's processor each", func(of map[string]rate) float64 { return of[op].CPU * 1e6 })
 	}
-	b.ReportMetric(0, "ns/op") // of a pair, which says nothing
+	b.ReportMetric(0, "ns/op") // the time per pair is meaningless
 }
 
 func median(sorted []float64) float64 {
@@ -100,8 +99,8 @@ func median(sorted []float64) float64 {
 	return sorted[middle]
 }
 
-// BenchmarkPutAgainstEtcdBenchmark puts 100 bytes under 10,000 shared keys, with as
-// many connections as clients, and with ten clients on one.
+// BenchmarkPutAgainstEtcdBenchmark puts 100-byte values to 10,000 shared keys, with one
+// connection per client and with ten clients on one connection.
 func BenchmarkPutAgainstEtcdBenchmark(b *testing.B) {
 	peer := buildPeer(b, etcdBenchmark)
 	endpoint := etcdForPeers(b)
@@ -117,7 +116,7 @@ func BenchmarkPutAgainstEtcdBenchmark(b *testing.B) {
 			theirs := func() map[string]rate {
 				total := int(last * phaseLasts.Seconds())
 				ops, cpu := runPeer(b, peer, endpoint, of.clients, of.connections, total)
-				_, idle := runPeer(b, peer, endpoint, of.clients, of.connections, of.clients) // what starting and connecting takes
+				_, idle := runPeer(b, peer, endpoint, of.clients, of.connections, of.clients) // the cost of starting and connecting
 				return map[string]rate{"put": {Ops: ops, CPU: (cpu - idle).Seconds() / float64(total)}}
 			}
 			pairs(b, []string{"put"}, ours, theirs)
@@ -125,8 +124,8 @@ func BenchmarkPutAgainstEtcdBenchmark(b *testing.B) {
 	}
 }
 
-// BenchmarkMixAgainstYCSB gets and puts as often, with ten threads on one connection,
-// as go-ycsb has them.
+// BenchmarkMixAgainstYCSB runs an even mix of gets and puts with ten threads on one
+// connection, as go-ycsb does.
 func BenchmarkMixAgainstYCSB(b *testing.B) {
 	const threads = 10
 	peer := buildPeer(b, ycsb)
@@ -165,7 +164,7 @@ func BenchmarkMixAgainstYCSB(b *testing.B) {
 
 var runFinished = regexp.MustCompile(`Run finished, takes (\S+)`)
 
-// etcdForPeers deploys a server that both sides of a pair use.
+// etcdForPeers deploys a server that both tools use.
 func etcdForPeers(b *testing.B) (endpoint string) {
 	b.Helper()
 	bin, err := built()
@@ -192,12 +191,12 @@ phases: [%s]
 	return definition
 }
 
-// buildPeer builds a command of another module, outside of ours.
+// buildPeer builds a command from another module, outside this one.
 func buildPeer(b *testing.B, command string) string {
 	b.Helper()
 	dir := b.TempDir()
 	writeFile(b, filepath.Join(dir, "go.mod"), "module peer\n"+
-		"replace github.com/apache/thrift => github.com/apache/thrift v0.0.0-20171203172758-327ebb6c2b6d\n") // as go-ycsb has it
+		"replace github.com/apache/thrift => github.com/apache/thrift v0.0.0-20171203172758-327ebb6c2b6d\n") // as in go-ycsb's go.mod
 	path, _, _ := strings.Cut(command, "@")
 	for _, args := range [][]string{{"get", command}, {"build", "-o", "peer", path}} {
 		cmd := exec.Command("go", args...)
@@ -211,8 +210,8 @@ func buildPeer(b *testing.B, command string) string {
 
 var requestsPerSecond = regexp.MustCompile(`Requests/sec:\s+([0-9.]+)`)
 
-// runPeer returns the peer's own figure, and the processor time of its whole
-// process. Its keys are as long as ours.
+// runPeer returns the throughput that the peer reports and the CPU time of its process.
+// Its keys have the same length as benchctl's.
 func runPeer(b *testing.B, peer, endpoint string, clients, connections, total int) (ops float64, cpu time.Duration) {
 	b.Helper()
 	cmd := exec.Command(peer, "put", "--endpoints", endpoint, "--clients", strconv.Itoa(clients), "--conns", strconv.Itoa(connections),
@@ -229,9 +228,9 @@ func runPeer(b *testing.B, peer, endpoint string, clients, connections, total in
 	return ops, cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
 
-// runOurs runs benchctl once, and returns the rate of all operations in each of the
-// named phases. The processor time is that of the plugin in the
-// whole seconds of the phase, for the operations that ended in them.
+// runOurs runs benchctl once and returns the total rate of each named phase. The CPU cost
+// is the plugin's CPU time in the phase's whole seconds, divided by the operations that
+// ended in them.
 func runOurs(b *testing.B, definition, store, endpoint string, threads int, flags []string, phases ...string) map[string]rate {
 	b.Helper()
 	bin, err := built()
@@ -281,10 +280,10 @@ func writeFile(b testing.TB, name, text string) {
 	}
 }
 
-// BenchmarkAgainstABareZooKeeperLoop runs create-set-delete, and the same calls
-// of go-zookeeper in a loop that does nothing else.
+// BenchmarkAgainstABareZooKeeperLoop compares create-set-delete with a bare loop of the
+// same go-zookeeper calls.
 func BenchmarkAgainstABareZooKeeperLoop(b *testing.B) {
-	// No snapshot falls into a phase of the one and not of the other.
+	// Avoid snapshots, which could hit only one tool's phase.
 	deployed := drivertest.Deploy(b, zookeeper.Driver(), driver.Setup{Options: map[string]string{"snap-count": "1000000000"}})
 	endpoint := deployed.Endpoints()[0]
 	ops := []string{"create", "set", "delete"}
@@ -299,7 +298,7 @@ func BenchmarkAgainstABareZooKeeperLoop(b *testing.B) {
 	}
 }
 
-// runBareLoop runs the loop in a process of its own, as benchctl's plugin is.
+// runBareLoop runs the loop in a separate process, like benchctl's plugin.
 func runBareLoop(b *testing.B, endpoint string, threads int) map[string]rate {
 	b.Helper()
 	out, err := exec.Command(bareLoopCommand, endpoint, strconv.Itoa(threads)).CombinedOutput()

@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// TestNewPluginWorkflow goes it as an author would, in a folder outside of this
-// repository: from plugin new to a run in the archive, to its tests, and installed to
-// the conformance suite.
+// TestNewPluginWorkflow follows a plugin author's steps in a directory outside this
+// repository: `plugin new`, a run, the plugin's tests, installation and the conformance
+// suite.
 func TestNewPluginWorkflow(t *testing.T) {
 	t.Parallel()
 	dir, data := t.TempDir(), t.TempDir()

@@ -11,10 +11,10 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// agentImage is the one that the cluster of .ci/kubernetes has.
+// agentImage is the image available in the cluster that .ci/kubernetes starts.
 const agentImage = "benchctl-agent:test"
 
-// inPods runs benchctl with a node in each of some pods, in the cluster of .ci/kubernetes.
+// inPods runs benchctl with one node per pod, in the cluster that .ci/kubernetes starts.
 func inPods(t *testing.T, pods, duration string, more ...string) *started {
 	t.Helper()
 	cluster := testenv.NeedCluster(t)
@@ -25,7 +25,7 @@ func inPods(t *testing.T, pods, duration string, more ...string) *started {
 	}, more...)...)
 }
 
-// podsLeft waits until nothing of benchctl is in the cluster.
+// podsLeft waits until the cluster has no benchctl resources.
 func podsLeft(t *testing.T) {
 	t.Helper()
 	for began := time.Now(); ; time.Sleep(200 * time.Millisecond) {
@@ -79,7 +79,7 @@ func TestPodsAreRemovedAfterAbortedRun(t *testing.T) {
 	}
 }
 
-// TestPodsOnANodeThatIsDrained loses one of two load generators, which are on a node each.
+// TestPodsOnANodeThatIsDrained drains the Kubernetes node of one of two load generators.
 func TestPodsOnANodeThatIsDrained(t *testing.T) {
 	s := inPods(t, "3", "60s", "--hosts", "kube:2")
 	s.measuring()

@@ -9,7 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestAMissingPrerequisiteIsNamed runs benchctl in private namespaces that each lack one thing.
+// TestAMissingPrerequisiteIsNamed runs benchctl in private namespaces, each with one
+// prerequisite missing.
 func TestAMissingPrerequisiteIsNamed(t *testing.T) {
 	t.Parallel()
 	testenv.NeedRoot(t)
@@ -20,7 +21,7 @@ func TestAMissingPrerequisiteIsNamed(t *testing.T) {
 	)
 	for _, c := range []struct {
 		name, setup, args string
-		want              string // empty: benchctl does not need it
+		want              string // empty if benchctl does not need the prerequisite
 	}{
 		{"proc", "mount -t tmpfs tmpfs /proc", memory, "benchctl: /proc is not mounted"},
 		{"sh", "mount --bind /dev/null /bin/sh", memory, "benchctl: benchctl needs /bin/sh"},

@@ -25,19 +25,19 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// way is a way to a load generator, and what was measured of it.
+// way is one way of hosting a load generator, with its measurements.
 type way struct {
 	name     string
 	on       host.Host
-	launched []float64 // seconds
-	carried  []float64 // bytes a second, by a connection to it
-	samples  []float64 // that come from it, a second
-	latency  []float64 // nanoseconds, the medians of runs
+	launched []float64 // launch times in seconds
+	carried  []float64 // connection bandwidth in bytes per second
+	samples  []float64 // samples received per second
+	latency  []float64 // median latency of each run, in nanoseconds
 }
 
-// BenchmarkProviders prints what docs/hosts.md says of each way to a load generator, and of
-// one against two. Each iteration measures all of them once, in turn and back. Pods are among
-// them beside the cluster of .ci/kubernetes.
+// BenchmarkProviders prints the measurements in docs/hosts.md: each way of hosting a load
+// generator, and one generator compared with two. Each iteration measures all of them, in
+// forward and reverse order. Pods are included when it runs under .ci/kubernetes.
 func BenchmarkProviders(b *testing.B) {
 	bin, err := built()
 	if err != nil {
@@ -74,7 +74,7 @@ func BenchmarkProviders(b *testing.B) {
 	}
 	one, two := "ssh:n1", "ssh:n1,ssh:n2"
 
-	for _, w := range ways { // what is sent once is there from now on
+	for _, w := range ways { // copy the programs to the hosts before measuring
 		w.measure(b, bin)
 		*w = way{name: w.name, on: w.on}
 	}
@@ -89,7 +89,7 @@ func BenchmarkProviders(b *testing.B) {
 		slices.Reverse(order)
 		slices.Reverse(hosts)
 	}
-	b.ReportMetric(0, "ns/op") // of a round, which says nothing
+	b.ReportMetric(0, "ns/op") // the time per round is meaningless
 
 	fmt.Print("\n| the load generator is on | it is launched in | its connection carries | samples that come, a second | an operation that takes no time is measured as |\n| --- | --- | --- | --- | --- |\n")
 	for _, w := range ways {
@@ -111,7 +111,7 @@ func BenchmarkProviders(b *testing.B) {
 
 func middle(of []float64) float64 { return median(slices.Sorted(slices.Values(of))) }
 
-// measure launches the plugin of a store that answers at once, and has it read as fast as it can.
+// measure launches the plugin of a store with no latency and reads from it at full speed.
 func (w *way) measure(b *testing.B, bin string) {
 	b.Helper()
 	options := launch.Options{}
@@ -141,7 +141,7 @@ func (w *way) measure(b *testing.B, bin string) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	// When the second half comes, what was under way in windows and buffers has been taken.
+	// Time only the second half, after the data in windows and buffers has drained.
 	half, last := s.came[len(s.came)/2], s.came[len(s.came)-1]
 	took := last.at.Sub(half.at).Seconds()
 	w.samples = append(w.samples, float64(last.samples-half.samples)/took)
@@ -149,16 +149,17 @@ func (w *way) measure(b *testing.B, bin string) {
 	w.carried = append(w.carried, carries(b, w.on))
 }
 
-// carries returns how many bytes a second come from a host over a connection such as a plugin's.
+// carries returns the bandwidth from a host, in bytes per second, over the kind of
+// connection that a plugin uses.
 func carries(b *testing.B, on host.Host) float64 {
 	b.Helper()
-	dir, err := os.MkdirTemp("", "s") // the path of a socket has to be short
+	dir, err := os.MkdirTemp("", "s") // socket paths must be short
 	if err != nil {
 		b.Fatal(err)
 	}
 	defer os.RemoveAll(dir)
 	network, address := "unix", filepath.Join(dir, "s")
-	if on.About().Made != "" { // a pod has other files, and reaches this machine there
+	if on.About().Made != "" { // a pod does not share this filesystem, so it connects over the network
 		network, address = "tcp", "10.10.0.1:0"
 	}
 	listener, err := net.Listen(network, address)
@@ -189,15 +190,15 @@ func carries(b *testing.B, on host.Host) float64 {
 	return float64(n) / time.Since(began).Seconds()
 }
 
-// late takes samples of the second phase only when that is over, so that nothing but their way
-// here is timed.
+// late accepts the second phase's samples only after the phase has ended, so that only
+// their transfer is timed.
 type late struct {
-	reads   time.Duration // that the phase lasts
+	reads   time.Duration // duration of the phase
 	came    []arrival
-	latency float64 // the median of the first chunk's
+	latency float64 // median in the first chunk
 }
 
-// arrival is how much had come when a chunk had.
+// arrival is the cumulative amount received when a chunk arrived.
 type arrival struct {
 	at      time.Time
 	samples int
@@ -217,7 +218,7 @@ func (l *late) Chunk(h sample.Header, data []byte) error {
 	return nil
 }
 
-// first looks at the first chunk, and waits.
+// first records the latency in the first chunk and waits for the phase to end.
 func (l *late) first(data []byte) error {
 	samples, err := sample.NewDecoder().Decode(nil, data)
 	if err != nil {

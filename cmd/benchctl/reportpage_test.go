@@ -29,8 +29,8 @@ import (
 //go:embed testdata/axe/axe.min.js
 var axe string
 
-// reviewed makes the page of a made-up comparison of three stores, and returns its
-// address. One has a long name without a space, and an option that is as long.
+// reviewed writes the report for a synthetic comparison of three stores and returns its
+// URL. One store has a long name without spaces and an equally long option.
 func reviewed(t *testing.T) string {
 	t.Helper()
 	var records []comparisontest.Record
@@ -78,7 +78,7 @@ func reviewed(t *testing.T) string {
 	return "file://" + file
 }
 
-// browser starts Chromium, or skips the test where there is none.
+// browser starts Chromium, or skips the test if it is not installed.
 func browser(t *testing.T, more ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
 	program := testenv.NeedProgram(t, testenv.Chromium, "chromium")
@@ -94,7 +94,7 @@ func browser(t *testing.T, more ...chromedp.ExecAllocatorOption) context.Context
 	return ctx
 }
 
-// evaluated is what an expression comes to in the page.
+// evaluated returns the value of a JavaScript expression in the page.
 func evaluated[T any](ctx context.Context, t *testing.T, expression string) T {
 	t.Helper()
 	value, err := chromedp.Run(ctx, chromedp.Evaluate[T](expression, chromedp.EvalAwaitPromise))
@@ -104,7 +104,7 @@ func evaluated[T any](ctx context.Context, t *testing.T, expression string) T {
 	return value
 }
 
-// media is what the page is shown on, and in which colours people like it.
+// media emulates a CSS media type and a preferred colour scheme.
 func media(medium, scheme string) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
 		_, err := cdp.Call(ctx, t, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: medium, Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}}})
@@ -112,7 +112,7 @@ func media(medium, scheme string) chromedp.Action[chromedp.Void] {
 	})
 }
 
-// scripts lets pages run scripts, or not.
+// scripts enables or disables JavaScript.
 func scripts(run bool) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
 		_, err := cdp.Call(ctx, t, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: !run})
@@ -120,8 +120,9 @@ func scripts(run bool) chromedp.Action[chromedp.Void] {
 	})
 }
 
-// expectAccessible lets axe look at the page. The strokes and glyphs of charts are taken out
-// first: those without a role or a title mean nothing to it, and take most of its time.
+// expectAccessible runs axe on the page. It first removes the strokes and glyphs of charts
+// that have no role or title, because they are irrelevant to axe but take most of its
+// time.
 func expectAccessible(ctx context.Context, t *testing.T) {
 	t.Helper()
 	evaluated[bool](ctx, t, `document.querySelectorAll("svg :is(use, path):empty:not([role], [tabindex], [aria-label])").forEach(e => e.remove());`+axe+";true")
@@ -134,7 +135,6 @@ func expectAccessible(ctx context.Context, t *testing.T) {
 	}
 }
 
-// TestAxeChecksum compares the file with its hash.
 func TestAxeChecksum(t *testing.T) {
 	readme, err := os.ReadFile("testdata/axe/README.md")
 	if err != nil {
@@ -175,13 +175,13 @@ func TestReportInABrowser(t *testing.T) {
 			if missing := evaluated[[]string](ctx, t, `[...document.querySelectorAll("svg use")].map(u => u.getAttribute("xlink:href")).filter(h => !document.querySelector(h))`); len(missing) > 0 {
 				t.Errorf("glyphs that are not there: %q", missing[0])
 			}
-			// Nobody scrolls sideways for a verdict.
+			// Verdicts must be visible without horizontal scrolling.
 			if aside := evaluated[int](ctx, t, `[...document.querySelectorAll("td[data-of='verdict']")].filter(e => e.getBoundingClientRect().right > innerWidth).length`); aside > 0 {
 				t.Errorf("%d verdicts are out of sight", aside)
 			}
-			// Closed tables would not be looked at.
+			// axe skips collapsed tables.
 			evaluated[bool](ctx, t, `document.querySelectorAll("details").forEach(d => d.open = true), true`)
-			if c.name != "desktop" { // what is in charts is the same everywhere, and takes axe most of its time
+			if c.name != "desktop" { // charts are the same in every case, and take most of axe's time
 				evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
 			}
 			expectAccessible(ctx, t)
@@ -192,7 +192,7 @@ func TestReportInABrowser(t *testing.T) {
 	}
 	t.Run("keyboard", func(t *testing.T) {
 		do(t, in("light", 1280, 800))
-		// Every link, button, table and chart is reached by the tabulator, and seen.
+		// The Tab key must reach every link, button, table and chart, with visible focus.
 		all := evaluated[int](ctx, t, `[...document.querySelectorAll("a, button, summary, [tabindex='0']")].filter(e => e.checkVisibility()).length`)
 		reached := map[string]bool{}
 		for range all {
@@ -248,7 +248,7 @@ func TestReportInABrowser(t *testing.T) {
 	})
 	t.Run("on paper", func(t *testing.T) {
 		do(t, in("dark", 1280, 800))
-		// The width between the margins of A4, in which nothing may be cut.
+		// Nothing may be clipped at the printable width of A4.
 		do(t, media("print", "dark"), chromedp.EmulateViewport(703, 1000))
 		defer do(t, media("", "light"))
 		cut := evaluated[[]string](ctx, t, `[...document.querySelectorAll("body *")].filter(e => !e.closest("svg") || e.tagName === "svg").filter(e => e.getBoundingClientRect().right > innerWidth + 1).map(e => e.outerHTML.slice(0, 120))`)
@@ -273,7 +273,7 @@ func TestReportInABrowser(t *testing.T) {
 	})
 }
 
-// keepPicture keeps a picture of the page, if $PAGE_PICTURES names a folder.
+// keepPicture saves a screenshot if $PAGE_PICTURES names a directory.
 func keepPicture(ctx context.Context, t *testing.T, name string) {
 	t.Helper()
 	dir := os.Getenv("PAGE_PICTURES")
@@ -289,8 +289,8 @@ func keepPicture(ctx context.Context, t *testing.T, name string) {
 	}
 }
 
-// leastContrast is the least contrast of a text to what lies beneath it, as WCAG 2.1
-// computes it.
+// leastContrast is JavaScript that returns the lowest WCAG 2.1 contrast ratio of any text
+// in the page.
 const leastContrast = `(() => {
 	const parts = c => c.match(/[\d.]+/g).map(Number);
 	const light = c => { const [r, g, b] = c.slice(0, 3).map(v => v / 255).map(v => v <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4); return 0.2126 * r + 0.7152 * g + 0.0722 * b };

@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// experimentFile is of six runs, on two deployments. Each measures for longer than
-// it takes to see that it does, and to cut it short.
+// experimentFile has six runs on two deployments. Each run is long enough for the test to
+// notice it and interrupt it.
 const experimentFile = `name: cut-short
 stores: raftembed
 threads: 2
@@ -26,9 +26,10 @@ workloads:
     params: {rate: 100, keys: 10, duration: 2s, warmup: 50ms}
 `
 
-const planned = 2 * 3 // runs of it
+const planned = 2 * 3 // number of runs in experimentFile
 
-// startedExperiment is one that has complete runs and one that is measuring.
+// startedExperiment starts an experiment and waits until it has complete runs and one in
+// progress.
 func startedExperiment(t *testing.T) *started {
 	t.Helper()
 	dir := t.TempDir()
@@ -44,14 +45,14 @@ func startedExperiment(t *testing.T) *started {
 	return s
 }
 
-// completeRuns lists what must not change of the runs that are complete.
+// completeRuns returns the data of the complete runs that resuming must not change.
 func (s *started) completeRuns() string {
 	return s.ask(`select id, position, started_at, ended_at, warnings,
 		(select sum(ops) from summaries where run_id = runs.id), (select sum(length(data)) from chunks where run_id = runs.id)
 		from runs where state = 'complete' order by id`)
 }
 
-// resumed checks an experiment that was cut short and then resumed.
+// resumed checks an experiment that was interrupted and then resumed.
 func (s *started) resumed(before string) {
 	s.t.Helper()
 	after := s.completeRuns()
@@ -68,7 +69,7 @@ func (s *started) resumed(before string) {
 	if got := s.ask("select count(*) from runs where state <> 'complete'"); got != "1" {
 		s.t.Errorf("%s runs were cut short, want 1", got)
 	}
-	// Every run, whenever it was made, is the one that was planned.
+	// Every run matches the plan, whether it ran before or after the interruption.
 	if got := s.ask(`
 		select count(*) = (select count(*) from runs) as all_planned, sum(
 		   runs.seed is not planned.value ->> 'seed' or runs.repeat is not planned.value ->> 'repeat'

@@ -17,10 +17,10 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 )
 
-// hostileLabel would run if a page had it as it is.
+// hostileLabel runs a script if a page does not escape it.
 const hostileLabel = `<img src=x onerror="document.title='hacked'"><script>document.title='hacked'</script>`
 
-// served shows an archive, and returns the address of its pages.
+// served starts the web UI for an archive and returns its URL.
 func served(t *testing.T, file string) string {
 	t.Helper()
 	_, a := newRoot(environment{stdout: t.Output(), stderr: t.Output(), getenv: func(string) string { return "" }})
@@ -116,7 +116,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	t.Run("moments", func(t *testing.T) {
 		do(t, chromedp.Navigate(address))
 		const first = `document.querySelector("time").textContent`
-		utc := evaluated[string](ctx, t, first) // which is the zone here
+		utc := evaluated[string](ctx, t, first) // UTC is the local time zone here
 		zone := func(name string) chromedp.Action[chromedp.Void] {
 			return chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
 				_, err := cdp.Call(ctx, t, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: name})

@@ -17,7 +17,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
-// What docs/command.md says that plugins and servers have in their environment.
+// The environment variables that plugins and servers receive, according to
+// docs/command.md.
 var (
 	ofServers = []string{"HOME", "JAVA_HOME", "LC_ALL", "PATH", "TMPDIR", "TZ"}
 	ofPlugins = append([]string{
@@ -25,7 +26,8 @@ var (
 	}, ofServers...)
 )
 
-// hostile would turn fsync off, keep servers from starting or change how they run.
+// hostile holds variables that would disable fsync, prevent servers from starting or
+// change their behaviour.
 var hostile = []string{
 	"ETCD_UNSAFE_NO_FSYNC=true", "ETCD_NAME=somebody", "ETCD_DATA_DIR=/nowhere", "ETCD_CONFIG_FILE=/nowhere",
 	"_JAVA_OPTIONS=-Dzookeeper.forceSync=no", "JAVA_TOOL_OPTIONS=-Xmx1m", "JDK_JAVA_OPTIONS=-Xmx1m", "CLASSPATH=/nowhere",
@@ -52,7 +54,7 @@ func TestServersDoNotInheritEnvironment(t *testing.T) {
 				allowed := append([]string{"ADDED"}, ofServers...)
 				switch {
 				case strings.HasPrefix(name, "benchctl "):
-					continue // itself
+					continue // benchctl itself
 				case name == "benchctl-plugin-"+store:
 					allowed = append([]string{"ADDED"}, ofPlugins...)
 				}
@@ -85,7 +87,8 @@ func TestOrphanedDataIsRemoved(t *testing.T) {
 	archive, data := filepath.Join(t.TempDir(), "a.db"), t.TempDir()
 	s := start(t, archive, "run", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2", "--duration", "20s", "--warmup", "100ms", "--data-dir", data)
 	s.measuring()
-	// All at once, as at the end of a container: stopped first, so that none acts.
+	// Kill all processes together, as when a container ends. Stop them first so that none
+	// can react.
 	killed := s.processes()
 	for _, signal := range []syscall.Signal{syscall.SIGSTOP, syscall.SIGKILL} {
 		for pid := range killed {
@@ -103,7 +106,7 @@ func TestOrphanedDataIsRemoved(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(kept, "data"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	// Another, which knows the folder of temporary files alone.
+	// The next benchctl shares only the temporary directory with the killed one.
 	next := startIn(t, "", []string{"TMPDIR=" + s.temporary}, archive, "run", "--store", "memory", "--nodes", "1", "--threads", "1", "--duration", "100ms", "--warmup", "100ms")
 	if code := next.wait(); code != exitDone {
 		t.Errorf("exit code %d:\n%s", code, next.stderr.String())
@@ -114,7 +117,7 @@ func TestOrphanedDataIsRemoved(t *testing.T) {
 	s.noneLeft()
 }
 
-// A relative path means the same file wherever it is used.
+// A relative path must refer to the same file in every process that uses it.
 func TestOptionPathsAreAbsolute(t *testing.T) {
 	t.Parallel()
 	bin := installed(t)
@@ -147,7 +150,7 @@ func TestOptionPathsAreAbsolute(t *testing.T) {
 	}
 }
 
-// outward is an address of this machine other than loopback.
+// outward returns a non-loopback address of this machine.
 func outward(t *testing.T) string {
 	t.Helper()
 	addresses, err := net.InterfaceAddrs()
@@ -163,8 +166,8 @@ func outward(t *testing.T) string {
 	return ""
 }
 
-// The endpoints that do not serve are named, and no proxy stands between the load
-// and those that do.
+// Endpoints that are not ready are reported, and the load reaches the others without a
+// proxy.
 func TestEachEndpointIsProbed(t *testing.T) {
 	t.Parallel()
 	address := outward(t)

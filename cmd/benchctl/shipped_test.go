@@ -24,9 +24,9 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// TestShippedDefinitionsRunOnEveryStore executes each of them on three nodes of each store
-// for a moment, with what they verify. Those with faults, which take longer, have one store
-// each: that every fault befalls every store is another test's.
+// TestShippedDefinitionsRunOnEveryStore briefly runs each built-in workload, with
+// verification, on three nodes of each store. Workloads with faults take longer, so each
+// runs on one store. TestFaultsAreVisibleToKernel covers every fault on every store.
 func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 	t.Parallel()
 	definitions, err := workloads.All()
@@ -92,7 +92,7 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 		var params []string
 		duration := "100ms"
 		if l, _, err := d.Bind(nil); err == nil && slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return p.Faulty }) {
-			duration = "1600ms" // of which a quarter is before the first fault
+			duration = "1600ms" // the first fault comes after a quarter of this
 		}
 		for _, p := range d.Params {
 			switch p.Name {
@@ -101,7 +101,7 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 			case "warmup":
 				params = append(params, "warmup: 30ms")
 			case "keys":
-				params = append(params, "keys: 100") // that are to be there first
+				params = append(params, "keys: 100") // keys created before the measured phase
 			case "tries":
 				params = append(params, "tries: 3")
 			}
@@ -128,8 +128,8 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 	s.noneLeft()
 }
 
-// TestDocumentedWorkloadsRun executes every definition on the page about
-// workloads for a moment, on a store that can do all of it.
+// TestDocumentedWorkloadsRun briefly runs every example in the workload docs, on a store
+// that supports all features.
 func TestDocumentedWorkloadsRun(t *testing.T) {
 	t.Parallel()
 	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(page(t, "workloads.md"), -1)
@@ -159,8 +159,7 @@ func TestDocumentedWorkloadsRun(t *testing.T) {
 	}
 }
 
-// TestDocumentedWorkloadTable compares the table of the page with what the
-// command prints.
+// TestDocumentedWorkloadTable compares the table in the docs with the command's output.
 func TestDocumentedWorkloadTable(t *testing.T) {
 	t.Parallel()
 	_, after, ok := strings.Cut(page(t, "workloads.md"), "<!-- workloads: made by ")

@@ -9,8 +9,7 @@ import (
 	"time"
 )
 
-// TestStallsAreReported stops a process of a run for some seconds: the plugin,
-// or the only node.
+// TestStallsAreReported suspends the plugin or the only node for a few seconds.
 func TestStallsAreReported(t *testing.T) {
 	t.Parallel()
 	const stopped = 4 * time.Second
@@ -28,7 +27,7 @@ func TestStallsAreReported(t *testing.T) {
 			s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", load, "--option", "raftembed.placement="+c.placement,
 				"--nodes", "1", "--threads", "2", "--timeout", "20s")
 			s.measuring()
-			time.Sleep(time.Second) // of the measured phase
+			time.Sleep(time.Second) // into the measured phase
 			pid := s.pidOf(c.process)
 			if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
 				t.Fatal(err)
@@ -53,7 +52,7 @@ func TestStallsAreReported(t *testing.T) {
 	}
 }
 
-// TestHostUsageIsArchived runs on a machine whose kernel tells.
+// TestHostUsageIsArchived needs a kernel that reports these statistics.
 func TestHostUsageIsArchived(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--nodes", "1", "--threads", "1", "--duration", "1200ms", "--warmup", "100ms")

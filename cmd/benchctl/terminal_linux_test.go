@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// terminal opens a pseudo-terminal: what is written to tty is read from screen.
+// terminal opens a pseudo-terminal. Output written to tty can be read from screen.
 func terminal(t *testing.T) (screen, tty *os.File) {
 	t.Helper()
 	screen, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
@@ -60,7 +60,7 @@ func TestTheStatusFitsTheTerminal(t *testing.T) {
 		{20, "run 1 of 2: etcd", "run 1 of 2: etcd"},
 		{10, "界界界界界界", "界界界界"},
 		{1, "run", ""},
-		{0, "run", "run"}, // a terminal that does not say
+		{0, "run", "run"}, // a terminal that reports no width
 		{30, "a\x1b[2Jb\nc\rd", `a\x1b[2Jb c\rd`},
 	} {
 		if got := shown(step.columns, step.status); got != step.want {

@@ -10,8 +10,8 @@ import (
 	"unicode"
 )
 
-// steeringText is text that would steer a terminal: colours, titles, a line written
-// over, a bell, text that runs backwards, what is not UTF-8.
+// steeringText contains colour and title sequences, a carriage return, a bell,
+// bidirectional overrides and invalid UTF-8.
 const steeringText = "a\x1b[31mb\x1b]0;title\ac\rd\x00\x7fe\u009b31mf\u202eg\u2066h\u200bi\u2028j\U000e0041k\xffl ü 界 \u200d\n\tend"
 
 func TestTextEscapesControlCharacters(t *testing.T) {
@@ -32,7 +32,7 @@ func TestTextEscapesControlCharacters(t *testing.T) {
 
 func TestEscapedJSONKeepsItsValue(t *testing.T) {
 	var out bytes.Buffer
-	text := strings.ToValidUTF8(steeringText, "") // JSON cannot have anything else
+	text := strings.ToValidUTF8(steeringText, "") // JSON must be valid UTF-8
 	if err := json.NewEncoder(newJSON(&out)).Encode(map[string]string{text: text}); err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func TestEscapedJSONKeepsItsValue(t *testing.T) {
 	}
 }
 
-// failing is an output that takes nothing.
+// failing is a writer that always fails.
 type failing struct{ err error }
 
 func (f failing) Write([]byte) (int, error) { return 0, f.err }

@@ -18,15 +18,15 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper/zookeepertest"
 )
 
-// keys is what lets a client into a cluster that speaks TLS and asks for a
-// certificate and a password.
+// keys holds the credentials for a cluster that requires TLS, a client certificate and a
+// password.
 type keys struct {
 	drivertest.Certificates
-	credentials string // the file
+	credentials string // a file path
 	password    string
 }
 
-// newKeys makes certificates, and a file with a user and password.
+// newKeys creates certificates and a file with a user name and password.
 func newKeys(t *testing.T, password string) keys {
 	t.Helper()
 	k := keys{drivertest.NewCertificates(t), filepath.Join(t.TempDir(), "credentials"), password}
@@ -38,12 +38,12 @@ func newKeys(t *testing.T, password string) keys {
 
 const user = "root"
 
-// options are those by which a driver is told of the keys.
+// options returns the driver options that point to the credentials.
 func (k keys) options() map[string]string {
 	return map[string]string{"tls-ca": k.CA, "tls-cert": k.Certificate, "tls-key": k.Key, "credentials": k.credentials}
 }
 
-// secrets is everything that should stay in the files.
+// secrets returns the values that must never leave the credential files.
 func (k keys) secrets(t *testing.T) [][]byte {
 	t.Helper()
 	secrets := [][]byte{[]byte(k.password)}
@@ -64,7 +64,7 @@ func TestClustersWithTLS(t *testing.T) {
 		store     subject
 		speakTLS  func(driver.Driver, drivertest.Certificates) driver.Driver
 		ask       func(t *testing.T, servers []string, config *tls.Config, password string)
-		password  string // what is said of a wrong one, of none and of a wrong authority
+		password  string // expected errors for a wrong password, no password and a wrong CA
 		none      string
 		authority string
 	}{
@@ -144,8 +144,8 @@ func TestClustersWithTLS(t *testing.T) {
 	}
 }
 
-// leavesNothing looks for keys that runs have left in a cluster that was there before,
-// in which somebody has made /benchctl perhaps.
+// leavesNothing checks that the runs left no keys in an external cluster. /benchctl itself
+// may exist.
 func leavesNothing(t *testing.T, d driver.Driver, setup driver.Setup) {
 	t.Helper()
 	store, err := d.Open(t.Context(), setup)
@@ -163,8 +163,8 @@ func leavesNothing(t *testing.T, d driver.Driver, setup driver.Setup) {
 	}
 }
 
-// keepsNo looks for secrets among the bytes of an archive, in which it should
-// find, so that it is known to look at the right place, something else.
+// keepsNo checks that an archive's bytes contain none of the secrets. As a control, they
+// must contain something.
 func keepsNo(t *testing.T, archive string, secrets [][]byte, something string) {
 	t.Helper()
 	files, err := filepath.Glob(archive + "*")

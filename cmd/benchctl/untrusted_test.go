@@ -19,11 +19,11 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed"
 )
 
-// steering is what a plugin should not be able to do to a terminal.
+// steering contains terminal control sequences that a plugin must not be able to print.
 const steering = "\x1b[31mred\x1b]0;title\a\rover\u202etxt\u009b2J<b>&\"'"
 
-// steeringDriver is raftembed with texts that steer a terminal wherever a plugin
-// can put some.
+// steeringDriver is raftembed with terminal control sequences in every text that a plugin
+// controls.
 type steeringDriver struct {
 	driver.Driver
 	driver.NodeController
@@ -58,7 +58,7 @@ func (d steeringDriver) Open(ctx context.Context, setup driver.Setup) (driver.St
 	return d.Driver.Open(ctx, setup)
 }
 
-// steered returns the lines of a text that would steer a terminal.
+// steered returns the lines that contain terminal control characters.
 func steered(text string) (lines []string) {
 	for _, line := range strings.Split(text, "\n") {
 		if strings.ContainsFunc(line, func(r rune) bool { return r != '\t' && (unicode.IsControl(r) || unicode.Is(unicode.Cf, r)) }) {
@@ -114,14 +114,14 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		shown := regexp.MustCompile("(?s)\n```.*?\n```\n").ReplaceAllString(string(text), "") // code shows HTML as it is
+		shown := regexp.MustCompile("(?s)\n```.*?\n```\n").ReplaceAllString(string(text), "") // HTML in a code block is not interpreted
 		if strings.Contains(shown, "<b>&\"'") || strings.ContainsAny(string(text), "\x1b\a") {
 			t.Errorf("%s has what a label had as it was", file)
 		}
 	}
 }
 
-// wellFormed reads a picture as XML, which has no control characters.
+// wellFormed parses an SVG as XML, which rejects control characters.
 func wellFormed(t *testing.T, path string) {
 	t.Helper()
 	f, err := os.Open(path)
@@ -139,8 +139,7 @@ func wellFormed(t *testing.T, path string) {
 	}
 }
 
-// TestClosedOutputDoesNotAbortRun closes what benchctl prints to, before it
-// runs and while it does.
+// TestClosedOutputDoesNotAbortRun closes benchctl's output before and during a run.
 func TestClosedOutputDoesNotAbortRun(t *testing.T) {
 	t.Parallel()
 	for name, line := range map[string]string{

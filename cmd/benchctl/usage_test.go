@@ -12,8 +12,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// TestUsageErrorsExitWith2 makes every mistake that a command line has room
-// for, in every command.
+// TestUsageErrorsExitWith2 tries every kind of usage error on every command.
 func TestUsageErrorsExitWith2(t *testing.T) {
 	t.Chdir(t.TempDir())
 	tried := 0
@@ -82,7 +81,7 @@ func TestUsageErrorsExitWith2(t *testing.T) {
 	}
 }
 
-// TestArgumentCountErrors gives every command none, and too many.
+// TestArgumentCountErrors gives every command no arguments and too many.
 func TestArgumentCountErrors(t *testing.T) {
 	t.Chdir(t.TempDir())
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})

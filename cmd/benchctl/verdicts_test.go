@@ -21,9 +21,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// reads are phases that do the same, each of which is measured by itself. Their median
-// latency answers: a pause of the machine moves the throughput of so short a phase more
-// than a tenth.
+// reads returns a workload of identical phases that are measured separately. Its primary
+// metric is median latency, because one pause of the machine can change the throughput of
+// such a short phase by more than 10%.
 func reads(phases int, each string) string {
 	var b strings.Builder
 	b.WriteString("name: reads\nversion: 1\nsummary: The same again and again\nsource: the benchmarks of verdicts\n" +
@@ -35,8 +35,8 @@ func reads(phases int, each string) string {
 	return b.String()
 }
 
-// twins are two setups that are the same, and one of which each operation takes a
-// tenth longer: what it does beside the delay takes a third of a microsecond.
+// twins has two identical setups and a third whose operations take 10% longer. Apart from
+// the configured delay, an operation takes about 0.3 µs.
 const twins = `name: twins
 repeat: 10
 stores: memory
@@ -50,16 +50,15 @@ workloads: [reads.yaml]
 `
 
 const (
-	inEach    = 10  // comparisons of each experiment, one a phase
-	enough    = 200 // comparisons to say how often they err
+	inEach    = 10  // comparisons per experiment, one for each phase
+	enough    = 200 // comparisons needed to estimate an error rate
 	mostFalse = 0.08
 	leastSeen = 0.9
 )
 
-// BenchmarkVerdicts makes an experiment of ten repeats of the twins each time, and has
-// compare judge it. It says in how many comparisons of the median latency a difference
-// is reported that is none, and the one that there is, and what that rests on: how much
-// runs spread. In how many the throughput tells is said beside it.
+// BenchmarkVerdicts runs twins with ten repeats in each iteration and evaluates it with
+// `compare`. It reports the false positive rate and the detection rate for median latency,
+// the run-to-run spread behind them, and the detection rate for throughput.
 func BenchmarkVerdicts(b *testing.B) {
 	bin, err := built()
 	if err != nil {
@@ -124,8 +123,8 @@ func write(b *testing.B, file, text string) {
 	}
 }
 
-// aging is memory that gets slower without a word, as a store does after an upgrade of
-// something beneath it: its operations take as long as a file in the home folder says.
+// aging is a memory store that can slow down with no change to its setup, as a store might
+// after a system upgrade. A file in the home directory sets its latency.
 type aging struct{ driver.Driver }
 
 func newAging() driver.Driver { return aging{memory.Driver()} }
@@ -145,9 +144,9 @@ func (d aging) Open(ctx context.Context, setup driver.Setup) (driver.Store, erro
 	return d.Driver.Open(ctx, setup)
 }
 
-// BenchmarkChanges makes a history of 24 runs each time, from the thirteenth of which on
-// operations take a tenth longer, and looks whether history finds that, within two runs,
-// and nothing else.
+// BenchmarkChanges records 24 runs in each iteration, with a 10% slowdown from the
+// thirteenth on. It checks that the history chart finds this change point, within two
+// runs, and no other.
 func BenchmarkChanges(b *testing.B) {
 	dir := b.TempDir()
 	load := filepath.Join(dir, "reads.yaml")
@@ -166,7 +165,7 @@ func BenchmarkChanges(b *testing.B) {
 		}
 		for i, level := range levelsIn(b, file) {
 			switch {
-			case i == 0: // the first is no change
+			case i == 0: // the first level is not a change
 			case level.From >= 10 && level.From <= 14 && level.Worse:
 				found++
 			default:
@@ -180,7 +179,7 @@ func BenchmarkChanges(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// levelsIn are the levels that a history of the throughput of an archive's runs has.
+// levelsIn returns the levels in the history chart of an archive's throughput.
 func levelsIn(b *testing.B, file string) []chart.Level {
 	b.Helper()
 	from, err := archive.OpenReadOnly(b.Context(), file)

@@ -8,8 +8,9 @@ import (
 	"testing"
 )
 
-// TestCommandsOnCorruptArchives reads archives of which something is damaged: each command
-// answers, or says so in a sentence. core/archive tries what they read on many more.
+// TestCommandsOnCorruptArchives checks that each command either works on a corrupt archive
+// or fails with a one-line error. core/archive tests the underlying reads on many more
+// archives.
 func TestCommandsOnCorruptArchives(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -64,14 +64,14 @@ func TestAggregateAllocatesNothingPerSample(t *testing.T) {
 	for range 10 {
 		once()
 	}
-	// Rows are the only thing that grows, by a few each second.
+	// Only the result rows allocate, a few for each second.
 	if got := testing.AllocsPerRun(20, once); got > 40 {
 		t.Errorf("%v allocations for 4096 samples", got)
 	}
 }
 
-// TestLatencyIsMeasuredFromIntendedStart has a thread that is late from its
-// second operation on, over several seconds.
+// TestLatencyIsMeasuredFromIntendedStart uses a thread that runs behind schedule from its
+// second operation on, for several seconds.
 func TestLatencyIsMeasuredFromIntendedStart(t *testing.T) {
 	const service = int64(200e6)
 	var samples []sample.Sample

@@ -90,7 +90,7 @@ func TestRunRoundTrip(t *testing.T) {
 
 func TestSummariesMatchSamples(t *testing.T) {
 	a := open(t)
-	const threads, chunks, size = 3, 5, 700 // about 3.5 s of each phase
+	const threads, chunks, size = 3, 5, 700 // about 3.5 s per phase
 	run, all := finished(t, a, threads, chunks, size)
 	other, _ := finished(t, a, 1, 1, 10)
 	if got, want := checkSums(t, a, run), int64(3*threads*chunks*size); got != want {

@@ -25,7 +25,7 @@ func TestBackupWhileARunIsRecorded(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "copy.db")
 	steps := 0
 	err = a.Backup(t.Context(), path, false, func(done, total int) {
-		if steps++; steps == 2 { // what is written now is not of the moment that is copied
+		if steps++; steps == 2 { // this write must not appear in the snapshot
 			finished(t, a, 1, 3, 400)
 		}
 		if done > total || steps > 1000 {

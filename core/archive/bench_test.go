@@ -9,8 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// benchSamples returns 4,096 samples of a store as quick as memory, later by
-// shift.
+// benchSamples returns 4,096 samples with in-memory latencies, offset in time by shift.
 func benchSamples(shift int64) []sample.Sample {
 	samples := likely(rand.New(rand.NewPCG(1, 1)), 0, 4096, 200)
 	for i := range samples {
@@ -20,8 +19,7 @@ func benchSamples(shift int64) []sample.Sample {
 	return samples
 }
 
-// BenchmarkAppend archives a run: what one sample takes from the chunk's
-// arrival until the run is finished.
+// BenchmarkAppend measures the cost per sample of archiving a run, from Chunk to Finish.
 func BenchmarkAppend(b *testing.B) {
 	a := open(b)
 	const threads = 10

@@ -17,11 +17,11 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// pageSize is SQLite's.
+// pageSize is SQLite's page size.
 const pageSize = 4096
 
-// eventful archives some runs that have a row in every table, and of those of
-// which there are many more than one page.
+// eventful archives runs that have rows in every table, with more than one page of rows in
+// the large tables.
 func eventful(t *testing.T) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "whole.db")
@@ -53,7 +53,7 @@ func eventful(t *testing.T) string {
 	return path
 }
 
-// verified reports whether Verify finds something.
+// verified reports whether Verify finds a problem.
 func verified(t *testing.T, path string) bool {
 	t.Helper()
 	a, err := OpenReadOnly(t.Context(), path)
@@ -68,7 +68,7 @@ func verified(t *testing.T, path string) bool {
 	return len(v.Problems) > 0
 }
 
-// reads are what commands ask of an archive, by what asks.
+// reads lists the ways in which commands read an archive.
 var reads = []struct {
 	name string
 	read func(ctx context.Context, a *Archive) (any, error)
@@ -130,8 +130,8 @@ func query(text string) func(ctx context.Context, a *Archive) (any, error) {
 	}
 }
 
-// readAll returns what each read says of an archive, as JSON, or its error. Who is told of
-// damaged runs is answered without them.
+// readAll returns the JSON result or the error of each read. If told is set, the reads
+// skip corrupt runs.
 func readAll(t *testing.T, path string, told func(Problem)) (map[string]string, map[string]error) {
 	t.Helper()
 	said, errs := map[string]string{}, map[string]error{}
@@ -159,10 +159,10 @@ func readAll(t *testing.T, path string, told func(Problem)) (map[string]string, 
 	return said, errs
 }
 
-// damages are what befalls a page.
+// damages lists the ways of corrupting a page.
 var damages = []struct {
 	name  string
-	value bool // it may hit no more than a value, which nothing else knows of
+	value bool // it may change only a value, which no cross-check can detect
 	to    func(rng *rand.Rand, page []byte, all []byte)
 }{
 	{"zeros", false, func(_ *rand.Rand, page, _ []byte) { clear(page) }},
@@ -179,7 +179,7 @@ var damages = []struct {
 	{"another page", false, func(rng *rand.Rand, page, all []byte) {
 		copy(page, all[pageSize*(1+rng.IntN(len(all)/pageSize-1)):][:pageSize])
 	}},
-	{"half of the cells", false, func(_ *rand.Rand, page, _ []byte) { // of a leaf or interior page
+	{"half of the cells", false, func(_ *rand.Rand, page, _ []byte) { // in a leaf or interior page
 		cells := int(page[3])<<8 | int(page[4])
 		page[3], page[4] = byte(cells/2>>8), byte(cells/2)
 	}},
@@ -191,9 +191,9 @@ var damages = []struct {
 	{"a bit", true, func(rng *rand.Rand, page, _ []byte) { page[rng.IntN(len(page))] ^= 1 << rng.IntN(8) }},
 }
 
-// TestRandomCorruption damages copies of an archive by chance. Whatever reads one says the same
-// as before, or names what is damaged; where a value was changed into another one that may
-// be, Verify does.
+// TestRandomCorruption corrupts copies of an archive at random. Each read must return the
+// original result or report corruption. If one valid value became another, Verify must
+// detect it.
 func TestRandomCorruption(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := fewRows(t, 2, testPhases...)
@@ -232,7 +232,7 @@ func TestRandomCorruption(t *testing.T) {
 		got, errs := readAll(t, copied, func(Problem) { told = true })
 		var silent []string
 		for name, text := range got {
-			if text != want[name] && !told && name != "workloads" { // whose source follows from nothing
+			if text != want[name] && !told && name != "workloads" { // a workload's source cannot be cross-checked
 				silent = append(silent, name)
 			}
 		}
@@ -247,9 +247,9 @@ func TestRandomCorruption(t *testing.T) {
 	}
 }
 
-// TestEveryCorruptPageIsDetected damages the pages of an archive one after the
-// other. Whatever reads it says the same as before, or that it is damaged; only
-// what a changed value looks like is left to Verify.
+// TestEveryCorruptPageIsDetected corrupts each page of an archive in turn. Each read must
+// return the original result or report corruption. Only changed values may be left for
+// Verify to detect.
 func TestEveryCorruptPageIsDetected(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := eventful(t)
@@ -266,13 +266,13 @@ func TestEveryCorruptPageIsDetected(t *testing.T) {
 	bits, unseen := 0, 0
 	for number := 0; number < len(whole)/pageSize; number++ {
 		for i, d := range damages {
-			if (number+i)%3 > 0 { // each befalls every third page
+			if (number+i)%3 > 0 { // apply each kind of corruption to every third page
 				continue
 			}
 			data := append([]byte(nil), whole...)
 			page := data[number*pageSize:][:pageSize]
 			if number == 0 {
-				page = page[100:] // the header says what the file is
+				page = page[100:] // keep the file header intact
 			}
 			if number > 0 || d.name != "another page" {
 				d.to(rng, page, whole)

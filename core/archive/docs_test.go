@@ -43,7 +43,8 @@ func TestDocumentedQueriesRun(t *testing.T) {
 	}
 }
 
-// TestDocumentedQueriesRunOnRealData asks what docs/queries.md does, of an archive of real runs.
+// TestDocumentedQueriesRunOnRealData runs the queries in docs/queries.md on an archive of
+// real runs.
 func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 	a := openAt(t, ofSchema(t, 6))
 	if _, err := a.writer.ExecContext(t.Context(), "insert into events (run_id, at_ns, kind, node, detail) values (2, 2e9, 'node-exited', 'node-1', 'signal: killed')"); err != nil {
@@ -79,7 +80,7 @@ func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 	}
 }
 
-// TestDocsListEveryColumn checks the page's tables against the schema.
+// TestDocsListEveryColumn checks the documented tables against the schema.
 func TestDocsListEveryColumn(t *testing.T) {
 	a := open(t)
 	if want := fmt.Sprintf("This page describes version %d.", Schema); !strings.Contains(page(t, "format/archive.md"), want) {

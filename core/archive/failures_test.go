@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// failing writes a run of two threads of which some operations fail, with what
-// the plugin says of them.
+// failing writes a run of two threads with some failed operations and the plugin's error
+// texts for them.
 func failing(t *testing.T, a *Archive) *RunWriter {
 	t.Helper()
 	w, err := begin(t.Context(), a, 2, testPhases[1:2])
@@ -39,8 +39,8 @@ func failing(t *testing.T, a *Archive) *RunWriter {
 	return w
 }
 
-// What the plugin says an operation failed of is kept, and what is counted
-// follows from the samples, however the run comes to its end.
+// The plugin's error texts are kept and the counts come from the samples, regardless of
+// how the run ends.
 func TestFailuresAreDerivedFromSamples(t *testing.T) {
 	ends := map[string]func(t *testing.T, a *Archive, w *RunWriter){
 		"finished": func(t *testing.T, _ *Archive, w *RunWriter) {

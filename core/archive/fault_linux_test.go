@@ -20,7 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// tmpfs mounts a small filesystem and returns its folder.
+// tmpfs mounts a small filesystem and returns its directory.
 func tmpfs(t *testing.T, options string) string {
 	t.Helper()
 	folder := t.TempDir()
@@ -47,7 +47,7 @@ func setReadOnly(t *testing.T, folder string) {
 	mount(t, "tmpfs", folder, "tmpfs", unix.MS_REMOUNT|unix.MS_RDONLY, "")
 }
 
-// close closes an archive before its test ends.
+// closeNow closes an archive before its test ends.
 func closeNow(t *testing.T, a *Archive) {
 	t.Helper()
 	if err := a.Close(); err != nil {
@@ -232,7 +232,7 @@ func TestAnOldArchiveOnReadOnlyMediaCanBeRead(t *testing.T) {
 	}
 }
 
-// fill writes chunks that barely compress until the archive takes no more.
+// fill writes poorly compressible chunks until the archive rejects one.
 func fill(t *testing.T, w *RunWriter) error {
 	t.Helper()
 	encoder, rng := sample.NewEncoder(), rand.New(rand.NewPCG(1, 1))
@@ -258,8 +258,8 @@ func TestFullDisk(t *testing.T) {
 		freed, hopeless bool
 		want            record.State
 	}{
-		// What the failed transaction took in the log is mostly, but not always,
-		// enough for the one that ends the run.
+		// The log space that the failed transaction used is usually, but not always,
+		// enough to finish the run.
 		{"stays full", false, false, record.Failed},
 		{"space is freed", true, false, record.Failed},
 		{"cannot be finished", false, true, record.Running},
@@ -353,7 +353,8 @@ func TestFullDiskCanBeRead(t *testing.T) {
 	sound(t, a)
 }
 
-// TestFailedUpgradeCanBeRetried leaves what was there, and is carried on when it can be.
+// TestFailedUpgradeCanBeRetried checks that a failed upgrade leaves the archive unchanged
+// and that a later one succeeds.
 func TestFailedUpgradeCanBeRetried(t *testing.T) {
 	testenv.WithoutRace(t)
 	for _, c := range []struct {

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// faulted writes a run of two threads, which set a key every 10 ms for 12 s and are not
-// answered from 6 s to 7 s, since the leader was killed.
+// faulted writes a run in which two threads set a key every 10 ms for 12 s. Killing the
+// leader causes an outage from 6 s to 7 s.
 func faulted(t *testing.T, a *Archive) *RunWriter {
 	t.Helper()
 	w, err := begin(t.Context(), a, 2, testPhases[1:2])
@@ -31,7 +31,7 @@ func faulted(t *testing.T, a *Archive) *RunWriter {
 			samples = append(samples, sample.Sample{Intended: at, Start: at, Latency: latency, Op: sample.OpSet})
 			at += latency
 		}
-		half := len(samples) / 2 // two chunks each, and the fault is known between them
+		half := len(samples) / 2 // two chunks per thread, with the fault recorded between them
 		errs = append(errs,
 			w.Chunk(sample.Header{Thread: thread, Count: half}, sample.NewEncoder().Append(nil, samples[:half])),
 			w.Fault(kill),
@@ -45,7 +45,7 @@ func faulted(t *testing.T, a *Archive) *RunWriter {
 	return w
 }
 
-// What a fault cost follows from the samples, however the run comes to its end.
+// Fault impact is derived from the samples regardless of how the run ends.
 func TestFaultImpactIsDerivedFromSamples(t *testing.T) {
 	for name, again := range map[string]bool{"finished": false, "counted again": true} {
 		t.Run(name, func(t *testing.T) {
@@ -130,7 +130,7 @@ func TestOpenLoopOutagesOfEarlierReleasesVerify(t *testing.T) {
 			if err != nil || faults[0].Recovery.ThreadOutage != time.Millisecond {
 				t.Fatalf("%+v, %v", faults, err)
 			}
-			// An earlier release sealed its own values, so the seal is no part of this test.
+			// An earlier release sealed its own values, so this test removes the seal.
 			if _, err := a.writer.Exec(c.update + "; update runs set seal = null"); err != nil {
 				t.Fatal(err)
 			}

@@ -25,12 +25,11 @@ func TestMain(m *testing.M) {
 	if task := os.Getenv("ARCHIVE_TEST_TASK"); task != "" {
 		os.Exit(childTask(task))
 	}
-	// A closed sql.DB ends its opener a moment later.
+	// A closed sql.DB stops its connection opener asynchronously.
 	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("database/sql.(*DB).connectionOpener"))
 }
 
-// atLength returns what is for the long form of a test if `make endure` asks for it, and
-// else what is for the short one.
+// atLength returns long under `make endure`, and otherwise short.
 func atLength[T any](short, long T) T {
 	if os.Getenv("ARCHIVE_TEST_LONG") != "" {
 		return long
@@ -49,7 +48,8 @@ func open(t testing.TB) *Archive {
 	return openAt(t, path)
 }
 
-// migrated is the file of an archive without runs. To make one takes longer than most tests.
+// migrated returns the bytes of an empty archive. It is cached because creating one takes
+// longer than most tests.
 var migrated = sync.OnceValues(func() ([]byte, error) {
 	dir, err := os.MkdirTemp("", "archive-*")
 	if err != nil {
@@ -83,7 +83,7 @@ func openAt(t testing.TB, path string) *Archive {
 
 var testPhases = []record.Phase{{Name: "warm", Warmup: true}, {Name: "create"}, {Name: "mixed"}}
 
-// begin archives what a run needs and begins it.
+// begin stores a run's experiment, workload and environment, and begins the run.
 func begin(ctx context.Context, a *Archive, threads int, phases []record.Phase) (*RunWriter, error) {
 	environment, err := a.Environment(ctx, record.Environment{CPU: "test cpu", Cores: 2, MemoryBytes: 4 << 30, Kernel: "6.1", OS: "linux", Filesystem: "ext4", ClockSource: "tsc"})
 	if err != nil {
@@ -105,8 +105,8 @@ func begin(ctx context.Context, a *Archive, threads int, phases []record.Phase) 
 	}, phases)
 }
 
-// likely makes n samples of one thread from the moment at, as a closed loop
-// would: two operations, one in 50 failed.
+// likely generates n closed-loop samples of one thread, starting at time at. There are two
+// kinds of operation, and one sample in 50 fails.
 func likely(rng *rand.Rand, at int64, n int, median float64) []sample.Sample {
 	samples := make([]sample.Sample, n)
 	for i := range samples {
@@ -124,11 +124,11 @@ func likely(rng *rand.Rand, at int64, n int, median float64) []sample.Sample {
 	return samples
 }
 
-// written is what load wrote: samples by phase and thread.
+// written holds the samples that load wrote, by phase and thread.
 type written map[[2]int][]sample.Sample
 
-// load writes the first phases of a run: per thread and phase so many chunks of
-// size.
+// load writes the first phases of a run, with the given number and size of chunks for each
+// thread and phase.
 func load(w *RunWriter, threads, phases, chunks, size int) (written, error) {
 	if err := w.Started(time.Now(), ""); err != nil {
 		return nil, err
@@ -172,7 +172,7 @@ func loadPhases(w *RunWriter, threads, from, to, chunks, size int) (written, err
 	return all, nil
 }
 
-// finished archives a whole run and returns what was written.
+// finished archives a complete run and returns its id and samples.
 func finished(t testing.TB, a *Archive, threads, chunks, size int) (int64, written) {
 	t.Helper()
 	w, err := begin(t.Context(), a, threads, testPhases)
@@ -199,8 +199,7 @@ func one[T any](t testing.TB, a *Archive, query string, args ...any) T {
 	return value
 }
 
-// files returns the hashes of an archive and what stands beside it, but for the
-// memory that SQLite's connections share.
+// files returns the hashes of an archive and its side files, except the -shm file.
 func files(t testing.TB, path string) map[string]string {
 	t.Helper()
 	names, err := filepath.Glob(path + "*")
@@ -240,7 +239,7 @@ func checkSums(t testing.TB, a *Archive, run int64) int64 {
 	return samples
 }
 
-// sound checks that the archive verifies.
+// sound checks that the archive passes Verify.
 func sound(t testing.TB, a *Archive) {
 	t.Helper()
 	v, err := a.Verify(t.Context(), nil)

@@ -17,14 +17,15 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// migrateArchive says "ready" and brings an archive up to date.
+// migrateArchive prints "ready" and migrates an archive.
 func migrateArchive(ctx context.Context, path string) error {
 	fmt.Println("ready")
 	_, err := prepare(ctx, path)
 	return err
 }
 
-// killed starts a child, and ends it by SIGKILL some time after it has said so.
+// killed starts a child process, waits for it to print a line, and sends SIGKILL after a
+// delay.
 func killed(t *testing.T, task, path, says string, after time.Duration) {
 	t.Helper()
 	c := startChild(t, task, path)
@@ -38,8 +39,8 @@ func killed(t *testing.T, task, path, says string, after time.Duration) {
 	c.Wait()
 }
 
-// TestKilledAtAnyTime kills who records and who migrates: what is left verifies, and is
-// gone on with.
+// TestKilledAtAnyTime kills a recording process and a migrating one. The archive must pass
+// Verify and remain usable.
 func TestKilledAtAnyTime(t *testing.T) {
 	testenv.WithoutRace(t)
 	rng := rand.New(rand.NewPCG(9, 10))
@@ -78,7 +79,7 @@ func TestKilledAtAnyTime(t *testing.T) {
 			}
 			done := one[int64](t, a, "select max(version_id) from goose_db_version") == Schema
 			closeNow(t, a)
-			if done { // once more from the beginning
+			if done { // start over with an old archive
 				if err := errors.Join(remove(path), copyFile(whole, path)); err != nil {
 					t.Fatal(err)
 				}

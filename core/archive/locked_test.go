@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// lockedBy locks an archive as another program does, until release is called.
+// lockedBy locks an archive as another program would, until release is called.
 func lockedBy(t *testing.T, path string) (release func()) {
 	t.Helper()
 	db, err := sql.Open("sqlite3", "file:"+path+"?_txlock=immediate&_busy_timeout=30000")
@@ -32,7 +32,7 @@ func lockedBy(t *testing.T, path string) (release func()) {
 	}
 }
 
-// told counts what OnLock says.
+// told counts the OnLock callbacks.
 type told struct {
 	locked, free atomic.Int32
 	first        chan struct{}
@@ -111,7 +111,7 @@ func TestLockHeldUntilQueueIsFull(t *testing.T) {
 	if err := w.Started(time.Now(), ""); err != nil {
 		t.Fatal(err)
 	}
-	<-said.first // else a slow machine has no room before anybody was told of the lock
+	<-said.first // on a slow machine, the queue could otherwise fill before the lock is reported
 	encoder := sample.NewEncoder()
 	chunk := encoder.Append(nil, []sample.Sample{{Start: 1, Intended: 1, Latency: 1, Op: sample.OpGet}})
 	taken := int64(0)

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// fillUp leaves no room on the filesystem of a folder until free is called.
+// fillUp fills a directory's filesystem until free is called.
 func fillUp(t *testing.T, folder string) (free func()) {
 	t.Helper()
 	ballast := filepath.Join(folder, "ballast")
@@ -28,7 +28,7 @@ func fillUp(t *testing.T, folder string) (free func()) {
 	}
 }
 
-// external returns the figures of an archive's runs as those of another tool.
+// external returns an archive's runs in the form of imported results.
 func external(t *testing.T, path string) []External {
 	t.Helper()
 	a := openReadOnly(t, path)
@@ -55,8 +55,9 @@ func external(t *testing.T, path string) []External {
 	return figures
 }
 
-// TestMaintenanceOnFullDisk fills the disk before a merge, an import, a backup
-// and prune: each says so, does no harm, and does all of it when there is room.
+// TestMaintenanceOnFullDisk fills the disk before a merge, an import, a backup and a
+// prune. Each must report the error, leave the archive intact, and succeed once space is
+// available.
 func TestMaintenanceOnFullDisk(t *testing.T) {
 	testenv.WithoutRace(t)
 	source := filepath.Join(t.TempDir(), "from.db")

@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// keepings are what is done with whole archives: to the one at path, from one beside it.
-// Whoever was interrupted is carried on by doing it again.
+// keepings holds the maintenance operations. Each writes the archive at path, using a
+// source archive in the same directory. Repeating an interrupted operation resumes it.
 var keepings = map[string]func(ctx context.Context, path string, step func()) error{
 	"merge": func(ctx context.Context, path string, step func()) error {
 		a, err := Open(ctx, path)
@@ -67,8 +67,8 @@ func init() {
 	childTasks["record"] = recordUntilTold
 }
 
-// TestKilledDuringMaintenance kills a process that merges, one that copies and one that
-// prunes, at random moments: none does harm, and the next goes on.
+// TestKilledDuringMaintenance kills a merge, a backup and a prune at random times. The
+// archive must stay intact, and the next attempt must finish the job.
 func TestKilledDuringMaintenance(t *testing.T) {
 	testenv.WithoutRace(t)
 	const runs = 6
@@ -96,7 +96,7 @@ func TestKilledDuringMaintenance(t *testing.T) {
 					}
 				}
 				killedAtRandom(t, task, path, 2*runs)
-				if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) { // nothing has the name of a copy before it is whole
+				if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) { // an incomplete backup must not appear under its final name
 					a := openReadOnly(t, path)
 					sound(t, a)
 					closeNow(t, a)
@@ -121,13 +121,14 @@ func TestKilledDuringMaintenance(t *testing.T) {
 	}
 }
 
-// killedAtRandom starts a child and kills it some time after one of its first steps.
+// killedAtRandom starts a child process and kills it at a random time after one of its
+// first steps.
 func killedAtRandom(t *testing.T, task, path string, steps int) {
 	t.Helper()
 	c := startChild(t, task, path)
 	for range 1 + rand.IntN(steps) {
 		if _, err := c.out.ReadString('\n'); err != nil {
-			break // it was done before
+			break // the child finished first
 		}
 	}
 	time.Sleep(rand.N(3 * time.Millisecond))
@@ -140,8 +141,8 @@ func killedAtRandom(t *testing.T, task, path string, steps int) {
 	}
 }
 
-// recordUntilTold archives runs, two or more, until its input ends, and says when each is
-// finished.
+// recordUntilTold archives at least two runs and continues until its input ends. It prints
+// a line after each run.
 func recordUntilTold(ctx context.Context, path string) error {
 	a, err := Open(ctx, path)
 	if err != nil {
@@ -176,8 +177,8 @@ func recordUntilTold(ctx context.Context, path string) error {
 	}
 }
 
-// TestAllAtOnce has two processes record into an archive, while others are merged into it,
-// three read it and one copies it.
+// TestAllAtOnce uses one archive concurrently for two recording processes, merges, three
+// readers and a backup.
 func TestAllAtOnce(t *testing.T) {
 	path, theirs := filepath.Join(t.TempDir(), "a.db"), filepath.Join(t.TempDir(), "theirs.db")
 	a, other := openAt(t, path), openAt(t, theirs)
@@ -195,11 +196,11 @@ func TestAllAtOnce(t *testing.T) {
 			for done := false; !done && err == nil; {
 				select {
 				case <-over:
-					done = true // and once more
+					done = true // make one last pass
 				default:
 				}
 				err = work(a)
-				time.Sleep(10 * time.Millisecond) // two processors are shared with those who write
+				time.Sleep(10 * time.Millisecond) // leave CPU time for the writers
 			}
 			return errors.Join(err, a.Close())
 		})
@@ -248,7 +249,7 @@ func TestAllAtOnce(t *testing.T) {
 	}
 }
 
-// TestMaintenanceWaitsForLock merges and prunes while another program holds the
+// TestMaintenanceWaitsForLock merges and prunes while another program has locked the
 // archive.
 func TestMaintenanceWaitsForLock(t *testing.T) {
 	a, from := open(t), openReadOnly(t, eventful(t))

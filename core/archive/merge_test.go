@@ -37,8 +37,8 @@ func mergeFrom(t *testing.T, into *Archive, path string) Merged {
 	return m
 }
 
-// content is all that an archive says of a run, with its chunks as they stand there, but
-// the numbers that it has given.
+// content is all of a run's archived data, including its raw chunks but excluding ids that
+// are local to the archive.
 type content struct {
 	Account       record.Account
 	ThreadSeconds []record.ThreadSecond
@@ -47,7 +47,7 @@ type content struct {
 	Chunks        string
 }
 
-// toldBy returns what an archive says of the runs that have ended, by uid.
+// toldBy returns the content of an archive's finished runs, by uid.
 func toldBy(t *testing.T, a *Archive) map[string]content {
 	t.Helper()
 	runs, err := a.Runs(t.Context())
@@ -134,7 +134,7 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 		from := openReadOnly(t, path)
 		there, lacking := toldBy(t, from), 0
 		for uid, of := range there {
-			if _, here := wanted[uid]; !here { // some are copies of one archive
+			if _, here := wanted[uid]; !here { // some fixtures are copies of the same archive
 				wanted[uid] = of
 				lacking++
 			}
@@ -159,7 +159,7 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 		}
 		running += len(merged.LeftOut)
 
-		// The same again, and when it has been brought up to date.
+		// Merge again, before and after upgrading the source.
 		for range 2 {
 			again := mergeFrom(t, into, path)
 			if again.Runs+again.Experiments+again.Workloads+again.Environments > 0 || again.Present != len(there) || len(again.LeftOut) != len(merged.LeftOut) {
@@ -173,7 +173,7 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 	if diff := cmp.Diff(wanted, toldBy(t, into)); diff != "" {
 		t.Error(diff)
 	}
-	if running != 1 { // the one of schema 3 whose benchctl was killed
+	if running != 1 { // the killed run in the schema 3 fixture
 		t.Errorf("%d runs were left out", running)
 	}
 	for _, table := range []string{"runs", "experiments"} {
@@ -186,7 +186,7 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 	}
 }
 
-// TestMergeJoinsSplitExperiment has it carried on in two copies of an archive.
+// TestMergeJoinsSplitExperiment resumes one experiment in two copies of an archive.
 func TestMergeJoinsSplitExperiment(t *testing.T) {
 	a, b := open(t), filepath.Join(t.TempDir(), "b.db")
 	w, err := begin(t.Context(), a, 1, testPhases)
@@ -281,8 +281,8 @@ func TestMergeSkipsCorruptRuns(t *testing.T) {
 	}
 }
 
-// TestNothingDamagedComes merges archives of which bits are flipped, pages lost or the end
-// cut off: samples come as they were, and what does not come is said.
+// TestNothingDamagedComes merges archives with flipped bits, lost pages or a truncated
+// end. Copied samples must be unchanged, and skipped runs must be reported.
 func TestNothingDamagedComes(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := eventful(t)
@@ -335,7 +335,8 @@ func TestNothingDamagedComes(t *testing.T) {
 
 func TestMergeKeepsExistingRunOnConflict(t *testing.T) {
 	whole := eventful(t)
-	// The first has a seal here only, and the third was copied while it was recorded.
+	// The first run has a different seal in the destination, and the third was copied
+	// while in progress.
 	a := openAt(t, tampered(t, whole, "update runs set seal = iif(id = 3, null, 'x'), state = iif(id = 3, 'interrupted', state)"))
 	m := mergeFrom(t, a, tampered(t, whole, "update runs set seal = iif(id = 1, null, 'y'), store = 'changed'"))
 	if m.Runs != 0 || m.Present != 1 || len(m.LeftOut) != 2 || m.LeftOut[0].RunID != 2 || m.LeftOut[1].RunID != 3 || m.Err() != nil {
@@ -346,7 +347,8 @@ func TestMergeKeepsExistingRunOnConflict(t *testing.T) {
 	}
 }
 
-// TestMergeChecksSealInDestination has an experiment changed in the archive that lacks a run of it.
+// TestMergeChecksSealInDestination merges a run whose experiment has been modified in the
+// destination.
 func TestMergeChecksSealInDestination(t *testing.T) {
 	whole := eventful(t)
 	a := openAt(t, tampered(t, whole, "pragma foreign_keys = on; delete from runs where id = 2; update experiments set command = 'x' where id = 2"))

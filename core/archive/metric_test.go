@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// A metric must get the same value from the columns that it declares as from a whole summary.
+// A metric must get the same value from its declared columns as from a full summary.
 func TestMetricsDeclareTheirColumns(t *testing.T) {
 	a, _ := three(t)
 	all, err := a.Summaries(t.Context())

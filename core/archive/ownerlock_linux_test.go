@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestARunInAnotherContainerIsLeftAlone records a run where processes have other numbers,
-// and cannot be seen from here.
+// TestARunInAnotherContainerIsLeftAlone records a run in another PID namespace, where this
+// process cannot see it.
 func TestARunInAnotherContainerIsLeftAlone(t *testing.T) {
 	testenv.NeedRoot(t)
 	path := filepath.Join(t.TempDir(), "test.db")
@@ -22,7 +22,7 @@ func TestARunInAnotherContainerIsLeftAlone(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.says(t, "running")
-	a := openAt(t, path) // which finishes runs that nobody writes any more
+	a := openAt(t, path) // Open finishes orphaned runs
 	if run, err := a.Run(t.Context(), 1); err != nil || run.State != record.Running {
 		t.Error(run.State, err)
 	}

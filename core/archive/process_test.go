@@ -24,8 +24,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// childTasks are what this binary does when it is started as another process
-// that uses the archive at path.
+// childTasks holds the tasks that the test binary performs when it is started as a child
+// process.
 var childTasks = map[string]func(ctx context.Context, path string) error{
 	"runs":    writeRuns,
 	"endless": writeEndlessly,
@@ -40,7 +40,7 @@ const (
 	childChunks  = 25
 )
 
-// writeRuns archives a few whole runs.
+// writeRuns archives a few complete runs.
 func writeRuns(ctx context.Context, path string) error {
 	a, err := Open(ctx, path)
 	if err != nil {
@@ -62,8 +62,8 @@ func writeRuns(ctx context.Context, path string) error {
 	return a.Close()
 }
 
-// writeEndlessly says "committed" once its first chunks are in the file, and
-// writes on until it is killed.
+// writeEndlessly prints "committed" once its first chunks are in the file, and keeps
+// writing until it is killed.
 func writeEndlessly(ctx context.Context, path string) error {
 	a, err := Open(ctx, path)
 	if err != nil {
@@ -98,7 +98,7 @@ func writeEndlessly(ctx context.Context, path string) error {
 	}
 }
 
-// holdRun has a run under way until its input ends.
+// holdRun keeps a run in progress until its input ends.
 func holdRun(ctx context.Context, path string) error {
 	a, err := Open(ctx, path)
 	if err != nil {
@@ -119,7 +119,7 @@ func holdRun(ctx context.Context, path string) error {
 	return w.Finish(ctx, record.Complete, "")
 }
 
-// holdBriefly leaves without closing the archive or finishing its run.
+// holdBriefly exits without closing the archive or finishing its run.
 func holdBriefly(ctx context.Context, path string) error {
 	a, err := Open(ctx, path)
 	if err != nil {
@@ -188,7 +188,7 @@ func TestSeveralProcessesWriteOneArchive(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "test.db")
 	var children []*child
-	for range 3 { // all of them find no archive
+	for range 3 { // they race to create the archive
 		children = append(children, startChild(t, "runs", path))
 	}
 	for _, c := range children {
@@ -218,7 +218,7 @@ func TestKilledRunIsInterrupted(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.Wait()
-	// To read shows what became of it, and leaves the file as it is.
+	// A read shows the run as interrupted without modifying the file.
 	before := files(t, path)
 	r, err := OpenReadOnly(t.Context(), path)
 	if err != nil {
@@ -257,7 +257,7 @@ func TestKilledRunIsInterrupted(t *testing.T) {
 func TestZombieAndAbandonedRunsAreInterrupted(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "test.db")
 	c := startChild(t, "idle", path)
-	// Once its output has ended it is a zombie, for nobody waits for it yet.
+	// After its output ends, the child is a zombie because it has not been waited for.
 	if _, err := io.Copy(io.Discard, c.out); err != nil {
 		t.Fatal(err)
 	}
@@ -292,15 +292,15 @@ func TestRunOfLiveProcessIsLeftAlone(t *testing.T) {
 	sound(t, a)
 }
 
-// A process in another container on a filesystem without locks cannot be seen. Should it
-// live after all, what it does later still counts.
+// A process in another container is invisible if the filesystem has no locks. If it is
+// alive after all, its later writes must still count.
 func TestRunPresumedDeadCanFinish(t *testing.T) {
 	a := open(t)
 	w, err := begin(t.Context(), a, 1, testPhases)
 	if err != nil {
 		t.Fatal(err)
 	}
-	// It is taken for dead within a second of a thread, of which there is more to come.
+	// The process is presumed dead partway through one of a thread's seconds.
 	samples, encoder := likely(rand.New(rand.NewPCG(1, 2)), 0, 4000, 1e6), sample.NewEncoder()
 	chunk := func(from, to int) error {
 		return w.Chunk(sample.Header{First: int64(from), Count: to - from}, encoder.Append(nil, samples[from:to]))
@@ -352,7 +352,7 @@ func TestSelfIsAlive(t *testing.T) {
 		"other boot":    {func(o *owner) { o.Boot += "x" }, true},
 		"other start":   {func(o *owner) { o.Started-- }, true},
 		"no such pid":   {func(o *owner) { o.PID = 1 << 30 }, true},
-		"other process": {func(o *owner) { o.PID = 1 }, true}, // which was there long before
+		"other process": {func(o *owner) { o.PID = 1 }, true}, // PID 1 started much earlier
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := me

@@ -15,7 +15,7 @@ import (
 
 func unseen(string, int, int) {}
 
-// prune drops the samples of some runs, or of all.
+// prune deletes the samples of the given runs, or of all runs.
 func prune(t *testing.T, a *Archive, ids ...int64) Pruned {
 	t.Helper()
 	p, err := a.Prunable(t.Context(), time.Now().Add(time.Hour), ids...)
@@ -90,7 +90,7 @@ func TestPruneSkipsRunInProgress(t *testing.T) {
 	sound(t, a)
 }
 
-// TestReadersReportPrunedSamples asks in each of the ways that there are.
+// TestReadersReportPrunedSamples tries every way of reading samples.
 func TestReadersReportPrunedSamples(t *testing.T) {
 	a := openAt(t, eventful(t))
 	prune(t, a, 2)
@@ -113,7 +113,7 @@ func TestReadersReportPrunedSamples(t *testing.T) {
 	}
 }
 
-// asked returns what is wrong with a query or its answer.
+// asked returns the error from running a query or reading its rows.
 func asked(t *testing.T, a *Archive, query string) error {
 	t.Helper()
 	rows, err := a.Query(t.Context(), query)
@@ -126,8 +126,8 @@ func asked(t *testing.T, a *Archive, query string) error {
 	return rows.Err()
 }
 
-// TestPruneRewritesOldArchiveOnce: its free pages could not be given back a few at
-// a time. Nobody who records has to wait for that.
+// TestPruneRewritesOldArchiveOnce uses an archive without incremental vacuum. The rewrite
+// must not block a run in progress.
 func TestPruneRewritesOldArchiveOnce(t *testing.T) {
 	a := openAt(t, ofSchema(t, 3))
 	w, err := begin(t.Context(), a, 1, testPhases)

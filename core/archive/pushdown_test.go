@@ -7,8 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestPushdownGivesSameResults asks each question in two ways: as it is, and so that only
-// single samples can answer it.
+// TestPushdownGivesSameResults runs each query as written and in a form that cannot be
+// pushed down.
 func TestPushdownGivesSameResults(t *testing.T) {
 	a := open(t)
 	finished(t, a, 2, 3, 100)

@@ -154,7 +154,7 @@ func TestQueryErrors(t *testing.T) {
 		t.Error("the archive's files:", diff)
 	}
 	left, err := filepath.Glob(filepath.Join(dir, "*"))
-	if err != nil || len(left) != len(before)+1 { // and the other database
+	if err != nil || len(left) != len(before)+1 { // plus the other database
 		t.Errorf("left beside the archive: %v (%v)", left, err)
 	}
 	checkSums(t, a, run)
@@ -191,7 +191,8 @@ func TestFunctions(t *testing.T) {
 		"select pow(2, 10), power(9, 0.5), pow(0, -1), pow(2, null)":                                  "1024 3 <nil> <nil>",
 		"select ln(1), log(1000), log(2, 8), log10(0.01), log2(8), ln(0), ln(-1)":                     "0 2.9999999999999996 3 -2 3 <nil> <nil>",
 		"select exp(0), ceil(1.2), ceiling(-1.2), floor(1.8), trunc(-1.8), mod(7, 4), round(pi(), 4)": "1 2 -1 1 -1 3 3.1416",
-		// By nearest rank: 5 is the third of five, 40 of four values the second by 50 %.
+		// Percentiles use the nearest rank. The median of an even count is the mean of
+		// the middle two.
 		"select median(x) from " + values("(9), (1), (5), (7), (3)"):                     "5",
 		"select median(x) from " + values("(10), (20), (30), (40)"):                      "25",
 		"select median(x) from " + values("(10), (null), (30), (40)"):                    "30",
@@ -201,7 +202,7 @@ func TestFunctions(t *testing.T) {
 		"select median(x), stddev(x) from " + values("(4)"):                              "4 <nil>",
 		"select median(x) from " + values("(0.5), (2), (1)"):                             "1",
 		"select median(x) from " + values("(9007199254740993), (1), (9007199254740995)"): "9007199254740993",
-		// The textbook's example: variance 32/7.
+		// A textbook example with variance 32/7.
 		"select round(stddev(x), 6) from " + values("(2), (4), (4), (4), (5), (5), (7), (9)"):                                                                                                          "2.13809",
 		"with recursive n(x) as (select 1 union all select x + 1 from n where x < 1000) select percentile(x, 0), percentile(x, 50), percentile(x, 99), percentile(x, 99.9), percentile(x, 100) from n": "1 500 990 999 1000",
 		"select histogram(x), json_extract(histogram(x), '$.\"0.2\"') from " + values("(0), (-1), (0.2), (0.11), (1), (3), (5), (5.1), (null)"):                                                        `{"0":2,"0.2":2,"0.5":0,"1":1,"2":0,"5":2,"10":1} 2`,
@@ -209,7 +210,7 @@ func TestFunctions(t *testing.T) {
 		"select histogram(x), hdr_percentile(x, 50) from " + values("(null)"):                                                                                                                          "<nil> <nil>",
 		"select percentile(x, 30), percentile(x, 10) from " + values("(1), (2), (3), (4), (5)"):                                                                                                        "2 1",
 	} {
-		want = strings.Replace(want, "2.9999999999999996", fmt.Sprint(math.Log10(1000)), 1) // by processor
+		want = strings.Replace(want, "2.9999999999999996", fmt.Sprint(math.Log10(1000)), 1) // rounding depends on the CPU architecture
 		if got, err := answer(t, a, query); err != nil || strings.Join(got, "|") != want {
 			t.Errorf("%s: %v (%v), want %s", query, got, err, want)
 		}

@@ -51,7 +51,8 @@ func TestRepairSetsCorruptRunsAside(t *testing.T) {
 	}
 }
 
-// TestRepairOfCorruptPages: what comes of it verifies, or the archive is as it was.
+// TestRepairOfCorruptPages checks that a repair either produces an archive that passes
+// Verify or changes nothing.
 func TestRepairOfCorruptPages(t *testing.T) {
 	testenv.WithoutRace(t)
 	whole, err := os.ReadFile(eventful(t))

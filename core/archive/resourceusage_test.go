@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// TestResourceUsage has a phase of 2.7 seconds, of which two are whole, after a warm-up,
-// and one that lasted no whole second.
+// TestResourceUsage uses a warm-up, a phase of 2.7 s that spans two whole seconds, and a
+// phase that spans none.
 func TestResourceUsage(t *testing.T) {
 	const second = int64(time.Second)
 	a := open(t)
@@ -29,7 +29,7 @@ func TestResourceUsage(t *testing.T) {
 	do(w.Started(time.Now(), ""))
 	for phase, p := range []struct {
 		from, to time.Duration
-		ends     []float64 // of its operations
+		ends     []float64 // end times of the phase's operations
 	}{
 		{0, 500 * time.Millisecond, []float64{0.2}},
 		{500 * time.Millisecond, 3200 * time.Millisecond, []float64{0.7, 0.9, 1.1, 1.5, 2.5, 2.9, 3.1}},

@@ -24,7 +24,7 @@ func TestAnExperimentIsResumedWhenItsProcessIsGone(t *testing.T) {
 	}
 	c.in.Close()
 	c.wait(t)
-	for range 2 { // whose it is already
+	for range 2 { // the second time, this process is already the owner
 		if err := a.ResumeExperiment(t.Context(), 1); err != nil {
 			t.Fatal(err)
 		}
@@ -44,7 +44,7 @@ func TestAnExperimentIsResumedWhenItsProcessIsGone(t *testing.T) {
 
 func TestRunsOfAnExperiment(t *testing.T) {
 	a := open(t)
-	first, _ := finished(t, a, 1, 1, 10) // each of an experiment of its own
+	first, _ := finished(t, a, 1, 1, 10) // each run has its own experiment
 	second, _ := finished(t, a, 1, 1, 10)
 	runs, err := a.RunsOf(t.Context(), 2)
 	if err != nil || len(runs) != 1 || runs[0].ID != second || runs[0].ID == first || runs[0].Position != 4 {
@@ -55,7 +55,7 @@ func TestRunsOfAnExperiment(t *testing.T) {
 	}
 }
 
-// TestArchivesOfSchema1 opens an archive as the first version left it.
+// TestArchivesOfSchema1 opens an archive with the first schema.
 func TestArchivesOfSchema1(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "test.db")
 	db, err := connect(path, "mode=rwc&_txlock=immediate", 1)

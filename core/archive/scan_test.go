@@ -110,7 +110,7 @@ func TestQuantilesMatchSummaries(t *testing.T) {
 	}
 }
 
-// BenchmarkScanParallel counts the samples of a run on two processors.
+// BenchmarkScanParallel counts a run's samples on two CPUs.
 func BenchmarkScanParallel(b *testing.B) {
 	a := open(b)
 	run, all := finished(b, a, 4, 60, 4096)

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// fewRows archives runs that have a row in every table, and few of each.
+// fewRows archives runs that have a few rows in every table.
 func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "small.db")
@@ -30,9 +30,9 @@ func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 		}
 		errs := []error{
 			w.Event(record.Event{At: 5, Kind: "node-ready", Node: "node-1"}),
-			w.Event(record.Event{At: 5, Kind: "node-ready", Node: "node-1"}), // which is as good as the first
+			w.Event(record.Event{At: 5, Kind: "node-ready", Node: "node-1"}), // a duplicate event is valid
 			w.NodeSecond(record.NodeSecond{Node: "node-1", Seconds: 1, CPUSeconds: 0.5, RSSBytes: 7}),
-			w.NodeSecond(record.NodeSecond{Node: "node-1", Seconds: 0.1, RSSBytes: 8}), // the same second, which stays as it is
+			w.NodeSecond(record.NodeSecond{Node: "node-1", Seconds: 0.1, RSSBytes: 8}), // a duplicate second is ignored
 			w.Verdict(record.Verdict{Phase: phases[0].Name, Property: "keys", Result: record.Held, Checked: 3, Detail: "all"}),
 			w.Fault(record.Fault{Phase: phases[0].Name, Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Detail: "all of it", Injected: 5}),
 			w.Fault(record.Fault{
@@ -55,8 +55,8 @@ func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 	return path
 }
 
-// changing opens a copy of an archive that is changed by anything but benchctl, and
-// returns what writes the original back.
+// changing opens a copy of an archive for direct modification. restore writes the original
+// back.
 func changing(t *testing.T, path string) (db *sql.DB, copied string, restore func()) {
 	t.Helper()
 	whole, err := os.ReadFile(path)
@@ -74,7 +74,7 @@ func changing(t *testing.T, path string) (db *sql.DB, copied string, restore fun
 	if err != nil {
 		t.Fatal(err)
 	}
-	db.SetMaxIdleConns(0) // each change is a program of its own
+	db.SetMaxIdleConns(0) // each change uses a new connection, like a separate program
 	t.Cleanup(func() { db.Close() })
 	return db, copied, restore
 }
@@ -95,8 +95,8 @@ func verification(t *testing.T, path string) Verification {
 	return v
 }
 
-// TestVerifyReportsEveryChange changes a value in each column of each table, and takes a row
-// away from each. Verify says of which run it was, or of which table.
+// TestVerifyReportsEveryChange modifies each column of each table, and deletes a row from
+// each table. Verify must name the run or the table.
 func TestVerifyReportsEveryChange(t *testing.T) {
 	testenv.WithoutRace(t)
 	const ofNoMeaning = "says nothing of a run"
@@ -136,7 +136,7 @@ func TestVerifyReportsEveryChange(t *testing.T) {
 	for _, c := range columns {
 		first := fmt.Sprintf(" where (%s) = (select %s from %s order by %s limit 1)", c.key, c.key, c.table, c.key)
 		by := 1
-		if c.table == "chunks" || strings.Contains(c.key, c.name) { // the next one there may be
+		if c.table == "chunks" || strings.Contains(c.key, c.name) { // the next value may already exist
 			by = 1000
 		}
 		named(c.table+"."+c.name, fmt.Sprintf(`update %[1]s set %[2]s = case typeof(%[2]s)
@@ -149,8 +149,7 @@ func TestVerifyReportsEveryChange(t *testing.T) {
 	}
 }
 
-// TestSealSurvivesRenumbering gives every row another number, as an archive does that takes
-// a run over, and drops samples.
+// TestSealSurvivesRenumbering changes every id, as a merge does, and prunes the samples.
 func TestSealSurvivesRenumbering(t *testing.T) {
 	db, copied, _ := changing(t, fewRows(t, 2, testPhases...))
 	change := `
@@ -173,8 +172,8 @@ func TestSealSurvivesRenumbering(t *testing.T) {
 	}
 }
 
-// TestSealSurvivesMigration looks at runs that the benchctl of schema 7 has sealed, the
-// first that did, and at tables that have got a column since.
+// TestSealSurvivesMigration verifies runs that were sealed under schema 7, the first with
+// seals, in tables that have since gained columns.
 func TestSealSurvivesMigration(t *testing.T) {
 	db, copied, _ := changing(t, "testdata/schema7.db")
 	if v := verification(t, copied); len(v.Problems)+len(v.Notes) > 0 || v.Runs < 4 {
@@ -198,7 +197,7 @@ func TestSealSurvivesMigration(t *testing.T) {
 	}
 }
 
-// TestRowHashMatchesDocs keeps to the example of the page.
+// TestRowHashMatchesDocs checks the example in docs/format/archive.md.
 func TestRowHashMatchesDocs(t *testing.T) {
 	form := newRowForm([]string{"run_id", "op", "count", "mean", "none"}, "run_id")
 	digest := fmt.Sprintf("%016x", form.digest([]any{int64(9), "get", int64(2), 0.5, nil}))
@@ -217,8 +216,8 @@ func TestRowHashMatchesDocs(t *testing.T) {
 	}
 }
 
-// TestVerifyUnsealedRuns are checked by what follows from samples, and by whether their
-// columns agree.
+// TestVerifyUnsealedRuns checks that unsealed runs are still verified against their
+// samples and for consistent columns.
 func TestVerifyUnsealedRuns(t *testing.T) {
 	db, copied, restore := changing(t, fewRows(t, 2, testPhases...))
 	for _, c := range []struct{ change, problem, note string }{

@@ -12,8 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// three archives three runs: one that is complete, one that failed and one
-// without a sample, and closes them.
+// three archives a complete run, a failed run and a run without samples.
 func three(t *testing.T) (*Archive, []int64) {
 	t.Helper()
 	a := open(t)
@@ -172,7 +171,8 @@ func TestGivenKeysListsKeysInUse(t *testing.T) {
 	}
 }
 
-// Guarantees of before are read alike by selections and by core/driver.
+// Selections and core/driver must interpret the guarantees of older releases in the same
+// way.
 func TestGuaranteeKeysMatchDriver(t *testing.T) {
 	a := open(t)
 	for _, document := range []string{

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestCorruptRunIsSkipped: the others are read as if it were not there, by whoever is
-// told of it.
+// TestCorruptRunIsSkipped checks that, with OnDamage set, reads return the other runs as
+// if the corrupt one did not exist.
 func TestCorruptRunIsSkipped(t *testing.T) {
 	testenv.WithoutRace(t)
 	db, path, restore := changing(t, eventful(t))

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// filled returns a record of which every field holds something of its own.
+// filled returns a record with a distinct value in every field.
 func filled[T any](t *testing.T) T {
 	t.Helper()
 	var record T
@@ -28,7 +28,7 @@ func fillIn(t *testing.T, v reflect.Value, n *int64) {
 		*n++
 		field := v.Field(i)
 		if !field.CanSet() {
-			continue // which the case sets
+			continue // set by the test case
 		}
 		switch at := field.Addr().Interface().(type) {
 		case *time.Time:
@@ -80,8 +80,8 @@ func fillIn(t *testing.T, v reflect.Value, n *int64) {
 	}
 }
 
-// kept archives a record with something in every field, and one with nothing,
-// and reads them again in an order that has the full one first. Columns of the table that are in no record are named.
+// kept round-trips a fully populated record and an empty one. order must sort the
+// populated one first. others names the table's columns that the record does not have.
 func kept[T any](t *testing.T, table table[T], order string, adjust func(*T), others ...string) {
 	t.Run(table.name, func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "test.db")
@@ -139,7 +139,7 @@ func TestEveryFieldIsStored(t *testing.T) {
 	kept(t, runTable, "order by id", func(r *archivedRun) {
 		r.State, r.owner = record.Complete, `{"pid":1}`
 		if !full(r.ID) {
-			// What is never empty, and what an empty one comes back as.
+			// Set the required fields, and the values that empty fields are read back as.
 			r.ID, r.UID, r.Position, r.StartedAt, r.Threads = 99, "u", -1, time.UnixMilli(1).UTC(), 1
 			r.Setup, r.Guarantees = json.RawMessage("{}"), json.RawMessage("{}")
 			r.Params, r.Labels, r.Warnings = map[string]string{}, map[string]string{}, []string{}
@@ -153,11 +153,11 @@ func TestEveryFieldIsStored(t *testing.T) {
 		e.ID, e.UID, e.CreatedAt, e.Plan = 99, "u", time.UnixMilli(1).UTC(), json.RawMessage("[]")
 	})
 	kept(t, environmentTable, "order by id", func(e *record.Environment) {
-		e.RunFsync = nil // archived with the run
+		e.RunFsync = nil // stored with the run
 		if !full(e.ID) {
 			e.ID = 99
 		}
-	}, "fsync_ns") // of schema 1 to 4
+	}, "fsync_ns") // used only by schemas 1 to 4
 	kept(t, workloadTable, "order by sha256 desc", func(w *record.Workload) {
 		if w.Definition == nil {
 			w.Definition = json.RawMessage("{}")
@@ -189,7 +189,7 @@ func TestProcesses(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The node lives for two and a half seconds and uses a processor and a half.
+	// The node runs for 2.5 s and uses 1.5 CPUs.
 	for _, s := range []record.NodeSecond{
 		{Node: "node-1", Second: 0, Seconds: 1, CPUSeconds: 1.5, RSSBytes: 10, ReadBytes: 1, WrittenBytes: new(int64(2))},
 		{Node: "node-1", Second: 1, Seconds: 1, CPUSeconds: 1.5, RSSBytes: 30, ReadBytes: 1, WrittenBytes: new(int64(2))},

@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// tampered is a copy of an archive that somebody has changed, with none of the
-// rules that benchctl's own connections keep.
+// tampered returns a copy of an archive modified by an SQL statement, without the
+// constraints that benchctl's connections enforce.
 func tampered(t *testing.T, whole, change string) string {
 	t.Helper()
 	data, err := os.ReadFile(whole)
@@ -53,7 +53,7 @@ func TestTamperedArchives(t *testing.T) {
 	t.Chdir(t.TempDir())
 	cases := []struct {
 		name, change string
-		reads        string // which is refused; empty: all
+		reads        string // the read that must fail; empty means all
 	}{
 		{"a view of runs", "alter table runs rename to theirs; create view runs as select * from theirs", ""},
 		{"a view that calls itself", "alter table runs rename to theirs; create view runs as select * from theirs where id in (select id from runs)", ""},
@@ -117,7 +117,7 @@ func TestForeignSchemaObjectsAreNotExecuted(t *testing.T) {
 		}
 	}
 	if got, err := answer(t, a, "select count(*) from theirs"); err != nil || got[0] != "0" {
-		t.Error(got, err) // tables and views of others do no harm
+		t.Error(got, err) // foreign tables and views are harmless
 	}
 	if _, err := a.Info(t.Context()); err != nil {
 		t.Error(err)
@@ -145,7 +145,7 @@ func TestArbitraryThreadNumbers(t *testing.T) {
 	}
 }
 
-// bomb is a chunk of few bytes that says of itself that it has many.
+// bomb returns a small chunk that declares a huge decompressed size.
 func bomb(t *testing.T) []byte {
 	t.Helper()
 	var b bytes.Buffer
@@ -179,7 +179,7 @@ func TestDecompressionBomb(t *testing.T) {
 	}
 }
 
-// FuzzHistogram reads histograms as they may come in an archive.
+// FuzzHistogram decodes arbitrary bytes as an archived histogram.
 func FuzzHistogram(f *testing.F) {
 	h := hdrhistogram.New(hdrLowest, hdrHighest, hdrDigits)
 	for _, v := range []int64{1, 1000, 1e6, 1e9} {

@@ -22,10 +22,10 @@ import (
 	"github.com/benchctl/benchctl/migrations"
 )
 
-// ofSchema returns the path of an archive that an older benchctl has written.
-// Those of schema 3 to 10 are real ones: complete runs of two stores, one that was
-// interrupted, one that lost its node or failed, and in that of schema 3 one whose
-// benchctl was killed.
+// ofSchema returns the path of an archive with an older schema. Those for schemas 3 to 10
+// were written by real builds. Each has complete runs of two stores, an interrupted run,
+// and a run that failed or lost its node. The one for schema 3 also has a run whose
+// process was killed.
 func ofSchema(t *testing.T, version int64) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "old.db")
@@ -73,7 +73,7 @@ func ofSchema(t *testing.T, version int64) string {
 	return path
 }
 
-// plainly opens a database as any other program would.
+// plainly opens a database as any other SQLite client would.
 func plainly(t *testing.T, path string) *sql.DB {
 	t.Helper()
 	db, err := connect(path, "mode=rwc", 1)
@@ -97,7 +97,7 @@ func openReadOnly(t *testing.T, path string) *Archive {
 	return a
 }
 
-// contents is all that an archive's methods return.
+// contents holds the results of all of an archive's read methods.
 type contents struct {
 	Runs          []record.Run
 	Experiments   []record.Experiment
@@ -193,7 +193,7 @@ func TestOldArchiveIsReadWithoutUpgrade(t *testing.T) {
 			if info, err := a.Info(t.Context()); err != nil || info.Schema != version {
 				t.Error(info, err)
 			}
-			if version >= 3 { // the others are of no samples
+			if version >= 3 { // older fixtures have no samples
 				sound(t, a)
 			}
 			closeNow(t, a)
@@ -215,8 +215,8 @@ func TestOldArchiveIsReadWithoutUpgrade(t *testing.T) {
 	}
 }
 
-// rowsOf returns the rows of every table, as text, with the columns that are
-// named, or all of them; and where each table begins in the file.
+// rowsOf returns every table's rows as text, limited to the columns in only if it is set,
+// and each table's root page.
 func rowsOf(t *testing.T, path string, only map[string][]string) (rows map[string][]string, columns map[string][]string, begin map[string]int) {
 	t.Helper()
 	db := plainly(t, path)
@@ -298,7 +298,7 @@ func TestUpgradingLosesNothing(t *testing.T) {
 			if err := db.QueryRow("select count(*) from pragma_foreign_key_check").Scan(&broken); err != nil || broken > 0 {
 				t.Errorf("%d broken references, %v", broken, err)
 			}
-			if version >= 3 { // the others are of no samples
+			if version >= 3 { // older fixtures have no samples
 				sound(t, openReadOnly(t, path))
 			}
 		})
@@ -337,7 +337,7 @@ func TestUIDsOfOldRunsAreDeterministic(t *testing.T) {
 func TestUpgradedArchiveIsWritable(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := ofSchema(t, 3)
-	db := plainly(t, path) // as somebody else's, which stays
+	db := plainly(t, path) // add a user's view, which the upgrade must keep
 	if _, err := db.Exec("create view mine as select store, count(*) as n from runs group by store"); err != nil {
 		t.Fatal(err)
 	}
@@ -366,8 +366,8 @@ func TestUpgradedArchiveIsWritable(t *testing.T) {
 	}
 }
 
-// TestServiceTimesOfTheFirstSchema: what was measured before there were open
-// loops started when it should have.
+// TestServiceTimesOfTheFirstSchema checks that service time equals latency for runs that
+// predate open loops.
 func TestServiceTimesOfTheFirstSchema(t *testing.T) {
 	a := openReadOnly(t, ofSchema(t, 1))
 	summaries, err := a.Summaries(t.Context(), 1)

@@ -99,7 +99,7 @@ func TestUpgradeKeepsViewsAndTriggersWorking(t *testing.T) {
 		}
 		db.Close()
 	}
-	views["fsyncs"] = "" // which the triggers have filled
+	views["fsyncs"] = "" // filled by the triggers
 	for name := range views {
 		query := "select * from " + quoteName(name)
 		if diff := cmp.Diff(plainResult(t, old, query), plainResult(t, upgraded, query)); diff != "" {

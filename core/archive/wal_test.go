@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// TestCorruptWALIsReported changes a byte of the log in which runs wait that were
-// committed. SQLite reads what stands before it, and says nothing.
+// TestCorruptWALIsReported changes a byte in a write-ahead log that holds committed runs.
+// SQLite silently ignores everything after that byte.
 func TestCorruptWALIsReported(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "a.db")
@@ -65,7 +65,7 @@ func TestCorruptWALIsReported(t *testing.T) {
 	if lost == 0 {
 		t.Error("nothing was lost in any log")
 	}
-	// Whoever writes next says it, for the log goes with that.
+	// The next writer must report the loss, because it discards the log.
 	damage(size/2, 0)
 	b := openAt(t, copied)
 	if b.Lost() == "" {

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/exchange"
 )
 
-// Benchstat, of the version of golang.org/x/perf that is used here, takes the repeats of
-// a store for such, puts the stores side by side, and has our medians.
+// The benchstat from this module's golang.org/x/perf must recognize the repeats, put the
+// stores side by side, and compute the same medians as benchctl.
 func TestBenchstatReadsTheExport(t *testing.T) {
 	c := compared(t, measured(t, 6), "")
 	var out bytes.Buffer
@@ -30,7 +30,7 @@ func TestBenchstatReadsTheExport(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := map[string][]string{} // by unit: the row of sets
+	found := map[string][]string{} // the row of the set operation, by unit
 	unit := ""
 	for _, row := range rows {
 		if len(row) > 1 && row[0] == "" && row[1] != "etcd" {

@@ -26,8 +26,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// archiveOfNames has one imported run for each name, which is that of its store and of its
-// operation. The names bypass validation, as they did in earlier releases.
+// archiveOfNames returns an archive with one imported run per name, used as both its store
+// and its operation. The names bypass validation, as they did in earlier releases.
 func archiveOfNames(t *testing.T, names ...string) *archive.Archive {
 	t.Helper()
 	text := "store,op,throughput\n"

@@ -22,7 +22,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// written is what an export of all runs comes to.
+// written exports all runs and returns the output.
 func written(t *testing.T, a *archive.Archive, of exchange.Of, format exchange.Format) string {
 	t.Helper()
 	var out bytes.Buffer
@@ -41,14 +41,14 @@ func records(t *testing.T, text string) [][]string {
 	return rows
 }
 
-// tables say where the archive has what is exported.
+// tables maps each kind of export to its source in the archive.
 var tables = map[exchange.Of]string{
 	exchange.Summaries: "summaries s on s.run_id = r.id order by r.id, s.rowid",
 	exchange.Seconds:   "thread_seconds s on s.run_id = r.id order by r.id, s.phase, s.thread, s.op, s.second",
 	exchange.Samples:   "samples s on s.run_id = r.id order by r.id, s.phase = 'mix', s.thread, s.seq",
 }
 
-// What is exported is what the archive's columns of these names have, in CSV and in JSON.
+// CSV and JSON exports must match the archive's columns of the same names.
 func TestExportedRowsMatchArchive(t *testing.T) {
 	a := measured(t, 1)
 	for of, table := range tables {
@@ -138,15 +138,15 @@ func TestHistogramLogsAreReadBack(t *testing.T) {
 			}
 			counts[h.Tag()] += h.TotalCount()
 		}
-		// Of 1,200 operations each second one is a set, of which 12 fail.
+		// Half of the 1,200 operations are sets, and 12 of the sets fail.
 		if len(counts) != 8 || counts["1/mix/set"] != 588 || counts["2/mix/get"] != 600 {
 			t.Errorf("%s: %v", of, counts)
 		}
 	}
 }
 
-// An OpenMetrics parser that is not ours takes the export: that of Prometheus' client
-// for Python.
+// An independent OpenMetrics parser, from the Prometheus Python client, must accept the
+// export.
 func TestOpenMetricsParserAcceptsExport(t *testing.T) {
 	const packages = "/usr/lib/python3/dist-packages"
 	testenv.Need(t, testenv.Python, func() error {
@@ -181,7 +181,7 @@ for family in parse(sys.stdin.read()):
 	}
 }
 
-// duckdb asks DuckDB, and returns the rows as CSV.
+// duckdb runs queries in DuckDB and returns the rows as CSV.
 func duckdb(t *testing.T, queries string) string {
 	t.Helper()
 	program := exec.Command("duckdb", "-no-init", "-bail", "-csv", "-noheader")
@@ -193,7 +193,7 @@ func duckdb(t *testing.T, queries string) string {
 	return string(out)
 }
 
-// DuckDB reads a file and a folder of Parquet, and finds in both what the archive has.
+// DuckDB must read the archive's data from both a Parquet file and a Parquet directory.
 func TestDuckDBReadsParquetExport(t *testing.T) {
 	testenv.NeedProgram(t, testenv.DuckDB, "duckdb")
 	a := measured(t, 2)
@@ -235,7 +235,7 @@ func TestDuckDBReadsParquetExport(t *testing.T) {
 	}
 	queries = append(queries, fmt.Sprintf(`select distinct labels ->> '$."Note 1"' from '%s'`, filepath.Join(folder, "summaries.parquet")))
 	wants = append(wants, `"`+strings.ReplaceAll(hostile, `"`, `""`)+"\"\n")
-	// The queries of the page run too.
+	// The documented queries must run too.
 	page, err := os.ReadFile("../../docs/scale.md")
 	if err != nil {
 		t.Fatal(err)
@@ -269,7 +269,7 @@ func TestDirectoryExportIsIncremental(t *testing.T) {
 	if laid := lay(all); laid.Written != 1 || laid.Kept != 1 {
 		t.Errorf("both runs: %+v", laid)
 	}
-	// What others have put there stays.
+	// Unrelated files must be kept.
 	foreign := []string{filepath.Join(folder, "benchctl-notes", "a.txt"), filepath.Join(folder, "seconds", "README")}
 	for _, file := range foreign {
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, nil, 0o600)); err != nil {

@@ -13,11 +13,11 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// hostile is a text that a careless writer takes for something else.
+// hostile is a string that needs escaping in every format.
 const hostile = "a \"b\", 'c';\n<i>d</i> \\ 100 %, e=f"
 
-// measured is a new archive with so many runs of each of two stores: a phase to warm up
-// and one of sets and gets, with two threads, some of whose operations fail.
+// measured returns a new archive with the given number of runs for each of two stores.
+// Each run has two threads, a warm-up, and a phase of sets and gets with some failures.
 func measured(t *testing.T, repeats int) *archive.Archive {
 	t.Helper()
 	a := opened(t)
@@ -61,7 +61,7 @@ func opened(t *testing.T) *archive.Archive {
 	return a
 }
 
-// execute writes 600 operations of each thread and phase, one after the other.
+// execute writes 600 consecutive operations for each thread and phase.
 func execute(t *testing.T, w *archive.RunWriter, latency int64) {
 	t.Helper()
 	const operations = 600
@@ -106,7 +106,7 @@ func shipped(ref string) (record.Workload, bool) {
 	return exchange.LoadOf(d), true
 }
 
-// ids are the numbers of all runs.
+// ids returns the ids of all runs.
 func ids(t *testing.T, a *archive.Archive) []int64 {
 	t.Helper()
 	var all []int64

@@ -25,7 +25,7 @@ func given(t *testing.T, text string, format exchange.Format) []archive.External
 	return runs
 }
 
-// imported brings runs in, and returns how many were new.
+// imported imports runs and returns how many were new.
 func imported(t *testing.T, into *archive.Archive, runs []archive.External) int {
 	t.Helper()
 	added, err := into.Import(t.Context(), "benchctl import a.csv", runs)
@@ -48,7 +48,8 @@ func compared(t *testing.T, from *archive.Archive, text string) *comparison.Comp
 	return c
 }
 
-// What is exported as CSV comes back with the same figures, once.
+// Importing a CSV export must give the same results, and importing it again must add
+// nothing.
 func TestCSVRoundTrip(t *testing.T) {
 	from, into := measured(t, 2), opened(t)
 	text := written(t, from, exchange.Summaries, exchange.CSV)
@@ -69,7 +70,7 @@ func TestCSVRoundTrip(t *testing.T) {
 	before, after := records(t, text), records(t, again)
 	for i, row := range before {
 		for j, name := range before[0] {
-			own := []string{"uid", "plugin_version", "origin", "warnings", "experiment", "repeat", "setup", "guarantees"} // of the archive, or spelled otherwise
+			own := []string{"uid", "plugin_version", "origin", "warnings", "experiment", "repeat", "setup", "guarantees"} // columns that are local to an archive or are formatted differently
 			if i > 0 && !slices.Contains(own, name) && row[j] != after[i][j] {
 				t.Errorf("row %d: %s was %q and is %q", i, name, row[j], after[i][j])
 			}
@@ -81,7 +82,7 @@ func TestCSVRoundTrip(t *testing.T) {
 	}
 }
 
-// What benchstat reads comes back too, as far as the format has it.
+// Importing a benchfmt export must preserve everything that the format can hold.
 func TestBenchfmtRoundTrip(t *testing.T) {
 	from := measured(t, 2)
 	c := compared(t, from, "")
@@ -128,8 +129,8 @@ PASS
 	}
 }
 
-// Published figures stand beside measured ones of the same load, with a name that says
-// so, and equal nothing.
+// Published results appear with measured results of the same workload. They are labelled
+// as published and never join a measured series.
 func TestPublishedResultsAreLabelledInComparisons(t *testing.T) {
 	a := opened(t)
 	for _, name := range published.Names() {

@@ -103,8 +103,8 @@ func benchfmtVariants() []variant {
 	}...)
 }
 
-// A UID is a digest of all that was read. These are the UIDs that earlier releases computed:
-// if they change, importing a file again duplicates its runs.
+// A UID is a digest of the imported data. These are the UIDs that earlier releases
+// computed: if they change, importing a file again duplicates its runs.
 func TestVariantsReadLikeTheCleanFile(t *testing.T) {
 	for format, c := range map[string]struct {
 		variants []variant
@@ -196,7 +196,7 @@ func TestBenchfmtResultsAreDated(t *testing.T) {
 
 const basic = "store,op,throughput"
 
-// rejected has the name, text and beginning of the error of invalid files.
+// rejected lists invalid files as name, content and expected error prefix.
 var rejected = [][3]string{
 	{"empty", "", "a.csv has no results in csv format"},
 	{"one-word", strings.Repeat("x", 5000), `a.csv: found no header row such as store,op,throughput; the file begins with "xxx`},
@@ -280,7 +280,7 @@ func TestImportLimits(t *testing.T) {
 	}
 }
 
-// One run with many phases once took quadratic time.
+// Importing a run with many phases must not take quadratic time.
 func TestManyBenchmarksAreOneRun(t *testing.T) {
 	const n = 5000
 	var text strings.Builder

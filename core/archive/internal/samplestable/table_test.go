@@ -18,8 +18,8 @@ const schema = `
 	insert into runs values (1, 'then', null), (2, 'then', null);
 	insert into phases values (1, 0, 'warm', 12), (1, 1, 'create', 12), (1, 2, 'not begun', 0), (2, 0, 'create', 12);`
 
-// open returns a database in memory with two runs: for each phase two threads
-// with two chunks of three samples. The latencies count up from 0.
+// open returns an in-memory database with two runs. Each phase has two threads with two
+// chunks of three samples. The latencies count up from 0.
 func open(t testing.TB) *sql.DB {
 	t.Helper()
 	if err := Register(); err != nil {
@@ -208,7 +208,7 @@ func TestErrors(t *testing.T) {
 
 func TestRowsOutliveTheWalk(t *testing.T) {
 	db := open(t)
-	// The sorter keeps texts of all chunks at once.
+	// The sorter holds strings from all chunks at the same time.
 	got, err := lines(db, "select phase, op, latency_ns from samples order by latency_ns desc limit 1")
 	if err != nil || got[0] != "create op-200 35" {
 		t.Error(got, err)
