@@ -27,8 +27,8 @@ func (s *started) says(pattern string, code int, args ...string) {
 	}
 }
 
-// A run that lost a node is complete and carries a warning. Comparisons exclude it unless
-// it is selected explicitly or is the only run.
+// A run that lost a node is complete, and its results are printed with a warning.
+// Comparisons exclude it unless it is selected explicitly.
 func TestRunWithLostNodeIsExcluded(t *testing.T) {
 	t.Parallel()
 	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1..`"

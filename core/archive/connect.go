@@ -71,7 +71,7 @@ type addition struct {
 	tables  []string
 }
 
-// since lists the additions of all schemas. Those to the table runs come from runColumns.
+// since lists the additions of all schemas. runColumns supplies those for the runs table.
 var since = withRunColumns([]addition{
 	{2, map[string][]string{
 		"experiments": {"null as owner"},

@@ -335,8 +335,8 @@ func TestNothingDamagedComes(t *testing.T) {
 
 func TestMergeKeepsExistingRunOnConflict(t *testing.T) {
 	whole := eventful(t)
-	// The first run has a different seal in the destination, and the third was copied
-	// while in progress.
+	// Run 1 is sealed only in the destination, run 2 has different seals, and run 3 was
+	// copied while in progress.
 	a := openAt(t, tampered(t, whole, "update runs set seal = iif(id = 3, null, 'x'), state = iif(id = 3, 'interrupted', state)"))
 	m := mergeFrom(t, a, tampered(t, whole, "update runs set seal = iif(id = 1, null, 'y'), store = 'changed'"))
 	if m.Runs != 0 || m.Present != 1 || len(m.LeftOut) != 2 || m.LeftOut[0].RunID != 2 || m.LeftOut[1].RunID != 3 || m.Err() != nil {

@@ -164,7 +164,7 @@ func (v *verifier) states(ctx context.Context) error {
 	return err
 }
 
-// runs checks the runs one by one: one that cannot be read does not hide the others.
+// runs checks each run separately, so that an unreadable run does not hide the others.
 func (v *verifier) runs(ctx context.Context) error {
 	// The total is only for progress reports, so an error can be ignored.
 	_ = v.archive.reader.QueryRowContext(ctx, "select count(*) from chunks").Scan(&v.total)

@@ -1,6 +1,6 @@
 package record
 
-// Severity says how far a warning limits the use of a result.
+// Severity is how much a warning limits the use of a result.
 type Severity string
 
 // The severities.
