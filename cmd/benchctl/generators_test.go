@@ -23,7 +23,7 @@ func TestOneLoadGeneratorIsKilled(t *testing.T) {
 	if code := s.wait(); code != exitPlugin {
 		t.Errorf("exit code %d, want %d", code, exitPlugin)
 	}
-	if got := s.stderr.String(); !strings.Contains(got, "load generator client") || !strings.Contains(got, "plugin raftembed ended during the run (signal: killed)") {
+	if got := s.stderr.String(); !strings.Contains(got, "load generator client") || !strings.Contains(got, "plugin raftembed exited during the run (signal: killed)") {
 		t.Errorf("standard error:\n%s", got)
 	}
 	if got := s.ask("select state, (select sum(ops + errors) from summaries) = (select count(*) from samples), (select count(*) from samples) > 0 from runs"); got != "failed,1,1" {

@@ -134,7 +134,7 @@ func TestRemoteLoadGeneratorIsLost(t *testing.T) {
 	if code := s.wait(); code != exitPlugin {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
-	if want := "load generator client-2 on ssh:n2: plugin etcd ended during the run (signal: killed)"; !strings.Contains(s.stderr.String(), want) {
+	if want := "load generator client-2 on ssh:n2: plugin etcd exited during the run (signal: killed)"; !strings.Contains(s.stderr.String(), want) {
 		t.Errorf("standard error lacks %q:\n%s", want, s.stderr.String())
 	}
 	if got := s.ask("select state, (select sum(ops + errors) from summaries) = (select count(*) from samples), (select count(distinct thread) from samples) from runs"); got != "failed,1,4" {

@@ -187,7 +187,7 @@ func TestPluginKilledMidRun(t *testing.T) {
 	if code := s.wait(); code != exitPlugin {
 		t.Errorf("exit code %d, want %d", code, exitPlugin)
 	}
-	if !strings.Contains(s.stderr.String(), "plugin memory ended during the run (signal: killed)") {
+	if !strings.Contains(s.stderr.String(), "plugin memory exited during the run (signal: killed)") {
 		t.Errorf("standard error:\n%s", s.stderr.String())
 	}
 	if got := s.ask("select state, error like '%signal: killed%', (select count(*) from samples where run_id = runs.id) > 0, (select sum(ops) from summaries) > 0 from runs"); got != "failed,1,1,1" {

@@ -344,9 +344,9 @@ func TestCleanupOnManyHosts(t *testing.T) {
 					}
 				}
 			}
-		}, 4, exitPlugin, "failed,0", "host n5 cannot be reached any more"},
-		{"load cut off", cut(4), 4, exitPlugin, "failed,0", "host n5 cannot be reached any more"},
-		{"node cut off", cut(2), 2, exitDone, "complete,1", "host n3 cannot be reached any more"},
+		}, 4, exitPlugin, "failed,0", "host n5 is no longer reachable"},
+		{"load cut off", cut(4), 4, exitPlugin, "failed,0", "host n5 is no longer reachable"},
+		{"node cut off", cut(2), 2, exitDone, "complete,1", "host n3 is no longer reachable"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -115,10 +115,10 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 	t.Parallel()
 	faults := map[string]string{ // the archived outcome of each run, with * as a wildcard
 		"not":      "",
-		"prepare":  "plugin misbehaving ended when it was asked to prepare the setup (exit status 4)",
-		"exit":     "plugin misbehaving ended during the run (exit status 3)",
-		"leave":    "plugin misbehaving ended during the run (exit status 5)",
-		"flood":    "plugin misbehaving was ended during the run: it floods its log, with more than 16 MiB",
+		"prepare":  "plugin misbehaving exited when it was asked to prepare the setup (exit status 4)",
+		"exit":     "plugin misbehaving exited during the run (exit status 3)",
+		"leave":    "plugin misbehaving exited during the run (exit status 5)",
+		"flood":    "plugin misbehaving was killed during the run: it flooded its log with more than 16 MiB",
 		"index":    "plugin misbehaving breaks the protocol: PhaseStarted of phase 99 came after 0 of 4 phases: report this to the plugin's author",
 		"total":    "plugin misbehaving breaks the protocol: Finished counts * samples, and * came: report this to the plugin's author",
 		"warnings": "plugin misbehaving breaks the protocol: Finished has 20000 warnings, but the limit is 5000: report this to the plugin's author",

@@ -90,7 +90,7 @@ func TestPodsOnANodeThatIsDrained(t *testing.T) {
 	}
 	defer kubectl("uncordon", "node2")
 	kubectl("drain", "node2", "--delete-emptydir-data", "--force")
-	if code := s.wait(); code != exitPlugin || !strings.Contains(s.stderr.String(), "cannot be reached any more") {
+	if code := s.wait(); code != exitPlugin || !strings.Contains(s.stderr.String(), "is no longer reachable") {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	t.Logf("kept are %s operations of a run that says %s", s.ask("select count(*) from samples"), s.ask("select error from runs"))

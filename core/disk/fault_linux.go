@@ -31,10 +31,10 @@ type ills struct {
 
 func (f *faults) add(added Fault) error {
 	if _, err := path.Match(added.Files, ""); err != nil {
-		return fmt.Errorf("%q is no pattern of files: %w", added.Files, err)
+		return fmt.Errorf("invalid file pattern %q: %w", added.Files, err)
 	}
 	if added.On != Fsync && added.On != Write {
-		return fmt.Errorf("a disk has no faults on %q, only on %s and %s", added.On, Fsync, Write)
+		return fmt.Errorf("invalid disk fault operation %q: want %s or %s", added.On, Fsync, Write)
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -10,7 +10,7 @@ import (
 const service = "Disk"
 
 func attributes() (*syscall.SysProcAttr, bool, error) {
-	return nil, false, errors.New("disks that fail need Linux")
+	return nil, false, errors.New("disk faults need Linux")
 }
 
 // Main does nothing, because disk faults require Linux.

@@ -30,7 +30,7 @@ func (v *volume) cost(folder string) (c Cost, err error) {
 		_, err = fmt.Sscan(string(said), &c.Disk, &c.Folder)
 	}
 	if err != nil {
-		return c, fmt.Errorf("measure what a disk costs: %w", err)
+		return c, fmt.Errorf("measure disk overhead: %w", err)
 	}
 	return c, nil
 }

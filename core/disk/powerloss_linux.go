@@ -12,7 +12,7 @@ import (
 // lose simulates a power loss by undoing unsynced changes.
 func (v *volume) lose(l Loss) (lost Lost, err error) {
 	if !slices.Contains([]Survival{Nothing, InOrder, AnyPages}, l.Survives) {
-		return lost, fmt.Errorf("%q is no way in which writes survive a loss of power: take %q or %q, or none", l.Survives, InOrder, AnyPages)
+		return lost, fmt.Errorf("invalid power loss mode %q: want %q, %q or none", l.Survives, InOrder, AnyPages)
 	}
 	v.refresh() // a killed process may have left dirty pages in memory-mapped files
 	v.power.Lock()
@@ -22,7 +22,7 @@ func (v *volume) lose(l Loss) (lost Lost, err error) {
 		bytes, err := n.content.takeBack(l.Survives, chance)
 		if err != nil {
 			v.power.Unlock()
-			return lost, fmt.Errorf("take back what was written to %s: %w", n.path(), err)
+			return lost, fmt.Errorf("roll back unsynced writes to %s: %w", n.path(), err)
 		}
 		lost.Files++
 		lost.Bytes += bytes
@@ -34,7 +34,7 @@ func (v *volume) lose(l Loss) (lost Lost, err error) {
 	lost.Names, err = v.journal.undo(left)
 	v.power.Unlock()
 	if err != nil {
-		return lost, fmt.Errorf("take changes of names back: %w", err)
+		return lost, fmt.Errorf("roll back unsynced directory changes: %w", err)
 	}
 	v.refresh()
 	return lost, nil

@@ -77,7 +77,7 @@ func (c *control) volume(folder string) (*volume, error) {
 	if v := c.volumes[folder]; v != nil {
 		return v, nil
 	}
-	return nil, fmt.Errorf("no disk lies over %s", folder)
+	return nil, fmt.Errorf("no fault injection disk is mounted on %s", folder)
 }
 
 // Mount mounts a disk over a directory.

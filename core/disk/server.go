@@ -51,7 +51,7 @@ func Start(program string, disks ...Options) (*Server, error) {
 		return nil, err
 	}
 	if err := cmd.Start(); err != nil {
-		return nil, fmt.Errorf("start a process with mounts of its own, for disks that fail: %w%s", err, s.advice(err))
+		return nil, fmt.Errorf("create a mount namespace for disk faults: %w%s", err, s.advice(err))
 	}
 	s.pid, s.client = cmd.Process.Pid, rpc.NewClient(pipes{out, in})
 	s.wait = func() { _ = cmd.Wait() } // a killed server takes its disks with it, so the error does not matter
@@ -80,7 +80,7 @@ func (s *Server) mount(disks []Options) (err error) {
 			err = s.call("Mount", o, &struct{}{})
 		}
 		if err != nil {
-			return errors.Join(fmt.Errorf("make a disk of %s: %w", o.Folder, err), s.Close())
+			return errors.Join(fmt.Errorf("mount a fault injection disk on %s: %w", o.Folder, err), s.Close())
 		}
 	}
 	return nil
@@ -92,11 +92,11 @@ func (s *Server) advice(err error) string {
 	case !errors.Is(err, syscall.EPERM) && !errors.Is(err, syscall.ENOSPC):
 		return ""
 	case !s.foreign:
-		return ": this machine refuses mount namespaces even with CAP_SYS_ADMIN"
+		return ": this machine does not allow mount namespaces even with CAP_SYS_ADMIN"
 	case os.Geteuid() == 0:
-		return ": root lacks CAP_SYS_ADMIN here, and user namespaces are refused: give the container that capability"
+		return ": root lacks CAP_SYS_ADMIN here, and user namespaces are disabled: give the container that capability"
 	}
-	return ": this machine refuses user namespaces: allow them, or run as root"
+	return ": user namespaces are disabled on this machine: enable them, or run as root"
 }
 
 // pipes connects a server to its parent. Pipes leave no files behind, and closing them

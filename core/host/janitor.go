@@ -60,7 +60,7 @@ func hire(dir string, env, command []string, waits *janitor) (*janitor, error) {
 func hireForFolders(folders []string) (*janitor, error) {
 	j, err := hire("/", variables.Make(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, folders...), nil)
 	if err != nil {
-		return nil, fmt.Errorf("start /bin/sh, which removes %s should benchctl be killed: %w", folders[0], err)
+		return nil, fmt.Errorf("start /bin/sh to remove %s if benchctl is killed: %w", folders[0], err)
 	}
 	return j, nil
 }

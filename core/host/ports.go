@@ -114,7 +114,7 @@ func (l *local) unlistenable(err error) error {
 			own = append(own, ip.IP.String())
 		}
 	}
-	return fmt.Errorf("%s is no address of its own: name one that the others reach of %s", l.about.Address, strings.Join(own, ", "))
+	return fmt.Errorf("%s is not an address of this host: choose one that the other hosts can reach from %s", l.about.Address, strings.Join(own, ", "))
 }
 
 func (l *local) ReleasePorts(ports ...int) {
@@ -153,10 +153,10 @@ func (l *local) CheckPorts(ctx context.Context, ports ...int) error {
 				break
 			}
 			if !errors.Is(err, syscall.EADDRINUSE) {
-				return fmt.Errorf("nobody can listen at its port %d: %w", port, err)
+				return fmt.Errorf("cannot listen on port %d: %w", port, err)
 			}
 			if time.Since(tried) > takenFor || ctx.Err() != nil {
-				return fmt.Errorf("its port %d has been taken by another process: %w: try again", port, err)
+				return fmt.Errorf("port %d has been taken by another process: %w: try again", port, err)
 			}
 		}
 	}

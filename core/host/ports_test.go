@@ -36,7 +36,7 @@ func TestPortsAreFreeAndOutsideEphemeralRange(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer taken.Close()
-	if err := l.CheckPorts(t.Context(), ports...); err == nil || !strings.Contains(err.Error(), fmt.Sprintf("its port %d has been taken by another process", ports[0])) {
+	if err := l.CheckPorts(t.Context(), ports...); err == nil || !strings.Contains(err.Error(), fmt.Sprintf("port %d has been taken by another process", ports[0])) {
 		t.Errorf("CheckPorts: %v", err)
 	}
 	if err := l.Close(); err != nil {

@@ -65,7 +65,7 @@ func (b *binary) read() error {
 	case err != nil:
 		return client.Failf(err, "read plugin %s: %v", b.path, err)
 	case !info.Mode().IsRegular():
-		return client.Failf(nil, "plugin %s is no file", b.path)
+		return client.Failf(nil, "plugin %s is not a regular file", b.path)
 	case info.Mode()&0o111 == 0:
 		return notExecutable(b.path)
 	}

@@ -56,11 +56,11 @@ func TestExecutedBinaryMatchesHash(t *testing.T) {
 				if hashed == "" {
 					continue // a half-written file was hashed
 				}
-				_, said, ran := strings.Cut(fmt.Sprint(err), `it said: "`)
+				_, said, ran := strings.Cut(fmt.Sprint(err), `it printed: "`)
 				if ran && !strings.HasPrefix(said, hashed) {
 					t.Errorf("%s was hashed: %v", hashed, err)
 				}
-				if ran || strings.HasSuffix(fmt.Sprint(err), " is being written: try again when it is whole") {
+				if ran || strings.HasSuffix(fmt.Sprint(err), " is being written: try again when the file is complete") {
 					known++
 				}
 			}

@@ -128,14 +128,14 @@ func (s Search) Find(store string) (string, error) {
 		return "", notExecutable(plain)
 	}
 	names := s.Names()
-	there := "none is found"
+	there := "no plugins are installed"
 	if len(names) > 0 {
-		there = "there are " + strings.Join(names, ", ")
+		there = "available plugins: " + strings.Join(names, ", ")
 	}
-	return "", client.Failf(nil, "no plugin for store %q%s: %s; put %s%s beside benchctl, on PATH or in a folder of $BENCHCTL_PLUGIN_PATH",
+	return "", client.Failf(nil, "no plugin for store %q%s: %s; put %s%s in benchctl's directory, on PATH or on $BENCHCTL_PLUGIN_PATH",
 		store, spelling.Meant(store, names), there, protocol.BinaryPrefix, store)
 }
 
 func notExecutable(path string) error {
-	return client.Failf(nil, "plugin %s is not executable: make it so with `chmod +x %s`", path, path)
+	return client.Failf(nil, "plugin %s is not executable: run `chmod +x %s`", path, path)
 }

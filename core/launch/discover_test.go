@@ -72,8 +72,8 @@ func TestPluginsAreFoundInOrder(t *testing.T) {
 	}
 	notes := at("path", "benchctl-plugin-notes")
 	for store, want := range map[string]string{
-		"notes": "plugin " + notes + " is not executable: make it so with `chmod +x " + notes + "`",
-		"none":  `no plugin for store "none": there are a-b, etcd, linked, zookeeper; put benchctl-plugin-none beside benchctl, on PATH or in a folder of $BENCHCTL_PLUGIN_PATH`,
+		"notes": "plugin " + notes + " is not executable: run `chmod +x " + notes + "`",
+		"none":  `no plugin for store "none": available plugins: a-b, etcd, linked, zookeeper; put benchctl-plugin-none in benchctl's directory, on PATH or on $BENCHCTL_PLUGIN_PATH`,
 	} {
 		if _, err := search.Find(store); !errors.Is(err, client.ErrPlugin) || err.Error() != want {
 			t.Errorf("Find: %v", err)
@@ -118,7 +118,7 @@ func TestRelativePluginDirectory(t *testing.T) {
 
 func TestErrorWhenNoPluginsAreFound(t *testing.T) {
 	_, err := launch.NewSearch(getenv(nil)).Find("etcd")
-	if err == nil || !strings.Contains(err.Error(), `no plugin for store "etcd": none is found; put benchctl-plugin-etcd`) {
+	if err == nil || !strings.Contains(err.Error(), `no plugin for store "etcd": no plugins are installed; put benchctl-plugin-etcd`) {
 		t.Errorf("Find: %v", err)
 	}
 }

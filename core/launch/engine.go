@@ -18,7 +18,7 @@ func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, erro
 	program := NewSearch(os.Getenv).Program(engineBinary)
 	if program == "" {
 		p.Close()
-		return nil, client.Failf(nil, "plugin %s has no engine, and %s, which is one, is not there: put it beside benchctl or on PATH", p.Path(), engineBinary)
+		return nil, client.Failf(nil, "plugin %s has no load engine, and %s, which provides one, was not found: put it in benchctl's directory or on PATH", p.Path(), engineBinary)
 	}
 	open := func(folder string) (*binary, error) { return openBinary(program, folder, nil) }
 	engine, err := launch(ctx, p.name, open, p, options)

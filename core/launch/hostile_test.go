@@ -60,7 +60,7 @@ func TestLogFloodKillsPlugin(t *testing.T) {
 	seen := &logs{}
 	p := launched(t, "scripted", launch.Options{Log: seen.at(hclog.Error)})
 	_, _, err := p.Prepare(t.Context(), setup("flood"))
-	if want := "plugin scripted was ended when it was asked to prepare the setup: it floods its log, with more than 2 MiB"; !errors.Is(err, client.ErrPlugin) || err.Error() != want {
+	if want := "plugin scripted was killed when it was asked to prepare the setup: it flooded its log with more than 2 MiB"; !errors.Is(err, client.ErrPlugin) || err.Error() != want {
 		t.Errorf("\ngot  %v\nwant %s", err, want)
 	}
 	if seen.String() != "" {
@@ -113,9 +113,9 @@ func TestPluginsWritableByOthers(t *testing.T) {
 				t.Fatal(err)
 			}
 			_, err = launch.Launch(t.Context(), "x", path, launch.Options{})
-			want := path + " did not begin to speak as a plugin does (exit status 0)"
+			want := path + " did not complete the plugin handshake (exit status 0)"
 			if c.who != "" {
-				want = "plugin " + path + " is not used, as " + c.who + " can write to " + c.where + ": take that right away, or make a copy of your own with `benchctl plugin install " + path + "`"
+				want = "plugin " + path + " is not trusted because " + c.who + " can write to " + c.where + ": remove that write permission, or install your own copy with `benchctl plugin install " + path + "`"
 			}
 			if !errors.Is(err, client.ErrPlugin) || !strings.HasPrefix(err.Error(), want) {
 				t.Errorf("\ngot  %v\nwant %s", err, want)
@@ -148,7 +148,7 @@ func TestLocks(t *testing.T) {
 	}
 	for _, c := range []struct{ store, sum, want string }{
 		{"a", other, ""},
-		{"a", one, "plugin a (sha256 1f1f1f1f1f1f…) is not the binary that benchctl-plugins.lock has (2e2e2e2e2e2e…): put that one back, or lock this one with `benchctl plugin lock`"},
+		{"a", one, "plugin a (sha256 1f1f1f1f1f1f…) does not match benchctl-plugins.lock (2e2e2e2e2e2e…): restore the locked binary, or lock this one with `benchctl plugin lock`"},
 		{"c", one, "plugin c is not in benchctl-plugins.lock: if you trust it, add it with `benchctl plugin lock`"},
 	} {
 		if err := lock.Check(c.store, c.sum); (err == nil) != (c.want == "") || err != nil && (!errors.Is(err, client.ErrPlugin) || err.Error() != c.want) {
@@ -158,7 +158,7 @@ func TestLocks(t *testing.T) {
 	if err := os.WriteFile(path, []byte("# so\n\nno sum\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := launch.ReadLock(path); err == nil || !strings.HasSuffix(err.Error(), "benchctl-plugins.lock, line 3: it is no SHA-256 with the name of a plugin: write the file anew with `benchctl plugin lock`") {
+	if _, err := launch.ReadLock(path); err == nil || !strings.HasSuffix(err.Error(), "benchctl-plugins.lock, line 3: want a SHA-256 and a plugin name: regenerate the file with `benchctl plugin lock`") {
 		t.Errorf("error %v", err)
 	}
 }

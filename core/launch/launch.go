@@ -121,7 +121,7 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 	}
 	p := &Plugin{name: store, within: options.StartTimeout, socket: socket, stderr: &tail{}, driver: beside, gone: make(chan struct{})}
 	allowed := &allowance{burst: logBurst, second: logSecond}
-	allowed.spent = func() { p.end(fmt.Sprintf("it floods its log, with more than %d MiB", allowed.burst>>20)) }
+	allowed.spent = func() { p.end(fmt.Sprintf("it flooded its log with more than %d MiB", allowed.burst>>20)) }
 	output := func() io.Writer {
 		r := &router{log: options.Log.Named(store), tail: p.stderr, trace: &p.trace}
 		return &lines{take: r.take, allowed: allowed}
@@ -254,11 +254,11 @@ func (p *Plugin) explain(err error) error {
 	case cause != nil:
 		return client.Failf(err, "plugin %s cannot be started: %v", path, cause)
 	case errors.Is(err, syscall.ETXTBSY):
-		return client.Failf(err, "plugin %s is being written: try again when it is whole", path)
+		return client.Failf(err, "plugin %s is being written: try again when the file is complete", path)
 	case errors.Is(err, os.ErrPermission):
 		return client.Failf(err, "plugin %s may not be executed: %v", path, err)
 	case strings.Contains(err.Error(), "exec format error"):
-		return client.Failf(err, "%s is no program for this machine: build the plugin with `go build`", path)
+		return client.Failf(err, "%s is not an executable for this platform: build the plugin with `go build`", path)
 	case p.process.pid() == 0: // the process never started
 		return client.Failf(err, "plugin %s cannot be started: %v", path, err)
 	case strings.HasPrefix(firstLine(p.stderr.String()), protocol.CannotServe):
@@ -266,20 +266,20 @@ func (p *Plugin) explain(err error) error {
 	case p.trace.summary(p.name) != "":
 		return client.Failf(err, "plugin %s crashed at startup%s", path, p.lastOutput())
 	case strings.Contains(err.Error(), "timeout while waiting"):
-		return client.Failf(err, "%s said nothing on its standard output for %v%s: it is no plugin of benchctl, whose main calls plugin.Serve, or this machine is too busy to start it", path, p.within, p.said(err))
+		return client.Failf(err, "%s printed no plugin handshake within %v%s: either it is not a benchctl plugin (main must call plugin.Serve), or this machine is too busy to start it", path, p.within, p.said(err))
 	}
-	return client.Failf(err, "%s did not begin to speak as a plugin does%s: it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving", path, p.said(err))
+	return client.Failf(err, "%s did not complete the plugin handshake%s: either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start", path, p.said(err))
 }
 
 // said returns, for an error message, the first output of a process that failed the
 // handshake, or else its exit status.
 func (p *Plugin) said(err error) string {
 	if line := firstLine(p.stderr.String()); line != "" {
-		return fmt.Sprintf(" (it said: %q)", line)
+		return fmt.Sprintf(" (it printed: %q)", line)
 	}
 	if _, rest, ok := strings.Cut(err.Error(), "Unrecognized remote plugin message: "); ok {
 		if line := firstLine(rest); line != "" && !strings.HasPrefix(rest, "\n") {
-			return fmt.Sprintf(" (it said: %q)", line)
+			return fmt.Sprintf(" (it printed: %q)", line)
 		}
 		return fmt.Sprintf(" (%s)", p.process.how())
 	}
@@ -374,9 +374,9 @@ func (p *Plugin) crashed(when string) error {
 	// A crash with many stack traces can exceed the log rate limit. Report the crash in
 	// that case.
 	if fault, killed := ended.fault.Load().(string); killed && ended.trace.summary(p.name) == "" {
-		return client.Failf(nil, "plugin %s was ended %s: %s", p.name, when, fault)
+		return client.Failf(nil, "plugin %s was killed %s: %s", p.name, when, fault)
 	}
-	return client.Failf(nil, "plugin %s ended %s (%s)%s", p.name, when, ended.process.how(), ended.lastOutput())
+	return client.Failf(nil, "plugin %s exited %s (%s)%s", p.name, when, ended.process.how(), ended.lastOutput())
 }
 
 // awaitEnd waits for this process or the plugin that it drives to exit. It returns the one
@@ -400,7 +400,7 @@ func (p *Plugin) awaitEnd(within time.Duration) *Plugin {
 type grpcPlugin struct{ plugin.NetRPCUnsupportedPlugin }
 
 func (grpcPlugin) GRPCServer(*plugin.GRPCBroker, *grpc.Server) error {
-	return errors.New("benchctl is no plugin")
+	return errors.New("benchctl is not a plugin")
 }
 
 func (grpcPlugin) GRPCClient(_ context.Context, _ *plugin.GRPCBroker, conn *grpc.ClientConn) (any, error) {

@@ -116,14 +116,14 @@ func TestDistinguishesRejectionsFromFailures(t *testing.T) {
 func TestErrorNamesNonPluginBinary(t *testing.T) {
 	const patience = 500 * time.Millisecond // start timeout for the plugin that hangs
 	cases := []struct{ name, script, want string }{
-		{"prints something else", "echo hello, world", `PATH did not begin to speak as a plugin does (it said: "hello, world"): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
-		{"fails", "echo no libfoo >&2; exit 1", `PATH did not begin to speak as a plugin does (it said: "no libfoo"): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
-		{"is silent", "exit 0", `PATH did not begin to speak as a plugin does (exit status 0): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
-		{"is killed", "kill -9 $$", `PATH did not begin to speak as a plugin does (signal: killed): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
-		{"hangs", "exec sleep 60", `PATH said nothing on its standard output for 500ms: it is no plugin of benchctl, whose main calls plugin.Serve, or this machine is too busy to start it`},
+		{"prints something else", "echo hello, world", `PATH did not complete the plugin handshake (it printed: "hello, world"): either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start`},
+		{"fails", "echo no libfoo >&2; exit 1", `PATH did not complete the plugin handshake (it printed: "no libfoo"): either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start`},
+		{"is silent", "exit 0", `PATH did not complete the plugin handshake (exit status 0): either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start`},
+		{"is killed", "kill -9 $$", `PATH did not complete the plugin handshake (signal: killed): either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start`},
+		{"hangs", "exec sleep 60", `PATH printed no plugin handshake within 500ms: either it is not a benchctl plugin (main must call plugin.Serve), or this machine is too busy to start it`},
 		{"is newer", "echo '1|2|tcp|127.0.0.1:1|grpc|'; exec sleep 60", `plugin PATH speaks protocol 2, this benchctl speaks 1: upgrade benchctl`},
 		{"is older", "echo '1|0|tcp|127.0.0.1:1|grpc|'; exec sleep 60", `plugin PATH speaks protocol 0, this benchctl speaks 1: rebuild the plugin with the current core/driver`},
-		{"speaks net/rpc", "echo '1|1|tcp|127.0.0.1:1|netrpc|'; exec sleep 60", `PATH did not begin to speak as a plugin does (unsupported plugin protocol "netrpc". Supported: [grpc frames]): it is no plugin of benchctl, whose main calls plugin.Serve, or something kept it from serving`},
+		{"speaks net/rpc", "echo '1|1|tcp|127.0.0.1:1|netrpc|'; exec sleep 60", `PATH did not complete the plugin handshake (unsupported plugin protocol "netrpc". Supported: [grpc frames]): either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start`},
 	}
 	for _, test := range cases {
 		t.Run(test.name, func(t *testing.T) {
@@ -162,8 +162,8 @@ func TestErrorNamesUnrunnableFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, want := range map[string]string{
-		binary:          binary + " is no program for this machine: build the plugin with `go build`",
-		plain:           "plugin " + plain + " is not executable: make it so with `chmod +x " + plain + "`",
+		binary:          binary + " is not an executable for this platform: build the plugin with `go build`",
+		plain:           "plugin " + plain + " is not executable: run `chmod +x " + plain + "`",
 		orphaned:        "plugin " + orphaned + ` cannot be started: its interpreter "/nowhere/sh" is missing`,
 		"/nowhere/at-x": "read plugin /nowhere/at-x: open /nowhere/at-x: no such file or directory",
 	} {

@@ -58,7 +58,7 @@ func ReadLock(path string) (Lock, error) {
 		}
 		match := lockLine.FindSubmatch(line)
 		if match == nil {
-			return nil, fmt.Errorf("%s, line %d: it is no SHA-256 with the name of a plugin: write the file anew with `benchctl plugin lock`", path, i+1)
+			return nil, fmt.Errorf("%s, line %d: want a SHA-256 and a plugin name: regenerate the file with `benchctl plugin lock`", path, i+1)
 		}
 		lock[string(match[2])] = string(match[1])
 	}
@@ -80,7 +80,7 @@ func (l Lock) Check(store, sha256 string) error {
 	case !known:
 		return client.Failf(nil, "plugin %s is not in %s: if you trust it, add it with `benchctl plugin lock`", store, LockFile)
 	case locked != sha256:
-		return client.Failf(nil, "plugin %s (sha256 %.12s…) is not the binary that %s has (%.12s…): put that one back, or lock this one with `benchctl plugin lock`", store, sha256, LockFile, locked)
+		return client.Failf(nil, "plugin %s (sha256 %.12s…) does not match %s (%.12s…): restore the locked binary, or lock this one with `benchctl plugin lock`", store, sha256, LockFile, locked)
 	}
 	return nil
 }

@@ -33,7 +33,7 @@ func newAway(ctx context.Context, on host.Host, runs *binary) (*away, error) {
 		}
 	}
 	if err != nil {
-		return nil, client.Failf(err, "make a folder for the plugin's socket: %v", err)
+		return nil, client.Failf(err, "create a directory for the plugin's socket: %v", err)
 	}
 	a := &away{host: on, folder: folder, program: filepath.Join(folder, filepath.Base(runs.path))}
 	if err := on.PlaceProgram(ctx, &host.Program{Name: runs.path, Path: runs.held()}, a.program); err != nil {
@@ -72,5 +72,5 @@ func (a *away) check(addr net.Addr) error {
 	if addr.Network() == "unix" && filepath.Dir(filepath.Clean(addr.String())) == a.folder {
 		return nil
 	}
-	return fmt.Errorf("it names the address %q, which is no socket in $PLUGIN_UNIX_SOCKET_DIR, the folder that it was given", addr)
+	return fmt.Errorf("the plugin announced address %q, which is not a socket in $PLUGIN_UNIX_SOCKET_DIR", addr)
 }

@@ -84,7 +84,7 @@ func TestRemotePlugin(t *testing.T) {
 	}
 	lost := launched(t, "scripted", launch.Options{Host: h})
 	cut()
-	if _, err := lost.Describe(t.Context()); !errors.Is(err, client.ErrPlugin) || !strings.Contains(err.Error(), "host n1 cannot be reached any more") {
+	if _, err := lost.Describe(t.Context()); !errors.Is(err, client.ErrPlugin) || !strings.Contains(err.Error(), "host n1 is no longer reachable") {
 		t.Errorf("after its host was lost: %v", err)
 	}
 	eventually(t, "it has ended", func() bool { return gone(lost.PID()) })
@@ -101,7 +101,7 @@ func TestPluginOnLostHostIsNotReportedAlive(t *testing.T) {
 	})
 	p := launched(t, "scripted", launch.Options{Host: h})
 	s := &sink{chunk: func() error { cut(); return nil }}
-	if err := p.Run(t.Context(), request(t, "", endless), s); err == nil || !strings.Contains(err.Error(), "cannot be reached any more: the pod was deleted") {
+	if err := p.Run(t.Context(), request(t, "", endless), s); err == nil || !strings.Contains(err.Error(), "is no longer reachable: the pod was deleted") {
 		t.Error(err)
 	}
 	if err := p.Close(); err != nil || asked.Load() != 1 {

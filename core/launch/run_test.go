@@ -106,13 +106,13 @@ func TestPluginKilledMidRun(t *testing.T) {
 	p := launched(t, "scripted", launch.Options{Log: seen.at(hclog.Info)})
 	s := &sink{chunk: func() error { return ignore(syscall.Kill(p.PID(), syscall.SIGKILL), syscall.ESRCH) }}
 	err := p.Run(t.Context(), request(t, "", endless), s)
-	if !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin scripted ended during the run (signal: killed)" {
+	if !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin scripted exited during the run (signal: killed)" {
 		t.Errorf("error %v", err)
 	}
 	if s.samples == 0 {
 		t.Error("nothing was delivered")
 	}
-	if _, err := p.Describe(t.Context()); !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin scripted ended when it was asked to describe itself (signal: killed)" {
+	if _, err := p.Describe(t.Context()); !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin scripted exited when it was asked to describe itself (signal: killed)" {
 		t.Errorf("a call after: %v", err)
 	}
 	if !gone(p.PID()) {
@@ -138,7 +138,7 @@ func TestCrashIsOneLineAndTraceIsSaved(t *testing.T) {
 	if !errors.Is(err, client.ErrPlugin) {
 		t.Fatalf("error %v", err)
 	}
-	path, ok := strings.CutPrefix(err.Error(), "plugin scripted ended during the run (exit status 2): panic: out of luck; the stack trace is in ")
+	path, ok := strings.CutPrefix(err.Error(), "plugin scripted exited during the run (exit status 2): panic: out of luck; the stack trace is in ")
 	if !ok {
 		t.Fatalf("error %v", err)
 	}
@@ -154,7 +154,7 @@ func TestCrashIsOneLineAndTraceIsSaved(t *testing.T) {
 	}
 
 	p = launched(t, "scripted", launch.Options{})
-	if _, _, err := p.Prepare(t.Context(), setup("exit")); !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin scripted ended when it was asked to prepare the setup (exit status 7)" {
+	if _, _, err := p.Prepare(t.Context(), setup("exit")); !errors.Is(err, client.ErrPlugin) || err.Error() != "plugin scripted exited when it was asked to prepare the setup (exit status 7)" {
 		t.Errorf("error %v", err)
 	}
 }

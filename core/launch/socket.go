@@ -36,16 +36,16 @@ func newSocket(ctx context.Context) (s socket, err error) {
 		if cause := prereq.Cause(err); cause != nil {
 			return s, client.Failf(err, "%v", cause)
 		}
-		return s, client.Failf(err, "make a folder for the plugin's socket: %v: set TMPDIR to a folder that is there and can be written to", err)
+		return s, client.Failf(err, "create a directory for the plugin's socket: %v: set TMPDIR to an existing, writable directory", err)
 	}
 	if len(filepath.Join(s.folder, socketName)) <= longestSocket {
 		return s, nil
 	}
 	if err := s.remove(); err != nil {
-		return s, client.Failf(err, "remove the folder for the plugin's socket: %v", err)
+		return s, client.Failf(err, "remove the directory for the plugin's socket: %v", err)
 	}
 	if s.folder, err = host.This.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"}); err != nil {
-		return s, client.Failf(err, "the path of %s is too long for a plugin's socket, and %s cannot be used in its place: %v: set TMPDIR to a folder with a shorter path", dir, everywhere, err)
+		return s, client.Failf(err, "the path of %s is too long for a plugin's socket, and %s cannot be used instead: %v: set TMPDIR to a directory with a shorter path", dir, everywhere, err)
 	}
 	return s, nil
 }
@@ -59,11 +59,11 @@ func checkAddress(folder string, addr net.Addr) error {
 	}
 	path := filepath.Clean(addr.String())
 	if filepath.Dir(path) != folder {
-		return fmt.Errorf("it names the socket %q, which is not in $PLUGIN_UNIX_SOCKET_DIR, the folder that it was given", path)
+		return fmt.Errorf("the plugin announced socket %q, which is not in $PLUGIN_UNIX_SOCKET_DIR", path)
 	}
 	info, err := os.Lstat(path)
 	if err != nil || info.Mode().Type() != os.ModeSocket {
-		return fmt.Errorf("it names the socket %q, where there is none", path)
+		return fmt.Errorf("the plugin announced socket %q, but there is no socket at that path", path)
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func TestRejectsAndKeepsUnexpectedSockets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
 			_, err := launch.Launch(t.Context(), "x", script(t, line+"\nexec sleep 60"), launch.Options{})
-			if !errors.Is(err, client.ErrPlugin) || !strings.Contains(err.Error(), "it names the socket") {
+			if !errors.Is(err, client.ErrPlugin) || !strings.Contains(err.Error(), "the plugin announced socket") {
 				t.Errorf("error %v", err)
 			}
 			if content, err := os.ReadFile(precious); string(content) != "content" || err != nil {
@@ -74,7 +74,7 @@ func TestSocketDirectory(t *testing.T) {
 		path := script(t, "exit 0")
 		t.Setenv("TMPDIR", "/nowhere")
 		_, err := launch.Launch(t.Context(), "x", path, launch.Options{})
-		if !errors.Is(err, client.ErrPlugin) || !strings.Contains(err.Error(), "/nowhere") || !strings.HasSuffix(err.Error(), "set TMPDIR to a folder that is there and can be written to") {
+		if !errors.Is(err, client.ErrPlugin) || !strings.Contains(err.Error(), "/nowhere") || !strings.HasSuffix(err.Error(), "set TMPDIR to an existing, writable directory") {
 			t.Errorf("error %v", err)
 		}
 	})

@@ -25,7 +25,7 @@ import (
 )
 
 // ErrDataFolder matches errors about an unusable data directory.
-var ErrDataFolder = errors.New("data folder")
+var ErrDataFolder = errors.New("data directory")
 
 const (
 	fsyncTries = 50
@@ -89,9 +89,9 @@ func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 func CheckName(dir string) error {
 	switch {
 	case !utf8.ValidString(dir):
-		return fmt.Errorf("the name of the folder %q is not UTF-8", dir)
+		return fmt.Errorf("directory name %q is not UTF-8", dir)
 	case strings.ContainsFunc(dir, unicode.IsControl):
-		return fmt.Errorf("the name of the folder %q has a line break or another control character in it", dir)
+		return fmt.Errorf("directory name %q contains a line break or another control character", dir)
 	}
 	return nil
 }

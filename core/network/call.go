@@ -232,8 +232,8 @@ func (h *hubProcess) lost(err error) error {
 	}
 	select {
 	case <-h.ended:
-		return fmt.Errorf("the network has ended: %s", h.said())
+		return fmt.Errorf("the virtual network's process exited: %s", h.said())
 	case <-time.After(time.Second): // the kernel needs some time to tear the hub down
-		return fmt.Errorf("the network does not answer: %w", err)
+		return fmt.Errorf("the virtual network is not responding: %w", err)
 	}
 }

@@ -46,7 +46,7 @@ func (h *Host) Dial(ctx context.Context, network, address string) (net.Conn, err
 func (h *Host) Listen(ctx context.Context, network, address string) (net.Listener, error) {
 	f, err := h.open(ctx, request{Listen: &socket{h.number, network, address}})
 	if err != nil {
-		return nil, fmt.Errorf("listen at %s on host %d: %w", address, h.number, err)
+		return nil, fmt.Errorf("listen on %s on host %d: %w", address, h.number, err)
 	}
 	defer f.Close()
 	return net.FileListener(f)
@@ -105,7 +105,7 @@ type Process struct {
 // descendants, and they are killed when it exits.
 func (h *Host) Start(ctx context.Context, c Command) (*Process, error) {
 	if len(c.Args) == 0 {
-		return nil, errors.New("start a process: no program is named")
+		return nil, errors.New("start a process: empty command")
 	}
 	if c.Env == nil {
 		c.Env = os.Environ()
@@ -125,7 +125,7 @@ func (h *Host) Start(ctx context.Context, c Command) (*Process, error) {
 		}
 	}
 	if len(files) >= mostFiles {
-		return nil, fmt.Errorf("start %s: a process can be given %d files, not %d", c.Args[0], mostFiles-1, len(files))
+		return nil, fmt.Errorf("start %s: a process can inherit at most %d files, got %d", c.Args[0], mostFiles-1, len(files))
 	}
 	p := &Process{ended: make(chan struct{})}
 	if p.conversation, err = h.hub.begin(request{Run: &run{h.number, h.clock, c}}, files...); err == nil {

@@ -131,7 +131,7 @@ func (h *hub) build(hosts int) error {
 	for range hosts {
 		n, err := newNamespace()
 		if err != nil {
-			return fmt.Errorf("make a network namespace: %w", err)
+			return fmt.Errorf("create a network namespace: %w", err)
 		}
 		h.hosts = append(h.hosts, n)
 	}

@@ -39,11 +39,11 @@ type Shape struct {
 func (s Shape) refuse() error {
 	switch {
 	case s.Delay < 0 || s.Jitter < 0 || s.Jitter > s.Delay:
-		return fmt.Errorf("a delay of %v with a jitter of %v: a frame cannot arrive before it was sent", s.Delay, s.Jitter)
+		return fmt.Errorf("invalid delay %v with jitter %v: want 0 <= jitter <= delay", s.Delay, s.Jitter)
 	case !(s.Loss >= 0 && s.Loss <= 1):
-		return fmt.Errorf("a loss of %v: it is a share, from 0 to 1", s.Loss)
+		return fmt.Errorf("invalid packet loss %v: want a fraction from 0 to 1", s.Loss)
 	case !(s.Rate >= 0):
-		return fmt.Errorf("a rate of %v bits a second is less than nothing", s.Rate)
+		return fmt.Errorf("invalid rate %v bit/s: want 0 or more", s.Rate)
 	}
 	return nil
 }
@@ -79,7 +79,7 @@ func (n *Network) Shape(ctx context.Context, s Shape, ways ...Way) error {
 func (n *Network) change(ctx context.Context, c change) error {
 	for _, w := range c.Ways {
 		if w.From == w.To || min(w.From, w.To) < 0 || max(w.From, w.To) >= len(n.Hosts) {
-			return fmt.Errorf("there is no link from host %d to host %d of %d", w.From, w.To, len(n.Hosts))
+			return fmt.Errorf("there is no link from host %d to host %d in a network of %d hosts", w.From, w.To, len(n.Hosts))
 		}
 	}
 	_, err := n.hub.ask(ctx, request{Change: &c})

@@ -41,7 +41,7 @@ func connect(hosts []*namespace) (*links, error) {
 	attributes.Name = "links"
 	bridge := &netlink.Bridge{LinkAttrs: attributes, MulticastSnooping: &off}
 	if err := add(bridge); err != nil {
-		return nil, fmt.Errorf("make a bridge: %w", err)
+		return nil, fmt.Errorf("create a bridge: %w", err)
 	}
 	l := &links{hosts: hosts, state: map[Way]state{}}
 	for i, host := range hosts {
@@ -53,7 +53,7 @@ func connect(hosts []*namespace) (*links, error) {
 	}
 	var err error
 	if l.filter, err = newFilter(l.ports); err != nil {
-		return nil, fmt.Errorf("make a filter with nftables: %w", err)
+		return nil, fmt.Errorf("create an nftables filter: %w", err)
 	}
 	l.shaper, err = newShaper(l.ports)
 	return l, err

@@ -24,7 +24,7 @@ const Most = 32
 
 // ErrImpossible matches errors that mean the current user cannot create a network on this
 // machine.
-var ErrImpossible = errors.New("no network can be made here")
+var ErrImpossible = errors.New("cannot create a virtual network on this machine")
 
 // Options configures a network.
 type Options struct {
@@ -54,7 +54,7 @@ func Start(ctx context.Context, o Options) (*Network, error) {
 	}
 	hub, err := startHub(o.Hub)
 	if err != nil {
-		return nil, fmt.Errorf("make a network: %w", explain(err))
+		return nil, fmt.Errorf("create a virtual network: %w", explain(err))
 	}
 	n := &Network{hub: hub}
 	for i, host := range o.Hosts {
@@ -62,7 +62,7 @@ func Start(ctx context.Context, o Options) (*Network, error) {
 	}
 	if _, err := hub.ask(ctx, request{Build: len(o.Hosts)}); err != nil {
 		n.Close()
-		return nil, fmt.Errorf("make a network: %w", explain(err))
+		return nil, fmt.Errorf("create a virtual network: %w", explain(err))
 	}
 	return n, nil
 }

@@ -452,11 +452,11 @@ func TestHubErrors(t *testing.T) {
 	if _, err := n.Hosts[0].Dial(ctx, "tcp", n.Hosts[1].Address.String()+":1"); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("a cut link: %v", err)
 	}
-	if err := n.Cut(t.Context(), network.Way{From: 0, To: 2}); err == nil || err.Error() != "there is no link from host 0 to host 2 of 2" {
+	if err := n.Cut(t.Context(), network.Way{From: 0, To: 2}); err == nil || err.Error() != "there is no link from host 0 to host 2 in a network of 2 hosts" {
 		t.Error(err)
 	}
 	n.Close()
-	if err := n.Cut(t.Context(), network.Way{From: 0, To: 1}); err == nil || err.Error() != "the network has ended: signal: killed" {
+	if err := n.Cut(t.Context(), network.Way{From: 0, To: 1}); err == nil || err.Error() != "the virtual network's process exited: signal: killed" {
 		t.Error(err)
 	}
 }

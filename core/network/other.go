@@ -8,7 +8,7 @@ import "errors"
 func Main() {}
 
 func startHub(string) (*hubProcess, error) {
-	return nil, errors.New("hosts of one machine need Linux")
+	return nil, errors.New("virtual hosts need Linux")
 }
 
 func explain(err error) error { return err }

@@ -31,9 +31,9 @@ func (c Cost) String() string {
 		name string
 		Passage
 	}{{"loopback", c.Loopback}, {"a link", c.Link}, {fmt.Sprintf("a link shaped to %v", c.Delay), c.Shaped}} {
-		text += fmt.Sprintf("%s: a round trip in %v, %.2f GB/s\n", p.name, p.RoundTrip.Round(100*time.Nanosecond), p.Throughput/1e9)
+		text += fmt.Sprintf("%s: RTT %v, %.2f GB/s\n", p.name, p.RoundTrip.Round(100*time.Nanosecond), p.Throughput/1e9)
 	}
-	return text + fmt.Sprintf("processor time of a shaped frame: %v\n", c.Processor.Round(100*time.Nanosecond))
+	return text + fmt.Sprintf("CPU time per shaped frame: %v\n", c.Processor.Round(100*time.Nanosecond))
 }
 
 const (

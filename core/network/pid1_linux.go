@@ -63,7 +63,7 @@ func obey(c *conversation, command int) {
 // begin mounts /proc for the new PID namespace and starts the command.
 func begin(clock, files string, args []string) (pid int, err error) {
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
-		return 0, fmt.Errorf("keep mounts to the host: %w", err)
+		return 0, fmt.Errorf("make the host's mounts private: %w", err)
 	}
 	if err := unix.Mount("proc", "/proc", "proc", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC, ""); err != nil {
 		return 0, fmt.Errorf("mount /proc for the host: %w", err)
@@ -97,7 +97,7 @@ func shiftClock(by string) error {
 		return err
 	}
 	if err := unix.Unshare(unix.CLONE_NEWTIME); err != nil {
-		return fmt.Errorf("make a time namespace: %w", err)
+		return fmt.Errorf("create a time namespace: %w", err)
 	}
 	t := unix.NsecToTimespec(int64(ahead))
 	offsets := fmt.Sprintf("monotonic %d %d\nboottime %d %d\n", t.Sec, t.Nsec, t.Sec, t.Nsec)

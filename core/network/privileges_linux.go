@@ -29,7 +29,7 @@ func explain(err error) error {
 		return err // the program cannot be started
 	}
 	return errkind.Errorf(ErrImpossible, "%w: the kernel must have namespaces, veth, bridge, packet sockets and nftables: "+
-		"have root load the modules veth, bridge, af_packet and nf_tables", err)
+		"as root, load the modules veth, bridge, af_packet and nf_tables", err)
 }
 
 // settings lists the sysctls that can deny namespaces to unprivileged users.
@@ -43,13 +43,13 @@ var settings = []struct{ name, refuses, permits string }{
 // permit returns advice on getting permission to create namespaces.
 func permit() string {
 	if mayMakeNamespaces() {
-		return "what this process runs in refuses namespaces also to root: start the container with --privileged"
+		return "this environment does not allow namespaces, even for root: start the container with --privileged"
 	}
 	for _, s := range settings {
 		value, err := os.ReadFile("/proc/sys/" + strings.ReplaceAll(s.name, ".", "/"))
 		if err == nil && strings.TrimSpace(string(value)) == s.refuses {
-			return "hosts of one machine need root, or user namespaces, which this machine refuses: have root execute sysctl " + s.name + "=" + s.permits
+			return "virtual hosts need root or user namespaces, which are disabled on this machine: as root, run sysctl " + s.name + "=" + s.permits
 		}
 	}
-	return "hosts of one machine need root, or user namespaces, which this machine refuses: in a container, start it with --privileged"
+	return "virtual hosts need root or user namespaces, which are disabled on this machine: in a container, start it with --privileged"
 }

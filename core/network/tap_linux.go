@@ -34,7 +34,7 @@ func (t *tap) open(port int) (err error) {
 	}
 	if err != nil {
 		unix.Close(t.socket)
-		return fmt.Errorf("make a packet socket: %w", err)
+		return fmt.Errorf("create a packet socket: %w", err)
 	}
 	return nil
 }
@@ -66,11 +66,11 @@ func (t *tap) choose() error {
 func packetSocket() (int, error) {
 	socket, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
 	if err != nil {
-		return 0, fmt.Errorf("make a packet socket: %w", err)
+		return 0, fmt.Errorf("create a packet socket: %w", err)
 	}
 	if err := unix.SetsockoptInt(socket, unix.SOL_PACKET, unix.PACKET_VNET_HDR, 1); err != nil {
 		unix.Close(socket)
-		return 0, fmt.Errorf("make a packet socket: %w", err)
+		return 0, fmt.Errorf("create a packet socket: %w", err)
 	}
 	for _, room := range [][2]int{{unix.SO_RCVBUFFORCE, unix.SO_RCVBUF}, {unix.SO_SNDBUFFORCE, unix.SO_SNDBUF}} {
 		if unix.SetsockoptInt(socket, unix.SOL_SOCKET, room[0], socketRoom) != nil {

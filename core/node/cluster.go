@@ -78,7 +78,7 @@ func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside C
 
 func newCluster(g *ground, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
 	if len(nodes) != len(g.places) {
-		return nil, fmt.Errorf("%d nodes for %d places", len(nodes), len(g.places))
+		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(g.places))
 	}
 	c := &Cluster{inside: inside, report: report, ground: g}
 	for i, n := range nodes {
@@ -93,25 +93,25 @@ func newCluster(g *ground, nodes []driver.Node, inside Controller, report func(E
 // add validates a node and adds it to the cluster.
 func (c *Cluster) add(m *member) error {
 	if len(m.Command) == 0 && (c.inside == nil || len(m.Helpers) > 0) {
-		return errors.New("has no command, and nothing controls nodes inside the plugin")
+		return errors.New("has no command, and the plugin cannot run it in-process")
 	}
 	if slices.Contains(c.Names(), m.Name) {
-		return errors.New("is there twice")
+		return errors.New("is listed twice")
 	}
 	if m.place.Host != Host && !strings.Contains(m.Endpoint, m.place.Host) {
-		return fmt.Errorf("is to be reached at %s, though its place is on %s", m.Endpoint, m.place.Host)
+		return fmt.Errorf("has endpoint %s, but was placed on %s", m.Endpoint, m.place.Host)
 	}
 	for _, name := range m.After {
 		before, err := c.member(name)
 		if err != nil {
-			return fmt.Errorf("is to be started after %s, which does not stand before it", name)
+			return fmt.Errorf("must start after %s, which is not listed before it", name)
 		}
 		m.after = append(m.after, before)
 	}
 	names := map[string]bool{"": true, mainProcess: true}
 	for _, h := range m.Helpers {
 		if names[h.Name] || filepath.Base(h.Name) != h.Name || len(h.Command) == 0 {
-			return fmt.Errorf("has a helper %q without a command or a name of its own", h.Name)
+			return fmt.Errorf("has a helper %q without a command or a valid, unique name", h.Name)
 		}
 		names[h.Name] = true
 	}
@@ -229,7 +229,7 @@ func (c *Cluster) end(ctx context.Context, name string, kind EventKind) error {
 	defer m.control.Unlock()
 	processes, running := m.state()
 	if !running {
-		return fmt.Errorf("node %s does not run", name)
+		return fmt.Errorf("node %s is not running", name)
 	}
 	switch {
 	case len(m.Command) == 0 && kind == Killed:
@@ -245,7 +245,7 @@ func (c *Cluster) end(ctx context.Context, name string, kind EventKind) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("end node %s: %w", name, err)
+		return fmt.Errorf("stop node %s: %w", name, err)
 	}
 	m.rest()
 	c.event(kind, name, "")
@@ -259,7 +259,7 @@ func (c *Cluster) LoseNode(ctx context.Context, name string) error {
 		return err
 	}
 	if !filepath.IsLocal(m.Data) {
-		return fmt.Errorf("node %s does not say in which folder its data is", name)
+		return fmt.Errorf("node %s does not declare its data directory", name)
 	}
 	if err := c.KillNode(ctx, name); err != nil {
 		return err
@@ -282,7 +282,7 @@ func (c *Cluster) PauseNode(name string) error {
 	defer m.control.Unlock()
 	processes, running := m.state()
 	if !running || len(processes) == 0 {
-		return fmt.Errorf("pause node %s: it has no process that runs", name)
+		return fmt.Errorf("pause node %s: it has no running process", name)
 	}
 	m.pause(true)
 	for _, p := range processes {
@@ -309,7 +309,7 @@ func (c *Cluster) ResumeNode(ctx context.Context, name string) error {
 	}
 	m.control.Unlock()
 	if !running || len(processes) == 0 {
-		return fmt.Errorf("resume node %s: it has no process that runs", name)
+		return fmt.Errorf("resume node %s: it has no running process", name)
 	}
 	return c.awaitReady(ctx, m, processes[len(processes)-1], m.Ready)
 }
@@ -322,7 +322,7 @@ func (c *Cluster) AwaitNode(ctx context.Context, name string) error {
 	}
 	processes, running := m.state()
 	if !running || len(processes) == 0 {
-		return fmt.Errorf("node %s has no process that runs", name)
+		return fmt.Errorf("node %s has no running process", name)
 	}
 	return c.awaitReady(ctx, m, processes[len(processes)-1], m.Ready)
 }
@@ -387,7 +387,7 @@ func (c *Cluster) hide(text string) string {
 func (c *Cluster) member(name string) (*member, error) {
 	i := slices.IndexFunc(c.nodes, func(m *member) bool { return m.Name == name })
 	if i < 0 {
-		return nil, fmt.Errorf("there is no node %s; there are %s", name, strings.Join(c.Names(), ", "))
+		return nil, fmt.Errorf("unknown node %s; the nodes are %s", name, strings.Join(c.Names(), ", "))
 	}
 	return c.nodes[i], nil
 }

@@ -177,7 +177,7 @@ func TestStartStopAndKillNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	seen.wait(t, "node-started a, node-ready a, node-stopped a, node-started a, node-ready a, node-killed a, node-started a, node-ready a, node-exited a")
-	if err := c.StartNode(t.Context(), "b"); err == nil || !strings.Contains(err.Error(), "there is no node b; there are a") {
+	if err := c.StartNode(t.Context(), "b"); err == nil || !strings.Contains(err.Error(), "unknown node b; the nodes are a") {
 		t.Errorf("unknown node: %v", err)
 	}
 }
@@ -187,7 +187,7 @@ func TestNodeNeverReady(t *testing.T) {
 		command []string
 		want    string
 	}{
-		"ends at once": {[]string{"/bin/sh", "-c", "echo reading config; echo no disk >&2; exit 3"}, "node a ended before it served (exit status 3); its log ends:\nreading config\nno disk"},
+		"ends at once": {[]string{"/bin/sh", "-c", "echo reading config; echo no disk >&2; exit 3"}, "node a exited before it was ready (exit status 3); its log ends:\nreading config\nno disk"},
 		"never serves": {[]string{"/bin/sh", "-c", "echo waiting for friends; exec sleep 60"}, "); its log ends:\nwaiting for friends"},
 		"no program":   {[]string{"/nowhere/server"}, "start node a: fork/exec /nowhere/server: no such file or directory"},
 	}
@@ -292,7 +292,7 @@ func stateOf(t *testing.T, pid int) string {
 
 func TestPauseNode(t *testing.T) {
 	c, seen, _ := one(t)
-	if err := c.PauseNode("a"); err == nil || err.Error() != "pause node a: it has no process that runs" {
+	if err := c.PauseNode("a"); err == nil || err.Error() != "pause node a: it has no running process" {
 		t.Errorf("PauseNode: %v", err)
 	}
 	if err := c.Start(t.Context()); err != nil {

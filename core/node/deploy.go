@@ -53,7 +53,7 @@ func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 		return nil, err
 	}
 	within := cmp.Or(d.Within, ReadyWithin)
-	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("%v have passed", within))
+	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("timed out after %v", within))
 	defer cancel()
 	err = c.Start(ctx)
 	if err == nil && d.Initiate != nil {
@@ -125,7 +125,7 @@ func (d Deployment) provision(ctx context.Context, g *ground) (*Cluster, error) 
 			command = append(command, h.Command...)
 		}
 		if slices.ContainsFunc(command, func(arg string) bool { return strings.Contains(arg, d.Setup.Secret) }) {
-			return nil, fmt.Errorf("node %s has the cluster's secret in a command, which everybody on this machine can read: report this to the plugin's author", n.Name)
+			return nil, fmt.Errorf("node %s has the cluster's secret in a command line, which every user of this machine can read: report this to the plugin's author", n.Name)
 		}
 	}
 	c, err := newCluster(g, nodes, d.Inside, d.Report)
@@ -145,7 +145,7 @@ func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 	var placed errgroup.Group
 	for _, m := range c.nodes {
 		if len(m.Command) == 0 && m.host != host.This {
-			return fmt.Errorf("node %s lives inside the plugin, on this machine: choose a setup whose nodes are processes, or no hosts for them", m.Name)
+			return fmt.Errorf("node %s runs inside the plugin on this machine: choose a setup whose nodes are separate processes, or do not place the nodes on hosts", m.Name)
 		}
 		commands := [][]string{m.Command}
 		for _, h := range m.Helpers {
@@ -163,7 +163,7 @@ func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 		}
 	}
 	if err := placed.Wait(); err != nil {
-		return fmt.Errorf("place the plugin's binary where its nodes run: %w", err)
+		return fmt.Errorf("copy the plugin's binary to the node hosts: %w", err)
 	}
 	return nil
 }

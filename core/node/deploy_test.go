@@ -124,7 +124,7 @@ func TestNodesStartInOrder(t *testing.T) {
 		t.Errorf("%v", err)
 	}
 	_, seen, err := deploy(t, 3, chain("/bin/sh", "-c", "echo no disk; exit 3"), nil)
-	if want := "node node-1 ended before it served (exit status 3); its log ends:\nno disk"; err == nil || err.Error() != want {
+	if want := "node node-1 exited before it was ready (exit status 3); its log ends:\nno disk"; err == nil || err.Error() != want {
 		t.Errorf("%v, want %s", err, want)
 	}
 	if strings.Contains(seen.seen(), "node-started node-2") {
@@ -219,11 +219,11 @@ func TestLeftoverProcessesAreKilled(t *testing.T) {
 func TestRejectsInvalidNodeDescriptions(t *testing.T) {
 	run := []string{"server"}
 	cases := map[string][]driver.Node{
-		"node b is there twice": {{Name: "b", Command: run}, {Name: "b", Command: run}},
-		"node a is to be started after b, which does not stand before it":  {{Name: "a", Command: run, After: []string{"b"}}, {Name: "b", Command: run}},
-		"node a has a helper \"\" without a command or a name of its own":  {{Name: "a", Command: run, Helpers: []driver.Process{{Command: run}}}},
-		"node a has a helper \"x\" without a command or a name of its own": {{Name: "a", Command: run, Helpers: []driver.Process{{Name: "x", Command: run}, {Name: "x", Command: run}}}},
-		"node a has no command, and nothing controls nodes inside":         {{Name: "a"}},
+		"node b is listed twice":                                              {{Name: "b", Command: run}, {Name: "b", Command: run}},
+		"node a must start after b, which is not listed before it":            {{Name: "a", Command: run, After: []string{"b"}}, {Name: "b", Command: run}},
+		"node a has a helper \"\" without a command or a valid, unique name":  {{Name: "a", Command: run, Helpers: []driver.Process{{Command: run}}}},
+		"node a has a helper \"x\" without a command or a valid, unique name": {{Name: "a", Command: run, Helpers: []driver.Process{{Name: "x", Command: run}, {Name: "x", Command: run}}}},
+		"node a has no command, and the plugin cannot run it in-process":      {{Name: "a"}},
 	}
 	for want, nodes := range cases {
 		_, err := NewCluster(t.TempDir(), nodes, make([]driver.Place, len(nodes)), nil, nil)

@@ -17,7 +17,7 @@ import (
 )
 
 // ErrNoDisks matches errors that mean disk fault injection is not available on a machine.
-var ErrNoDisks = errors.New("no disks that fail")
+var ErrNoDisks = errors.New("disk faults are unavailable")
 
 // maxReason is the maximum number of bytes of the disk server's log to show in an error.
 const maxReason = 1000
@@ -29,7 +29,7 @@ func (c *Cluster) layDisks(ctx context.Context) error {
 	disks := map[host.Host][]disk.Options{}
 	for _, m := range c.nodes {
 		if m.host != host.This && !m.host.About().Here {
-			return errkind.Errorf(ErrNoDisks, "node %s runs on another host, and only this machine has disks that fail: take the hosts of nodes away", m.Name)
+			return errkind.Errorf(ErrNoDisks, "node %s runs on another host, but disk faults work only on this machine: run the nodes locally", m.Name)
 		}
 		if len(m.Command) > 0 {
 			disks[m.host] = append(disks[m.host], disk.Options{Folder: m.place.Dir})
@@ -91,7 +91,7 @@ func serveDisks(ctx context.Context, on host.Host, disks []disk.Options) (*disk.
 		select {
 		case <-p.Ended():
 			said, _ := on.ReadFile(ctx, program+".log", 0, maxReason)
-			return nil, fmt.Errorf("what serves disks has ended (%s): %s", p.How(), strings.TrimSpace(string(said)))
+			return nil, fmt.Errorf("the FUSE server for disk faults exited (%s): %s", p.How(), strings.TrimSpace(string(said)))
 		case <-ctx.Done():
 			p.Signal(syscall.SIGKILL)
 			return nil, errors.Join(err, ctx.Err())
@@ -108,7 +108,7 @@ func (c *Cluster) Disk(name string) (*disk.Disk, error) {
 	}
 	served := c.disks[m.host]
 	if served == nil || len(m.Command) == 0 {
-		return nil, fmt.Errorf("node %s has no disk of its own", name)
+		return nil, fmt.Errorf("node %s has no fault injection disk", name)
 	}
 	return served.Disk(m.place.Dir), nil
 }
@@ -148,9 +148,9 @@ func (c *Cluster) LosePower(ctx context.Context, name string) error {
 	}
 	lost, err := d.PowerLoss(disk.Loss{})
 	if err != nil {
-		return fmt.Errorf("take the power from the disk of node %s: %w", name, err)
+		return fmt.Errorf("simulate power loss on the disk of node %s: %w", name, err)
 	}
-	c.event(PowerLost, name, fmt.Sprintf("%d changes of names and %d bytes in %d files had not reached the disk", lost.Names, lost.Bytes, lost.Files))
+	c.event(PowerLost, name, fmt.Sprintf("%d directory changes and %d bytes in %d files had not reached the disk", lost.Names, lost.Bytes, lost.Files))
 	return nil
 }
 

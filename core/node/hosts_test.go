@@ -93,8 +93,8 @@ func TestNodesOnSeveralHosts(t *testing.T) {
 func TestMutuallyUnreachableHosts(t *testing.T) {
 	hosts := []host.Host{host.NewLocal(host.About{Name: "n1", Address: "127.0.0.2"}), host.NewLocal(host.About{Name: "n2", Address: "203.0.113.7"})}
 	for want, of := range map[string][]host.Host{
-		"the nodes on n1 would listen at 127.0.0.2, where those on n2 do not reach them":    hosts,
-		"203.0.113.7 is no address of its own: name one that the others reach of 127.0.0.1": hosts[1:],
+		"the nodes on n1 would listen on 127.0.0.2, which the nodes on n2 cannot reach":                        hosts,
+		"203.0.113.7 is not an address of this host: choose one that the other hosts can reach from 127.0.0.1": hosts[1:],
 	} {
 		_, _, err := deploy(t, 1, nil, func(d *Deployment) { d.Hosts = of })
 		if err == nil || !strings.HasPrefix(err.Error(), want) {
@@ -108,9 +108,9 @@ func TestHostsWithMissingRequirements(t *testing.T) {
 	n1, _ := other(t, "n1", "127.0.0.2")
 	on := func(d *Deployment) { d.Hosts, d.Inside = []host.Host{n1}, &insider{} }
 	for want, node := range map[string]driver.Node{
-		"start node a: host n1: there is no /nowhere/java: install what it belongs to there, under the same path": {Command: []string{"/nowhere/java"}},
-		"node a lives inside the plugin, on this machine":                                                         {},
-		"node a is to be reached at 127.0.0.1:7, though its place is on 127.0.0.2":                                {Command: []string{"x"}, Endpoint: "127.0.0.1:7"},
+		"start node a: host n1: /nowhere/java not found: install it on that host, under the same path": {Command: []string{"/nowhere/java"}},
+		"node a runs inside the plugin on this machine":                                                {},
+		"node a has endpoint 127.0.0.1:7, but was placed on 127.0.0.2":                                 {Command: []string{"x"}, Endpoint: "127.0.0.1:7"},
 	} {
 		_, _, err := deploy(t, 1, func(_ driver.Setup, places []driver.Place) []driver.Node {
 			node.Name = "a"

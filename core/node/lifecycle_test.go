@@ -157,7 +157,7 @@ func TestNodesInPluginProcess(t *testing.T) {
 	}
 	seen.wait(t, "node-stopped a, node-started a, node-ready a, node-killed a")
 	inside.fail = errors.New("plugin has gone")
-	if err := c.StopNode(t.Context(), "b"); err == nil || err.Error() != "end node b: plugin has gone" {
+	if err := c.StopNode(t.Context(), "b"); err == nil || err.Error() != "stop node b: plugin has gone" {
 		t.Errorf("StopNode: %v", err)
 	}
 	if running := c.Running(); len(running) != 1 || running[0] != "b" {
@@ -183,7 +183,7 @@ func TestCloseCancelsStart(t *testing.T) {
 	if err := c.Close(false); err != nil {
 		t.Error(err)
 	}
-	if err := <-started; err == nil || !strings.Contains(err.Error(), "node a ended before it served (signal: killed)") {
+	if err := <-started; err == nil || !strings.Contains(err.Error(), "node a exited before it was ready (signal: killed)") {
 		t.Errorf("Start: %v", err)
 	}
 	if err := c.StartNode(t.Context(), "a"); !errors.Is(err, errClosed) {
@@ -288,7 +288,7 @@ func TestErrorShowsLogOfLatestStartOnly(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.nodes[0].Ready = driver.Probe{Address: c.Endpoints()[0]}
-	if err := c.StartNode(t.Context(), "a"); err == nil || err.Error() != "node a ended before it served (exit status 4); its log is empty" {
+	if err := c.StartNode(t.Context(), "a"); err == nil || err.Error() != "node a exited before it was ready (exit status 4); its log is empty" {
 		t.Errorf("StartNode: %v", err)
 	}
 }
@@ -297,7 +297,7 @@ func TestFilesStayInNodeDirectory(t *testing.T) {
 	for _, name := range []string{"../x", "/tmp/x", ""} {
 		c, _, _ := one(t)
 		c.nodes[0].Files = map[string]string{name: "x"}
-		if err := c.Start(t.Context()); err == nil || !strings.Contains(err.Error(), "not below the node's folder") {
+		if err := c.Start(t.Context()); err == nil || !strings.Contains(err.Error(), "outside the node's directory") {
 			t.Errorf("file %q: %v", name, err)
 		}
 	}

@@ -50,7 +50,7 @@ func (m *member) begin() error {
 	case m.closed:
 		return errClosed
 	case m.running:
-		return errors.New("it runs already")
+		return errors.New("it is already running")
 	}
 	m.processes, m.lost, m.paused = nil, nil, false
 	return nil
@@ -65,7 +65,7 @@ func (m *member) add(p *process) error {
 	case m.closed:
 		return errClosed
 	case m.lost != nil:
-		return fmt.Errorf("%s has ended (%s)", m.lost.name, m.lost.How())
+		return fmt.Errorf("%s has exited (%s)", m.lost.name, m.lost.How())
 	}
 	if p != nil {
 		m.processes = append(m.processes, p)
@@ -230,7 +230,7 @@ func (m *member) command() []string {
 func (m *member) writeFiles(ctx context.Context) error {
 	for name, content := range m.Files {
 		if !filepath.IsLocal(name) {
-			return fmt.Errorf("node %s: the plugin wants to write %s, which is not below the node's folder", m.Name, name)
+			return fmt.Errorf("node %s: the plugin wants to write %s, which is outside the node's directory", m.Name, name)
 		}
 		if err := m.host.WriteFile(ctx, filepath.Join(m.place.Dir, name), []byte(content)); err != nil {
 			return fmt.Errorf("node %s: %w", m.Name, err)

@@ -94,7 +94,7 @@ func checkAddresses(hosts []host.Host) error {
 	if len(near) == 0 || len(far) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the nodes on %s would listen at %s, where those on %s do not reach them: name the host's address in their network", near[0].Name, near[0].Address, far[0].Name)
+	return fmt.Errorf("the nodes on %s would listen on %s, which the nodes on %s cannot reach: specify the host's address on their shared network", near[0].Name, near[0].Address, far[0].Name)
 }
 
 // leave releases the ports, and removes the directories unless keep is set.
@@ -111,7 +111,7 @@ func (g *ground) leave(keep bool) error {
 	for _, f := range g.folders {
 		// A lost host removes the directory itself.
 		if err := f.on.RemoveFolder(context.Background(), f.path); err != nil && !errors.Is(err, host.ErrLost) {
-			errs = append(errs, fmt.Errorf("remove the nodes' folder: %w: remove it by hand", err))
+			errs = append(errs, fmt.Errorf("remove the nodes' directory: %w: remove it by hand", err))
 		}
 	}
 	return errors.Join(errs...)

@@ -69,7 +69,7 @@ func (a asker) ask(ctx context.Context, p driver.Probe) error {
 	case "grpc", "grpcs":
 		return a.health(ctx, address, secure)
 	}
-	return fmt.Errorf("nobody can be asked by %s: use tls, http, https, grpc, grpcs, or host:port alone", scheme)
+	return fmt.Errorf("unsupported probe scheme %s: use tls, http, https, grpc, grpcs, or host:port alone", scheme)
 }
 
 // secured builds a TLS client configuration from files.
@@ -88,7 +88,7 @@ func (a asker) secured(ctx context.Context, files driver.Files) (*tls.Config, er
 		}
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, fmt.Errorf("there is no certificate in PEM form in %s", files.CA)
+			return nil, fmt.Errorf("no PEM certificate found in %s", files.CA)
 		}
 	}
 	if files.Certificate != "" {
@@ -198,7 +198,7 @@ func expectField(document []byte, path, want string) error {
 	decoder := json.NewDecoder(bytes.NewReader(document))
 	decoder.UseNumber()
 	if err := decoder.Decode(&value); err != nil {
-		return fmt.Errorf("it answered %.60q, which is no JSON", document)
+		return fmt.Errorf("it answered %.60q, which is not JSON", document)
 	}
 	for name := range strings.SplitSeq(path, ".") {
 		var there bool
@@ -224,7 +224,7 @@ func expectField(document []byte, path, want string) error {
 		text = string(written)
 	}
 	if text != cmp.Or(want, text) {
-		return fmt.Errorf("its %s is %.60s", path, text)
+		return fmt.Errorf("its field %s is %.60s", path, text)
 	}
 	return nil
 }

@@ -45,9 +45,9 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready d
 		select {
 		case <-ended:
 			if first := m.first(); first != nil && first != p {
-				return fmt.Errorf("%s was ended before it served, as its process %s had ended (%s)%s", who, first.name, first.How(), c.logEnd(m, first))
+				return fmt.Errorf("%s was stopped before it was ready because its process %s exited (%s)%s", who, first.name, first.How(), c.logEnd(m, first))
 			}
-			return fmt.Errorf("%s ended before it served (%s)%s", who, p.How(), c.logEnd(m, p))
+			return fmt.Errorf("%s exited before it was ready (%s)%s", who, p.How(), c.logEnd(m, p))
 		case <-ctx.Done():
 			return hint.With(hint.LongerReadyTimeout, errkind.Errorf(ErrNotReady, "%s was not ready in time (%w; last attempt: %w)%s", who, context.Cause(ctx), last, c.logEnd(m, p)))
 		case <-tick.C:
@@ -91,7 +91,7 @@ func (c *Cluster) awaitAnswer(ctx context.Context, m *member) error {
 	defer tick.Stop()
 	for {
 		if _, running := m.state(); !running {
-			return errors.New("it does not run")
+			return errors.New("it is not running")
 		}
 		err := m.probe(ctx, m.Ready)
 		if err == nil {
@@ -110,7 +110,7 @@ func (c *Cluster) awaitAnswer(ctx context.Context, m *member) error {
 func (c *Cluster) Leader(ctx context.Context) (string, error) {
 	for _, m := range c.nodes {
 		if m.Leads.Address == "" {
-			return "", fmt.Errorf("the plugin does not say how to see whether node %s leads", m.Name)
+			return "", fmt.Errorf("the plugin defines no leader probe for node %s", m.Name)
 		}
 	}
 	tick := time.NewTicker(readyEvery)
@@ -121,7 +121,7 @@ func (c *Cluster) Leader(ctx context.Context) (string, error) {
 		}
 		select {
 		case <-ctx.Done():
-			return "", fmt.Errorf("no node leads: %w", ctx.Err())
+			return "", fmt.Errorf("no node is the leader: %w", ctx.Err())
 		case <-tick.C:
 		}
 	}

@@ -197,8 +197,8 @@ func TestHostProcesses(t *testing.T) {
 		t.Errorf("it said %q and %q: %s", &out, &err, p.How())
 	}
 	for program, want := range map[string]string{
-		"/nowhere/java": "host n1: there is no /nowhere/java: install what it belongs to there, under the same path",
-		"no-server":     "host n1: there is no no-server: install what it belongs to there, on PATH",
+		"/nowhere/java": "host n1: /nowhere/java not found: install it on that host, under the same path",
+		"no-server":     "host n1: no-server not found: install it on that host, on PATH",
 	} {
 		if _, err := h.Start(ctx, host.Command{Args: []string{program}, Dir: dir}); err == nil || err.Error() != want {
 			t.Errorf("%v\nwant %s", err, want)
@@ -234,7 +234,7 @@ func TestProgramIsUploadedOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = h.PlaceProgram(t.Context(), &host.Program{Name: "/x/benchctl-plugin-y", Path: other}, dir+"/y")
-	if want := "host n1: the program benchctl-plugin-y is for aarch64, and the host is x86_64"; err == nil || !strings.HasPrefix(err.Error(), want) {
+	if want := "host n1: the program benchctl-plugin-y is built for aarch64, but the host is x86_64"; err == nil || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("%v\nwant %s", err, want)
 	}
 }

@@ -58,7 +58,7 @@ func (r *remote) failed(ctx context.Context, err error) error {
 	case errors.As(err, &refused):
 		return fmt.Errorf("host %s: %w", r.about.Name, err)
 	case ctx.Err() != nil:
-		return fmt.Errorf("host %s has not answered: %w", r.about.Name, context.Cause(ctx))
+		return fmt.Errorf("host %s did not respond: %w", r.about.Name, context.Cause(ctx))
 	case !r.session.IsClosed():
 		return fmt.Errorf("host %s: %w", r.about.Name, err)
 	}
@@ -71,9 +71,9 @@ func (l *lost) Is(err error) bool { return err == host.ErrLost }
 
 func (l *lost) Error() string {
 	if l.reason == "" {
-		return fmt.Sprintf("host %s cannot be reached any more", l.name)
+		return fmt.Sprintf("host %s is no longer reachable", l.name)
 	}
-	return fmt.Sprintf("host %s cannot be reached any more: %s", l.name, l.reason)
+	return fmt.Sprintf("host %s is no longer reachable: %s", l.name, l.reason)
 }
 
 // open starts a call. Cancelling ctx interrupts I/O on the call's stream until settle is
@@ -184,7 +184,7 @@ func (r *remote) RoundTrip(ctx context.Context, address string) (took time.Durat
 // PlaceProgram uploads the program unless the host has it cached.
 func (r *remote) PlaceProgram(ctx context.Context, p *host.Program, path string) error {
 	if is := machineOf(p.Path); is != 0 && r.about.Machine != 0 && is != r.about.Machine {
-		return fmt.Errorf("host %s: the program %s is for %v, and the host is %v: build the plugin for it, or take hosts of one kind",
+		return fmt.Errorf("host %s: the program %s is built for %v, but the host is %v: build the plugin for the host, or use hosts of the same architecture",
 			r.about.Name, filepath.Base(p.Name), nameOf(is), nameOf(r.about.Machine))
 	}
 	file, sum, size, err := p.Open()

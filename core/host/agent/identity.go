@@ -56,10 +56,10 @@ func (i *Identity) Only(hash string) *tls.Config {
 		SessionTicketsDisabled: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
 			if len(s.PeerCertificates) == 0 {
-				return errors.New("the other side has no key")
+				return errors.New("the peer presented no key")
 			}
 			if is := hashOf(s.PeerCertificates[0]); is != hash {
-				return fmt.Errorf("the other side has the key %s, and not %s", is, hash)
+				return fmt.Errorf("the peer presented key %s, want %s", is, hash)
 			}
 			return nil
 		},

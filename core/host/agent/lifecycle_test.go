@@ -106,7 +106,7 @@ func TestClosedStream(t *testing.T) {
 	eventually(t, "the processes have ended", func() bool { return ended(pids[0]) && ended(pids[1]) })
 	empty(t, dir)
 	<-p.Ended()
-	if want := "host n1 cannot be reached any more"; p.How() != want {
+	if want := "host n1 is no longer reachable"; p.How() != want {
 		t.Errorf("the process has ended: %s; want %s", p.How(), want)
 	}
 	if _, err := h.TakePorts(t.Context(), 1); !errors.Is(err, host.ErrLost) {
@@ -192,7 +192,7 @@ func TestKilledAgent(t *testing.T) {
 	eventually(t, "the processes have ended", func() bool { return ended(pids[0]) && ended(pids[1]) })
 	empty(t, dir)
 	<-p.Ended()
-	if want := "host n1 cannot be reached any more: signal: killed"; p.How() != want {
+	if want := "host n1 is no longer reachable: signal: killed"; p.How() != want {
 		t.Errorf("the process has ended: %s; want %s", p.How(), want)
 	}
 }
@@ -249,7 +249,7 @@ func TestHostWithFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = h.PlaceProgram(t.Context(), &host.Program{Name: "program", Path: large}, dir+"/program")
-	if !errors.Is(err, unix.ENOSPC) || !strings.HasPrefix(err.Error(), "host n1: keep the program program: ") {
+	if !errors.Is(err, unix.ENOSPC) || !strings.HasPrefix(err.Error(), "host n1: store program program: ") {
 		t.Errorf("a large program: %v", err)
 	}
 	if err := h.WriteFile(t.Context(), small+"/x", make([]byte, 1<<20)); !errors.Is(err, unix.ENOSPC) {

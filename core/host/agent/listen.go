@@ -22,7 +22,7 @@ const Listening = "benchctl-agent listens, with the key "
 // await listens on address until the controller with the given key hash connects, and
 // rejects all other clients. It writes the Listening line to tell.
 func await(ctx context.Context, address, controller string, tell io.Writer) (net.Conn, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, comeWithin, fmt.Errorf("nobody has come with the key %s for %v", controller, comeWithin))
+	ctx, cancel := context.WithTimeoutCause(ctx, comeWithin, fmt.Errorf("no controller with key %s connected within %v", controller, comeWithin))
 	defer cancel()
 	me, err := NewIdentity()
 	if err != nil {

@@ -56,7 +56,7 @@ func TestAcceptsOnlyController(t *testing.T) {
 	if err == nil {
 		t.Error("somebody else is let in")
 	}
-	if _, err := tls.Dial("tcp", address, controller.Only(other.Hash())); err == nil || !strings.Contains(err.Error(), "the other side has the key") {
+	if _, err := tls.Dial("tcp", address, controller.Only(other.Hash())); err == nil || !strings.Contains(err.Error(), "the peer presented key") {
 		t.Errorf("another agent is spoken to: %v", err)
 	}
 	conn, err = tls.Dial("tcp", address, controller.Only(string(key)))

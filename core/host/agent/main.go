@@ -20,10 +20,10 @@ import (
 func Main(args []string, stderr io.Writer) int {
 	flags := flag.NewFlagSet("benchctl-agent", flag.ContinueOnError)
 	flags.SetOutput(stderr)
-	address := flags.String("address", "", "the `IP` at which nodes are to listen here; empty: at which ssh came in, else 127.0.0.1")
-	programs := flags.String("programs", "", "the `FOLDER` that keeps the programs which this machine is sent; empty: in the user's folder of caches")
-	listen := flags.String("listen", "", "wait at an `ADDRESS` for the controller; empty: standard input and output lead to it")
-	controller := flags.String("controller", "", "the `HASH` of the key that the controller has, with -listen")
+	address := flags.String("address", "", "the `IP` that nodes listen on (default: the server address of the SSH connection, or 127.0.0.1)")
+	programs := flags.String("programs", "", "the `DIR` that stores uploaded programs (default: in the user's cache directory)")
+	listen := flags.String("listen", "", "listen on `ADDRESS` for the controller (default: use standard input and output)")
+	controller := flags.String("controller", "", "the `HASH` of the controller's key, for use with -listen")
 	if err := flags.Parse(args); err != nil {
 		return 2
 	}

@@ -42,7 +42,7 @@ func (s *server) program(_ context.Context, call *yamux.Stream, of json.RawMessa
 	}
 	if !there {
 		if err := c.take(p, io.LimitReader(call, p.Size)); err != nil {
-			_ = reply(call, nil, fmt.Errorf("keep the program %s: %w", p.Name, err))
+			_ = reply(call, nil, fmt.Errorf("store program %s: %w", p.Name, err))
 			_, _ = io.Copy(io.Discard, call) // the client reads the reply only after sending everything
 			return err
 		}
@@ -107,7 +107,7 @@ func (c *cache) take(p program, from io.Reader) error {
 		return err
 	}
 	if sum := hex.EncodeToString(hash.Sum(nil)); n != p.Size || sum != p.SHA256 {
-		return fmt.Errorf("%d bytes of %d came, with the SHA-256 %s", n, p.Size, sum)
+		return fmt.Errorf("incomplete or corrupt upload: received %d of %d bytes with SHA-256 %s", n, p.Size, sum)
 	}
 	awaitWritten(beginning)
 	path := filepath.Join(c.folder, p.SHA256, filepath.Base(p.Name))

@@ -88,7 +88,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		callClose:        told(func(context.Context, struct{}) error { return s.Close() }),
 	}[q.Call]
 	if does == nil {
-		_ = reply(call, nil, fmt.Errorf("the agent does not know the call %q: it is of another version than benchctl", q.Call))
+		_ = reply(call, nil, fmt.Errorf("unknown agent call %q: the agent and benchctl versions differ", q.Call))
 		return
 	}
 	_ = does(ctx, call, q.Of) // an error means that the stream has ended, so it cannot be reported
@@ -173,7 +173,7 @@ func missing(program string, err error) error {
 	if filepath.Base(program) == program {
 		where = "on PATH"
 	}
-	return fmt.Errorf("there is no %s: install what it belongs to there, %s", program, where)
+	return fmt.Errorf("%s not found: install it on that host, %s", program, where)
 }
 
 // dial tunnels a socket over the call's stream.

@@ -30,22 +30,22 @@ var (
 // dial connects to a pod's agent. It trusts only the key hash that appears in the pod's
 // log.
 func (j *job) dial(ctx context.Context, pod string) (*stream, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, settling, fmt.Errorf("not within %v", settling))
+	ctx, cancel := context.WithTimeoutCause(ctx, settling, fmt.Errorf("timed out after %v", settling))
 	defer cancel()
 	log, key, err := j.serve(ctx, listens, "logs", "--follow", "pod/"+pod, "--container", "agent")
 	if err != nil {
-		return nil, fmt.Errorf("its log does not say that benchctl-agent listens: %w", err)
+		return nil, fmt.Errorf("wait for benchctl-agent to log that it is listening: %w", err)
 	}
 	log.end()
 	forward, address, err := j.serve(ctx, forwards, "port-forward", "--address", "127.0.0.1", "pod/"+pod, fmt.Sprintf(":%d", port))
 	if err != nil {
-		return nil, fmt.Errorf("reach its port: %w", err)
+		return nil, fmt.Errorf("forward the agent's port: %w", err)
 	}
 	dialer := tls.Dialer{Config: j.me.Only(key)}
 	conn, err := dialer.DialContext(ctx, "tcp", address)
 	if err != nil {
 		forward.end()
-		return nil, fmt.Errorf("speak with its agent: %w", err)
+		return nil, fmt.Errorf("connect to the agent: %w", err)
 	}
 	return &stream{conn, forward, j, pod}, nil
 }
@@ -61,7 +61,7 @@ const askWithin = 5 * time.Second
 
 // Reason returns why the connection ended, based on the pod's status.
 func (s *stream) Reason() string {
-	ctx, cancel := context.WithTimeoutCause(context.Background(), askWithin, errors.New("the cluster does not answer"))
+	ctx, cancel := context.WithTimeoutCause(context.Background(), askWithin, errors.New("the Kubernetes API did not respond"))
 	defer cancel()
 	said, err := s.job.run(ctx, nil, "get", "pod", s.pod, "--ignore-not-found", "-o", "json")
 	if err != nil {
@@ -77,5 +77,5 @@ func (s *stream) Reason() string {
 	if why := p.ended(); why != "" {
 		return why
 	}
-	return "the connection was lost, and the pod runs"
+	return "the connection was lost, but the pod is still running"
 }

@@ -84,16 +84,16 @@ func (j *job) create(ctx context.Context, o Options, pods int) (deadline any, er
 			return nil, err
 		}
 		if text, err = j.run(ctx, text, "patch", "--local", "-f", "-", "--type", "strategic", "--patch-file", o.Patch, "-o", "json"); err != nil {
-			return nil, fmt.Errorf("patch the Job by %s: %w", o.Patch, err)
+			return nil, fmt.Errorf("patch the Job with %s: %w", o.Patch, err)
 		}
 	}
 	var made object
 	if err := json.Unmarshal(text, &made); err != nil {
-		return nil, fmt.Errorf("the patched Job: %w", err)
+		return nil, fmt.Errorf("parse the patched Job: %w", err)
 	}
 	spec, is := made["spec"].(object)
 	if !is {
-		return nil, fmt.Errorf("the Job has no spec left: %s removes it", o.Patch)
+		return nil, fmt.Errorf("the patch %s removes the Job's spec", o.Patch)
 	}
 	deadline = spec["activeDeadlineSeconds"]
 	spec["activeDeadlineSeconds"] = int((o.Patience + settling).Seconds())

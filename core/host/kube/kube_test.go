@@ -66,7 +66,7 @@ func TestDeletedPod(t *testing.T) {
 	name := hosts[0].About().Name
 	admin(t, "", "delete", "pod", "--namespace", ns, name, "--wait=false")
 	<-p.Ended()
-	if want := "host " + name + " cannot be reached any more: the pod was deleted"; p.How() != want {
+	if want := "host " + name + " is no longer reachable: the pod was deleted"; p.How() != want {
 		t.Errorf("%s\nwant %s", p.How(), want)
 	}
 	if err := hosts[1].CheckPorts(t.Context()); err != nil {
@@ -113,7 +113,7 @@ func refusal(t *testing.T, o kube.Options) string {
 		}
 		said := err.Error()
 		t.Log(said)
-		silent := strings.HasSuffix(said, "the cluster does not say why") || strings.HasSuffix(said, "it has not been started")
+		silent := strings.HasSuffix(said, "Kubernetes reported no reason") || strings.HasSuffix(said, "it has not been started")
 		if !silent || o.Patience == 0 || o.Patience > time.Minute {
 			return strings.Replace(said, "within "+o.Patience.String(), "within PATIENCE", 1)
 		}
@@ -137,14 +137,14 @@ func TestPodsThatDoNotStart(t *testing.T) {
 		want []string
 	}{
 		"context":   {kube.Options{Context: "nowhere"}, []string{`context "nowhere" does not exist: `, "`kubectl config get-contexts` lists"}},
-		"rights":    {kube.Options{Namespace: "default", Image: image}, []string{`User "user" cannot create resource "jobs"`, "the rights that docs/hosts.md lists"}},
-		"image":     {kube.Options{Image: "127.0.0.1:1/agent:test"}, []string{" does not start: ", "127.0.0.1:1/agent:test"}},
-		"no agent":  {kube.Options{Image: "pause:test"}, []string{" does not start: ", "benchctl-agent"}},
-		"no node":   {kube.Options{Image: image, Patch: nowhere, Patience: 3 * time.Second}, []string{" does not start within PATIENCE: no node takes it: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector"}},
-		"docs":      {kube.Options{Image: image, Patch: patch("docs.yaml", documented(t, "spec:\n  template:")), Patience: 3 * time.Second}, []string{" does not start within PATIENCE: no node takes it: "}},
+		"rights":    {kube.Options{Namespace: "default", Image: image}, []string{`User "user" cannot create resource "jobs"`, "the RBAC permissions listed in docs/hosts.md"}},
+		"image":     {kube.Options{Image: "127.0.0.1:1/agent:test"}, []string{" did not start: ", "127.0.0.1:1/agent:test"}},
+		"no agent":  {kube.Options{Image: "pause:test"}, []string{" did not start: ", "benchctl-agent"}},
+		"no node":   {kube.Options{Image: image, Patch: nowhere, Patience: 3 * time.Second}, []string{" did not start within PATIENCE: it cannot be scheduled: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector"}},
+		"docs":      {kube.Options{Image: image, Patch: patch("docs.yaml", documented(t, "spec:\n  template:")), Patience: 3 * time.Second}, []string{" did not start within PATIENCE: it cannot be scheduled: "}},
 		"no patch":  {kube.Options{Image: image, Patch: "nowhere.yaml"}, []string{"nowhere.yaml: no such file"}},
 		"unknown":   {kube.Options{Image: image, Patch: patch("unknown.yaml", "spec: {template: {spec: {nodeSelektor: {disk: fast}}}}")}, []string{`unknown field "spec.template.spec.nodeSelektor"`}},
-		"bad patch": {kube.Options{Image: image, Patch: patch("bad.yaml", "spec: [")}, []string{"patch the Job by ", "bad.yaml: kubectl says: "}},
+		"bad patch": {kube.Options{Image: image, Patch: patch("bad.yaml", "spec: [")}, []string{"patch the Job with ", "bad.yaml: kubectl failed: "}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -175,7 +175,7 @@ func TestPodsOverQuota(t *testing.T) {
 	ns := namespace(t)
 	admin(t, "", "create", "quota", "few", "--namespace", ns, "--hard=pods=0")
 	said := refusal(t, kube.Options{Namespace: ns, Image: image, Patience: 5 * time.Second})
-	if !strings.Contains(said, "has not got its 1 pods within PATIENCE: ") || !strings.Contains(said, "exceeded quota") {
+	if !strings.Contains(said, "did not get its 1 pods within PATIENCE: ") || !strings.Contains(said, "exceeded quota") {
 		t.Error(said)
 	}
 	empty(t, ns)
@@ -188,7 +188,7 @@ func TestPodsWithoutClusterDiagnostics(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err := kube.Start(t.Context(), kube.Options{Namespace: ns, Image: image, Patch: patch, Patience: time.Second}, 1)
-	if err == nil || !strings.HasSuffix(err.Error(), " within 1s: the cluster does not say why") {
+	if err == nil || !strings.HasSuffix(err.Error(), " within 1s: Kubernetes reported no reason") {
 		t.Error(err)
 	}
 	empty(t, ns)
@@ -196,7 +196,7 @@ func TestPodsWithoutClusterDiagnostics(t *testing.T) {
 
 func TestPodsWithoutKubectl(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
-	if _, err := kube.Start(t.Context(), kube.Options{}, 1); err == nil || !strings.HasPrefix(err.Error(), "there is no kubectl on PATH: install it") {
+	if _, err := kube.Start(t.Context(), kube.Options{}, 1); err == nil || !strings.HasPrefix(err.Error(), "kubectl not found on PATH: install it") {
 		t.Error(err)
 	}
 }

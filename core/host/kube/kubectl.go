@@ -21,7 +21,7 @@ type kubectl struct {
 func newKubectl(o Options) (*kubectl, error) {
 	path, err := exec.LookPath("kubectl")
 	if err != nil {
-		return nil, errors.New("there is no kubectl on PATH: install it, and see that `kubectl get pods` works")
+		return nil, errors.New("kubectl not found on PATH: install it, and check that `kubectl get pods` works")
 	}
 	k := &kubectl{path: path}
 	if o.Context != "" {
@@ -60,11 +60,11 @@ var advice = []struct {
 	said *regexp.Regexp
 	do   string
 }{
-	{regexp.MustCompile(`context ".*" does not exist|context was not found`), "`kubectl config get-contexts` lists those that are there"},
-	{regexp.MustCompile(`is forbidden: User `), "have somebody who may do so give you the rights that docs/hosts.md lists"},
-	{regexp.MustCompile(`namespaces? ".*" not found`), "create it, or name another"},
-	{regexp.MustCompile(`[Uu]nauthorized|must be logged in|getting credentials`), "log in to the cluster, until `kubectl get pods` works"},
-	{regexp.MustCompile(`connection refused|Unable to connect|no such host|i/o timeout`), "see that `kubectl get pods` works"},
+	{regexp.MustCompile(`context ".*" does not exist|context was not found`), "`kubectl config get-contexts` lists the available contexts"},
+	{regexp.MustCompile(`is forbidden: User `), "ask a cluster administrator for the RBAC permissions listed in docs/hosts.md"},
+	{regexp.MustCompile(`namespaces? ".*" not found`), "create the namespace, or choose another"},
+	{regexp.MustCompile(`[Uu]nauthorized|must be logged in|getting credentials`), "log in to the cluster, and check that `kubectl get pods` works"},
+	{regexp.MustCompile(`connection refused|Unable to connect|no such host|i/o timeout`), "check that `kubectl get pods` works"},
 }
 
 // besides matches the boilerplate around a kubectl error.
@@ -75,13 +75,13 @@ func refused(complaint string, err error) error {
 	lines := strings.Split(strings.TrimSpace(complaint), "\n")
 	said := strings.TrimSuffix(strings.TrimSpace(lines[len(lines)-1]), ".")
 	if said == "" {
-		return fmt.Errorf("kubectl has failed: %w", err)
+		return fmt.Errorf("kubectl failed: %w", err)
 	}
 	said = besides.ReplaceAllString(said, "")
 	for _, a := range advice {
 		if a.said.MatchString(said) {
-			return fmt.Errorf("kubectl says: %s: %s", said, a.do)
+			return fmt.Errorf("kubectl failed: %s: %s", said, a.do)
 		}
 	}
-	return fmt.Errorf("kubectl says: %s", said)
+	return fmt.Errorf("kubectl failed: %s", said)
 }

@@ -68,7 +68,7 @@ func (p *pod) runs() (runs bool, waits string, err error) {
 	for _, c := range p.Status.Conditions {
 		if c.Type == "PodScheduled" && c.Status == "False" {
 			why, _, _ := strings.Cut(c.Message, ". ") // the rest of the message is about preemption
-			waits = "no node takes it: " + why
+			waits = "it cannot be scheduled: " + why
 		}
 	}
 	return false, cmp.Or(waits, "it has not been started"), nil
@@ -81,14 +81,14 @@ func (p *pod) ended() string {
 	}
 	for _, c := range p.Status.Containers {
 		if t := c.State.Terminated; c.Name == "agent" && t != nil {
-			return fmt.Sprintf("its agent has ended with status %d: %s", t.ExitCode, t)
+			return fmt.Sprintf("its agent exited with status %d: %s", t.ExitCode, t)
 		}
 	}
 	switch {
 	case p.Status.Reason != "" && p.Status.Phase == "Failed": // for example, evicted
 		return strings.TrimSuffix(p.Status.Reason+": "+p.Status.Message, ": ")
 	case p.Status.Phase == "Failed" || p.Status.Phase == "Succeeded":
-		return "the pod has ended"
+		return "the pod has terminated"
 	}
 	return ""
 }
@@ -99,14 +99,14 @@ func (s *state) String() string {
 
 // await waits until all pods of the Job run, and returns their names in index order.
 func (j *job) await(ctx context.Context, pods int, patience time.Duration) ([]string, error) {
-	late := fmt.Errorf("not within %v", patience)
+	late := fmt.Errorf("timed out after %v", patience)
 	waiting, cancel := context.WithTimeoutCause(ctx, patience, late)
 	defer cancel()
 	running, waits := make([]string, pods), map[string]string{}
 	err := j.watch(waiting, func(p *pod) (done bool, err error) {
 		runs, why, err := p.runs()
 		if err != nil {
-			return false, fmt.Errorf("pod %s does not start: %w", p.Metadata.Name, err)
+			return false, fmt.Errorf("pod %s did not start: %w", p.Metadata.Name, err)
 		}
 		waits[p.Metadata.Name] = why
 		if i, err := strconv.Atoi(p.Metadata.Annotations["batch.kubernetes.io/job-completion-index"]); runs && err == nil && i < pods {
@@ -119,10 +119,10 @@ func (j *job) await(ctx context.Context, pods int, patience time.Duration) ([]st
 	}
 	for name, why := range waits {
 		if why != "" {
-			return nil, fmt.Errorf("pod %s does not start within %v: %s", name, patience, why)
+			return nil, fmt.Errorf("pod %s did not start within %v: %s", name, patience, why)
 		}
 	}
-	return nil, fmt.Errorf("the Job %s has not got its %d pods within %v: %s", j.name, pods, patience, j.complaint(ctx))
+	return nil, fmt.Errorf("the Job %s did not get its %d pods within %v: %s", j.name, pods, patience, j.complaint(ctx))
 }
 
 // watch calls changed with each pod's current state and every update, until changed
@@ -169,5 +169,5 @@ func (j *job) complaint(ctx context.Context) string {
 		return err.Error()
 	}
 	lines := strings.Split(strings.TrimSpace(string(said)), "\n")
-	return cmp.Or(lines[len(lines)-1], "the cluster does not say why")
+	return cmp.Or(lines[len(lines)-1], "Kubernetes reported no reason")
 }

@@ -55,7 +55,7 @@ func (k *kubectl) serve(ctx context.Context, pattern *regexp.Regexp, args ...str
 				found <- part[1]
 			}
 		}
-		s.how = errors.New("it has ended")
+		s.how = errors.New("kubectl exited")
 		if err := cmd.Wait(); err != nil {
 			s.how = refused(complaint.String(), err)
 		}

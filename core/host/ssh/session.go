@@ -85,7 +85,7 @@ func open(ctx context.Context, destination, script, arguments string) (*session,
 func start(ctx context.Context, destination string, options []string, command string) (*session, error) {
 	program, err := exec.LookPath("ssh")
 	if err != nil {
-		return nil, errors.New("there is no ssh on PATH: install OpenSSH's client")
+		return nil, errors.New("ssh not found on PATH: install the OpenSSH client")
 	}
 	args := []string{"-c", `trap "" INT; exec "$@"`, "sh", program, "-T", "-a", "-x"}
 	for _, option := range options {

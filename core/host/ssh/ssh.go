@@ -28,10 +28,10 @@ type Target struct {
 func Parse(text string) (Target, error) {
 	destination, address, given := strings.Cut(text, "=")
 	if destination == "" || strings.HasPrefix(destination, "-") {
-		return Target{}, fmt.Errorf("%q names no host for ssh: write a name that `ssh NAME` takes", text)
+		return Target{}, fmt.Errorf("invalid SSH host %q: want a name that `ssh NAME` accepts", text)
 	}
 	if given && net.ParseIP(address) == nil {
-		return Target{}, fmt.Errorf("%q is no IP address at which the nodes of %s could listen", address, destination)
+		return Target{}, fmt.Errorf("invalid listen address %q for the nodes of %s: want an IP address", address, destination)
 	}
 	return Target{destination, address}, nil
 }
@@ -103,10 +103,10 @@ func (s *session) startAgent(platform string, agents Agents) error {
 
 // advice maps ssh errors to suggested fixes.
 var advice = []struct{ said, do string }{
-	{"host key verification failed", "its key is not known here, or has changed: connect once with `ssh NAME`, and see that the key is right"},
-	{"permission denied", "it takes none of the keys that ssh offers: see that `ssh NAME` works without a question"},
-	{"could not resolve", "name a host that `ssh NAME` finds"},
-	{"", "see that `ssh NAME` works"},
+	{"host key verification failed", "the host key is unknown or has changed: connect once with `ssh NAME` and verify the key"},
+	{"permission denied", "the host accepts none of your SSH keys: check that `ssh NAME` works without a prompt"},
+	{"could not resolve", "use a host name that `ssh NAME` can resolve"},
+	{"", "check that `ssh NAME` works"},
 }
 
 // unreachable returns an error with the reason for a connection failure and a suggested

@@ -84,16 +84,16 @@ func TestUnreachableHosts(t *testing.T) {
 			t.Errorf("%v\nwant %s", err, want)
 		}
 	}
-	refused("nobody@n1", "Permission denied (publickey): it takes none of the keys that ssh offers: see that `ssh nobody@n1` works without a question")
-	refused("no-such-host.invalid", "name a host that `ssh no-such-host.invalid` finds")
+	refused("nobody@n1", "Permission denied (publickey): the host accepts none of your SSH keys: check that `ssh nobody@n1` works without a prompt")
+	refused("no-such-host.invalid", "use a host name that `ssh no-such-host.invalid` can resolve")
 	if err := os.WriteFile(filepath.Join(server.Cache, "benchctl"), nil, 0o600); err != nil { // a file blocks the cache directory
 		t.Fatal(err)
 	}
 	refused("n1", "/benchctl is not writable: mkdir: ")
 	server.End()
-	refused("n1", "Connection refused: see that `ssh n1` works")
+	refused("n1", "Connection refused: check that `ssh n1` works")
 	t.Setenv("PATH", t.TempDir())
-	if _, err := ssh.Connect(t.Context(), ssh.Target{Destination: "n1"}, itself(t)); err == nil || !strings.HasPrefix(err.Error(), "there is no ssh on PATH") {
+	if _, err := ssh.Connect(t.Context(), ssh.Target{Destination: "n1"}, itself(t)); err == nil || !strings.HasPrefix(err.Error(), "ssh not found on PATH") {
 		t.Error(err)
 	}
 }
@@ -106,7 +106,7 @@ func TestRejectsUnknownHostKey(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err := ssh.Connect(t.Context(), ssh.Target{Destination: "n1"}, itself(t))
-	if want := "host n1 cannot be reached by ssh: Host key verification failed: its key is not known here, or has changed: connect once with `ssh n1`"; err == nil || !strings.HasPrefix(err.Error(), want) {
+	if want := "host n1 cannot be reached by ssh: Host key verification failed: the host key is unknown or has changed: connect once with `ssh n1`"; err == nil || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("%v\nwant %s", err, want)
 	}
 }

@@ -155,12 +155,12 @@ func (s *stream) Reason() string {
 	select {
 	case <-s.process.Ended():
 	case <-time.After(endWithin):
-		return "its agent is silent"
+		return "its agent is not responding"
 	}
 	text, _ := io.ReadAll(s.said) // the pipe may be closed
 	lines := strings.Split(strings.TrimSpace(string(text)), "\n")
 	if last := lines[len(lines)-1]; last != "" {
 		return last
 	}
-	return "its agent has ended: " + s.process.How()
+	return "its agent exited: " + s.process.How()
 }

@@ -167,7 +167,7 @@ func TestHostIsLostWithItsNetwork(t *testing.T) {
 	links, all := hosts(t, 1)
 	links.Close()
 	_, err := all[0].TakePorts(t.Context(), 1)
-	if !errors.Is(err, host.ErrLost) || err.Error() != "host n0 cannot be reached any more: its agent has ended: signal: killed" {
+	if !errors.Is(err, host.ErrLost) || err.Error() != "host n0 is no longer reachable: its agent exited: signal: killed" {
 		t.Error(err)
 	}
 }

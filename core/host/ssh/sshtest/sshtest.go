@@ -171,11 +171,11 @@ func (s *Server) start(t testing.TB, at place, sshd, config string) {
 		}
 		select {
 		case <-s.ended:
-			t.Fatalf("sshd has ended: %s", said)
+			t.Fatalf("sshd exited: %s", said)
 		default:
 		}
 		if time.Now().After(late) {
-			t.Fatalf("sshd does not listen: %s", said)
+			t.Fatalf("sshd is not listening: %s", said)
 		}
 	}
 }
