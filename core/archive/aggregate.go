@@ -124,7 +124,7 @@ func (a *aggregate) add(h sample.Header, data []byte) error {
 		return err
 	}
 	if h.Phase < 0 || h.Phase >= len(a.phases) || h.Thread < 0 || h.Thread >= a.numbers {
-		return faultf(ErrDamaged, "there is a chunk of phase %d, thread %d; the run has %d phases and %d threads",
+		return faultf(ErrDamaged, "found a chunk for phase %d, thread %d, but the run has %d phases and %d threads",
 			h.Phase, h.Thread, len(a.phases), a.numbers)
 	}
 	phase := a.phases[h.Phase]
@@ -134,20 +134,20 @@ func (a *aggregate) add(h sample.Header, data []byte) error {
 			phase.Name, h.Thread, h.First, fmt.Sprintf(format, args...))
 	}
 	if phase.over {
-		return fail("it came after the end of its phase")
+		return fail("arrived after its phase had ended")
 	}
 	if h.First != thread.samples {
-		return fail("the samples before it end at %d", thread.samples)
+		return fail("the previous chunk ends at sample %d", thread.samples)
 	}
 	var err error
 	if a.samples, err = a.decoder.Decode(a.samples[:0], data); err != nil {
 		return fail("%v", err)
 	}
 	if len(a.samples) != h.Count {
-		return fail("it holds %d samples, should hold %d", len(a.samples), h.Count)
+		return fail("contains %d samples, want %d", len(a.samples), h.Count)
 	}
 	if at := disorder(a.samples, thread.end); at >= 0 {
-		return fail("sample %d ends before it starts or before the one ahead of it", h.First+int64(at))
+		return fail("sample %d ends before it starts or before the previous sample", h.First+int64(at))
 	}
 	thread.samples += int64(h.Count)
 	phase.Samples += int64(h.Count)

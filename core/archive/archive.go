@@ -200,7 +200,7 @@ func (a *Archive) Path() string { return a.path }
 func (a *Archive) Close() error {
 	var errs []error
 	for _, w := range a.unfinished() {
-		errs = append(errs, w.Finish(context.Background(), record.Interrupted, "the archive was closed while the run was under way"))
+		errs = append(errs, w.Finish(context.Background(), record.Interrupted, "the archive was closed while the run was in progress"))
 	}
 	moved := a.CheckFile() != nil // check while the side files are open and can be identified
 	// Close the writer last, because the last connection removes the side files.

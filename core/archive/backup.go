@@ -66,14 +66,14 @@ func (a *Archive) confined(copied string) error {
 // vacant returns an error if a backup cannot be written to path.
 func (a *Archive) vacant(path string, replace bool) error {
 	if folder, err := os.Stat(filepath.Dir(path)); err != nil || !folder.IsDir() {
-		return fmt.Errorf("there is no folder %s: make it, or name a file elsewhere", filepath.Dir(path))
+		return fmt.Errorf("directory %s does not exist: create it, or choose another path", filepath.Dir(path))
 	}
 	if same(path, a.path) {
 		return &fault{text: fmt.Sprintf("%s is the archive itself: name another file", path), kinds: []error{ErrExists}}
 	}
 	for _, suffix := range []string{"-wal", "-journal"} {
 		if beside(path, suffix) {
-			return &fault{text: fmt.Sprintf("there is %s%s, which SQLite would take for a part of the backup: close what uses %s, or name another file", path, suffix, path), kinds: []error{ErrExists}}
+			return &fault{text: fmt.Sprintf("%s%s exists, and SQLite would treat it as part of the backup: close any program that uses %s, or name another file", path, suffix, path), kinds: []error{ErrExists}}
 		}
 	}
 	info, err := os.Lstat(path)
@@ -83,7 +83,7 @@ func (a *Archive) vacant(path string, replace bool) error {
 	case err != nil:
 		return err
 	case info.IsDir():
-		return &fault{text: fmt.Sprintf("%s is a folder: name a file in it", path), kinds: []error{ErrExists}}
+		return &fault{text: fmt.Sprintf("%s is a directory: name a file in it", path), kinds: []error{ErrExists}}
 	case !replace:
 		return hint.With(hint.ReplaceFile, &fault{text: path + " already exists", kinds: []error{ErrExists}})
 	}
@@ -106,7 +106,7 @@ func synced(path string) error {
 
 func (a *Archive) explainBackup(path string, err error) error {
 	if err = explain(a.path, "back up", err); errors.Is(err, ErrFull) {
-		return faultf(ErrFull, "back up archive %s: the disk that is to hold %s is full; free some space or name a file elsewhere", a.path, path)
+		return faultf(ErrFull, "back up archive %s: the disk for %s is full; free some space or choose another path", a.path, path)
 	}
 	return err
 }

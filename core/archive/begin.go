@@ -148,7 +148,7 @@ func (a *Archive) checkOwner(ctx context.Context, from queryer, id int64, me own
 		return err
 	}
 	return &fault{
-		text:  fmt.Sprintf("experiment %d is being run by process %d: wait for its end or interrupt it, then resume what is missing", id, before.PID),
+		text:  fmt.Sprintf("experiment %d is being run by process %d: wait for that process to finish or interrupt it, then resume", id, before.PID),
 		kinds: []error{ErrUnderWay},
 	}
 }

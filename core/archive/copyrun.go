@@ -131,7 +131,7 @@ func (m *merger) bring(ctx context.Context, into *Archive, id int64) error {
 	var foreign *theirs
 	switch {
 	case errors.As(err, &foreign) && errors.Is(err, ErrDamaged):
-		m.LeftOut = append(m.LeftOut, LeftOut{RunID: id, Why: "it is damaged: " + foreign.cause.Error(), damaged: true})
+		m.LeftOut = append(m.LeftOut, LeftOut{RunID: id, Why: "the run is corrupt: " + foreign.cause.Error(), damaged: true})
 		return nil
 	case err != nil:
 		return err
@@ -158,7 +158,7 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 		return 0, err
 	}
 	if said > 0 && (said != summarised || said != samples && !dropped) {
-		return 0, m.theirs(unreadablef("it has %d samples, its summaries have %d, and the chunks of %d are there", said, summarised, samples))
+		return 0, m.theirs(unreadablef("sample counts differ: %d in the run, %d in its summaries, %d in its chunks", said, summarised, samples))
 	}
 	other, err := changed(ctx, tx, run, sealed, dropped)
 	var bad *unreadable
@@ -168,9 +168,9 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	case err != nil:
 		return 0, err
 	case other != nil && other.shared: // the row may have been in the destination already
-		return 0, m.theirs(unreadablef("what %s has of it was changed, there or here, after it had ended", other.table))
+		return 0, m.theirs(unreadablef("its rows in table %s were modified in one of the two archives after the run ended", other.table))
 	case other != nil:
-		return 0, m.theirs(unreadablef("what %s has of it was changed after it had ended", other.table))
+		return 0, m.theirs(unreadablef("its rows in table %s were modified after the run ended", other.table))
 	}
 	// Older releases imported and sealed summaries that readers reject.
 	err = summaryTable.without("hdr").each(ctx, tx, "where run_id = ?", []any{run}, plausible)
@@ -212,7 +212,7 @@ func (t table[T]) bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx
 		result, err := statement.ExecContext(ctx, values...)
 		var refused sqlite3.Error
 		if errors.As(err, &refused) && refused.Code == sqlite3.ErrConstraint {
-			return 0, m.theirs(unreadablef("a row of %s: %w", t.name, err))
+			return 0, m.theirs(unreadablef("invalid row in table %s: %w", t.name, err))
 		}
 		if err != nil {
 			return 0, err

@@ -38,7 +38,7 @@ func (a *Archive) runsFound(ctx context.Context, doing string, ids []int64, foun
 	}
 	// When all runs are counted, new ones may have started since the read.
 	if found > want || len(ids) > 0 && found < want {
-		return a.disagree(doing, "%d runs can be read, and there are %d", found, want)
+		return a.disagree(doing, "only %d of %d runs are readable", found, want)
 	}
 	return nil
 }
@@ -53,7 +53,7 @@ func (a *Archive) runsBefore(ctx context.Context, doing string, ids []int64) (be
 	}
 	return before, func(found int) error {
 		if found < before {
-			return a.disagree(doing, "%d runs can be read, and there are %d", found, before)
+			return a.disagree(doing, "only %d of %d runs are readable", found, before)
 		}
 		return a.runsFound(ctx, doing, nil, found)
 	}, nil
@@ -79,7 +79,7 @@ func (a *Archive) counts(ctx context.Context, doing string, ids []int64) (map[in
 			return nil, explain(a.path, doing, err)
 		}
 		if phases != last {
-			return nil, a.disagree(doing, "of run %d phase %d is there, and only %d phases are", run, last-1, phases)
+			return nil, a.disagree(doing, "run %d has a phase with index %d, but only %d phases", run, last-1, phases)
 		}
 		said[run] = c
 	}
@@ -140,7 +140,7 @@ func (a *Archive) agreed(ctx context.Context, doing string, run int64) error {
 	case err != nil:
 		return explain(a.path, doing, err)
 	case measured && said != found:
-		return a.disagree(doing, "run %d has %d samples, %d of them measured, and its summaries have %d and %d", run, said.all, said.measured, found.all, found.measured)
+		return a.disagree(doing, "run %d has %d samples, %d of them measured, but its summaries have %d and %d", run, said.all, said.measured, found.all, found.measured)
 	}
 	return nil
 }
@@ -187,11 +187,11 @@ func operations(summaries []record.Summary) map[int64]int64 {
 // plausible returns an error if a summary has impossible values.
 func plausible(s *record.Summary) error {
 	if s.Ops < 0 || s.Errors < 0 || !(s.Seconds >= 0) || math.IsInf(s.Seconds, 0) || !(s.Throughput >= 0) || math.IsInf(s.Throughput, 0) {
-		return unreadablef("run %d, phase %s, %s: %d operations, %d errors, %v a second in %v seconds", s.RunID, s.Phase, s.Op, s.Ops, s.Errors, s.Throughput, s.Seconds)
+		return unreadablef("run %d, phase %s, %s: %d operations, %d errors and %v ops/s in %v seconds are implausible", s.RunID, s.Phase, s.Op, s.Ops, s.Errors, s.Throughput, s.Seconds)
 	}
 	// Throughput must match the count and the duration that it was computed from.
 	if rate := float64(s.Ops) / s.Seconds; s.Seconds > 0 && math.Abs(rate-s.Throughput) > 1e-6*rate {
-		return unreadablef("run %d, phase %s, %s: %d operations in %v seconds are not %v a second", s.RunID, s.Phase, s.Op, s.Ops, s.Seconds, s.Throughput)
+		return unreadablef("run %d, phase %s, %s: %d operations in %v seconds contradict a throughput of %v ops/s", s.RunID, s.Phase, s.Op, s.Ops, s.Seconds, s.Throughput)
 	}
 	last := int64(0)
 	for _, ns := range []int64{s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS, s.MaxNS} {
@@ -199,7 +199,7 @@ func plausible(s *record.Summary) error {
 			continue // not read, or nothing succeeded
 		}
 		if ns < last {
-			return unreadablef("run %d, phase %s, %s: percentiles of the latency get smaller", s.RunID, s.Phase, s.Op)
+			return unreadablef("run %d, phase %s, %s: a higher latency percentile is smaller than a lower one", s.RunID, s.Phase, s.Op)
 		}
 		last = ns
 	}

@@ -35,7 +35,7 @@ func definitions(ctx context.Context, schema int64) ([]definition, error) {
 		return nil, err
 	}
 	if _, err := provider.UpTo(ctx, schema); err != nil {
-		return nil, fmt.Errorf("make schema %d: %w", schema, err)
+		return nil, fmt.Errorf("create schema %d: %w", schema, err)
 	}
 	made, err := readDefinitions(ctx, db)
 	if err == nil {
@@ -65,7 +65,7 @@ func (v *verifier) definitions(ctx context.Context) error {
 		return err
 	}
 	if applied != schema {
-		v.found(0, "it has schema %d, and of its migrations %d are noted as applied", schema, applied)
+		v.found(0, "the archive has schema %d, but %d migrations are recorded as applied", schema, applied)
 	}
 	wanted, err := definitions(ctx, schema)
 	if err != nil {
@@ -82,9 +82,9 @@ func (v *verifier) definitions(ctx context.Context) error {
 	for _, want := range wanted {
 		switch d, ok := there[want.name]; {
 		case !ok:
-			v.found(0, "there is no %s %s, which schema %d has", want.kind, want.name, schema)
+			v.found(0, "%s %s is missing, but schema %d requires it", want.kind, want.name, schema)
 		case d != want:
-			v.found(0, "the %s %s is not the one that schema %d has", want.kind, want.name, schema)
+			v.found(0, "%s %s differs from its definition in schema %d", want.kind, want.name, schema)
 		}
 	}
 	return nil

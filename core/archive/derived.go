@@ -18,7 +18,7 @@ func (v *verifier) follows(ctx context.Context, runID int64, phases []record.Pha
 	}
 	for i, p := range totals.phases {
 		if p.Samples != phases[i].Samples {
-			v.found(runID, "phase %s has %d samples, and phases says %d", p.Name, p.Samples, phases[i].Samples)
+			v.found(runID, "phase %s has %d samples, but table phases records %d", p.Name, p.Samples, phases[i].Samples)
 			v.named["phases"] = true
 		}
 	}
@@ -127,15 +127,15 @@ func compare[T any](v *verifier, runID int64, table string, archived, right []T,
 		want, ok := wanted[name(row)]
 		switch {
 		case !ok:
-			v.found(runID, "%s has a row that no sample accounts for: %s", table, name(row))
+			v.found(runID, "table %s has a row with no matching samples: %s", table, name(row))
 		case !same(row, want):
-			v.found(runID, "%s does not follow from the samples: %s", table, name(row))
+			v.found(runID, "table %s does not match the samples: %s", table, name(row))
 		}
 		delete(wanted, name(row))
 	}
 	for _, row := range right {
 		if _, missing := wanted[name(row)]; missing {
-			v.found(runID, "%s lacks a row: %s", table, name(row))
+			v.found(runID, "table %s is missing a row: %s", table, name(row))
 		}
 	}
 }

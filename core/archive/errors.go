@@ -26,7 +26,7 @@ var ErrArchive = errors.New("archive error")
 var (
 	ErrMissing    = errors.New("no such archive")
 	ErrNotArchive = errors.New("not an archive")
-	ErrDamaged    = errors.New("archive damaged")
+	ErrDamaged    = errors.New("archive corrupt")
 	ErrTooNew     = errors.New("archive too new")
 	ErrReadOnly   = errors.New("archive read-only")
 	ErrFull       = errors.New("disk full")
@@ -44,7 +44,7 @@ var ErrNoRun = errors.New("no such run")
 var ErrNoExperiment = errors.New("no such experiment")
 
 // ErrUnderWay is returned for an experiment that another process is running.
-var ErrUnderWay = errors.New("experiment under way")
+var ErrUnderWay = errors.New("experiment in progress")
 
 // ErrQuery is returned for a query that SQLite rejects.
 var ErrQuery = errors.New("bad query")
@@ -83,7 +83,7 @@ func explain(path, doing string, err error) error {
 		return fmt.Errorf("%s in archive %s: %w", doing, path, err)
 	}
 	if lite.Code == sqlite3.ErrFull || lite.SystemErrno == syscall.ENOSPC {
-		return faultf(ErrFull, "%s: the disk that holds archive %s is full; what was committed is kept: free some space and run again", doing, path)
+		return faultf(ErrFull, "%s: the disk that holds archive %s is full; committed data is kept: free some space and run again", doing, path)
 	}
 	if cause := prereq.Cause(lite.SystemErrno); cause != nil {
 		return faultf(lite.Code, "%s: archive %s cannot be used: %v", doing, path, cause)
@@ -109,7 +109,7 @@ func explain(path, doing string, err error) error {
 
 func damaged(path, doing string, what error) error {
 	return &fault{
-		text:  fmt.Sprintf("%s: archive %s is damaged (%v); `benchctl archive verify` says what is affected", doing, path, what),
+		text:  fmt.Sprintf("%s: archive %s is corrupt (%v); run `benchctl archive verify` for details", doing, path, what),
 		kinds: []error{ErrArchive, ErrDamaged},
 		doing: doing,
 		cause: what,

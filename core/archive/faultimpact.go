@@ -25,7 +25,7 @@ func countingIdleTime(p record.Phase, faults []record.Fault, events []record.Eve
 type impactFunc func(record.Phase, []record.Fault, []record.Event, recovery.Samples) ([]*record.Recovery, error)
 
 func (a *Archive) costsBy(ctx context.Context, id int64, impact impactFunc) ([]record.Fault, error) {
-	const doing = "tell what faults cost"
+	const doing = "compute fault impact"
 	faults, err := read(ctx, a, doing, faultTable, "where run_id = ? order by fault", []int64{id})
 	if err != nil || len(faults) == 0 {
 		return nil, err

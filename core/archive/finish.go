@@ -148,7 +148,7 @@ func (a *Archive) orphans(ctx context.Context) ([]int64, error) {
 func (a *Archive) settleOrphans(ctx context.Context) error {
 	orphans, err := a.orphans(ctx)
 	if err != nil {
-		return explain(a.path, "look for runs without a process", err)
+		return explain(a.path, "find orphaned runs", err)
 	}
 	for _, id := range orphans {
 		err := a.settleOrphan(ctx, id)
@@ -186,7 +186,7 @@ func (a *Archive) settleOrphan(ctx context.Context, id int64) error {
 }
 
 // errSettled means that another process has already finished the run.
-var errSettled = errors.New("another process was first")
+var errSettled = errors.New("another process has already finished the run")
 
 // claim gives tx the exclusive right to finish a run, or returns errSettled.
 func claim(ctx context.Context, tx *sql.Tx, runID int64) error {

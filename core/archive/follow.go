@@ -11,7 +11,7 @@ import (
 
 // UnderWay returns the id of the newest run in progress, or 0 if there is none.
 func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
-	const doing = "look for runs that are under way"
+	const doing = "find runs in progress"
 	rows, err := a.reader.QueryContext(ctx, "select id, owner from runs where state = 'running' order by id desc")
 	if err != nil {
 		return 0, explain(a.path, doing, err)
@@ -35,7 +35,7 @@ func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
 // LoadSeconds returns a run's operations per second, summed over all threads, starting at
 // second from. The last second is incomplete while the run is in progress.
 func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]record.LoadSecond, error) {
-	const doing = "read the seconds of a run"
+	const doing = "read the per-second metrics of a run"
 	rows, err := a.reader.QueryContext(ctx, "select second, sum(ops), sum(errors) from thread_seconds where run_id = ? and second >= ? group by second order by second", run, from)
 	if err != nil {
 		return nil, explain(a.path, doing, err)

@@ -65,7 +65,7 @@ func logarithm(values ...any) (any, error) {
 	case 2:
 		return appliedToBoth(func(base, x float64) float64 { return math.Log(x) / math.Log(base) }, values[0], values[1]), nil
 	}
-	return nil, errors.New("log has one or two arguments")
+	return nil, errors.New("log takes one or two arguments")
 }
 
 func known(v float64) any {
@@ -129,7 +129,7 @@ func (p *percentile) Step(x, percent any) error {
 		p.whole = nil
 		p.values = append(p.values, v)
 	default:
-		return fmt.Errorf("percentile: %.40q is no number", fmt.Sprint(x))
+		return fmt.Errorf("percentile: %.40q is not a number", fmt.Sprint(x))
 	}
 	return nil
 }
@@ -185,7 +185,7 @@ func (d *deviation) Step(x any) error {
 	}
 	v, ok := number(x)
 	if !ok {
-		return fmt.Errorf("stddev: %.40q is no number", fmt.Sprint(x))
+		return fmt.Errorf("stddev: %.40q is not a number", fmt.Sprint(x))
 	}
 	d.n++
 	delta := v - d.mean

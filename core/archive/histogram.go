@@ -31,7 +31,7 @@ func (d *distribution) Step(x any) error {
 	}
 	v, ok := number(x)
 	if !ok {
-		return fmt.Errorf("histogram: %.40q is no number", fmt.Sprint(x))
+		return fmt.Errorf("histogram: %.40q is not a number", fmt.Sprint(x))
 	}
 	if v <= 0 {
 		d.below++

@@ -19,7 +19,7 @@ func (a *Archive) Identified(ctx context.Context, uids []string) (ids []int64, m
 		return nil
 	})
 	if err != nil {
-		return nil, nil, explain(a.path, "read the identities of runs", err)
+		return nil, nil, explain(a.path, "read run UIDs", err)
 	}
 	for _, uid := range uids {
 		if !found[uid] {

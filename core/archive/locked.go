@@ -37,7 +37,7 @@ func (a *Archive) begin(ctx context.Context, on interface {
 		case busy && ctx.Err() == nil:
 			told = true
 		case told && err != nil:
-			return nil, faultf(ErrBusy, "another program has locked archive %s and did not let go of it; close it and run again", a.path)
+			return nil, faultf(ErrBusy, "another program has locked archive %s and has not released it; close that program and run again", a.path)
 		default:
 			return tx, err
 		}
@@ -55,6 +55,6 @@ func (w *RunWriter) lock() {
 
 // lockedTooLong returns the error for a queue that filled up while the archive was locked.
 func (w *RunWriter) lockedTooLong() error {
-	return faultf(ErrBusy, "archive run %d: another program kept archive %s locked until the %d MB that can wait for it were full; what was measured until then is kept: close that program, then run what is missing",
+	return faultf(ErrBusy, "archive run %d: another program kept archive %s locked until the %d MB write buffer was full; earlier measurements are kept: close that program, then resume the experiment",
 		w.id, w.archive.path, heldBytes>>20)
 }

@@ -41,7 +41,7 @@ func (m Merged) Err() error {
 	if n == 0 {
 		return nil
 	}
-	return faultf(ErrDamaged, "archive %s is damaged, and %d of its runs could not come; `benchctl archive verify` says what is affected", m.From, n)
+	return faultf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `benchctl archive verify` for details", m.From, n)
 }
 
 // Merge copies the runs that this archive is missing from another archive, with all rows
@@ -79,7 +79,7 @@ func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, er
 	here := newIndex()
 	if into != nil {
 		if err := here.read(ctx, into.reader); err != nil {
-			return nil, explain(into.path, "read what is there", err)
+			return nil, explain(into.path, "read existing runs", err)
 		}
 	}
 	var all []Merged
@@ -154,7 +154,7 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 		known, present := here.runs[r.UID]
 		switch {
 		case present && differ(&known, r):
-			m.leave(r.ID, "it is here with other content, which stays: to have this one, merge both into a new archive, this file first")
+			m.leave(r.ID, "the destination has a different copy of this run and keeps it: to use the source's copy, merge both into a new archive, the source first")
 		case present:
 			m.Present++
 		case r.State == record.Running:
@@ -201,7 +201,7 @@ func (m *merger) leave(run int64, why string) {
 func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
 	dead, err := m.from.gone(ctx, r.owner)
 	if dead {
-		m.leave(r.ID, "its benchctl ended without finishing it: `benchctl archive upgrade` finishes it there, then merge again")
+		m.leave(r.ID, "benchctl exited without finishing this run: run `benchctl archive upgrade` on the source archive, then merge again")
 	} else {
 		m.leave(r.ID, "it is still running: merge again when it has ended")
 	}
@@ -229,7 +229,7 @@ func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx
 			if tx != nil {
 				*id = 0
 				if number, err = from.insert(ctx, tx, rows[i]); err != nil {
-					return 0, fmt.Errorf("a row of %s: %w", from.name, err)
+					return 0, fmt.Errorf("invalid row in table %s: %w", from.name, err)
 				}
 			}
 			here[key] = number

@@ -28,14 +28,14 @@ type owner struct {
 func self(ctx context.Context) (me owner, document string, err error) {
 	boot, err := bootIdentity(ctx)
 	if err != nil {
-		return me, "", fmt.Errorf("tell which boot this is: %w", err)
+		return me, "", fmt.Errorf("read the boot ID: %w", err)
 	}
 	started, alive, err := processStart(ctx, os.Getpid())
 	if err == nil && !alive {
 		err = fmt.Errorf("no process %d", os.Getpid())
 	}
 	if err != nil {
-		return me, "", fmt.Errorf("tell when this process started: %w", err)
+		return me, "", fmt.Errorf("read the process start time: %w", err)
 	}
 	me = owner{Boot: boot, PID: os.Getpid(), Started: started}
 	data, err := json.Marshal(me)
@@ -56,7 +56,7 @@ func (a *Archive) gone(ctx context.Context, document string) (bool, error) {
 func (o owner) gone(ctx context.Context, folder string) (bool, error) {
 	boot, err := bootIdentity(ctx)
 	if err != nil {
-		return false, fmt.Errorf("tell which boot this is: %w", err)
+		return false, fmt.Errorf("read the boot ID: %w", err)
 	}
 	if o.Boot != boot {
 		return !o.holdsLock(folder), nil
@@ -69,7 +69,7 @@ func (o owner) gone(ctx context.Context, folder string) (bool, error) {
 // its last boot. The boot ID cannot be guessed, so an archive from elsewhere cannot forge
 // this.
 func (a *Archive) BegunHere(ctx context.Context, experiment int64) (bool, error) {
-	const doing = "read who executed the experiment"
+	const doing = "read the experiment's owner"
 	here := false
 	err := experimentTable.each(ctx, a.reader, "where id = ?", []any{experiment}, func(e *archivedExperiment) error {
 		if e.owner == "" {

@@ -9,7 +9,7 @@ import (
 // Proven returns the run counts and verification results of each plugin binary, ordered by
 // store and then by most recent run.
 func (a *Archive) Proven(ctx context.Context) ([]record.Proof, error) {
-	const doing = "read what was proven of plugins"
+	const doing = "read plugin statistics"
 	rows, err := a.reader.QueryContext(ctx, `
 		select store, plugin_version, plugin_sha256, count(*), sum(state = 'complete'), sum(state = 'failed'), max(started_at),
 			coalesce(sum(held), 0), coalesce(sum(violated), 0), coalesce(sum(undecided), 0)
@@ -29,7 +29,7 @@ func (a *Archive) Proven(ctx context.Context) ([]record.Proof, error) {
 
 // Uses returns the number of runs for each workload and store.
 func (a *Archive) Uses(ctx context.Context) ([]record.Use, error) {
-	const doing = "read who used workloads"
+	const doing = "read workload usage"
 	rows, err := a.reader.QueryContext(ctx, "select workload_sha256, store, count(*) from runs group by 1, 2 order by 1, 2")
 	if err != nil {
 		return nil, explain(a.path, doing, err)

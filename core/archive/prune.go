@@ -93,7 +93,7 @@ func (a *Archive) freePages(ctx context.Context) (pages, size int64, err error) 
 	return pages, size, explain(a.path, shrinking, err)
 }
 
-const shrinking = "give room back"
+const shrinking = "reclaim disk space"
 
 // vacuumPages is the number of pages released per transaction, which takes a few
 // milliseconds.
@@ -114,7 +114,7 @@ func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, 
 		if left, _, err = a.freePages(ctx); left >= before {
 			break // incremental vacuum is off, because rewrite was skipped
 		}
-		progress("giving room back", int(all-left), int(all))
+		progress("reclaiming disk space", int(all-left), int(all))
 		if err := makeWay(ctx, began); err != nil {
 			return err
 		}
@@ -163,7 +163,7 @@ func (a *Archive) rewrite(ctx context.Context) (err error) {
 		_, err = db.ExecContext(ctx, "vacuum")
 	}
 	if err = explain(a.path, shrinking, err); errors.Is(err, ErrFull) {
-		return faultf(ErrFull, "the samples are dropped, and later runs use their room; to give it back takes as much free space as archive %s has left, on its disk and for temporary files: free some and prune again", a.path)
+		return faultf(ErrFull, "the samples were dropped and later runs will reuse their space, but shrinking archive %s needs free space equal to its remaining data, both on its disk and for temporary files: free some space and prune again", a.path)
 	}
 	return err
 }
@@ -176,7 +176,7 @@ func (a *Archive) incomplete(ctx context.Context, doing string, run, had, found 
 		return explain(a.path, doing, err)
 	}
 	if at.IsZero() {
-		return a.disagree(doing, "run %d has %d samples, and the chunks of %d are there", run, had, found)
+		return a.disagree(doing, "run %d has %d samples, but its chunks contain %d", run, had, found)
 	}
 	return hint.With(hint.ListUnprunedRuns, &fault{
 		text:  fmt.Sprintf("the samples of run %d were dropped on %s: select runs that still have samples", run, at.Local().Format(time.DateOnly)),

@@ -27,7 +27,7 @@ func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, 
 	case query == "":
 		return nil, queryFault("the query is empty: write one such as SELECT * FROM runs")
 	case !blank(rest):
-		return nil, queryFault("there are several queries, and only one can be answered: ask them one after the other")
+		return nil, queryFault("found several SQL statements: run one query at a time")
 	}
 	rows, err := a.reader.QueryContext(ctx, byChunk(query), args...)
 	// SQLite has no error code for an ambiguous name.
@@ -104,12 +104,12 @@ func explainQuery(path string, err error) error {
 	}
 	switch lite.Code {
 	case sqlite3.ErrReadonly, sqlite3.ErrAuth:
-		return queryFault("a query only reads this archive, so this one was refused: use SELECT")
+		return queryFault("query rejected: only read-only access to this archive is allowed; use SELECT")
 	case sqlite3.ErrTooBig:
 		return queryFault("query: " + limits.SQLValueSize.Exceeded().Error())
 	case sqlite3.ErrEmpty:
 		return &fault{
-			text:  fmt.Sprintf("query: %v: ask only for runs that have theirs, with run_id in (select id from runs where pruned_at is null)", lite),
+			text:  fmt.Sprintf("query: %v: select only runs that still have samples, with run_id in (select id from runs where pruned_at is null)", lite),
 			kinds: []error{ErrQuery, ErrPruned},
 		}
 	case sqlite3.ErrError, sqlite3.ErrRange, sqlite3.ErrMismatch, sqlite3.ErrConstraint:

@@ -23,7 +23,7 @@ func (w *RunWriter) put(e entry) error {
 		return w.lockedTooLong()
 	}
 	if w.closed {
-		return fmt.Errorf("archive run %d: it has been finished", w.id)
+		return fmt.Errorf("archive run %d: the run has already finished", w.id)
 	}
 	w.queue = append(w.queue, e)
 	w.held += e.size()

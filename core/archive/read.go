@@ -62,7 +62,7 @@ func (a *Archive) RunsOf(ctx context.Context, experiment int64) ([]record.Run, e
 		return nil, explain(a.path, doing, err)
 	}
 	if n := len(found); n < before || n > after {
-		return nil, a.disagree(doing, "%d runs can be read, and there are %d", n, after)
+		return nil, a.disagree(doing, "only %d of %d runs are readable", n, after)
 	}
 	return found, nil
 }
@@ -74,7 +74,7 @@ func (a *Archive) Run(ctx context.Context, id int64) (record.Run, error) {
 		return record.Run{}, err
 	}
 	if len(found) == 0 {
-		return record.Run{}, &fault{text: fmt.Sprintf("no run %d in archive %s; `benchctl runs` lists those it has", id, a.path), kinds: []error{ErrNoRun}}
+		return record.Run{}, &fault{text: fmt.Sprintf("no run %d in archive %s; `benchctl runs` lists the available ones", id, a.path), kinds: []error{ErrNoRun}}
 	}
 	return found[0], nil
 }
@@ -122,7 +122,7 @@ func (a *Archive) Experiments(ctx context.Context, ids ...int64) ([]record.Exper
 
 func (a *Archive) noExperiment(id int64) error {
 	return &fault{
-		text:  fmt.Sprintf("no experiment %d in archive %s; `benchctl runs` lists those it has", id, a.path),
+		text:  fmt.Sprintf("no experiment %d in archive %s; `benchctl runs` lists the available ones", id, a.path),
 		kinds: []error{ErrNoExperiment},
 	}
 }
@@ -138,7 +138,7 @@ func (a *Archive) Offered(ctx context.Context, ids ...int64) (map[int64]map[stri
 		found[p.RunID][p.Name] = *p.Offered
 		return nil
 	})
-	return found, explain(a.path, "read what arrived", err)
+	return found, explain(a.path, "read offered rates", err)
 }
 
 // Environments returns the environments with the given ids, or all of them, ordered by id.
@@ -150,7 +150,7 @@ func (a *Archive) Environments(ctx context.Context, ids ...int64) ([]record.Envi
 func (a *Archive) EnvironmentOf(ctx context.Context, id int64) (record.Environment, error) {
 	found, err := a.Environments(ctx, id)
 	if err == nil && len(found) == 0 {
-		err = a.disagree("read environments", "it has no environment %d", id)
+		err = a.disagree("read environments", "environment %d is missing", id)
 	}
 	if err != nil {
 		return record.Environment{}, err
@@ -243,7 +243,7 @@ func (a *Archive) ThreadSeconds(ctx context.Context, ids ...int64) ([]record.Thr
 	}
 	for run, c := range said {
 		if c.all > 0 && sums[run] != c.all { // the count is 0 while a run is in progress
-			return nil, a.disagree(doing, "run %d has %d samples, and its seconds have %d", run, c.all, sums[run])
+			return nil, a.disagree(doing, "run %d has %d samples, but its per-second rows add up to %d", run, c.all, sums[run])
 		}
 	}
 	return found, nil
@@ -357,7 +357,7 @@ func (a *Archive) Samples(ctx context.Context, id int64, take func(sample.Header
 			return faultf(ErrDamaged, "run %d, thread %d, chunk %d: %v", id, h.Thread, chunk, err)
 		}
 		if len(samples) != h.Count {
-			return faultf(ErrDamaged, "run %d, thread %d, chunk %d: it holds %d samples, should hold %d", id, h.Thread, chunk, len(samples), h.Count)
+			return faultf(ErrDamaged, "run %d, thread %d, chunk %d: contains %d samples, want %d", id, h.Thread, chunk, len(samples), h.Count)
 		}
 		return take(h, samples)
 	})

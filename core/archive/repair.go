@@ -36,10 +36,10 @@ func Repair(ctx context.Context, path string, progress func(done, total int64)) 
 	}
 	var err error
 	if done.Kept, err = keep(path); err != nil {
-		return done, fmt.Errorf("keep archive %s as it is: %w", path, err)
+		return done, fmt.Errorf("save a copy of archive %s before repair: %w", path, err)
 	}
 	if err := done.rebuild(ctx, path, progress); err != nil {
-		return done, errors.Join(fmt.Errorf("repair archive %s, of which nothing was taken away: %w", path, err), remove(done.Kept))
+		return done, errors.Join(fmt.Errorf("repair archive %s (no data was removed): %w", path, err), remove(done.Kept))
 	}
 	return done, nil
 }
@@ -52,9 +52,9 @@ func idle(ctx context.Context, path string) error {
 	}
 	defer a.Close()
 	running := runTable.only("id", "owner")
-	return explain(path, "look for runs that are under way", running.each(ctx, a.reader, "where state = 'running'", nil, func(r *archivedRun) error {
+	return explain(path, "find runs in progress", running.each(ctx, a.reader, "where state = 'running'", nil, func(r *archivedRun) error {
 		if dead, err := a.gone(ctx, r.owner); err == nil && !dead {
-			return faultf(ErrBusy, "run %d of archive %s is under way: wait for its end, then repair", r.ID, path)
+			return faultf(ErrBusy, "run %d of archive %s is in progress: wait for it to finish, then repair", r.ID, path)
 		}
 		return nil
 	}))
@@ -152,7 +152,7 @@ func (done *Repaired) rebuild(ctx context.Context, path string, progress func(do
 	case err != nil:
 		return err
 	case now != before:
-		return faultf(ErrBusy, "another program has written to it meanwhile: repair it when nobody does")
+		return faultf(ErrBusy, "another program wrote to the archive during the repair: close that program and try again")
 	}
 	return explain(path, "repair", overwrite(ctx, from, made))
 }
@@ -196,7 +196,7 @@ func (done *Repaired) copySound(ctx context.Context, from *Archive, made string,
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case errors.Is(explain(from.path, "read", err), ErrFull):
-			return explain(made, "copy what is sound", err)
+			return explain(made, "copy intact data", err)
 		case err != nil: // the run is partly unreadable, or refers to a missing row
 			done.SetAside = append(done.SetAside, id)
 		case len(concerned[id]) > 0:

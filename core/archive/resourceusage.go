@@ -10,7 +10,7 @@ import (
 // ordered by run and phase. With no ids, it covers all runs. It omits phases that span no
 // whole second or whose nodes are not separate processes.
 func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error) {
-	const doing = "read what nodes used"
+	const doing = "read node resource usage"
 	rows, err := a.reader.QueryContext(ctx, `
 		with whole as (
 			select run_id, name, (started_ns + 999999999) / 1000000000 as first, ended_ns / 1000000000 as behind

@@ -8,7 +8,7 @@ import (
 // GivenKeys returns the sorted keys of all parameters, options, environment variables and
 // labels that any run has, such as param.size.
 func (a *Archive) GivenKeys(ctx context.Context) ([]string, error) {
-	const doing = "read what runs were given"
+	const doing = "read the parameter and label names of runs"
 	var documents []string // union removes duplicates, since many runs share a document
 	for prefix, at := range keyDocuments {
 		documents = append(documents, "select '"+prefix+".' as prefix, "+at.column+" -> '"+strings.TrimSuffix(at.path, ".")+"' as document from runs r")

@@ -52,7 +52,7 @@ func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Heade
 			for c := range filled {
 				var err error
 				if samples, err = decoder.Decode(samples[:0], c.data); err == nil && len(samples) != c.header.Count {
-					err = fmt.Errorf("it holds %d samples, should hold %d", len(samples), c.header.Count)
+					err = fmt.Errorf("contains %d samples, want %d", len(samples), c.header.Count)
 				}
 				if err != nil {
 					return faultf(ErrDamaged, "run %d, thread %d, chunk %d: %v", id, c.header.Thread, c.id, err)

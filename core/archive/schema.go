@@ -106,9 +106,9 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	case err != nil:
 		return err
 	case others > 0:
-		return unreadablef("what should be its tables are views or virtual tables")
+		return unreadablef("some of its tables have been replaced by views or virtual tables")
 	case found != len(tables):
-		return unreadablef("of its %d tables %d are there", len(tables), found)
+		return unreadablef("want %d tables, found %d", len(tables), found)
 	}
 	// Check for one column that each schema version added.
 	var query []string
@@ -133,7 +133,7 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 			return err
 		}
 		if has != (schema <= version) {
-			return unreadablef("it should have schema %d, and its table %s is of another", version, table)
+			return unreadablef("it declares schema %d, but table %s has a different schema", version, table)
 		}
 	}
 	return rows.Err()
@@ -235,7 +235,7 @@ func lockFolder(ctx context.Context, folder string) (unlock func(), err error) {
 			return func() { f.Close() }, nil
 		}
 		if !errors.Is(err, unix.EWOULDBLOCK) && !errors.Is(err, unix.EINTR) {
-			return nil, errors.Join(fmt.Errorf("lock folder %s: %w", folder, err), f.Close())
+			return nil, errors.Join(fmt.Errorf("lock directory %s: %w", folder, err), f.Close())
 		}
 		select {
 		case <-ctx.Done():

@@ -80,7 +80,7 @@ func changed(ctx context.Context, tx *sql.Tx, run int64, sealed string, pruned b
 	}
 	digests, ok := digestsOf(sealed)
 	if !ok {
-		return nil, unreadablef("its seal is none")
+		return nil, unreadablef("the run's checksum (column seal) is invalid")
 	}
 	for i, p := range parts {
 		if p.table == "chunks" && pruned {

@@ -91,7 +91,7 @@ func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64
 }
 
 func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take func(run int64, values []string)) error {
-	const doing = "read what runs are selected by"
+	const doing = "read selection keys"
 	columns, from := []string{"r.id", "case r.state when 'running' then r.owner else '' end", "0"}, "runs r"
 	state := -1
 	var paths []any
@@ -349,7 +349,7 @@ func (a *Archive) Account(ctx context.Context, id int64) (record.Account, error)
 	account := accounts[0]
 	experiment, err := a.Experiment(ctx, account.Experiment)
 	if errors.Is(err, ErrNoExperiment) {
-		err = a.disagree("read the experiment", "it has no experiment %d", account.Experiment)
+		err = a.disagree("read the experiment", "experiment %d is missing", account.Experiment)
 	}
 	if err != nil {
 		return account, err

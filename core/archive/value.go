@@ -35,7 +35,7 @@ func (m moment) Scan(value any) (err error) {
 	case string:
 		*m.Time, err = time.Parse(timeLayout, v)
 	default:
-		err = fmt.Errorf("%v is not a moment", value)
+		err = fmt.Errorf("%v is not a timestamp", value)
 	}
 	return err
 }
@@ -96,7 +96,7 @@ func (o optional[T]) Scan(value any) error {
 func scan(at, value any) error {
 	if text, ok := at.(*string); ok {
 		if *text, ok = value.(string); !ok {
-			return fmt.Errorf("%v is no text", value)
+			return fmt.Errorf("%v is not text", value)
 		}
 		return nil
 	}
@@ -113,7 +113,7 @@ func scan(at, value any) error {
 	case **time.Duration:
 		*at = new(time.Duration(v))
 	default:
-		return fmt.Errorf("no column holds a %T", at)
+		return fmt.Errorf("unsupported column type %T", at)
 	}
 	return err
 }
@@ -122,7 +122,7 @@ func scan(at, value any) error {
 func integer(value any) (int64, error) {
 	v, ok := value.(int64)
 	if !ok {
-		return 0, fmt.Errorf("%v is no integer", value)
+		return 0, fmt.Errorf("%v is not an integer", value)
 	}
 	return v, nil
 }
@@ -274,11 +274,11 @@ func (w within[P, T]) Scan(value any) error {
 		*at = T(v)
 	case float64:
 		if math.IsInf(v, 0) {
-			return fmt.Errorf("%v is no number", v)
+			return fmt.Errorf("%v is not a number", v)
 		}
 		*at = T(v)
 	default:
-		return fmt.Errorf("%v is no number", value)
+		return fmt.Errorf("%v is not a number", value)
 	}
 	return nil
 }

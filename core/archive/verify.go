@@ -138,7 +138,7 @@ func (v *verifier) references(ctx context.Context) error {
 	}
 	broken, err := collect(rows, func(r *reference) error { return readRow(rows, &r.table, &r.rowid, &r.parent, &r.key) })
 	for _, r := range broken {
-		v.found(0, "a row of %s (rowid %d) refers to one of %s that is not there", r.table, r.rowid.Int64, r.parent)
+		v.found(0, "a row of %s (rowid %d) refers to a missing row of %s", r.table, r.rowid.Int64, r.parent)
 	}
 	return err
 }
@@ -179,10 +179,10 @@ func (v *verifier) runs(ctx context.Context) error {
 		v.Runs++
 	}
 	if v.pruned > 0 {
-		v.note("the samples of %d of %d runs were dropped: whether figures follow from them cannot be told any more", v.pruned, v.Runs)
+		v.note("the samples of %d of %d runs were dropped, so their results cannot be checked against samples", v.pruned, v.Runs)
 	}
 	if v.unsealed > 0 {
-		v.note("%d of %d runs are not sealed, as those that an older benchctl has archived: of them only what follows from samples is checked", v.unsealed, v.Runs)
+		v.note("%d of %d runs have no checksum (older benchctl releases wrote none), so only their data derived from samples is checked", v.unsealed, v.Runs)
 	}
 	return nil
 }
@@ -238,7 +238,7 @@ func (v *verifier) run(ctx context.Context, id int64) error {
 func (v *verifier) row(ctx context.Context, id int64) (run archivedRun, err error) {
 	take := func(r *archivedRun) error { run = *r; return nil }
 	err = runTable.each(ctx, v.archive.reader, "where id = ?", []any{id}, take)
-	if err := v.damage(id, explain(v.archive.path, "read its row", err)); err != nil {
+	if err := v.damage(id, explain(v.archive.path, "read the run's row", err)); err != nil {
 		return run, err
 	}
 	if run.ID == id {
@@ -248,7 +248,7 @@ func (v *verifier) row(ctx context.Context, id int64) (run archivedRun, err erro
 	v.named["runs"] = true
 	err = runTable.only("id", "state", "threads", "watchers", "seal").each(ctx, v.archive.reader, "where id = ?", []any{id}, take)
 	if err == nil && run.ID != id {
-		err = unreadablef("it is in an index, and not in the table")
+		err = unreadablef("the run is in an index, but not in the table")
 	}
 	return run, err
 }
@@ -261,7 +261,7 @@ func (v *verifier) seal(ctx context.Context, run archivedRun, counted tally) err
 	}
 	sealed, ok := digestsOf(run.seal)
 	if !ok {
-		v.found(run.ID, "its seal is none")
+		v.found(run.ID, "the run's checksum (column seal) is invalid")
 		return nil
 	}
 	for i, p := range parts {
@@ -273,7 +273,7 @@ func (v *verifier) seal(ctx context.Context, run archivedRun, counted tally) err
 			return err
 		}
 		if !v.named[p.table] && digest != sealed[i] {
-			v.found(run.ID, "what %s has of it was changed after it had ended", p.table)
+			v.found(run.ID, "its rows in table %s were modified after the run ended", p.table)
 			if p.shared {
 				v.Problems[len(v.Problems)-1].shared = p.table
 			}
@@ -341,10 +341,10 @@ func (v *verifier) gaps(ctx context.Context) error {
 	found, err := collect(rows, func(g *gap) error { return readRow(rows, &g.first, &g.last) })
 	for _, g := range found {
 		if g.first == g.last {
-			v.note("run %d is not there, and later ones are: it was taken away", g.first)
+			v.note("run %d was deleted: it is missing, but later runs exist", g.first)
 			continue
 		}
-		v.note("runs %d to %d are not there, and later ones are: they were taken away", g.first, g.last)
+		v.note("runs %d to %d were deleted: they are missing, but later runs exist", g.first, g.last)
 	}
 	return err
 }

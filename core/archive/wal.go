@@ -29,13 +29,13 @@ type logDamage struct {
 func (b logDamage) String() string {
 	switch {
 	case b.header:
-		return "the log of what was committed last is damaged where it begins, and nothing in it can be read"
+		return "the write-ahead log has a corrupt header and cannot be read"
 	case b.lost == 1:
-		return "the log of what was committed last is damaged: a transaction in it is lost"
+		return "the write-ahead log is corrupt: 1 transaction is lost"
 	case b.lost > 1:
-		return fmt.Sprintf("the log of what was committed last is damaged: %d transactions in it are lost", b.lost)
+		return fmt.Sprintf("the write-ahead log is corrupt: %d transactions are lost", b.lost)
 	case b.last:
-		return "what was written last to the log of the archive is no whole transaction: it was not finished, or is damaged"
+		return "the last transaction in the write-ahead log is incomplete or corrupt"
 	}
 	return ""
 }

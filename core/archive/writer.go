@@ -292,7 +292,7 @@ func (w *RunWriter) Finish(ctx context.Context, state record.State, failure stri
 		err = written
 	}
 	if w.lost > 0 {
-		err = fmt.Errorf("%w; %d samples that were measured are lost", err, w.lost)
+		err = fmt.Errorf("%w; %d measured samples are lost", err, w.lost)
 	}
 	if failure == "" || state == record.Complete {
 		state, failure = record.Failed, err.Error()

@@ -40,7 +40,7 @@ func (w wait) ended() {
 	case err := <-w.over:
 		w.trial.must(w.what, err)
 	case <-time.After(eventWithin):
-		w.trial.failf("%s has not ended %v after it should have", w.what, eventWithin)
+		w.trial.failf("%s did not return within %v of the expected time", w.what, eventWithin)
 	}
 }
 
@@ -48,7 +48,7 @@ func (w wait) ended() {
 func (w wait) goesOn(within time.Duration) {
 	select {
 	case err := <-w.over:
-		w.trial.failf("%s ended with the result %q, and nothing had happened", w.what, driver.Classify(err))
+		w.trial.failf("%s returned %q before its condition was met", w.what, driver.Classify(err))
 	case <-time.After(within):
 	}
 }
@@ -72,9 +72,9 @@ func await(t *trial) (string, string) {
 	w.goesOn(quiet)
 	t.must("delete", other.Delete(t.ctx, key))
 	w.ended()
-	t.must("operation of a session that has waited", s.Create(t.ctx, key, nil))
-	t.must("operation of a session that has waited", s.Delete(t.ctx, key))
-	return waits, "to be present and to be absent, and what is so already"
+	t.must("operation after a wait", s.Create(t.ctx, key, nil))
+	t.must("operation after a wait", s.Delete(t.ctx, key))
+	return waits, "waits for creation and deletion, and returns immediately if the condition already holds"
 }
 
 // awaitMany checks that one change wakes all sessions that wait for it.
@@ -93,15 +93,15 @@ func awaitMany(t *trial) (string, string) {
 	} {
 		var waiting []wait
 		for _, s := range all {
-			waiting = append(waiting, t.until(t.ctx, fmt.Sprintf("a wait of %d sessions for a key %s", sessions, step.what), s, step.await, key))
+			waiting = append(waiting, t.until(t.ctx, fmt.Sprintf("a wait by one of %d sessions for a key %s", sessions, step.what), s, step.await, key))
 		}
 		waiting[0].goesOn(quiet)
-		t.must("change of a key that is waited for", step.change())
+		t.must("change of an awaited key", step.change())
 		for _, w := range waiting {
 			w.ended()
 		}
 	}
-	return waits, fmt.Sprintf("%d sessions at once", sessions)
+	return waits, fmt.Sprintf("%d concurrent sessions", sessions)
 }
 
 // awaitRecreated checks that a wait notices a key that is absent only briefly. It deletes
@@ -109,7 +109,7 @@ func awaitMany(t *trial) (string, string) {
 func awaitRecreated(t *trial) (string, string) {
 	s, other, key := t.session(), t.session(), t.key("a")
 	t.must("create", other.Create(t.ctx, key, nil))
-	w := t.until(t.ctx, "a wait for the absence of a key that is created again at once", s, absent, key)
+	w := t.until(t.ctx, "a wait for the absence of a key that is immediately recreated", s, absent, key)
 	w.goesOn(quiet)
 	for moments := 5; moments > 0 && len(w.over) == 0; moments-- {
 		t.must("delete", other.Delete(t.ctx, key))
@@ -121,7 +121,7 @@ func awaitRecreated(t *trial) (string, string) {
 	w.goesOn(quiet)
 	t.must("delete", other.Delete(t.ctx, key))
 	w.ended()
-	return waits, "a key that is gone for a moment"
+	return waits, "detects a key that is only briefly absent"
 }
 
 // awaitCancelled checks that cancelling the context ends a wait and leaves the session
@@ -147,10 +147,10 @@ func awaitCancelled(t *trial) (string, string) {
 	ended, cancel := context.WithCancel(t.ctx)
 	cancel()
 	if err := s.AwaitAbsent(ended, key); err == nil || errors.Is(err, client.ErrDeaf) {
-		t.failf("a wait whose context had ended before it began came to %v", err)
+		t.failf("a wait with an already cancelled context returned %v", err)
 	}
 	t.must("operation after a wait that was cancelled", s.Delete(t.ctx, key))
-	return waits, "a wait ends with its context, and its session serves on"
+	return waits, "cancelling the context ends a wait, and the session remains usable"
 }
 
 // awaitLong checks that a wait can outlast the operation timeout.
@@ -160,10 +160,10 @@ func awaitLong(t *trial) (string, string) {
 	t.store.HangUp()
 	t.open(setup)
 	s, other, key := t.session(), t.session(), t.key("a")
-	w := t.until(t.ctx, fmt.Sprintf("a wait, where operations may take %v,", setup.Timeout), s, present, key)
+	w := t.until(t.ctx, fmt.Sprintf("a wait with an operation timeout of %v", setup.Timeout), s, present, key)
 	w.goesOn(setup.Timeout + time.Second)
 	t.must("create", other.Create(t.ctx, key, nil))
 	w.ended()
 	t.must("operation after a long wait", s.Delete(t.ctx, key))
-	return waits, fmt.Sprintf("for %v, where an operation may take %v", setup.Timeout+time.Second, setup.Timeout)
+	return waits, fmt.Sprintf("waited %v with an operation timeout of %v", setup.Timeout+time.Second, setup.Timeout)
 }

@@ -102,7 +102,7 @@ func remove(t *trial) (string, string) {
 
 func get(t *trial) (string, string) {
 	s, other := t.session(), t.session()
-	t.lacks(s, t.key("a"), "nothing was written")
+	t.lacks(s, t.key("a"), "no writes")
 	t.must("create", s.Create(t.ctx, t.key("a"), []byte("1")))
 	for _, reader := range []*client.Session{s, other} {
 		t.reads(reader, t.key("a"), "1", "a create")
@@ -125,14 +125,14 @@ func values(t *trial) (string, string) {
 		t.must("create with a value of "+name, s.Create(t.ctx, t.key(name), value))
 	}
 	for name, value := range all {
-		t.reads(s, t.key(name), string(value), "other keys were written (a driver must not keep the slices it is handed)")
+		t.reads(s, t.key(name), string(value), "other keys were written (a driver must not keep the caller's slices)")
 	}
-	return "", fmt.Sprintf("any bytes, up to %d of them", len(big))
+	return "", fmt.Sprintf("arbitrary binary values of up to %d bytes", len(big))
 }
 
 func list(t *trial) (string, string) {
 	s := t.session()
-	t.lists(s, t.key("nothing/"), nil, "nothing was created there")
+	t.lists(s, t.key("nothing/"), nil, "no writes under the prefix")
 	var want []string
 	for i := range 12 {
 		key := t.key(fmt.Sprintf("d/%02d", (i*7)%12))
@@ -177,7 +177,7 @@ func compareAndSet(t *trial) (string, string) {
 	second, err := s.CompareAndSet(t.ctx, key, []byte("2"), first)
 	t.must("compare-and-set on the version read", err)
 	_, err = other.CompareAndSet(t.ctx, key, []byte("3"), first)
-	t.want("compare-and-set on a version that has passed", err, driver.ErrConflict)
+	t.want("compare-and-set with a stale version", err, driver.ErrConflict)
 	_, err = other.CompareAndSet(t.ctx, key, []byte("4"), second)
 	t.must("compare-and-set on the version that compare-and-set returned", err)
 	t.reads(s, key, "4", "compare-and-set")
@@ -212,6 +212,6 @@ func compareAndSetContended(t *trial) (string, string) {
 			}
 		}
 	})
-	t.reads(all[0], key, strconv.Itoa(sessions*counts), fmt.Sprintf("%d sessions counted to %d each", sessions, counts))
-	return "fails if changed", fmt.Sprintf("none of %d counts of %d sessions lost", sessions*counts, sessions)
+	t.reads(all[0], key, strconv.Itoa(sessions*counts), fmt.Sprintf("%d sessions made %d increments each", sessions, counts))
+	return "fails if changed", fmt.Sprintf("%d increments by %d sessions, none lost", sessions*counts, sessions)
 }

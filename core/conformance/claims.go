@@ -75,7 +75,7 @@ func (c claims) flaw() string {
 		return err.Error()
 	}
 	if c.description.Summary == "" || c.description.Version == "" {
-		return "the description lacks a summary or a version"
+		return "the driver's Info is missing a summary or a version"
 	}
 	for _, o := range c.description.Options {
 		if o.Help == "" {

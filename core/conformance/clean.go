@@ -24,12 +24,12 @@ func cleans(t *trial) (string, string) {
 		t.must("create-ephemeral", s.CreateEphemeral(t.ctx, t.key("run/ephemeral"), nil))
 	}
 	below := string(t.key("run/"))
-	for _, when := range []string{"clean", "clean where nothing is left"} {
+	for _, when := range []string{"clean", "clean of an empty prefix"} {
 		t.must(when, t.store.Clean(t.ctx, below))
 		t.lists(s, []byte(below), nil, when)
 	}
-	t.reads(s, neighbour, "1", "a clean of its neighbours")
-	return sound, "all keys below a prefix, and no neighbour"
+	t.reads(s, neighbour, "1", "a clean of a neighbouring prefix")
+	return sound, "deletes all keys under a prefix and no others"
 }
 
 // cleanWithin is the timeout for removing a case's keys.
@@ -44,7 +44,7 @@ func (t *trial) leave(ctx context.Context) string {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanWithin)
 	defer cancel()
 	if err := t.store.Clean(ctx, t.prefix+"/"); err != nil {
-		return fmt.Sprintf("; its keys are left in the store, below %s: remove them there (%v)", t.prefix, err)
+		return fmt.Sprintf("; the case's keys remain in the store under %s: remove them manually (%v)", t.prefix, err)
 	}
 	return ""
 }

@@ -40,10 +40,10 @@ func counting(t *trial) (string, string) {
 		}
 	}
 	if samples[sample.OK] != len(want) || len(samples) != 1 {
-		t.failf("%d creates were to be executed, and the samples are %v", len(want), samples)
+		t.failf("want samples for %d creates, got %v", len(want), samples)
 	}
 	t.lists(t.session(), t.key(""), want, "a run of creates that are all recorded as successful")
-	return sound, fmt.Sprintf("%d operations, as many samples, as many keys", len(want))
+	return sound, fmt.Sprintf("%d operations, each with one sample and one key", len(want))
 }
 
 // run executes a workload in the plugin and counts its samples by status.
@@ -60,7 +60,7 @@ func (t *trial) run(l *load.Load) (map[sample.Status]int, error) {
 		total += int64(n)
 	}
 	if c.said != total {
-		return nil, fmt.Errorf("the plugin speaks of %d samples, and %d came", c.said, total)
+		return nil, fmt.Errorf("the plugin reported %d samples, but sent %d", c.said, total)
 	}
 	return c.statuses, nil
 }
@@ -75,7 +75,7 @@ type counter struct {
 
 func (c *counter) Chunk(h sample.Header, data []byte) error {
 	if h.Thread < 0 || h.Thread >= countingThreads {
-		return fmt.Errorf("a chunk is of thread %d, and there are %d", h.Thread, countingThreads)
+		return fmt.Errorf("got a chunk for thread %d, but there are only %d threads", h.Thread, countingThreads)
 	}
 	if h.First != c.next[h.Thread] {
 		return fmt.Errorf("thread %d: a chunk begins with sample %d instead of %d", h.Thread, h.First, c.next[h.Thread])

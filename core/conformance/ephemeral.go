@@ -28,8 +28,8 @@ func ephemeralVanishes(t *trial) (string, string) {
 	t.must("close", closing.Close())
 	t.gone(observer, mine, vanishWithin, "its session was closed")
 	t.reads(observer, others, "2", "another session was closed")
-	t.reads(observer, lasting, "5", "the session that created it to last was closed")
-	return "lives as long as its session", "it vanishes when its session is closed, and others do not"
+	t.reads(observer, lasting, "5", "closing the session that created it as a persistent key,")
+	return "lives as long as its session", "closing a session deletes its ephemeral keys and no others"
 }
 
 // ephemeralReplaced checks that a key created in place of a deleted ephemeral key is not
@@ -52,9 +52,9 @@ func ephemeralReplaced(t *trial) (string, string) {
 	t.gone(observer, last, vanishWithin, "its session was closed")
 	t.current(observer)
 	for name := range replaced {
-		t.reads(observer, t.key(name), "2", "the session was closed whose ephemeral key had been deleted there before,")
+		t.reads(observer, t.key(name), "2", "closing the session that owned an earlier ephemeral key of the same name,")
 	}
-	return "lives as long as its session", "what takes its place when it was deleted does not go with its session"
+	return "lives as long as its session", "a key that replaces a deleted ephemeral key survives the original session"
 }
 
 // ephemeralStays checks that an ephemeral key outlives the session timeout, which requires
@@ -70,10 +70,10 @@ func ephemeralStays(t *trial) (string, string) {
 	key := t.key("a")
 	t.must("create ephemeral", owner.CreateEphemeral(t.ctx, key, []byte("1")))
 	for end := time.Now().Add(wait); time.Now().Before(end); time.Sleep(wait / 20) {
-		t.reads(observer, key, "1", "it was created by a session that lives")
+		t.reads(observer, key, "1", "it was created by a live session")
 	}
 	t.reads(observer, key, "1", fmt.Sprintf("its session lived for %v", wait))
-	return "", fmt.Sprintf("it stays while its session lives: watched for %v", wait)
+	return "", fmt.Sprintf("the key remains while its session is alive (observed for %v)", wait)
 }
 
 // ephemeralSequence creates ephemeral sequential keys from two sessions in turn, mixed
@@ -86,7 +86,7 @@ func ephemeralSequence(t *trial) (string, string) {
 	numbered := func(create func(ctx context.Context, prefix, value []byte) (string, error)) string {
 		value := strconv.Itoa(len(left) + len(kept))
 		key, err := create(t.ctx, numbers.prefix, []byte(value))
-		t.must("create with a number", err)
+		t.must("create sequential", err)
 		numbers.next(key)
 		t.reads(observer, []byte(key), value, "its creation")
 		return key
@@ -103,7 +103,7 @@ func ephemeralSequence(t *trial) (string, string) {
 		t.gone(observer, []byte(key), vanishWithin, "its session was closed")
 	}
 	t.lists(observer, t.key(""), kept, "a session was closed")
-	return "numbered too", fmt.Sprintf("%d keys of two sessions in turn; those of the one that was closed vanished", len(left)+len(kept))
+	return "numbered too", fmt.Sprintf("%d keys from two alternating sessions; the closed session's keys were deleted", len(left)+len(kept))
 }
 
 // ephemeralSequenceShared checks that sequence numbers are unique across ephemeral and
@@ -124,7 +124,7 @@ func abandon(t *trial) (string, string) {
 	timeout, ok, err := t.claims.sessionTimeout()
 	t.must("session-timeout", err)
 	if !ok {
-		t.failf("there is no option session-timeout, which says how long an abandoned session lives: see Abandoner")
+		t.failf("the driver must declare the option session-timeout, the lifetime of an abandoned session: see Abandoner")
 	}
 	observer, dying, living, idle := t.session(), t.session(), t.session(), t.session()
 	mine, others := t.key("mine"), t.key("others")
@@ -154,14 +154,14 @@ func abandon(t *trial) (string, string) {
 		}
 	}
 	if time.Since(lived) < timeout/2 {
-		t.failf("the key %s of an abandoned session was gone after %v, with a session timeout of %v: the store was told", mine, stayed.Round(time.Millisecond), timeout)
+		t.failf("the key %s of an abandoned session was gone after %v, with a session timeout of %v: Abandon must not notify the store", mine, stayed.Round(time.Millisecond), timeout)
 	}
 	for name, want := range map[string]string{"others": "2", "lasting": "3", "replaced": "4"} {
 		t.reads(observer, t.key(name), want, "another session was abandoned")
 	}
-	t.must("operation beside an abandoned session", living.Set(t.ctx, others, []byte("5")))
+	t.must("operation after another session was abandoned", living.Set(t.ctx, others, []byte("5")))
 	t.must("abandon of a session without ephemeral keys", idle.Abandon())
 	t.must("close of an abandoned session", idle.Close())
 	return "until its timeout if abandoned",
-		fmt.Sprintf("gone %v after its client, with a session timeout of %v", stayed.Round(10*time.Millisecond), timeout)
+		fmt.Sprintf("deleted %v after the session was abandoned, with a session timeout of %v", stayed.Round(10*time.Millisecond), timeout)
 }

@@ -174,7 +174,7 @@ func Table(history []Step) string {
 	}
 	var text strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(table, "session\tfrom (s)\tto (s)\toperation\tkey below %s\tvalue\tanswer\n", folder)
+	fmt.Fprintf(table, "session\tfrom (s)\tto (s)\toperation\tkey under %s\tvalue\tresult\n", folder)
 	for _, s := range history {
 		below := func(text string) string { return strings.ReplaceAll(text, folder, "") }
 		fmt.Fprintf(table, "%d\t%.6f\t%.6f\t%s\t%s\t%s\t%s\n", s.Session, s.From.Seconds(), s.To.Seconds(), s.Operation, below(s.Key), s.Value, below(s.Answer))

@@ -23,7 +23,7 @@ func isolation(t *trial) (string, string) {
 		for n := range rounds {
 			value := fmt.Sprintf("%d-%d", i, n)
 			t.must("set", s.Set(t.ctx, key, []byte(value)))
-			t.reads(s, key, value, "a set beside other sessions")
+			t.reads(s, key, value, "a set concurrent with other sessions")
 			t.want("create of a present key", s.Create(t.ctx, key, nil), driver.ErrExists)
 		}
 	})
@@ -31,7 +31,7 @@ func isolation(t *trial) (string, string) {
 	for _, s := range all[1:] {
 		t.reads(s, t.key("0"), fmt.Sprintf("0-%d", rounds-1), "the session that wrote it was closed")
 	}
-	return sound, fmt.Sprintf("what %d sessions do does not mix", sessions)
+	return sound, fmt.Sprintf("%d concurrent sessions do not interfere with each other", sessions)
 }
 
 // cancellation checks that cancelling the context ends an operation and leaves the session
@@ -53,10 +53,10 @@ func cancellation(t *trial) (string, string) {
 			break
 		}
 		if time.Now().After(deadline) {
-			t.failf("after operations were cancelled the session serves no more: %v", err)
+			t.failf("the session is unusable after operations were cancelled: %v", err)
 		}
 	}
-	return sound, "operations end with their context, and the session serves on"
+	return sound, "cancelling the context ends an operation, and the session remains usable"
 }
 
 func closeTwice(t *trial) (string, string) {
@@ -68,7 +68,7 @@ func closeTwice(t *trial) (string, string) {
 	t.must("close", other.Close())
 	t.must("close of the store", t.store.Close())
 	t.must("second close of the store", t.store.Close())
-	return sound, "sessions and store"
+	return sound, "sessions and the store can be closed twice"
 }
 
 // declares checks that the plugin declares the metadata that is archived with every

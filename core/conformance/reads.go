@@ -26,7 +26,7 @@ func syncs(t *trial) (string, string) {
 			got, err := s.Get(t.ctx, key)
 			t.must("get", err)
 			if string(got) != strconv.Itoa(i) {
-				t.failf("after a sync a session reads %s from %s, and %d was acknowledged before", got, key, i)
+				t.failf("after a sync a session read %s from %s, but the write of %d had already been acknowledged", got, key, i)
 			}
 		}
 	}
@@ -95,10 +95,10 @@ func sequential(t *trial) (string, string) {
 	reads, _ := t.ascends(4, [][]byte{key}, func(writer *client.Session, count string) {
 		t.must("set", writer.Set(t.ctx, key, []byte(count)))
 		if got, err := writer.Get(t.ctx, key); err != nil || string(got) != count {
-			t.failf("a session wrote %s to %s, and then a get came to %q (%v)", count, key, got, err)
+			t.failf("a session wrote %s to %s, but its next get returned %q (%v)", count, key, got, err)
 		}
 	})
-	return "sequential", fmt.Sprintf("%d reads beside one writer", reads)
+	return "sequential", fmt.Sprintf("%d reads concurrent with one writer", reads)
 }
 
 // ascends checks that reads are monotonic across keys. One session writes an increasing

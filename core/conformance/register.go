@@ -96,13 +96,13 @@ func decide(operations []client.Operation, within time.Duration) *failure {
 	for key, accesses := range keys {
 		switch porcupine.CheckOperationsTimeout(register([]any{""}), asked(accesses), max(time.Until(end), 1)) {
 		case porcupine.Unknown:
-			return &failure{text: "it could not be decided in time whether the history is linearizable"}
+			return &failure{text: "the linearizability check timed out"}
 		case porcupine.Illegal:
 			part, starts := shortest(accesses)
 			ended := slices.DeleteFunc(slices.Clone(part), func(a access) bool { return a.maybe })
 			last := slices.MaxFunc(ended, func(a, b access) int { return a.To.Compare(b.To) })
 			return &failure{
-				text: fmt.Sprintf("the history of %s is not linearizable: no order of its operations explains that a %s of session %d came to %s",
+				text: fmt.Sprintf("the history of %s is not linearizable: no order of its operations explains why %s in session %d returned %s",
 					key, last.Name, last.Session, answer(last.Operation)),
 				shown: withWriters(part, accesses), judged: part, starts: starts,
 			}

@@ -26,11 +26,11 @@ func (n *numbers) next(key string) {
 	number, err := strconv.ParseInt(digits, 10, 64)
 	switch {
 	case !ok || err != nil:
-		n.trial.failAt(string(n.prefix), "create with a number returned %q: want %s and a number", key, n.prefix)
+		n.trial.failAt(string(n.prefix), "create sequential returned %q: want %s followed by a number", key, n.prefix)
 	case number <= n.last:
-		n.trial.failAt(string(n.prefix), "%s was given after the number %d had been acknowledged", key, n.last)
+		n.trial.failAt(string(n.prefix), "%s was assigned after the number %d had been acknowledged", key, n.last)
 	case n.digits != 0 && len(digits) != n.digits:
-		n.trial.failAt(string(n.prefix), "%s has a number of %d digits, and one before had %d: keys would not sort by them", key, len(digits), n.digits)
+		n.trial.failAt(string(n.prefix), "%s has a %d-digit sequence number, but an earlier key had %d digits: the keys would not sort in order", key, len(digits), n.digits)
 	}
 	n.last, n.digits = number, len(digits)
 }
@@ -46,7 +46,7 @@ func sequence(t *trial) (string, string) {
 		numbers.next(key)
 		t.reads(all[(i+1)%len(all)], []byte(key), strconv.Itoa(i), "its creation")
 	}
-	return "unique and increasing", fmt.Sprintf("%d keys of %d sessions in turn", keys, len(all))
+	return "unique and increasing", fmt.Sprintf("%d keys from %d alternating sessions", keys, len(all))
 }
 
 func sequenceConcurrent(t *trial) (string, string) {
@@ -64,7 +64,7 @@ func (t *trial) crowd(create func(s *client.Session, n int, prefix []byte) (stri
 		numbers := t.numbers(t.key("s-"))
 		for n := range keys {
 			key, err := create(s, n, numbers.prefix)
-			t.must("create with a number", err)
+			t.must("create sequential", err)
 			numbers.next(key)
 			given[i] = append(given[i], key)
 		}
@@ -72,9 +72,9 @@ func (t *trial) crowd(create func(s *client.Session, n int, prefix []byte) (stri
 	all := slices.Sorted(slices.Values(slices.Concat(given...)))
 	for i := range all[1:] {
 		if all[i] == all[i+1] {
-			t.failAt(string(t.key("s-")), "%s was given twice", all[i])
+			t.failAt(string(t.key("s-")), "%s was assigned twice", all[i])
 		}
 	}
 	t.lists(t.session(), t.key(""), all, "creations that were acknowledged")
-	return fmt.Sprintf("%d keys of %d sessions at once", sessions*keys, sessions)
+	return fmt.Sprintf("%d keys from %d concurrent sessions", sessions*keys, sessions)
 }

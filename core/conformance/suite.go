@@ -144,7 +144,7 @@ func Cases() []string {
 func Known(names []string) error {
 	for _, name := range names {
 		if !slices.Contains(Cases(), name) {
-			return fmt.Errorf("no case of the suite is called %q%s", name, spelling.Meant(name, Cases()))
+			return fmt.Errorf("unknown conformance case %q%s", name, spelling.Meant(name, Cases()))
 		}
 	}
 	return nil

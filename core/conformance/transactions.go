@@ -44,7 +44,7 @@ func transaction(t *trial) (string, string) {
 		err := t.setAll(s, slices.Insert(slices.Clone(few), place, absent), "after")
 		t.want(fmt.Sprintf("transaction whose key %d is absent", place), err, driver.ErrNotFound)
 		t.current(other)
-		after := fmt.Sprintf("a transaction that failed, as its key %d is absent,", place)
+		after := fmt.Sprintf("a transaction that failed because its key %d was absent,", place)
 		for _, key := range few {
 			t.reads(other, key, "before", after)
 		}
@@ -54,7 +54,7 @@ func transaction(t *trial) (string, string) {
 	if t.claims.can(sample.OpCreateEphemeral) {
 		t.ephemeralInTransaction(s, few)
 	}
-	return "all or none", fmt.Sprintf("%d keys; of one that failed nothing was set", len(keys))
+	return "all or none", fmt.Sprintf("%d keys; a failed transaction set none", len(keys))
 }
 
 // ephemeralInTransaction checks that an ephemeral key still belongs to its session after a
@@ -70,13 +70,13 @@ func (t *trial) ephemeralInTransaction(s *client.Session, keys [][]byte) {
 // transactionReaders checks that readers never see a partly applied transaction.
 func transactionReaders(t *trial) (string, string) {
 	if t.claims.back() {
-		return "", "not seen by readers, whose reads may go back in time"
+		return "", "not checked with concurrent readers, because reads may be stale"
 	}
 	keys := [][]byte{t.key("0"), t.key("1"), t.key("2"), t.key("3")}[:min(4, t.claims.largestTransaction())]
 	reads, writes := t.ascends(3, keys, func(writer *client.Session, count string) {
 		t.must("transaction", t.setAll(writer, keys, count))
 	})
-	return "all or none", fmt.Sprintf("%d reads beside %d transactions saw none half done", reads, writes)
+	return "all or none", fmt.Sprintf("%d reads concurrent with %d transactions saw no partial transaction", reads, writes)
 }
 
 // transactionContended checks that after concurrent transactions on the same keys, all
@@ -95,7 +95,7 @@ func transactionContended(t *trial) (string, string) {
 		})
 		t.alike(all[0], keys, fmt.Sprintf("%d-", round))
 	}
-	return "all or none", fmt.Sprintf("%d times %d transactions at once on the same keys", rounds, writers)
+	return "all or none", fmt.Sprintf("%d rounds of %d concurrent transactions on the same keys", rounds, writers)
 }
 
 // alike fails the case unless all keys have the same value and it starts with begins.
@@ -111,7 +111,7 @@ func (t *trial) alike(s *client.Session, keys [][]byte, begins string) {
 			case err != nil:
 				return string(key), fmt.Sprintf("after transactions on it, get of %s failed: %v", key, err)
 			case !bytes.Equal(got, first) || !bytes.HasPrefix(got, []byte(begins)):
-				return string(key), fmt.Sprintf("after transactions at once on the same keys, %s has %s and %s has %s: one should be the last on all", keys[0], shown(first), key, shown(got))
+				return string(key), fmt.Sprintf("after concurrent transactions on the same keys, %s has %s and %s has %s: all keys must have the last transaction's value", keys[0], shown(first), key, shown(got))
 			}
 		}
 		return "", ""

@@ -57,9 +57,9 @@ func (t *trial) want(what string, err, target error) {
 		t.failf("%s failed: %v", what, err)
 	}
 	if err == nil {
-		t.failf("%s succeeded, and should fail as %v", what, target)
+		t.failf("%s succeeded, but should fail with %v", what, target)
 	}
-	t.failf("%s failed as %v (%v), and should fail as %v", what, driver.Classify(err), err, target)
+	t.failf("%s failed with %v (%v), but should fail with %v", what, driver.Classify(err), err, target)
 }
 
 func (t *trial) must(what string, err error) { t.want(what, err, nil) }
@@ -197,9 +197,9 @@ func (t *trial) lacks(s *client.Session, key []byte, after string) {
 		got, err := s.Get(t.ctx, key)
 		switch {
 		case err == nil:
-			return string(key), fmt.Sprintf("after %s, get of the absent key %s succeeded with %s, and should fail as not-found", after, key, shown(got))
+			return string(key), fmt.Sprintf("after %s, get of the absent key %s succeeded with %s, but should fail with not-found", after, key, shown(got))
 		case driver.Classify(err) != sample.NotFound:
-			return string(key), fmt.Sprintf("after %s, get of the absent key %s failed as %v (%v), and should fail as not-found", after, key, driver.Classify(err), err)
+			return string(key), fmt.Sprintf("after %s, get of the absent key %s failed with %v (%v), but should fail with not-found", after, key, driver.Classify(err), err)
 		}
 		return "", ""
 	})
@@ -218,7 +218,7 @@ func (t *trial) lists(s *client.Session, prefix []byte, want []string, after str
 			return "", ""
 		}
 		key, how := difference(got, want)
-		return key, fmt.Sprintf("after %s, list of %s returned %d keys where %d should be: %s", after, prefix, len(got), len(want), how)
+		return key, fmt.Sprintf("after %s, list of %s returned %d keys, want %d: %s", after, prefix, len(got), len(want), how)
 	})
 }
 
@@ -237,7 +237,7 @@ func difference(got, want []string) (key, how string) {
 		parts = append(parts, some(extra)+" should not be there")
 	}
 	if parts == nil {
-		return got[0], "they are not in ascending order, or not each once: " + some(got)
+		return got[0], "the keys are not in ascending order or contain duplicates: " + some(got)
 	}
 	return key, strings.Join(parts, ", ")
 }

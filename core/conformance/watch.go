@@ -49,10 +49,10 @@ func (t *trial) saw(events <-chan driver.WatchEvent, kind driver.WatchType, key 
 	select {
 	case got, ok := <-events:
 		if !ok {
-			t.failf("the watch has ended by itself")
+			t.failf("the watch ended unexpectedly")
 		}
 		if got.Type != kind || got.Key != string(key) || got.Missed != 0 {
-			t.failf("the watch saw %s, and the change made was %s of %s", told(got), kind, key)
+			t.failf("the watch saw %s, but the change was %s of %s", told(got), kind, key)
 		}
 		return got.Value
 	case <-time.After(eventWithin):
@@ -83,7 +83,7 @@ func watchValues(t *trial) (string, string) {
 	carries := func(kind driver.WatchType, value []byte, err error) {
 		t.must(string(kind), err)
 		if got := t.saw(events, kind, key); !bytes.Equal(got, value) {
-			t.failf("an event (%s) carries %d bytes that are not the %d which were written", kind, len(got), len(value))
+			t.failf("an event (%s) has a value (%d bytes) that differs from the written value (%d bytes)", kind, len(got), len(value))
 		}
 	}
 	big := min(64<<10, t.claims.largestValue())
@@ -128,15 +128,15 @@ func watchBurst(t *trial) (string, string) {
 			t.failAt(key, "%s", wrong)
 		}
 		t.notMore(made, seen, missed)
-		return "the latest state, counts known gaps", fmt.Sprintf("%d changes: %d seen, %d counted as missed, %d unknown to it", len(made), len(seen), missed, len(made)-len(seen)-missed)
+		return "the latest state, counts known gaps", fmt.Sprintf("%d changes: %d seen, %d counted as missed, %d skipped without notice", len(made), len(seen), missed, len(made)-len(seen)-missed)
 	}
 	seen, missed := t.gather(events, func(seen []driver.WatchEvent, missed int) bool { return len(seen)+missed >= len(made) })
 	for i, change := range made {
 		switch {
 		case i == len(seen):
-			t.failAt(change.Key, "%d changes were made, and the watch saw none after %d: %s was next", len(made), i, told(change))
+			t.failAt(change.Key, "%d changes were made, but the watch saw only %d; the next should be %s", len(made), i, told(change))
 		case !same(seen[i], change) || !bytes.Equal(seen[i].Value, change.Value):
-			t.failAt(change.Key, "change %d was %s, and the watch saw %s: one is missing, or they are not in order", i, told(change), told(seen[i]))
+			t.failAt(change.Key, "change %d was %s, but the watch saw %s: an event is missing or out of order", i, told(change), told(seen[i]))
 		}
 	}
 	t.notMore(made, seen, missed)
@@ -145,7 +145,7 @@ func watchBurst(t *trial) (string, string) {
 
 func (t *trial) notMore(made, seen []driver.WatchEvent, missed int) {
 	if len(seen)+missed > len(made) {
-		t.failf("%d changes were made; the watch saw %d and says that it missed %d", len(made), len(seen), missed)
+		t.failf("%d changes were made; the watch saw %d and reported %d as missed", len(made), len(seen), missed)
 	}
 }
 
@@ -159,7 +159,7 @@ func (t *trial) gather(events <-chan driver.WatchEvent, enough func(seen []drive
 		select {
 		case e, ok := <-events:
 			if !ok {
-				t.failf("the watch has ended by itself")
+				t.failf("the watch ended unexpectedly")
 			}
 			missed += e.Missed
 			e.Missed = 0
@@ -184,7 +184,7 @@ func outOfOrder(made, seen []driver.WatchEvent) (key, wrong string) {
 			i++
 		}
 		if i == len(made) {
-			return e.Key, fmt.Sprintf("the watch saw %s, which was not made then", told(e))
+			return e.Key, fmt.Sprintf("the watch saw %s, which matches no change at that point", told(e))
 		}
 		at[e.Key], last[e.Key] = i+1, e
 	}
@@ -197,9 +197,9 @@ func outOfOrder(made, seen []driver.WatchEvent) (key, wrong string) {
 		switch {
 		case !ok && end.Type == driver.Deleted: // created and deleted before the watch saw it
 		case !ok:
-			return key, fmt.Sprintf("the watch saw nothing of %s, and the last change was %s", key, told(end))
+			return key, fmt.Sprintf("the watch saw no event for %s, but the last change was %s", key, told(end))
 		case (saw.Type == driver.Deleted) != (end.Type == driver.Deleted) || !bytes.Equal(saw.Value, end.Value):
-			return key, fmt.Sprintf("the last that the watch saw was %s, and the last change was %s", told(saw), told(end))
+			return key, fmt.Sprintf("the watch's last event was %s, but the last change was %s", told(saw), told(end))
 		}
 	}
 	return "", ""
@@ -234,8 +234,8 @@ func watchEnds(t *trial) (string, string) {
 			t.failf("the other watch saw %+v", e)
 		}
 	case <-time.After(eventWithin):
-		t.failf("with one watch the other has ended")
+		t.failf("cancelling one watch also ended the other")
 	}
-	t.must("operation of a session that watches", watcher.Set(t.ctx, t.key("w/a"), []byte("1")))
-	return "", "a watch ends with its context, and another goes on"
+	t.must("operation on a watching session", watcher.Set(t.ctx, t.key("w/a"), []byte("1")))
+	return "", "cancelling the context ends one watch, and another continues"
 }

@@ -38,7 +38,7 @@ type Laid struct {
 // only once it is complete and synced.
 func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, folder string, progress Progress) (laid Laid, err error) {
 	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return laid, fmt.Errorf("make the folder %s: %w", folder, cause(err))
+		return laid, fmt.Errorf("create directory %s: %w", folder, cause(err))
 	}
 	owned.Sweep(folder) // remove the leftovers of killed exports
 	begun, err := owned.Make(folder, "export")
@@ -65,7 +65,7 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, folder 
 		rows, err := writeRun(ctx, from, r.ID, of, beginning, m)
 		switch {
 		case err != nil:
-			return fmt.Errorf("write %s: %w; the files before it are whole, and the same export goes on from there", file, cause(err))
+			return fmt.Errorf("write %s: %w; earlier files are intact, so repeat the export to resume", file, cause(err))
 		case rows == 0:
 			laid.Nothing++
 			return nil

@@ -81,15 +81,15 @@ func (f Format) Check(of Of) error {
 			return nil
 		}
 		if !slices.Contains([]Of{Summaries, Seconds, Samples}, of) {
-			return errkind.Errorf(ErrFormat, "there are no %q of runs: choose among summaries, seconds and samples", of)
+			return errkind.Errorf(ErrFormat, "cannot export %q: choose summaries, seconds or samples", of)
 		}
 		var has []string
 		for _, can := range known.Of {
 			has = append(has, string(can))
 		}
-		return errkind.Errorf(ErrFormat, "%s has no %s: it can have %s; csv, jsonl and parquet have all", f, of, strings.Join(has, " and "))
+		return errkind.Errorf(ErrFormat, "format %s does not support %s, only %s; use csv, jsonl or parquet", f, of, strings.Join(has, " and "))
 	}
-	return errkind.Errorf(ErrFormat, "format %q is none of %s%s", f, strings.Join(names, ", "), spelling.Meant(string(f), names))
+	return errkind.Errorf(ErrFormat, "unknown format %q: want one of %s%s", f, strings.Join(names, ", "), spelling.Meant(string(f), names))
 }
 
 // Progress receives the number of runs finished, the total number of runs and the number
@@ -170,7 +170,7 @@ func newWriter(format Format, to io.Writer, columns []described) (writer, error)
 	case Parquet:
 		return newParquetWriter(to, columns), nil
 	}
-	return nil, errkind.Errorf(ErrFormat, "%s has no rows", format)
+	return nil, errkind.Errorf(ErrFormat, "format %s is not tabular", format)
 }
 
 // batch is the number of runs read per query.
@@ -259,7 +259,7 @@ func eachSample(ctx context.Context, from *archive.Archive, r *run, take func(*e
 	}
 	return from.Samples(ctx, r.ID, func(h sample.Header, samples []sample.Sample) error {
 		if h.Phase < 0 || h.Phase >= len(phases) {
-			return fmt.Errorf("run %d has samples of a phase that it has not: `benchctl archive verify` says what is affected", r.ID)
+			return fmt.Errorf("run %d has samples of an unknown phase: run `benchctl archive verify` for details", r.ID)
 		}
 		e := executed{phase: &phases[h.Phase], thread: h.Thread}
 		for i := range samples {

@@ -36,7 +36,7 @@ var ofSummaries = []struct {
 			m.sample(name+"_total", labels, float64(s.Errors), at)
 		}
 	}},
-	{"benchctl_latency_seconds", "summary", "seconds", "of successful operations, from their intended start", func(m *metrics, name, labels, at string, s *summary) {
+	{"benchctl_latency_seconds", "summary", "seconds", "latency of successful operations, measured from their intended start", func(m *metrics, name, labels, at string, s *summary) {
 		if s.Ops == 0 {
 			return
 		}
@@ -59,11 +59,11 @@ var ofSeconds = []struct {
 	name, unit, help string
 	value            func(*record.ThreadSecond) (value float64, known bool)
 }{
-	{"benchctl_second_operations", "", "that succeeded and ended in the second before", func(s *record.ThreadSecond) (float64, bool) { return float64(s.Ops), true }},
-	{"benchctl_second_failed_operations", "", "that failed and ended in the second before", func(s *record.ThreadSecond) (float64, bool) { return float64(s.Errors), true }},
-	{"benchctl_second_latency_p50_seconds", "seconds", "median of these operations", func(s *record.ThreadSecond) (float64, bool) { return float64(s.P50NS) / 1e9, s.Ops > 0 }},
-	{"benchctl_second_latency_p99_seconds", "seconds", "99th percentile of these operations", func(s *record.ThreadSecond) (float64, bool) { return float64(s.P99NS) / 1e9, s.Ops > 0 }},
-	{"benchctl_second_latency_max_seconds", "seconds", "greatest of these operations", func(s *record.ThreadSecond) (float64, bool) { return float64(s.MaxNS) / 1e9, s.Ops > 0 }},
+	{"benchctl_second_operations", "", "operations that succeeded in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.Ops), true }},
+	{"benchctl_second_failed_operations", "", "operations that failed in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.Errors), true }},
+	{"benchctl_second_latency_p50_seconds", "seconds", "median latency in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.P50NS) / 1e9, s.Ops > 0 }},
+	{"benchctl_second_latency_p99_seconds", "seconds", "99th percentile latency in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.P99NS) / 1e9, s.Ops > 0 }},
+	{"benchctl_second_latency_max_seconds", "seconds", "maximum latency in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.MaxNS) / 1e9, s.Ops > 0 }},
 }
 
 // familiesOf returns the number of metric families, which is the number of passes over the

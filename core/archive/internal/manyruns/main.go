@@ -16,9 +16,9 @@ import (
 
 func main() {
 	runs := flag.Int("runs", 10_000, "`NUMBER` of runs")
-	output := flag.String("o", "", "the archive `FILE` to make")
+	output := flag.String("o", "", "the archive `FILE` to create")
 	samples := flag.Int("samples", 0, "`NUMBER` of samples of one more run")
-	seed := flag.Uint64("seed", 1, "`NUMBER` that all figures follow from")
+	seed := flag.Uint64("seed", 1, "`NUMBER` that seeds the generated results")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := manyruns.Write(ctx, *output, *runs, *samples, *seed)

@@ -24,10 +24,10 @@ import (
 // with that many samples.
 func Write(ctx context.Context, output string, runs, samples int, seed uint64) error {
 	if output == "" {
-		return errors.New("name the archive to make with -o FILE")
+		return errors.New("name the archive to create with -o FILE")
 	}
 	if _, err := os.Stat(output); err == nil {
-		return fmt.Errorf("%s is there: remove it or name another file with -o", output)
+		return fmt.Errorf("%s already exists: remove it or name another file with -o", output)
 	}
 	rng := rand.New(rand.NewPCG(seed, 1))
 	originals, err := writeOriginals(ctx, output, rng)

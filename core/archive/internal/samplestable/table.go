@@ -56,7 +56,7 @@ var Register = sync.OnceValue(func() error {
 //
 //export benchctlImpossible
 func benchctlImpossible(count C.int64_t) *C.char {
-	return C.CString(fmt.Sprintf("%v: a count of %d", sample.ErrDamaged, int64(count)))
+	return C.CString(fmt.Sprintf("%v: invalid sample count %d", sample.ErrDamaged, int64(count)))
 }
 
 var decoders = sync.Pool{New: func() any { return sample.NewDecoder() }}
@@ -97,5 +97,5 @@ func checkCount(holds int, should C.int) *C.char {
 	if holds == int(should) {
 		return nil
 	}
-	return C.CString(fmt.Sprintf("%v: it holds %d samples, should hold %d", sample.ErrDamaged, holds, should))
+	return C.CString(fmt.Sprintf("%v: contains %d samples, want %d", sample.ErrDamaged, holds, should))
 }
