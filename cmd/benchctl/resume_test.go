@@ -151,7 +151,7 @@ func TestRunningExperimentIsNotResumed(t *testing.T) {
 	if code := other.wait(); code != exitFailed {
 		t.Errorf("exit code %d, want %d", code, exitFailed)
 	}
-	want := fmt.Sprintf("benchctl: experiment 1 is being run by process %d: wait for its end or interrupt it, then resume what is missing\n", s.cmd.Process.Pid)
+	want := fmt.Sprintf("benchctl: experiment 1 is being run by process %d: wait for that process to finish or interrupt it, then resume\n", s.cmd.Process.Pid)
 	if got := other.stderr.String(); got != want {
 		t.Errorf("standard error: %q, want %q", got, want)
 	}

@@ -278,10 +278,10 @@ func TestBadChunksFailTheRun(t *testing.T) {
 		data   []byte
 		want   string
 	}{
-		"unknown phase":  {sample.Header{Phase: 3, Count: 2}, encode(good), "there is a chunk of phase 3, thread 0; the run has 3 phases and 1 threads"},
-		"unknown thread": {sample.Header{Thread: 1, Count: 2}, encode(good), "there is a chunk of phase 0, thread 1"},
-		"gap":            {sample.Header{First: 7, Count: 2}, encode(good), "the samples before it end at 2"},
-		"count":          {sample.Header{First: 2, Count: 3}, encode(good), "it holds 2 samples, should hold 3"},
+		"unknown phase":  {sample.Header{Phase: 3, Count: 2}, encode(good), "found a chunk for phase 3, thread 0, but the run has 3 phases and 1 threads"},
+		"unknown thread": {sample.Header{Thread: 1, Count: 2}, encode(good), "found a chunk for phase 0, thread 1"},
+		"gap":            {sample.Header{First: 7, Count: 2}, encode(good), "the previous chunk ends at sample 2"},
+		"count":          {sample.Header{First: 2, Count: 3}, encode(good), "contains 2 samples, want 3"},
 		"checksum":       {sample.Header{First: 2, Count: 2}, damaged, "checksum"},
 		"nothing":        {sample.Header{First: 2, Count: 2}, nil, "too short (0 bytes)"},
 		"backwards":      {sample.Header{First: 2, Count: 2}, encode(backwards), "sample 3 ends before"},
@@ -322,7 +322,7 @@ func TestChunkAfterItsPhaseFailsTheRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = w.Finish(t.Context(), record.Complete, "")
-	if !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "it came after the end of its phase") {
+	if !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "arrived after its phase had ended") {
 		t.Error(err)
 	}
 }
@@ -375,7 +375,7 @@ func TestCloseEndsRuns(t *testing.T) {
 	if err := a.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.Warn("late"); err == nil || err.Error() != "archive run 1: it has been finished" {
+	if err := w.Warn("late"); err == nil || err.Error() != "archive run 1: the run has already finished" {
 		t.Error(err)
 	}
 	b := openAt(t, a.Path())

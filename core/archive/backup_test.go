@@ -68,11 +68,11 @@ func TestBackupOverwritesOnlyOnRequest(t *testing.T) {
 		want    string
 	}{
 		{at("taken.db"), false, "is there already"},
-		{at("used.db"), true, "which SQLite would take for a part of the backup"},
+		{at("used.db"), true, "SQLite would treat it as part of the backup"},
 		{a.Path(), true, "is the archive itself"},
 		{at("link.db"), true, "is the archive itself"},
-		{dir, true, "is a folder"},
-		{at("none/b.db"), false, "there is no folder"},
+		{dir, true, "is a directory"},
+		{at("none/b.db"), false, "does not exist: create it"},
 	} {
 		if err := a.Backup(t.Context(), c.path, c.replace, silent); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %s", c.path, err, c.want)

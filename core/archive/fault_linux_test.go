@@ -130,7 +130,7 @@ func TestOpenErrors(t *testing.T) {
 			return path
 		}, Open, ErrReadOnly, "archive PATH is read-only"},
 		{"full disk", func(t *testing.T) string { return filepath.Join(tmpfs(t, "size=64k"), "x.db") }, Open, ErrFull,
-			"open: the disk that holds archive PATH is full; what was committed is kept: free some space and run again"},
+			"open: the disk that holds archive PATH is full; committed data is kept: free some space and run again"},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -278,7 +278,7 @@ func TestFullDisk(t *testing.T) {
 				t.Fatal(err)
 			}
 			full := fill(t, w)
-			want := "archive run 2: the disk that holds archive " + path + " is full; what was committed is kept: free some space and run again"
+			want := "archive run 2: the disk that holds archive " + path + " is full; committed data is kept: free some space and run again"
 			if !errors.Is(full, ErrFull) || full.Error() != want {
 				t.Errorf("%v\nwant %s", full, want)
 			}
@@ -298,7 +298,7 @@ func TestFullDisk(t *testing.T) {
 			if !c.freed && !c.hopeless && ended != nil && strings.HasSuffix(ended.Error(), unfinished) {
 				want, c.want = want+unfinished, record.Running
 			}
-			lost := regexp.MustCompile("; [0-9]+ samples that were measured are lost")
+			lost := regexp.MustCompile("; [0-9]+ measured samples are lost")
 			if !errors.Is(ended, ErrFull) || lost.ReplaceAllString(ended.Error(), "") != want {
 				t.Errorf("finish: %v\nwant %s", ended, want)
 			}

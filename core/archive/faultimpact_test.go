@@ -92,7 +92,7 @@ func TestVerifyDetectsChangedFaultImpact(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []Problem{{RunID: w.ID(), Text: "faults does not follow from the samples: fault 0"}}
+	want := []Problem{{RunID: w.ID(), Text: "table faults does not match the samples: fault 0"}}
 	if diff := cmp.Diff(want, v.Problems, cmp.AllowUnexported(Problem{})); diff != "" {
 		t.Error(diff)
 	}

@@ -120,7 +120,7 @@ func TestLockHeldUntilQueueIsFull(t *testing.T) {
 		err = w.Chunk(sample.Header{First: taken, Count: 1}, encoder.Append(chunk[:0:0], s))
 	}
 	taken--
-	if !errors.Is(err, ErrBusy) || !strings.Contains(err.Error(), "what was measured until then is kept") || said.locked.Load() == 0 {
+	if !errors.Is(err, ErrBusy) || !strings.Contains(err.Error(), "earlier measurements are kept") || said.locked.Load() == 0 {
 		t.Error(err)
 	}
 	if taken < 100 {
@@ -157,7 +157,7 @@ func TestCancelledWaitReportsLostData(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	err = w.Finish(ctx, record.Interrupted, "")
-	if !errors.Is(err, ErrBusy) || !strings.Contains(err.Error(), "; 1800 samples that were measured are lost") {
+	if !errors.Is(err, ErrBusy) || !strings.Contains(err.Error(), "; 1800 measured samples are lost") {
 		t.Error(err)
 	}
 }

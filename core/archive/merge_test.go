@@ -262,11 +262,11 @@ func TestMergeSkipsCorruptRuns(t *testing.T) {
 	testenv.WithoutRace(t)
 	whole := eventful(t) // three runs
 	for name, c := range map[string]struct{ change, why string }{
-		"a lost chunk":     {"delete from chunks where run_id = 2 and first > 0", "and the chunks of"},
-		"a lost summary":   {"delete from summaries where run_id = 2 and phase = 'mixed'", "its summaries have"},
+		"a lost chunk":     {"delete from chunks where run_id = 2 and first > 0", "in its chunks"},
+		"a lost summary":   {"delete from summaries where run_id = 2 and phase = 'mixed'", "in its summaries"},
 		"a lost phase":     {"delete from phases where run_id = 2 and phase = 1", "FOREIGN KEY"},
 		"a changed chunk":  {"update chunks set data = cast(data || x'00' as blob) where run_id = 2 and first = 0 and phase = 1", "checksum"},
-		"a changed figure": {"update runs set nodes = 5 where id = 2", "what runs has of it was changed"},
+		"a changed figure": {"update runs set nodes = 5 where id = 2", "its rows in table runs were modified"},
 		"no experiment":    {"delete from experiments where id = 2", "FOREIGN KEY"},
 		"unreadable label": {"update runs set labels = '[1]' where id = 2", "labels"},
 	} {
@@ -353,7 +353,7 @@ func TestMergeChecksSealInDestination(t *testing.T) {
 	whole := eventful(t)
 	a := openAt(t, tampered(t, whole, "pragma foreign_keys = on; delete from runs where id = 2; update experiments set command = 'x' where id = 2"))
 	m := mergeFrom(t, a, whole)
-	if m.Runs != 0 || m.Present != 2 || len(m.LeftOut) != 1 || !strings.Contains(m.LeftOut[0].Why, "what experiments has of it was changed, there or here") {
+	if m.Runs != 0 || m.Present != 2 || len(m.LeftOut) != 1 || !strings.Contains(m.LeftOut[0].Why, "its rows in table experiments were modified in one of the two archives") {
 		t.Errorf("%+v", m)
 	}
 }

@@ -50,7 +50,7 @@ func TestPruneDropsOnlySamples(t *testing.T) {
 		t.Error("something else has changed:", diff)
 	}
 	sound(t, a)
-	if v, err := a.Verify(t.Context(), nil); err != nil || !slices.Contains(v.Notes, "the samples of 1 of 3 runs were dropped: whether figures follow from them cannot be told any more") {
+	if v, err := a.Verify(t.Context(), nil); err != nil || !slices.Contains(v.Notes, "the samples of 1 of 3 runs were dropped, so their results cannot be checked against samples") {
 		t.Errorf("%+v, %v", v, err)
 	}
 	if again := prune(t, a, 2); len(again.Runs) != 0 || again.Samples != 0 {

@@ -83,8 +83,8 @@ func TestQueryErrors(t *testing.T) {
 	}
 	other.Close()
 	const (
-		readOnly = "a query only reads this archive, so this one was refused: use SELECT"
-		several  = "there are several queries, and only one can be answered: ask them one after the other"
+		readOnly = "query rejected: only read-only access to this archive is allowed; use SELECT"
+		several  = "found several SQL statements: run one query at a time"
 		empty    = "the query is empty: write one such as SELECT * FROM runs"
 	)
 	cases := []struct{ name, query, want string }{
@@ -218,12 +218,12 @@ func TestFunctions(t *testing.T) {
 	for query, want := range map[string]string{
 		"select percentile(x, 101) from " + values("(1)"):                    "percentile: 101 is not between 0 and 100",
 		"select percentile(x, x) from " + values("(1), (2)"):                 "percentile: the second argument must be the same in all rows",
-		"select median(x) from " + values("('a')"):                           `percentile: "a" is no number`,
-		"select histogram(x) from " + values("('a')"):                        `histogram: "a" is no number`,
+		"select median(x) from " + values("('a')"):                           `percentile: "a" is not a number`,
+		"select histogram(x) from " + values("('a')"):                        `histogram: "a" is not a number`,
 		"select hdr_percentile(x, 50) from " + values("(1)"):                 "hdr_percentile: the first argument must be the column hdr of summaries",
 		"select hdr_percentile(x, 101) from " + values("(1)"):                "hdr_percentile: 101 is not between 0 and 100",
 		"select hdr_percentile(cast(x as blob), 50) from " + values("('a')"): "hdr_percentile: ",
-		"select log()": "log has one or two arguments",
+		"select log()": "log takes one or two arguments",
 	} {
 		if _, err := answer(t, a, query); !errors.Is(err, ErrQuery) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", query, err, want)
@@ -327,19 +327,19 @@ func TestVerifyFindsProblems(t *testing.T) {
 	const flip = "update chunks set data = cast(substr(data, 1, length(data) - 1) || x'5a' as blob) where run_id = 1 and phase = 1 and thread = 0 and first = 300"
 	cases := []struct{ name, change, want string }{
 		{"chunk", flip, "run 1: phase create, thread 0, chunk from sample 300: corrupt chunk: checksum"},
-		{"lost chunk", "delete from chunks where run_id = 1 and phase = 1 and thread = 0 and first = 300", "run 1: phase create, thread 0, chunk from sample 600: the samples before it end at 300"},
-		{"lost last chunk", "delete from chunks where run_id = 1 and phase = 1 and thread = 0 and first = 600", "run 1: phase create has 1500 samples, and phases says 1800"},
-		{"count", "update chunks set count = 299 where run_id = 1 and phase = 2 and thread = 1 and first = 600", "it holds 300 samples, should hold 299"},
-		{"summary", "update summaries set p99_ns = p99_ns + 1 where run_id = 1 and phase = 'create' and op = 'get'", "run 1: summaries does not follow from the samples: create, get"},
-		{"histogram", "update summaries set hdr = (select hdr from summaries where op = 'create' limit 1) where run_id = 1 and phase = 'create' and op = 'get'", "run 1: summaries does not follow from the samples: create, get"},
-		{"lost summary", "delete from summaries where run_id = 1 and phase = 'create' and op = 'get'", "run 1: summaries lacks a row: create, get"},
-		{"invented summary", "insert into summaries (run_id, phase, warmup, op, ops, errors, seconds, throughput, throughput_per_thread) select run_id, phase, warmup, 'list', ops, errors, seconds, throughput, throughput_per_thread from summaries where run_id = 1 and phase = 'create' and op = 'get'", "run 1: summaries has a row that no sample accounts for: create, list"},
-		{"thread-second", "update thread_seconds set ops = ops + 1 where run_id = 1 and phase = 'mixed' and thread = 1 and op = 'get'", "run 1: thread_seconds does not follow from the samples: mixed, thread 1, get, second"},
-		{"count of failures", "update failures set count = count + 1 where run_id = 1 and phase = 'create' and op = 'get'", "run 1: failures does not follow from the samples: create, get, timeout"},
-		{"first failure", "update failures set first_ns = first_ns - 1 where run_id = 1 and phase = 'create' and op = 'get'", "run 1: failures does not follow from the samples: create, get, timeout"},
-		{"lost failures", "delete from failures where run_id = 1 and phase = 'create' and op = 'get'", "run 1: failures lacks a row: create, get, timeout"},
-		{"invented failures", "insert into failures select run_id, phase, warmup, op, 'exists', count, first_ns, error from failures where run_id = 1 and phase = 'create' and op = 'get'", "run 1: failures has a row that no sample accounts for: create, get, exists"},
-		{"lost thread-second", "delete from thread_seconds where run_id = 1 and phase = 'mixed' and thread = 1 and op = 'get'", "run 1: thread_seconds lacks a row: mixed, thread 1, get, second"},
+		{"lost chunk", "delete from chunks where run_id = 1 and phase = 1 and thread = 0 and first = 300", "run 1: phase create, thread 0, chunk from sample 600: the previous chunk ends at sample 300"},
+		{"lost last chunk", "delete from chunks where run_id = 1 and phase = 1 and thread = 0 and first = 600", "run 1: phase create has 1500 samples, but table phases records 1800"},
+		{"count", "update chunks set count = 299 where run_id = 1 and phase = 2 and thread = 1 and first = 600", "contains 300 samples, want 299"},
+		{"summary", "update summaries set p99_ns = p99_ns + 1 where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table summaries does not match the samples: create, get"},
+		{"histogram", "update summaries set hdr = (select hdr from summaries where op = 'create' limit 1) where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table summaries does not match the samples: create, get"},
+		{"lost summary", "delete from summaries where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table summaries is missing a row: create, get"},
+		{"invented summary", "insert into summaries (run_id, phase, warmup, op, ops, errors, seconds, throughput, throughput_per_thread) select run_id, phase, warmup, 'list', ops, errors, seconds, throughput, throughput_per_thread from summaries where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table summaries has a row with no matching samples: create, list"},
+		{"thread-second", "update thread_seconds set ops = ops + 1 where run_id = 1 and phase = 'mixed' and thread = 1 and op = 'get'", "run 1: table thread_seconds does not match the samples: mixed, thread 1, get, second"},
+		{"count of failures", "update failures set count = count + 1 where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table failures does not match the samples: create, get, timeout"},
+		{"first failure", "update failures set first_ns = first_ns - 1 where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table failures does not match the samples: create, get, timeout"},
+		{"lost failures", "delete from failures where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table failures is missing a row: create, get, timeout"},
+		{"invented failures", "insert into failures select run_id, phase, warmup, op, 'exists', count, first_ns, error from failures where run_id = 1 and phase = 'create' and op = 'get'", "run 1: table failures has a row with no matching samples: create, get, exists"},
+		{"lost thread-second", "delete from thread_seconds where run_id = 1 and phase = 'mixed' and thread = 1 and op = 'get'", "run 1: table thread_seconds is missing a row: mixed, thread 1, get, second"},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -376,7 +376,7 @@ func TestVerifyFindsProblems(t *testing.T) {
 			t.Fatal(err)
 		}
 		v, err := a.Verify(t.Context(), nil)
-		if err != nil || len(v.Problems) != 2 || v.Problems[0].Text != "a row of runs (rowid 1) refers to one of experiments that is not there" {
+		if err != nil || len(v.Problems) != 2 || v.Problems[0].Text != "a row of runs (rowid 1) refers to a missing row of experiments" {
 			t.Error(v, err)
 		}
 	})

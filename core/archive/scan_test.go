@@ -60,8 +60,8 @@ func TestScanReportsCorruption(t *testing.T) {
 	none := []func(sample.Header, []sample.Sample){func(sample.Header, []sample.Sample) {}, func(sample.Header, []sample.Sample) {}}
 	for name, c := range map[string]struct{ harm, want string }{
 		"a chunk":           {"update chunks set data = zeroblob(20) where thread = 1", "thread 1, chunk"},
-		"a chunk's number":  {"update chunks set count = 41 where first = 40", "it holds 40 samples, should hold 41"},
-		"a chunk that went": {"delete from chunks where first = 80", "has 1800 samples, and the chunks of 1440 are there"},
+		"a chunk's number":  {"update chunks set count = 41 where first = 40", "contains 40 samples, want 41"},
+		"a chunk that went": {"delete from chunks where first = 80", "has 1800 samples, but its chunks contain 1440"},
 	} {
 		a := open(t)
 		run, _ := finished(t, a, 3, 5, 40)

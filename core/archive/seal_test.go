@@ -166,7 +166,7 @@ func TestSealSurvivesRenumbering(t *testing.T) {
 			t.Fatal(err)
 		}
 		v := verification(t, copied)
-		if len(v.Problems) > 0 || !slices.Contains(v.Notes, "runs 1 to 100 are not there, and later ones are: they were taken away") {
+		if len(v.Problems) > 0 || !slices.Contains(v.Notes, "runs 1 to 100 were deleted: they are missing, but later runs exist") {
 			t.Error(v)
 		}
 	}
@@ -185,7 +185,7 @@ func TestSealSurvivesMigration(t *testing.T) {
 		if _, err := db.Exec("alter table " + p.table + " add column later text"); err != nil {
 			t.Fatal(err)
 		}
-		want = append(want, fmt.Sprintf("the table %s is not the one that schema %d has", p.table, schema))
+		want = append(want, fmt.Sprintf("table %s differs from its definition in schema %d", p.table, schema))
 	}
 	var found []string
 	for _, p := range verification(t, copied).Problems {
@@ -221,14 +221,14 @@ func TestRowHashMatchesDocs(t *testing.T) {
 func TestVerifyUnsealedRuns(t *testing.T) {
 	db, copied, restore := changing(t, fewRows(t, 2, testPhases...))
 	for _, c := range []struct{ change, problem, note string }{
-		{"", "", "2 of 2 runs are not sealed, as those that an older benchctl has archived: of them only what follows from samples is checked"},
-		{"update runs set ended_at = null where id = 2", "run 2: it has ended, and nothing says when", ""},
-		{"update runs set ended_at = null where id = 2; update summaries set max_ns = max_ns + 1 where run_id = 2 and op = 'get' and phase = 'mixed'", "run 2: summaries does not follow from the samples: mixed, get", ""},
-		{"update runs set state = 'running' where id = 2", "run 2: it is said to be under way, and has what only runs have that have ended", ""},
-		{"update runs set pruned_at = ended_at where id = 2", "run 2: its samples are said to be dropped, and are there", ""},
-		{"update runs set started_at = 'yesterday' where id = 2", `run 2: read its row: column started_at: parsing time "yesterday" as "2006-01-02T15:04:05.000Z": cannot parse "yesterday" as "2006"`, ""},
-		{"drop index runs_running; create index runs_running on runs (state)", fmt.Sprintf("the index runs_running is not the one that schema %d has", Schema), ""},
-		{"delete from goose_db_version where version_id = 3", fmt.Sprintf("it has schema %d, and of its migrations %d are noted as applied", Schema, Schema-1), ""},
+		{"", "", "2 of 2 runs have no checksum (older benchctl releases wrote none), so only their data derived from samples is checked"},
+		{"update runs set ended_at = null where id = 2", "run 2: the run has ended, but has no end time", ""},
+		{"update runs set ended_at = null where id = 2; update summaries set max_ns = max_ns + 1 where run_id = 2 and op = 'get' and phase = 'mixed'", "run 2: table summaries does not match the samples: mixed, get", ""},
+		{"update runs set state = 'running' where id = 2", "run 2: the run is marked as running, but has an end time, checksum or summaries", ""},
+		{"update runs set pruned_at = ended_at where id = 2", "run 2: the run is marked as pruned, but still has samples", ""},
+		{"update runs set started_at = 'yesterday' where id = 2", `run 2: read the run's row: column started_at: parsing time "yesterday" as "2006-01-02T15:04:05.000Z": cannot parse "yesterday" as "2006"`, ""},
+		{"drop index runs_running; create index runs_running on runs (state)", fmt.Sprintf("index runs_running differs from its definition in schema %d", Schema), ""},
+		{"delete from goose_db_version where version_id = 3", fmt.Sprintf("the archive has schema %d, but %d migrations are recorded as applied", Schema, Schema-1), ""},
 	} {
 		restore()
 		if _, err := db.Exec(unruly + "update runs set seal = null;" + c.change); err != nil {

@@ -149,11 +149,11 @@ func (v *verifier) states(ctx context.Context) error {
 	rows, err := v.archive.reader.QueryContext(ctx, `
 		select id, wrong from (select id, case
 			when state = 'running' and (ended_at is not null or seal is not null or exists (select 1 from summaries where run_id = runs.id))
-				then 'it is said to be under way, and has what only runs have that have ended'
+				then 'the run is marked as running, but has an end time, checksum or summaries'
 			when state <> 'running' and ended_at is null and seal is null and origin is null
-				then 'it has ended, and nothing says when'
+				then 'the run has ended, but has no end time'
 			when pruned_at is not null and exists (select 1 from chunks where run_id = runs.id)
-				then 'its samples are said to be dropped, and are there'
+				then 'the run is marked as pruned, but still has samples'
 			end as wrong from runs)
 		where wrong is not null`)
 	if err != nil {

@@ -190,7 +190,7 @@ func TestErrorPages(t *testing.T) {
 		"/compare?by=op":                        "400 unknown run key",
 		"/charts/pie":                           "404 Unknown chart",
 		"/files/throughput.gif":                 "400 the chart file name must end in",
-		"/sql?query=attach+'x'+as+y":            "200 a query only reads this archive",
+		"/sql?query=attach+'x'+as+y":            "200 query rejected: only read-only access to this archive is allowed",
 		"/workloads/x":                          "404 There is no such workload",
 		"/?select=" + strings.Repeat("x", 5000): "400 longer than",
 	} {

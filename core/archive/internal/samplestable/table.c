@@ -268,7 +268,7 @@ static int end_phase(cursor *c) {
     if (c->said > 0) c->met++;
     // A run that was not summarized because of a corrupt chunk has no sample counts.
     if (c->said <= 0 || c->counted == c->said) return SQLITE_OK;
-    return damaged(c, sqlite3_mprintf("run %lld, phase %s: chunks with %lld samples are there, and it has %lld",
+    return damaged(c, sqlite3_mprintf("run %lld, phase %s: the chunks contain %lld samples, but the phase has %lld",
         (long long)c->run, c->phase, (long long)c->counted, (long long)c->said));
 }
 
@@ -282,7 +282,7 @@ static int end(cursor *c) {
     if (rc != SQLITE_ROW) return fail(c, rc, sqlite3_mprintf("%s", sqlite3_errmsg(t->db)));
     int64_t have = sqlite3_column_int64(c->phases, 0);
     if (have != c->met) {
-        return damaged(c, sqlite3_mprintf("the chunks of %lld phases are there, and %lld have samples",
+        return damaged(c, sqlite3_mprintf("found chunks for %lld phases, but %lld have samples",
             (long long)c->met, (long long)have));
     }
     // Fail on pruned samples, or the result would look as if they had never existed.
@@ -309,7 +309,7 @@ static int follow(cursor *c) {
     c->first = first;
     if (!same) {
         const unsigned char *name = sqlite3_column_text(c->walk, PHASE_NAME);
-        if (!name) return damaged(c, sqlite3_mprintf("run %lld, chunk %lld: its phase is not there", (long long)run, (long long)c->chunk));
+        if (!name) return damaged(c, sqlite3_mprintf("run %lld, chunk %lld: its phase is missing", (long long)run, (long long)c->chunk));
         sqlite3_free(c->phase);
         c->phase = sqlite3_mprintf("%s", name);
         if (!c->phase) return fail(c, SQLITE_NOMEM, 0);
@@ -319,7 +319,7 @@ static int follow(cursor *c) {
         c->said = sqlite3_column_int64(c->walk, RUN_ENDED) ? sqlite3_column_int64(c->walk, PHASE_SAMPLES) : -1;
     }
     if (first != c->next) {
-        return damaged(c, sqlite3_mprintf("run %lld, thread %lld, chunk %lld: it begins at sample %lld, and the samples before it end at %lld",
+        return damaged(c, sqlite3_mprintf("run %lld, thread %lld, chunk %lld: it begins at sample %lld, but the previous chunk ends at sample %lld",
             (long long)run, (long long)thread, (long long)c->chunk, (long long)first, (long long)c->next));
     }
     c->next = first + count;
