@@ -43,7 +43,7 @@ finds by listing the runs; ` + "`benchctl archive verify`" + ` finds all of it.`
 			}
 			defer from.Close()
 			from.OnDamage(func(p archive.Problem) {
-				report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is damaged, and is so in the copy (%s); `benchctl archive verify` says what is affected", p.RunID, a.archivePath, p.Text)})
+				report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt, in the backup too (%s); run `benchctl archive verify` for details", p.RunID, a.archivePath, p.Text)})
 			})
 			if err := readable(cmd.Context(), from); err != nil {
 				return fmt.Errorf("nothing was copied: %w", err)

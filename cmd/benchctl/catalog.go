@@ -29,7 +29,7 @@ func (a *app) workloadCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if listJSON {
 				if cmd.Flags().Changed("format") {
-					return usagef("--json does not go with --format %s", format)
+					return usagef("--json cannot be used with --format %s", format)
 				}
 				format = "json"
 			}
@@ -105,7 +105,7 @@ func (a *app) checkFile(ref string, asJSON bool) error {
 // with the features that each store does not support.
 func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFlags, format string) error {
 	if format != "table" && format != "markdown" && format != "json" {
-		return usagef("--format %q is none of table, markdown, json", format)
+		return usagef("invalid --format %q: want table, markdown or json", format)
 	}
 	if err := setup.read(len(stores)); err != nil {
 		return err
@@ -122,7 +122,7 @@ func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFl
 			return err
 		}
 		if plugin.Guarantees == nil {
-			report.Notes(a.stderr, "!", []string{"shown is what the plugin can do, and not what a setup lacks of it: " + plugin.Impossible})
+			report.Notes(a.stderr, "!", []string{"showing the plugin's capabilities without the limits of a particular setup: " + plugin.Impossible})
 			plugin.Guarantees = &driver.Guarantees{}
 		}
 		plugins = append(plugins, plugin)

@@ -43,7 +43,7 @@ var (
 func (l *look) chosen() (chart.Theme, error) {
 	theme, ok := themes[l.theme]
 	if !ok {
-		return theme, usagef("--theme %q is neither slide nor page", l.theme)
+		return theme, usagef("invalid --theme %q: want slide or page", l.theme)
 	}
 	if l.dark {
 		theme = theme.Dark()

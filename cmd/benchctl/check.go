@@ -54,7 +54,7 @@ draws them in an HTML page, and exits with code 1.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if f.asJSON {
 				if cmd.Flags().Changed("format") && f.format != "json" {
-					return usagef("--json does not go with --format %s", f.format)
+					return usagef("--json cannot be used with --format %s", f.format)
 				}
 				f.format = "json"
 			}
@@ -101,7 +101,7 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 		return &usageError{err}
 	}
 	if f.format != "table" && f.format != "markdown" && f.format != "json" {
-		return usagef("--format %q is none of table, markdown, json", f.format)
+		return usagef("invalid --format %q: want table, markdown or json", f.format)
 	}
 	console := newConsole(a.stderr)
 	defer console.clear()
@@ -127,7 +127,7 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 		err = functionsTable(all).Write(a.stdout)
 	}
 	if err == nil && failed > 0 {
-		err = fmt.Errorf("%s of the suite failed: what each says is above", format.Count(failed, "case"))
+		err = fmt.Errorf("%s of the suite failed: see the details above", format.Count(failed, "case"))
 	}
 	return err
 }
@@ -172,7 +172,7 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins plugins, f
 	if err != nil {
 		return nil, err
 	}
-	console.status("%s: the first case", name)
+	console.status("%s: running the first case", name)
 	return suite.Check(ctx, f.cases, func(r *conformance.Result) {
 		console.clear()
 		if r.Verdict == conformance.Failed {
@@ -181,13 +181,13 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins plugins, f
 				err = r.Draw(filepath.Join(f.output, "check-"+name+"-"+r.Case+".html"))
 			}
 			if err != nil {
-				fmt.Fprintf(a.stderr, "what proves the failure could not be drawn: %v\n", err)
+				fmt.Fprintf(a.stderr, "cannot visualize the failing history: %v\n", err)
 			}
 		}
 		if f.format == "table" || r.Verdict == conformance.Failed {
 			a.printResult(f.format, name, *r)
 		}
-		console.status("%s: after %s", name, r.Case)
+		console.status("%s: finished %s", name, r.Case)
 	})
 }
 
@@ -214,7 +214,7 @@ func (a *app) printResult(format, name string, r conformance.Result) {
 		fmt.Fprint(out, "      "+line)
 	}
 	if r.Picture != "" {
-		fmt.Fprintf(out, "      drawn in %s\n", r.Picture)
+		fmt.Fprintf(out, "      visualization: %s\n", r.Picture)
 	}
 }
 

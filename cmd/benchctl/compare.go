@@ -32,7 +32,7 @@ type noBaseline struct {
 }
 
 func (e *noBaseline) Error() string {
-	return fmt.Sprintf("there is no archive at %s, which --baseline names", e.file)
+	return fmt.Sprintf("--baseline: there is no archive at %s", e.file)
 }
 func (e *noBaseline) Unwrap() error { return e.error }
 
@@ -79,21 +79,21 @@ baseline that could not be judged.
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case self && (by != "" || baseline != "" || versus != "" || len(failOn) > 0 || layout != "" || margin != "" || len(metrics) > 0):
-				return usagef("--self goes with --json alone")
+				return usagef("--self cannot be used with other comparison flags, except --json")
 			case self:
 				return a.compareSelf(cmd.Context(), args, asJSON)
 			case baseline != "" && by != "":
-				return usagef("--baseline compares two archives, and --by the runs of one: leave one of them out")
+				return usagef("--baseline cannot be used with --by: --baseline compares two archives, --by compares runs within one")
 			case by == "" && versus != "":
-				return usagef("--vs says which value of --by the others are compared with: add --by KEY")
+				return usagef("--vs chooses the baseline among the values of --by: add --by KEY")
 			case by == "" && baseline == "" && len(args) == 2 && areFiles(args):
 				return usagef("%s and %s are files: compare them with --baseline %s --archive %s", args[0], args[1], escape.Shell(args[0]), escape.Shell(args[1]))
 			case by == "" && baseline == "" && len(args) != 2:
-				return usagef("name two selections, each in quotes if it is several words, or what is compared with --by KEY or --baseline FILE")
+				return usagef("name two selections (quote any that has several words), or use --by KEY or --baseline FILE")
 			case asJSON && layout != "":
-				return usagef("--json does not go with --format")
+				return usagef("--json cannot be used with --format")
 			case layout != "" && layout != "text" && layout != "markdown":
-				return usagef("--format %q is neither text nor markdown", layout)
+				return usagef("invalid --format %q: want text or markdown", layout)
 			}
 			criteria, err := criteriaOf(margin)
 			if err != nil {
@@ -213,7 +213,7 @@ func areFiles(words []string) bool {
 // against compares this archive's runs with those in a baseline archive.
 func (a *app) against(ctx context.Context, file string, from *archive.Archive, words []string, criteria comparison.Criteria) ([]*comparison.Differences, *comparison.Comparison, error) {
 	if sameFile(file, a.archivePath) {
-		return nil, nil, usagef("--baseline %s is the archive itself: name with --archive the one to compare with it", file)
+		return nil, nil, usagef("--baseline %s is the archive itself: choose a different archive to compare with --archive", file)
 	}
 	baseline, err := a.openToRead(ctx, file)
 	if errors.Is(err, archive.ErrMissing) {
@@ -250,7 +250,7 @@ func (a *app) sayThresholds(checked []comparison.Checked) error {
 	isExceeded := func(c comparison.Checked) bool { return len(c.Exceeded) > 0 }
 	for _, c := range checked {
 		for _, what := range c.Unsure {
-			report.Notes(a.stderr, "!", []string{fmt.Sprintf("beyond %s, and not surely: %s", c.Threshold, what)})
+			report.Notes(a.stderr, "!", []string{fmt.Sprintf("beyond %s, but not significantly: %s", c.Threshold, what)})
 		}
 		for _, what := range c.Exceeded {
 			exceeded = append(exceeded, fmt.Sprintf("%s (%s)", what, c.Threshold))
@@ -259,7 +259,7 @@ func (a *app) sayThresholds(checked []comparison.Checked) error {
 			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s cannot be judged: %s", c.Threshold, c.Unjudged)})
 		}
 		if c.Blind() {
-			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s is not exceeded, which says little: %s", c.Threshold, c.Hidden())})
+			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s is not exceeded, but the test has low power: %s", c.Threshold, c.Hidden())})
 		}
 	}
 	if len(exceeded) > 0 {
@@ -286,10 +286,10 @@ func (a *app) compareSelf(ctx context.Context, words []string, asJSON bool) erro
 	a.warnOf(ctx, from, c.Missing)
 	all, tooFew := c.Self()
 	if len(all) == 0 {
-		return fmt.Errorf("nothing has %d complete runs that differ only in when they ran, which it takes to split them", comparison.FewestForSelf)
+		return fmt.Errorf("--self needs at least %d complete runs of the same configuration, and no series has that many", comparison.FewestForSelf)
 	}
 	if tooFew > 0 {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("left out: %d series of fewer than %d runs", tooFew, comparison.FewestForSelf)})
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf("skipped %d series with fewer than %d runs", tooFew, comparison.FewestForSelf)})
 	}
 	if asJSON {
 		return report.WriteJSON(a.json, report.Self{Version: report.DocumentVersion, Selection: c.Selection, Alarms: all})

@@ -167,10 +167,10 @@ func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64
 // locked reports that another process has locked or released the archive.
 func (p *progress) locked(locked bool) {
 	if !locked {
-		fmt.Fprintf(p, "archive %s is free again\n", p.archive)
+		fmt.Fprintf(p, "archive %s is no longer locked\n", p.archive)
 		return
 	}
-	fmt.Fprintf(p, "archive %s is locked by another program: what is measured waits in memory until it is free\n", p.archive)
+	fmt.Fprintf(p, "archive %s is locked by another program: buffering results in memory until the lock is released\n", p.archive)
 }
 
 // left estimates the remaining time from the finished runs.

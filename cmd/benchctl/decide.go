@@ -30,7 +30,7 @@ func newDecider(plan *experiment.Plan, from comparison.Source, says io.Writer) (
 	}
 	looks, err := plan.Looks()
 	if err != nil {
-		return nil, fmt.Errorf("run until it is decided: %w", err)
+		return nil, fmt.Errorf("check whether the comparison is decided: %w", err)
 	}
 	d := &decider{Deciding: comparison.Deciding{Sides: plan.Sides(), Looks: looks, Margin: plan.UntilDecided}, pairs: plan.Pairs(), from: from, says: says}
 	for _, p := range d.pairs {

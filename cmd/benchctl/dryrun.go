@@ -71,7 +71,7 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 	foreseen, known := a.foresee(ctx, plan, repeats)
 	if phases := tooClose(runs); len(phases) > 0 {
 		report.Notes(a.stderr, "!", []string{fmt.Sprintf(
-			"of some faults in %s it will not be known when the rate is back: that takes %s before a fault, and after it the outage and %s more, until the next one or the phase's end",
+			"recovery time cannot be measured for some faults in %s: it needs %s before the fault, and the outage plus %s before the next fault or the end of the phase",
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	if asJSON {
@@ -105,9 +105,9 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 		decisions.Foretell(a.stdout)
 	}
 	if known {
-		fmt.Fprintf(a.stdout, "%s show a difference in throughput of %s in 80 %% of comparisons that are judged alone, %s where it spreads most (%s); %s would show %s. That is by the spread of %s in %s.\n",
+		fmt.Fprintf(a.stdout, "%s can detect a throughput difference of %s (80 %% power, single comparison), or %s in the noisiest case (%s); %s would detect %s. Estimated from the variance of %s in %s.\n",
 			format.Count(repeats, "repeat"), format.Share(foreseen.Share), format.Share(foreseen.Worst), foreseen.Of,
-			format.Integer(2*repeats), format.Share(foreseen.Double), format.Count(foreseen.Runs, "like run"), a.archivePath)
+			format.Integer(2*repeats), format.Share(foreseen.Double), format.Count(foreseen.Runs, "similar run"), a.archivePath)
 	}
 	return nil
 }

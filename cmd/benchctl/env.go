@@ -24,14 +24,14 @@ func parseEnv(given []string) (map[string]string, error) {
 		name, value, ok := strings.Cut(g, "=")
 		if !ok {
 			if value, ok = os.LookupEnv(name); !ok {
-				return nil, usagef("--env %s: no such variable is set here: write --env NAME=VALUE", escape.Shell(g))
+				return nil, usagef("--env %s: the variable is not set: write --env NAME=VALUE", escape.Shell(g))
 			}
 		}
 		if err := experiment.CheckEnv(name, value); err != nil {
 			return nil, usagef("--env %s: %v", escape.Shell(g), err)
 		}
 		if _, twice := env[name]; twice {
-			return nil, usagef("--env %s is given twice: a run has one value of it", name)
+			return nil, usagef("--env %s is given twice: a variable can have only one value", name)
 		}
 		env[name] = value
 	}

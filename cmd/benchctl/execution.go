@@ -93,16 +93,16 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 		err = errors.Join(err, writeErr)
 	}
 	if outcome.Spared > 0 {
-		fmt.Fprintf(e.console, "%s of at most %d not needed: what they would have been compared with is decided\n", format.Count(outcome.Spared, "run"), len(e.plan.Runs))
+		fmt.Fprintf(e.console, "%s of at most %d not needed: their comparisons are already decided\n", format.Count(outcome.Spared, "run"), len(e.plan.Runs))
 	}
 	if outcome.Complete+outcome.Spared+outcome.Violated < len(e.plan.Runs) {
-		fmt.Fprintf(e.console, "to run what is missing: %s\n", e.resumeCommand(outcome.Experiment))
+		fmt.Fprintf(e.console, "to resume: %s\n", e.resumeCommand(outcome.Experiment))
 	}
 	switch {
 	case ctx.Err() != nil && errors.Is(err, archive.ErrArchive):
 		return fmt.Errorf("interrupted: %d of %s%d runs are complete: %w", outcome.Complete, atMost(e.plan), len(e.plan.Runs), err)
 	case ctx.Err() != nil:
-		return fmt.Errorf("interrupted: %d of %s%d runs are complete, and what was measured of the last is kept", outcome.Complete, atMost(e.plan), len(e.plan.Runs))
+		return fmt.Errorf("interrupted: %d of %s%d runs are complete, and the partial results of the last run are saved", outcome.Complete, atMost(e.plan), len(e.plan.Runs))
 	case err != nil:
 		return asUsage(err)
 	case outcome.Violated > 0 && !errors.Is(outcome.Failure, experiment.ErrViolated):

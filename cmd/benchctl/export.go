@@ -110,16 +110,16 @@ func (e *export) check() error {
 		return err
 	}
 	if e.warmups && !e.format.LeavesWarmups(e.of) {
-		return usagef("--warmup is for summaries in csv and jsonl: leave it out")
+		return usagef("--warmup applies only to summaries in csv and jsonl")
 	}
 	if len(e.metrics) > 0 && e.format != exchange.Benchfmt {
 		return usagef("--metric is only for benchfmt: the other formats have fixed columns")
 	}
 	switch f, isFile := e.environment.stdout.(*os.File); {
 	case e.toFolder() && e.format != exchange.Parquet:
-		return usagef("%s is a folder, which only parquet can be written into: name a file", e.output)
+		return usagef("%s is a directory, and only parquet can be exported to a directory: name a file", e.output)
 	case e.output == "" && e.format.Binary() && isFile && term.IsTerminal(int(f.Fd())):
-		return usagef("%s is nothing to read on a terminal: write it into a file with -o FILE", e.format)
+		return usagef("%s is a binary format and cannot be printed to a terminal: write it to a file with -o FILE", e.format)
 	}
 	return nil
 }
@@ -164,7 +164,7 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 		rows, err := exchange.Write(ctx, from, ids, e.of, e.format, e.warmups, to, progress)
 		line.clear()
 		if err == nil && rows == 0 {
-			err = fmt.Errorf("there are no %s of the selected runs in %s: none was measured, or they were dropped", e.of, e.format)
+			err = fmt.Errorf("there are no %s of the selected runs in %s: none were recorded, or they were pruned", e.of, e.format)
 		}
 		return err
 	})
@@ -221,8 +221,8 @@ func (e *export) sayLaid(laid exchange.Laid) {
 		n    int
 		says string
 	}{
-		{laid.Kept, "%s there already"}, {laid.Running, "%s not ended yet"}, {laid.Nothing, "%s without " + string(e.of)},
-		{laid.Unnamed, "%s of an old schema, which `benchctl archive upgrade` brings up to date"},
+		{laid.Kept, "%s already exported"}, {laid.Running, "%s still in progress"}, {laid.Nothing, "%s without " + string(e.of)},
+		{laid.Unnamed, "%s with an old schema (migrate with `benchctl archive upgrade`)"},
 	} {
 		if some.n > 0 {
 			said = append(said, fmt.Sprintf(some.says, format.Count(some.n, "run")))

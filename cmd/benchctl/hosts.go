@@ -56,10 +56,10 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 			return err
 		}
 		if h.pods > 0 {
-			return usagef("nothing stays of pods such as %s: name machines that ssh reaches", name)
+			return usagef("pods such as %s leave nothing to clean up: name SSH hosts", name)
 		}
 		if h.network {
-			return usagef("nothing stays of a network: name machines that ssh reaches")
+			return usagef("an emulated network leaves nothing to clean up: name SSH hosts")
 		}
 		targets = append(targets, h.ssh)
 	}
@@ -108,7 +108,7 @@ func parseHosts(name string) (h hosts, err error) {
 		return h, nil
 	case "kube":
 		if h.pods, err = strconv.Atoi(of); err != nil || h.pods < 1 {
-			return h, usagef("%q does not say how many pods: write kube:3 for three", name)
+			return h, usagef("%q needs a number of pods, such as kube:3", name)
 		}
 		if err := limits.Pods.Check(int64(h.pods)); err != nil {
 			return h, usagef("%s: %w", name, err)
@@ -118,7 +118,7 @@ func parseHosts(name string) (h hosts, err error) {
 	if name == selection.OnNetwork {
 		return hosts{network: true}, nil
 	}
-	return h, usagef("%q names no host: write ssh:NAME, of a machine that `ssh NAME` reaches, kube:3 for three pods, or %s for hosts of this machine", name, selection.OnNetwork)
+	return h, usagef("invalid host %q: want ssh:NAME for a host reachable with `ssh NAME`, kube:3 for three pods, or %s for local network namespaces", name, selection.OnNetwork)
 }
 
 // reach connects to an SSH host or creates pods.
@@ -152,7 +152,7 @@ func (a *app) agent(system, machine string) (*host.Program, error) {
 	}
 	path := launch.NewSearch(a.getenv).Program(name)
 	if path == "" {
-		return nil, fmt.Errorf("it needs %s, which is not there: put it beside benchctl or on PATH, made by `CGO_ENABLED=0 GOOS=%s GOARCH=%s go build -o %s ./cmd/benchctl-agent`", name, system, machine, name)
+		return nil, fmt.Errorf("agent binary %s not found: put it in benchctl's directory or on PATH; build it with `CGO_ENABLED=0 GOOS=%s GOARCH=%s go build -o %s ./cmd/benchctl-agent`", name, system, machine, name)
 	}
 	return &host.Program{Name: name, Path: path}, nil
 }

@@ -94,7 +94,7 @@ type imported struct {
 func (i imported) String() string {
 	known := ""
 	if i.Known > 0 {
-		known = fmt.Sprintf("; %s there already", format.Count(i.Known, "run"))
+		known = fmt.Sprintf("; %s already in the archive", format.Count(i.Known, "run"))
 	}
 	return fmt.Sprintf("imported %s into %s%s", format.Count(len(i.Runs), "run"), i.Archive, known)
 }

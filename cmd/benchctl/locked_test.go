@@ -28,7 +28,7 @@ func TestLockedArchiveLosesNoData(t *testing.T) {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	said := s.stderr.String()
-	locked, free, complete := strings.Index(said, "is locked by another program"), strings.LastIndex(said, "is free again"), strings.Index(said, ": complete in")
+	locked, free, complete := strings.Index(said, "is locked by another program"), strings.LastIndex(said, "is no longer locked"), strings.Index(said, ": complete in")
 	if locked < 0 || free < locked || complete < free {
 		t.Errorf("standard error:\n%s", said)
 	}

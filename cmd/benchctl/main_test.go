@@ -273,7 +273,7 @@ func TestInterruptKeepsSamples(t *testing.T) {
 			if code := s.wait(); code != exitInterrupted {
 				t.Errorf("exit code %d, want %d:\n%s", code, exitInterrupted, s.stderr.String())
 			}
-			for _, want := range []string{"interrupted: 0 of 3 runs are complete", "to run what is missing: benchctl run --resume 1 --archive '" + s.archive + "'\n"} {
+			for _, want := range []string{"interrupted: 0 of 3 runs are complete", "to resume: benchctl run --resume 1 --archive '" + s.archive + "'\n"} {
 				if !strings.Contains(s.stderr.String(), want) {
 					t.Errorf("standard error lacks %q:\n%s", want, s.stderr.String())
 				}

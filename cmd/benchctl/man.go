@@ -29,7 +29,7 @@ directory, for packaging.`,
 			root.DisableAutoGenTag = true
 			if output != "" {
 				if len(args) > 0 {
-					return usagef("-o writes the pages of all commands: leave out %s", strings.Join(args, " "))
+					return usagef("-o writes the pages of all commands: remove %s", strings.Join(args, " "))
 				}
 				return a.writeManual(root, output)
 			}
@@ -60,7 +60,7 @@ func manualPage(of *cobra.Command) ([]byte, error) {
 // writeManual writes the man pages of a command and all its subcommands.
 func (a *app) writeManual(of *cobra.Command, folder string) error {
 	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return fmt.Errorf("make the folder of the pages: %w", err)
+		return fmt.Errorf("create the man page directory: %w", err)
 	}
 	text, err := manualPage(of)
 	if err != nil {

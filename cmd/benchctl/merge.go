@@ -52,7 +52,7 @@ same command again.`,
 				err = report.WriteJSON(a.json, merged)
 			} else {
 				if dryRun {
-					fmt.Fprintf(a.stdout, "would come into %s, which is as it was:\n\n", a.archivePath)
+					fmt.Fprintf(a.stdout, "dry run: would merge into %s:\n\n", a.archivePath)
 				}
 				err = a.printMerged(merged)
 			}
@@ -77,7 +77,7 @@ func (a *app) others(ctx context.Context, paths []string) ([]*archive.Archive, e
 		case err != nil:
 			return others, usagef("there is no archive %s: name a file that benchctl has written", path)
 		case into != nil && os.SameFile(info, into):
-			return others, usagef("%s is the archive that the others are to come into: name it with --archive alone", path)
+			return others, usagef("%s is the destination archive: it cannot be merged into itself", path)
 		}
 		other, err := archive.OpenReadOnly(ctx, path)
 		if err != nil {
@@ -119,7 +119,7 @@ func (a *app) merge(ctx context.Context, others []*archive.Archive) ([]archive.M
 	var all []archive.Merged
 	for _, other := range others {
 		merged, err := into.Merge(ctx, other, func(done, total int) {
-			line.status("%s: %s of %s came", other.Path(), format.Integer(done), format.Count(total, "run"))
+			line.status("%s: merged %s of %s", other.Path(), format.Integer(done), format.Count(total, "run"))
 		})
 		if err != nil {
 			return nil, err
@@ -141,7 +141,7 @@ func (a *app) sayLocked(line *console) func(locked bool) {
 func (a *app) printMerged(all []archive.Merged) error {
 	t := report.Table{Columns: []report.Column{
 		{Name: "archive"}, {Name: "new runs", Right: true}, {Name: "samples", Right: true}, {Name: "experiments", Right: true},
-		{Name: "workloads", Right: true}, {Name: "machines", Right: true}, {Name: "runs that were here", Right: true},
+		{Name: "workloads", Right: true}, {Name: "machines", Right: true}, {Name: "existing runs", Right: true},
 	}}
 	var notes []string
 	for _, m := range all {

@@ -14,7 +14,7 @@ import (
 func (a *app) hub() (path string, err error) {
 	agent, err := a.agent(runtime.GOOS, runtime.GOARCH)
 	if err != nil {
-		return "", fmt.Errorf("a network on this machine: %w", err)
+		return "", fmt.Errorf("set up the emulated network: %w", err)
 	}
 	return agent.Path, nil
 }

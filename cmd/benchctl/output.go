@@ -58,7 +58,7 @@ func replace(path string, content []byte) error {
 }
 
 // errBeside is the error for an existing file in a directory that is not writable.
-var errBeside = errors.New("its folder takes no second file, which becomes this one when it is whole: name a file in another folder")
+var errBeside = errors.New("cannot create a temporary file in its directory to replace it atomically: choose a file in another directory")
 
 // renamed writes a temporary file and renames it to target.
 func renamed(target string, write func(io.Writer) error) error {

@@ -54,13 +54,13 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if from != "" && len(args) > 0 {
-				return usagef("--from %s says which kind of chart and which runs: leave %q out", from, strings.Join(args, " "))
+				return usagef("--from %s already determines the chart kind and the runs: remove %q", from, strings.Join(args, " "))
 			}
 			if from == "" && args[0] == everyKind {
 				return a.plotAll(cmd, strings.Join(args[1:], " "), output, format, &look)
 			}
 			if format != "" {
-				return usagef("--format is for `benchctl plot all`: else the name of FILE says it")
+				return usagef("--format applies only to `benchctl plot all`: for one chart, the file extension sets the format")
 			}
 			var drawn chart.Provenance
 			if from == "" {
@@ -79,7 +79,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			}
 			kind, ok := kinds.Find(drawn.Kind)
 			if !ok {
-				return usagef("there is no chart %q%s; there are %s", drawn.Kind, spelling.Meant(drawn.Kind, kinds.Names()), strings.Join(kinds.Names(), ", "))
+				return usagef("unknown chart %q%s; choose from %s", drawn.Kind, spelling.Meant(drawn.Kind, kinds.Names()), strings.Join(kinds.Names(), ", "))
 			}
 			if err := checkKindFlags(kind, cmd.Flags().Changed); err != nil {
 				return err
@@ -182,7 +182,7 @@ func (a *app) toDraw(ctx context.Context, from *archive.Archive, of chart.Proven
 		return nil, err
 	}
 	if len(missing) > 0 {
-		return nil, fmt.Errorf("%s has %d of the %d runs that %s was drawn from, and not %s: name with --archive the one that has them all",
+		return nil, fmt.Errorf("%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that has them all",
 			a.archivePath, len(ids), len(of.Runs), file, missing[0])
 	}
 	c, err := comparison.Again(ctx, from, ids, expression, needs)
@@ -190,7 +190,7 @@ func (a *app) toDraw(ctx context.Context, from *archive.Archive, of chart.Proven
 		return nil, err
 	}
 	if len(c.Workloads) == 0 && expression.OfOperations() {
-		return nil, fmt.Errorf("the selection %q of %s matches no operation of these runs in %s: it names what has another number in each archive; draw the chart anew",
+		return nil, fmt.Errorf("the selection %q of %s matches no operation of these runs in %s: it uses numbers that differ between archives; plot the chart without --from",
 			of.Selection, file, a.archivePath)
 	}
 	return onlyWorkload(c)
@@ -210,7 +210,7 @@ func checkKindFlags(kind kinds.Kind, given func(flag string) bool) error {
 	for _, other := range kinds.All {
 		for _, flag := range other.Flags {
 			if given(flag) && !slices.Contains(kind.Flags, flag) {
-				return usagef("--%s is for %s: leave it out with %s", flag, kindsWith(flag), kind.Name)
+				return usagef("--%s applies only to %s, not to %s", flag, kindsWith(flag), kind.Name)
 			}
 		}
 	}
@@ -234,7 +234,7 @@ func setAgain(flags *pflag.FlagSet, options map[string]string) error {
 	for name, value := range options {
 		known := slices.Contains(lookFlags, name) || slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
 		if !known {
-			return usagef("it was drawn with %q, which this version of benchctl does not know", name)
+			return usagef("the chart was drawn with option %q, which this version of benchctl does not support", name)
 		}
 		if flags.Changed(name) {
 			continue
@@ -270,7 +270,7 @@ func (a *app) draw(figure chart.Figure, file string, picture chart.Format, look 
 		if len(figure.Missing) > 0 {
 			return &emptyError{strings.Join(figure.Missing, "; ")}
 		}
-		return &emptyError{"no operation of the selected runs succeeded: `benchctl runs` counts those that failed"}
+		return &emptyError{"no operation of the selected runs succeeded: `benchctl runs` shows the error counts"}
 	}
 	return err
 }

@@ -33,11 +33,11 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *l
 	}
 	for _, flag := range forOneChart {
 		if given(flag) {
-			return usagef("--%s is for one chart: leave it out with %s", flag, everyKind)
+			return usagef("--%s applies only to a single chart, not to %s", flag, everyKind)
 		}
 	}
 	if dir == "" {
-		return usagef("name the folder to write with -o DIR")
+		return usagef("name the output directory with -o DIR")
 	}
 	if err := checkOutput("-o", dir); err != nil {
 		return err
@@ -48,7 +48,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *l
 	}
 	picture, err := chart.ParseFormat("." + cmp.Or(format, string(chart.SVG)))
 	if err != nil {
-		return usagef("--format %q is none of svg, png, pdf", format)
+		return usagef("invalid --format %q: want svg, png or pdf", format)
 	}
 	from, err := a.readArchive(ctx)
 	if err != nil {
@@ -60,7 +60,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *l
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("make the folder of the charts: %w", err)
+		return fmt.Errorf("create the chart directory: %w", err)
 	}
 	var warnings []string
 	drawn := 0
@@ -93,7 +93,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *l
 		}
 	}
 	if drawn == 0 {
-		return errors.New("there is nothing to draw: the selected runs can have no chart")
+		return errors.New("there is nothing to draw: no chart kind applies to the selected runs")
 	}
 	report.Notes(a.stderr, "!", warnings)
 	return nil

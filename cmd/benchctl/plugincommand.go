@@ -68,7 +68,7 @@ func (a *app) printDescription(d described, path string) error {
 	add("path", path)
 	add("SDK, protocol", fmt.Sprintf("%s, %d", d.SDKVersion, d.ProtocolVersion))
 	if d.Engine != nil && !*d.Engine {
-		add("engine", "none: benchctl's executes loads, in a process beside the plugin")
+		add("engine", "none: benchctl's own engine generates the load in a separate process")
 	}
 	ops, capabilities := []string{}, []string{}
 	for _, op := range d.Ops {
@@ -105,7 +105,7 @@ func (a *app) printDescription(d described, path string) error {
 		}
 		value := o.Default
 		for _, from := range slices.Sorted(maps.Keys(o.Defaults)) {
-			value += fmt.Sprintf("; from %d nodes on %s", from, o.Defaults[from])
+			value += fmt.Sprintf("; with %d or more nodes %s", from, o.Defaults[from])
 		}
 		t.Rows = append(t.Rows, []string{d.Name + "." + o.Name, kind, value, o.Help})
 	}

@@ -40,7 +40,7 @@ benchctl looks for plugins.`,
 			}
 			fmt.Fprintf(a.stdout, "installed %s %s as %s\nsha256 %s\n", installed.Plugin, installed.Version, installed.Path, installed.SHA256)
 			if used, err := launch.NewSearch(a.getenv).Find(installed.Plugin); err == nil && used != installed.Path {
-				report.Notes(a.stdout, "!", []string{fmt.Sprintf("%s is found first, and used", used)})
+				report.Notes(a.stdout, "!", []string{fmt.Sprintf("%s comes first in the search path and is used instead", used)})
 			}
 			return nil
 		},
@@ -56,7 +56,7 @@ func (a *app) install(ctx context.Context, what, sum string) (pluginDocument, er
 	var none pluginDocument
 	folder := launch.Installed(a.getenv)
 	if folder == "" {
-		return none, usagef("there is no folder to install into: set HOME, or XDG_DATA_HOME, to an absolute path")
+		return none, usagef("there is no directory to install into: set HOME, or XDG_DATA_HOME, to an absolute path")
 	}
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return none, err
@@ -87,7 +87,7 @@ func (a *app) stage(ctx context.Context, what, folder string) (string, error) {
 	info, err := os.Stat(what)
 	if err == nil && info.Mode().IsRegular() {
 		if !strings.HasPrefix(filepath.Base(what), protocol.BinaryPrefix) {
-			return "", usagef("%s is no plugin by its name, which has to begin with %s", what, protocol.BinaryPrefix)
+			return "", usagef("%s is not a plugin: its name must begin with %s", what, protocol.BinaryPrefix)
 		}
 		binary := filepath.Join(folder, filepath.Base(what))
 		return binary, copyProgram(what, binary)
@@ -99,13 +99,13 @@ func (a *app) stage(ctx context.Context, what, folder string) (string, error) {
 	build.Env = append(os.Environ(), "GOBIN="+folder)
 	build.Stdout, build.Stderr = a.stderr, a.stderr
 	if err := build.Run(); errors.Is(err, exec.ErrNotFound) {
-		return "", errors.New("there is no go on PATH to build the plugin with: install Go, or name a file")
+		return "", errors.New("cannot build the plugin: go is not on PATH: install Go, or name a file")
 	} else if err != nil {
-		return "", fmt.Errorf("go install %s: %w: what it said stands above", what, err)
+		return "", fmt.Errorf("go install %s: %w: see its output above", what, err)
 	}
 	built, err := filepath.Glob(filepath.Join(folder, protocol.BinaryPrefix+"*"))
 	if err != nil || len(built) != 1 {
-		return "", usagef("%s is no plugin: its package has to be called %sNAME", what, protocol.BinaryPrefix)
+		return "", usagef("%s is not a plugin: its package must be named %sNAME", what, protocol.BinaryPrefix)
 	}
 	return built[0], nil
 }

@@ -47,7 +47,7 @@ func (a *app) pluginListCommand() *cobra.Command {
 			case asJSON:
 				return report.WriteJSON(a.json, found)
 			case len(found) == 0:
-				return fmt.Errorf("no plugin is found: put binaries called %sNAME beside benchctl, on PATH or in a folder of $BENCHCTL_PLUGIN_PATH", protocol.BinaryPrefix)
+				return fmt.Errorf("no plugins found: put binaries named %sNAME in benchctl's directory, on PATH or in a directory in $BENCHCTL_PLUGIN_PATH", protocol.BinaryPrefix)
 			}
 			return printPlugins(a.stdout, found)
 		},
@@ -60,7 +60,7 @@ func (a *app) pluginListCommand() *cobra.Command {
 func (a *app) listed(ctx context.Context, f launch.Found, lock launch.Lock) pluginDocument {
 	p := pluginDocument{Plugin: f.Name, Path: f.Path, Capabilities: []driver.Capability{}}
 	if f.Hidden {
-		p.Summary = "not used: another of this name is found first"
+		p.Summary = "not used: shadowed by another plugin of the same name"
 		return p
 	}
 	launched, err := launch.Launch(ctx, f.Name, f.Path, launch.Options{Log: a.logger(newConsole(a.stderr))})

@@ -71,7 +71,7 @@ rejects any other binary. The file's entries for other plugins are kept.`,
 func (l *plugins) lock(stores []string) error {
 	lock, err := launch.ReadLock(launch.LockFile)
 	if errors.Is(err, launch.ErrNoLock) {
-		return usagef("%v in this folder: write it with `benchctl plugin lock`", err)
+		return usagef("%v in this directory: create it with `benchctl plugin lock`", err)
 	}
 	if err != nil {
 		return err

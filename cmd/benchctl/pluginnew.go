@@ -36,7 +36,7 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 			}
 			for _, found := range launch.NewSearch(a.getenv).List() {
 				if found.Name == p.Name {
-					return usagef("there is a plugin for %s already, %s: choose another name", p.Name, found.Path)
+					return usagef("a plugin for %s already exists at %s: choose another name", p.Name, found.Path)
 				}
 			}
 			if output == "" {
@@ -54,7 +54,7 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 				fmt.Fprintln(a.stdout, filepath.Join(output, name))
 			}
 			if p.Source != "" {
-				fmt.Fprintf(a.stdout, "\ngo.mod takes benchctl from %s, as it is not published under a version: README.md says how to change that.\n", p.Source)
+				fmt.Fprintf(a.stdout, "\ngo.mod uses the benchctl source in %s, because this build is not a published version. README.md explains how to change that.\n", p.Source)
 			}
 			fmt.Fprintf(a.stdout, "\nNext: cd %s && make test check run\n", output)
 			return nil
@@ -93,7 +93,7 @@ func required(source string) (version, folder string, err error) {
 	case err == nil && ofModule.Match(text):
 		return unpublished, folder, nil
 	case named:
-		return "", "", fmt.Errorf("%s is not the folder of benchctl's source: name the one with its go.mod", source)
+		return "", "", fmt.Errorf("%s is not benchctl's source directory: name the directory that contains its go.mod", source)
 	}
-	return "", "", errors.New("this benchctl is no published version, and its source is not where it was built: name its folder with --source")
+	return "", "", errors.New("this benchctl is not a published version, and its source is no longer where it was built: name the source directory with --source")
 }

@@ -25,7 +25,7 @@ func (a *app) registerKube(flags *pflag.FlagSet) {
 // makePods creates the pods for a host name such as kube:3.
 func (a *app) makePods(ctx context.Context, name string, pods int) ([]host.Host, error) {
 	if a.kube.Image == "" && a.kube.Patch == "" {
-		return nil, usagef("%s needs an image for its pods: add --kube-image, with one that has benchctl-agent (docs/hosts.md says how to make it)", name)
+		return nil, usagef("%s needs an image for its pods: add --kube-image with an image that contains benchctl-agent (see docs/hosts.md)", name)
 	}
 	hosts, err := kube.Start(ctx, a.kube, pods)
 	if err != nil {
@@ -58,5 +58,5 @@ func reachable(ctx context.Context, pod host.Host) error {
 	if _, err := host.This.RoundTrip(asking, net.JoinHostPort(about.Address, "1")); err == nil || ctx.Err() != nil {
 		return ctx.Err()
 	}
-	return fmt.Errorf("benchctl does not reach the pod %s at %s: run it where pods are reached, in a pod or on a machine of the cluster", about.Name, about.Address)
+	return fmt.Errorf("cannot reach pod %s at %s: run benchctl in a pod or on a node of the Kubernetes cluster", about.Name, about.Address)
 }

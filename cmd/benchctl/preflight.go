@@ -40,7 +40,7 @@ func checkPlot(file string) error {
 	if existing, openErr := os.OpenFile(file, os.O_WRONLY, 0); errors.Is(err, fs.ErrPermission) && openErr == nil {
 		return existing.Close() // the file can be overwritten in place
 	}
-	return usagef("--plot %s: %v: name a file in a folder that can be written to", file, unwrapped(err))
+	return usagef("--plot %s: %v: name a file in a writable directory", file, unwrapped(err))
 }
 
 // checkPlaces finds problems that would make a run fail at its start: an unwritable

@@ -41,7 +41,7 @@ selects the runs.`,
 				}
 				before = before.Add(-age)
 			} else if len(args) == 0 {
-				return usagef("say which runs are to lose their samples: with SELECT, with --older-than, or with both")
+				return usagef("choose the runs to prune with SELECT, --older-than or both")
 			}
 			from, err := a.readArchive(cmd.Context()) // opening it for writing would create a missing archive
 			if err != nil {
@@ -80,7 +80,7 @@ func parseAge(text string) (time.Duration, error) {
 			return time.Duration(n) * each, nil
 		}
 	}
-	return 0, usagef("--older-than %q is no age: write one in hours, days or weeks, such as 36h, 90d or 26w, which is six months", text)
+	return 0, usagef("invalid --older-than %q: want hours, days or weeks, such as 36h, 90d or 26w (six months)", text)
 }
 
 func (a *app) prunable(ctx context.Context, from *archive.Archive, words []string, before time.Time) (archive.Pruned, error) {
@@ -124,6 +124,6 @@ func (a *app) printPruned(p archive.Pruned, dryRun bool) {
 		fmt.Fprintf(a.stdout, "%s is smaller by %s\n", a.archivePath, format.Size(p.Freed))
 	}
 	if p.Unused > 0 {
-		report.Notes(a.stderr, "!", []string{format.Size(p.Unused) + " stay in the file for later runs, as one is being recorded: prune again when it has ended to give them back"})
+		report.Notes(a.stderr, "!", []string{format.Size(p.Unused) + " could not be freed because a run is in progress: later runs will reuse the space, or prune again afterwards to free it"})
 	}
 }

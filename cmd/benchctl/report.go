@@ -46,10 +46,10 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return err
 			}
 			if asJSON && output != "" {
-				return usagef("--json does not go with -o: the page has no JSON")
+				return usagef("--json cannot be used with -o, which writes an HTML report")
 			}
 			if versus != "" && output == "" {
-				return usagef("--vs goes with -o: at the terminal `benchctl compare --by store --vs %s` compares", escape.Shell(versus))
+				return usagef("--vs needs -o: to compare in the terminal, use `benchctl compare --by store --vs %s`", escape.Shell(versus))
 			}
 			if margin != "" && output == "" {
 				return usagef("--margin needs -o: for verdicts in the terminal, use `benchctl compare`")
@@ -119,7 +119,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("make the report's folder: %w", err)
+		return fmt.Errorf("create the report directory: %w", err)
 	}
 	for _, figure := range charts {
 		if err := create(filepath.Join(dir, figure.File), figure.Write); err != nil {

@@ -24,12 +24,12 @@ var resumeFlags = []string{"resume", "allow-changed-plugin", "trust-plan", "lock
 
 func checkResumeFlags(flags *pflag.FlagSet, args []string) error {
 	if len(args) > 0 {
-		return usagef("%s does not go with --resume: an experiment is carried on as it was planned", args[0])
+		return usagef("%s cannot be used with --resume: an experiment resumes with its original plan", args[0])
 	}
 	var err error
 	flags.Visit(func(flag *pflag.Flag) {
 		if err == nil && !slices.Contains(resumeFlags, flag.Name) {
-			err = usagef("--%s does not go with --resume: an experiment is carried on as it was planned", flag.Name)
+			err = usagef("--%s cannot be used with --resume: an experiment resumes with its original plan", flag.Name)
 		}
 	})
 	return err
@@ -101,7 +101,7 @@ func checkTrust(ctx context.Context, from *archive.Archive, plan *experiment.Pla
 	if err != nil || here {
 		return err
 	}
-	return usagef("experiment %d was not begun on this machine since it was started, and its plan uses %s: look at it, then add --trust-plan", f.resume, strings.Join(outside, ", "))
+	return usagef("experiment %d was last run on another machine or before the last reboot, and its plan uses %s; review the plan, then pass --trust-plan", f.resume, strings.Join(outside, ", "))
 }
 
 func (a *app) sayComplete(plan *experiment.Plan, earlier experiment.Earlier) {
@@ -131,7 +131,7 @@ func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *exper
 		return a.printExperiment(ctx, from, plan, f.resume, f.asJSON)
 	}
 	if _, err := os.Stat(plan.DataHere()); err != nil {
-		return fmt.Errorf("the folder in which experiment %d keeps the nodes' data cannot be used (%w): make it again", f.resume, err)
+		return fmt.Errorf("cannot use the data directory of experiment %d (%w): recreate the directory", f.resume, err)
 	}
 	e, err := a.newExecution(plan, f.locked)
 	if err != nil {
@@ -191,7 +191,7 @@ func archivedPlan(ctx context.Context, from *archive.Archive, id int64) (*experi
 	})
 	switch {
 	case errors.Is(err, experiment.ErrOldPlan):
-		return nil, fmt.Errorf("experiment %d cannot be resumed: it was begun by an older benchctl, which did not archive its plan whole; run it anew", id)
+		return nil, fmt.Errorf("experiment %d cannot be resumed: it was started by an older benchctl, which did not archive the full plan; start a new experiment", id)
 	case err != nil:
 		return nil, fmt.Errorf("resume experiment %d: %w", id, err)
 	}
@@ -217,16 +217,16 @@ func plannedWorkload(ref string, definitions []record.Workload, runs []record.Ru
 	case 1:
 		return archivedWorkload(named[0], ref)
 	}
-	return nil, fmt.Errorf("the archive has %d workloads %s, from several archives, and no run of the experiment says which is meant: resume it in the archive that it was begun in", len(named), ref)
+	return nil, fmt.Errorf("the archive has %d workloads named %s, merged from several archives, and no run identifies the one this experiment uses: resume the experiment in its original archive", len(named), ref)
 }
 
 func archivedWorkload(w record.Workload, ref string) (*workload.Definition, error) {
 	definition, err := workload.Parse(ref, []byte(w.Source))
 	if err != nil {
-		return nil, fmt.Errorf("the archived workload: %w", err)
+		return nil, fmt.Errorf("parse the archived workload: %w", err)
 	}
 	if definition.SHA256() != w.SHA256 {
-		return nil, fmt.Errorf("workload %s means something else to this benchctl (sha256 %.12s…) than to the one that archived it (%.12s…): resume with that one", ref, definition.SHA256(), w.SHA256)
+		return nil, fmt.Errorf("workload %s has a different hash in this benchctl (sha256 %.12s…) than in the version that archived it (%.12s…): resume with that version", ref, definition.SHA256(), w.SHA256)
 	}
 	return definition, nil
 }

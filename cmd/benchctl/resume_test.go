@@ -89,7 +89,7 @@ func (s *started) resumed(before string) {
 	s.noneLeft()
 }
 
-var resumeHint = regexp.MustCompile(`(?m)^to run what is missing: (benchctl run --resume 1 --archive '.*')$`)
+var resumeHint = regexp.MustCompile(`(?m)^to resume: (benchctl run --resume 1 --archive '.*')$`)
 
 func TestResumeAfterAnInterrupt(t *testing.T) {
 	t.Parallel()
@@ -172,7 +172,7 @@ func TestAFailedRunIsRunAgain(t *testing.T) {
 	if code := s.wait(); code != exitPlugin {
 		t.Errorf("exit code %d, want %d", code, exitPlugin)
 	}
-	if want := "to run what is missing: benchctl run --resume 1 --archive " + s.archive + "\n"; !strings.Contains(s.stderr.String(), want) {
+	if want := "to resume: benchctl run --resume 1 --archive " + s.archive + "\n"; !strings.Contains(s.stderr.String(), want) {
 		t.Errorf("no %q in\n%s", want, s.stderr.String())
 	}
 	if got := s.ask("select group_concat(position || state) from runs"); got != `"0failed,1complete"` {

@@ -37,7 +37,7 @@ func (a *app) unnamedArchive() string {
 func (a *app) printed() error {
 	for _, o := range []*output{a.stdout, a.json, a.data} {
 		if err := o.failure(); err != nil {
-			return fmt.Errorf("not everything could be printed: %w", err)
+			return fmt.Errorf("output is incomplete: %w", err)
 		}
 	}
 	return nil

@@ -100,10 +100,10 @@ to --resume. Only the missing runs are executed.`,
 				return a.resume(cmd.Context(), f)
 			}
 			if given("trust-plan") {
-				return usagef("--trust-plan belongs to --resume EXPERIMENT: a new experiment is your own")
+				return usagef("--trust-plan needs --resume EXPERIMENT")
 			}
 			if given("allow-changed-plugin") {
-				return usagef("--allow-changed-plugin belongs to --resume EXPERIMENT: a new experiment takes the plugins as they are")
+				return usagef("--allow-changed-plugin needs --resume EXPERIMENT")
 			}
 			spec, err := f.spec(workloadOf(args), given)
 			if err != nil {
@@ -131,7 +131,7 @@ type experimentNumber int64
 func (n *experimentNumber) Set(text string) error {
 	id, err := parseNumber(text)
 	if err != nil {
-		return errors.New("it is the number of an experiment or last: `benchctl runs` lists them")
+		return errors.New("want an experiment number or \"last\": `benchctl runs` lists the experiments")
 	}
 	*n = experimentNumber(id)
 	return nil

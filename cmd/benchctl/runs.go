@@ -28,7 +28,7 @@ func (a *app) openToRead(ctx context.Context, path string) (*archive.Archive, er
 	}
 	a.sayLost(from)
 	from.OnDamage(func(p archive.Problem) {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is damaged and left out (%s); `benchctl archive verify` says what is affected", p.RunID, path, p.Text)})
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `benchctl archive verify` for details", p.RunID, path, p.Text)})
 	})
 	return from, nil
 }
@@ -116,8 +116,8 @@ func (a *app) sayUncounted(runs ...int64) {
 		numbers = append(numbers, strconv.FormatInt(id, 10))
 	}
 	if len(numbers) > 0 {
-		report.Notes(a.stderr, "!", []string{"what was measured until benchctl was killed is archived, and not counted yet: run " + strings.Join(numbers, ", ") +
-			"; `benchctl archive upgrade` counts it, and so does the next run"})
+		report.Notes(a.stderr, "!", []string{"samples recorded before benchctl was killed are archived but not yet summarized: run " + strings.Join(numbers, ", ") +
+			"; `benchctl archive upgrade` or the next run will summarize them"})
 	}
 }
 
@@ -131,7 +131,7 @@ func parseNumber(text string) (int64, error) {
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err == nil && n < 1 {
-		err = errors.New("numbers begin with 1")
+		err = errors.New("numbers start at 1")
 	}
 	return n, err
 }
@@ -146,7 +146,7 @@ func (a *app) showCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			id, err := parseNumber(args[0])
 			if err != nil {
-				return usagef("RUN is the number of a run or last, not %q: `benchctl runs` lists them", args[0])
+				return usagef("invalid run %q: want a run number or \"last\"; `benchctl runs` lists the runs", args[0])
 			}
 			from, err := a.readArchive(cmd.Context())
 			if err != nil {

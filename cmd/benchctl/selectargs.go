@@ -28,7 +28,7 @@ func checkWords(root *cobra.Command, args []string) error {
 			return nil
 		}
 		if match := dashed.FindStringSubmatch(arg); match != nil {
-			return usagef("%q would be taken for flags: write NOT %s to leave that out", arg, match[1])
+			return usagef("%q would be parsed as flags: write NOT %s to exclude those runs", arg, match[1])
 		}
 	}
 	return nil
@@ -37,7 +37,7 @@ func checkWords(root *cobra.Command, args []string) error {
 // checkOutput rejects an output file name that looks like a SELECT term.
 func checkOutput(flag, name string) error {
 	if asTerm.MatchString(name) && !strings.ContainsAny(name, `/\`) {
-		return usagef("%s %s looks like a part of SELECT: write ./%s if it is the name of a file, and NOT key:value to leave something out", flag, name, name)
+		return usagef("%s %s looks like a part of SELECT: write ./%s for a file name, or NOT key:value to exclude runs", flag, name, name)
 	}
 	return nil
 }

@@ -87,7 +87,7 @@ func (a *app) explained(ctx context.Context, from *archive.Archive, err error) e
 	}
 	in, both, list := "", "", "`benchctl runs`"
 	if none.In != "" {
-		in, both, list = " of "+none.In, ", which is to select from both archives", fmt.Sprintf("`benchctl runs --archive %s`", escape.Shell(none.In))
+		in, both, list = " of "+none.In, ", which must match runs in both archives", fmt.Sprintf("`benchctl runs --archive %s`", escape.Shell(none.In))
 	}
 	named := slices.DeleteFunc(slices.Clone(none.Alone), func(term string) bool { return term == none.Selection })
 	var near []string

@@ -79,7 +79,7 @@ func (s showing) wait() error { return <-s.ended }
 func listenAt(ctx context.Context, address string) (net.Listener, error) {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return nil, usagef("%q is no address to listen at: write HOST:PORT, such as %s", address, nearby)
+		return nil, usagef("invalid listen address %q: want HOST:PORT, such as %s", address, nearby)
 	}
 	if host == "localhost" || net.ParseIP(host).IsLoopback() {
 		if err := prereq.Loopback(); err != nil {
@@ -88,10 +88,10 @@ func listenAt(ctx context.Context, address string) (net.Listener, error) {
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if errors.Is(err, syscall.EADDRINUSE) {
-		return nil, usagef("%s is taken, perhaps by another `benchctl serve`: name another port, or port 0 for any that is free", address)
+		return nil, usagef("%s is in use, perhaps by another `benchctl serve`: choose another port, or port 0 for any free port", address)
 	}
 	if err != nil {
-		return nil, usagef("nothing can listen at %s: %v", address, err)
+		return nil, usagef("cannot listen on %s: %v", address, err)
 	}
 	return listener, nil
 }

@@ -62,20 +62,20 @@ func (f *setupFlags) read(stores int) error {
 		f.byStore[store] = map[string]string{}
 		for name, values := range lists {
 			if len(values) > 1 {
-				return usagef("--option %s.%s has %d values, and there is one setup here: give one, with \\, for a comma that belongs to it", store, name, len(values))
+				return usagef("--option %s.%s has %d values, but this command takes only one: write \\, for a literal comma", store, name, len(values))
 			}
 			f.byStore[store][name] = values[0]
 		}
 	}
 	switch reads := driver.Consistency(f.reads); {
 	case !slices.Contains(driver.ReadConsistencies, reads):
-		return usagef("--reads %q is none of linearizable, sequential, stale", f.reads)
+		return usagef("invalid --reads %q: want linearizable, sequential or stale", f.reads)
 	case f.nodes < 1:
 		return usagef("--nodes %d: there must be at least 1", f.nodes)
 	case f.nodes > limits.Nodes.Int():
 		return usagef("--nodes: %w", limits.Nodes.Check(int64(f.nodes)))
 	case len(f.endpoints) > 0 && stores > 1:
-		return usagef("--endpoints are those of one store: name one plugin")
+		return usagef("--endpoints applies to a single store: name one plugin")
 	}
 	f.variables, err = parseEnv(f.env)
 	return err
@@ -133,7 +133,7 @@ func (f *setupFlags) ask(ctx context.Context, plugins plugins, store string) (d 
 // promises returns the setup's guarantees and limits as table rows.
 func (d described) promises() [][2]string {
 	if d.Guarantees == nil {
-		return [][2]string{{"no such setup", d.Impossible}}
+		return [][2]string{{"invalid setup", d.Impossible}}
 	}
 	g := d.Guarantees
 	facts := [][2]string{{"guarantees", g.String()}}
@@ -142,7 +142,7 @@ func (d described) promises() [][2]string {
 		for _, c := range g.Lacks {
 			lacks = append(lacks, string(c))
 		}
-		facts = append(facts, [2]string{"lacks there", strings.Join(lacks, ", ")})
+		facts = append(facts, [2]string{"setup lacks", strings.Join(lacks, ", ")})
 	}
 	if g.LargestValue > 0 {
 		facts = append(facts, [2]string{"largest value", format.ExactSize(float64(g.LargestValue))})

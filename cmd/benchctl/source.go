@@ -29,7 +29,7 @@ func readSource(path string) ([]byte, error) {
 	}
 	defer f.Close()
 	if info, err := f.Stat(); err == nil && info.IsDir() {
-		return nil, usagef("%s is a folder: name a file in it", path)
+		return nil, usagef("%s is a directory: name a file in it", path)
 	}
 	source, err := io.ReadAll(io.LimitReader(f, workload.MaxSource+1))
 	if err != nil {
@@ -58,7 +58,7 @@ func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 // findWorkload reads a workload from a file or finds a built-in one.
 func findWorkload(ref string) (*workload.Definition, error) {
 	if ref == standardInput {
-		return nil, usagef("%s is no workload: name /dev/stdin to read one from standard input", ref)
+		return nil, usagef("%s is not a workload: use /dev/stdin to read a workload from standard input", ref)
 	}
 	if !isFile(ref) {
 		definition, err := workloads.Find(ref)

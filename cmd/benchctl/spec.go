@@ -114,7 +114,7 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 	if given("verify") {
 		spec.Verify = load.Verify(f.verify)
 		if !slices.Contains(load.Verifications, spec.Verify) {
-			return usagef("--verify %q is none of none, read-back, linearizable", f.verify)
+			return usagef("invalid --verify %q: want none, read-back or linearizable", f.verify)
 		}
 	}
 	if given("key-prefix") {
@@ -159,9 +159,9 @@ func replaceStores(spec *experiment.Spec, stores []string) {
 func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile, nodes bool) error {
 	switch {
 	case fromFile:
-		return usagef("--endpoints does not go with an experiment file: give a setup of the file endpoints, by store")
+		return usagef("--endpoints cannot be used with an experiment file: set `endpoints` per store in one of the file's setups")
 	case len(spec.Stores) > 1:
-		return usagef("--endpoints belongs to one store: name just that one with --store")
+		return usagef("--endpoints applies to a single store: name exactly one with --store")
 	}
 	setup := &spec.Setups[0]
 	setup.Endpoints = map[string][]string{}
@@ -178,7 +178,7 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile, nodes bool) e
 func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string) bool) error {
 	reads := driver.Consistency(f.reads)
 	if !slices.Contains(driver.ReadConsistencies, reads) {
-		return usagef("--reads %q is none of linearizable, sequential, stale", f.reads)
+		return usagef("invalid --reads %q: want linearizable, sequential or stale", f.reads)
 	}
 	options, err := parseOptions(f.options)
 	if err != nil {
@@ -194,7 +194,7 @@ func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string)
 		}
 	}
 	if len(f.nodeHosts) > 0 && given("endpoints") {
-		return usagef("--node-hosts does not go with --endpoints: nodes that run already are where they are")
+		return usagef("--node-hosts cannot be used with --endpoints: benchctl does not place the nodes of an existing cluster")
 	}
 	for i := range setups {
 		setup := &setups[i]

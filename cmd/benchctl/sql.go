@@ -44,11 +44,11 @@ functions such as sqrt, pow, exp, ln and log.`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !slices.Contains(report.Formats, format) {
-				return usagef("--format %q is none of %s", format, strings.Join(report.Formats, ", "))
+				return usagef("invalid --format %q: want one of %s", format, strings.Join(report.Formats, ", "))
 			}
 			if asJSON {
 				if cmd.Flags().Changed("format") && format != "json" {
-					return usagef("--json does not go with --format %s", format)
+					return usagef("--json cannot be used with --format %s", format)
 				}
 				format = "json"
 			}
@@ -73,7 +73,7 @@ functions such as sqrt, pow, exp, ln and log.`,
 			case err != nil && errors.Is(context.Cause(ctx), machine.ErrMemory):
 				return tooMuch(most)
 			case errors.Is(err, context.DeadlineExceeded):
-				return fmt.Errorf("the query took longer than %s: name a run, or give it longer with --timeout", timeout)
+				return fmt.Errorf("the query took longer than %s: filter by run, or raise --timeout", timeout)
 			}
 			return err
 		},
@@ -100,5 +100,5 @@ func (a *app) answer(ctx context.Context, from *archive.Archive, query, format s
 }
 
 func tooMuch(most int64) error {
-	return fmt.Errorf("the query took more than %s of memory: name a run, or give it more with --memory", format.Size(most))
+	return fmt.Errorf("the query took more than %s of memory: filter by run, or raise --memory", format.Size(most))
 }

@@ -69,7 +69,7 @@ func (o *output) failure() error {
 }
 
 // errGone is the error for an output that accepts no more data.
-var errGone = errors.New("nobody reads it any more")
+var errGone = errors.New("the output is closed")
 
 // untilGone is an output whose Write returns errGone after a write error, so that the
 // producer stops.

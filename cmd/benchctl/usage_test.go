@@ -96,7 +96,7 @@ func TestArgumentCountErrors(t *testing.T) {
 			words := slices.Concat(strings.Fields(cmd.CommandPath())[1:], args)
 			code := run(t.Context(), environment{args: words, stdout: &out, stderr: &log, getenv: func(string) string { return "" }})
 			text := strings.TrimSuffix(log.String(), "\n")
-			own := regexp.MustCompile("^benchctl: " + cmd.CommandPath() + " (needs an argument|takes no arguments|takes no more than .*, so .* is too much): .+$")
+			own := regexp.MustCompile("^benchctl: " + cmd.CommandPath() + " (needs an argument:|takes no arguments:|has too many arguments: after .*, remove .*;) .+$")
 			if code != exitUsage || !own.MatchString(text) {
 				t.Errorf("%q: exit code %d: %s", words, code, text)
 			}
@@ -108,9 +108,9 @@ func TestArgumentCountErrors(t *testing.T) {
 	}
 	visit(root)
 	for line, want := range map[string]string{
-		"show":             "benchctl: benchctl show needs an argument: name a run by its number or as the last one, as `benchctl show last` does",
-		"show a b c größe": `benchctl: benchctl show takes no more than "a", so "b c" "größe" is too much: name a run by its number or as the last one, as ` + "`benchctl show last` does",
-		"version größe":    `benchctl: benchctl version takes no arguments: leave out "größe"`,
+		"show":             "benchctl: benchctl show needs an argument: give a run number or \"last\", as in `benchctl show last`",
+		"show a b c größe": `benchctl: benchctl show has too many arguments: after "a", remove "b c" "größe"; give a run number or "last", as in ` + "`benchctl show last`",
+		"version größe":    `benchctl: benchctl version takes no arguments: remove "größe"`,
 	} {
 		if refused[line] != want {
 			t.Errorf("%s: %s", line, refused[line])

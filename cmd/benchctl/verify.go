@@ -93,7 +93,7 @@ func (a *app) verified(ctx context.Context, progress func(done, total int64)) (a
 		// Runs execute the canonical definition, but users read the source, so the two
 		// must match.
 		if d, err := workload.Parse(w.Name, []byte(w.Source)); err != nil || d.SHA256() != w.SHA256 {
-			found.Notes = append(found.Notes, fmt.Sprintf("the source of workload %s@%d does not say what its definition does, which was executed", w.Name, w.Version))
+			found.Notes = append(found.Notes, fmt.Sprintf("the source of workload %s@%d does not match the definition that was executed", w.Name, w.Version))
 		}
 	}
 	return found, nil
@@ -104,19 +104,19 @@ func (a *app) printVerification(found archive.Verification) {
 		fmt.Fprintln(a.stdout, problem)
 	}
 	if len(found.Problems) == 0 {
-		fmt.Fprintf(a.stdout, "%s is whole: %s, %s, %s\n", a.archivePath,
+		fmt.Fprintf(a.stdout, "%s is intact: %s, %s, %s\n", a.archivePath,
 			format.Count(int(found.Runs), "run"), format.Count(int(found.Chunks), "chunk"), format.Count(int(found.Samples), "sample"))
 	}
 	report.Notes(a.stdout, "·", found.Notes)
 }
 
 func (a *app) printRepaired(done archive.Repaired) {
-	fmt.Fprintf(a.stdout, "%s was repaired, and has %s now; %s is what it was before, with everything\n", a.archivePath, format.Count(int(done.Runs), "run"), done.Kept)
+	fmt.Fprintf(a.stdout, "%s was repaired and now has %s; the original is kept as %s\n", a.archivePath, format.Count(int(done.Runs), "run"), done.Kept)
 	if len(done.SetAside) > 0 {
-		fmt.Fprintf(a.stdout, "only there: %s\n", runNumbers(done.SetAside))
+		fmt.Fprintf(a.stdout, "only in the original: %s\n", runNumbers(done.SetAside))
 	}
 	if len(done.Warned) > 0 {
-		fmt.Fprintf(a.stdout, "with a warning of what was changed: %s\n", runNumbers(done.Warned))
+		fmt.Fprintf(a.stdout, "changed and marked with a warning: %s\n", runNumbers(done.Warned))
 	}
 }
 
