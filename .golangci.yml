@@ -21,8 +21,8 @@ linters:
         - fmt.Fprintln
         - (*bufio.Writer).Write # keeps its first error for Flush
         - (*bufio.Writer).WriteString
-    # Imports point one way, and only where docs/architecture.md says. A rule denies
-    # all of this module and allows what is listed; a $ is the end of a name.
+    # Imports must follow the table in docs/architecture.md. Each rule denies this whole
+    # module except the listed packages; a trailing $ means an exact match.
     depguard:
       rules:
         leaves:
@@ -137,7 +137,7 @@ linters:
     rules:
       - path: _test\.go
         linters: [errcheck, bodyclose]
-      - path: plugins/starter/optional/ # the names tell an author what he is given
+      - path: plugins/starter/optional/ # unused parameter names document the API for plugin authors
         text: unused-parameter
         linters: [revive]
 issues:

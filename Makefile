@@ -79,8 +79,8 @@ check: $(TOOLS)/tools
 	PATH="$(TOOLS):$$PATH" $(TOOLS)/buf generate -o $(TOOLS)/generated
 	diff -r -x '*.proto' -x doc.go core/protocol/driverpb $(TOOLS)/generated/core/protocol/driverpb
 
-# The figures of docs/performance.md, and those of docs/hosts.md; the last ones compare the
-# load generator with its peers, in pairs, and take some minutes.
+# The measurements in docs/performance.md and docs/hosts.md. The last benchmarks compare the
+# load generator with other tools, in pairs, and take several minutes.
 bench:
 	go test -run '^$$' -bench . ./core/sample ./core/load ./core/engine/... ./core/archive
 	go test -run '^$$' -bench Archive10 -benchtime 10x -timeout 20m ./cmd/benchctl
@@ -88,7 +88,7 @@ bench:
 	go test -run '^$$' -bench Providers -benchtime 7x ./cmd/benchctl
 	go test -run '^$$' -bench Against -benchtime 11x -timeout 40m ./cmd/benchctl
 
-# How often comparisons and histories err on this machine, on a store that is known.
+# Error rates of comparisons and histories on this machine, against a store with known behaviour.
 verdicts:
 	go test -run '^$$' -bench 'Verdicts|Changes' -benchtime 20x -timeout 60m ./cmd/benchctl
 

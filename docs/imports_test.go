@@ -20,7 +20,7 @@ const module = "github.com/benchctl/benchctl/"
 // tests aside.
 func imports(t *testing.T) map[string][]string {
 	t.Helper()
-	// What another program reads is nothing that this test's cached result depends
+	// Files that another program reads are not inputs that the test cache depends
 	// on: so look at every file.
 	err := filepath.WalkDir("../core", func(path string, _ fs.DirEntry, err error) error {
 		if err == nil && filepath.Ext(path) == ".go" {
@@ -100,7 +100,7 @@ func TestTheTableOfImports(t *testing.T) {
 	}
 }
 
-// What each kind of binary must not link.
+// Packages that each kind of binary must not link.
 func TestWhatIsNotLinked(t *testing.T) {
 	for of, never := range map[string][]string{
 		"./plugins/...":      {"github.com/goccy/go-yaml", "github.com/mattn/go-sqlite3", module + "core/archive", module + "core/launch", module + "core/experiment"},

@@ -355,6 +355,6 @@ func TestWarnsAboutDataInMemory(t *testing.T) {
 	}
 	left, err := os.ReadDir(dir)
 	if err != nil || len(left) != 0 {
-		t.Errorf("left in the data folder: %v, %v", left, err)
+		t.Errorf("left in the data directory: %v, %v", left, err)
 	}
 }

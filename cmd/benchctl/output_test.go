@@ -19,7 +19,7 @@ func content(t *testing.T, path string, others int) string {
 	t.Helper()
 	entries, err := os.ReadDir(filepath.Dir(path))
 	if err != nil || len(entries) != 1+others {
-		t.Errorf("beside %s: %v, %v", path, entries, err)
+		t.Errorf("other files next to %s: %v, %v", path, entries, err)
 	}
 	data, err := os.ReadFile(path)
 	if err != nil {

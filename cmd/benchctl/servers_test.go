@@ -112,7 +112,7 @@ func TestOrphanedDataIsRemoved(t *testing.T) {
 		t.Errorf("exit code %d:\n%s", code, next.stderr.String())
 	}
 	if left, err := os.ReadDir(data); err != nil || len(left) != 1 || left[0].Name() != filepath.Base(kept) {
-		t.Errorf("left in the data folder: %v, %v", left, err)
+		t.Errorf("left in the data directory: %v, %v", left, err)
 	}
 	s.noneLeft()
 }

@@ -36,7 +36,7 @@ func TestBackupWhileARunIsRecorded(t *testing.T) {
 		t.Fatalf("%d steps, %v", steps, err)
 	}
 	if entries, err := os.ReadDir(filepath.Dir(path)); err != nil || len(entries) != 1 {
-		t.Errorf("beside the backup there is more: %v, %v", entries, err)
+		t.Errorf("extra files next to the backup: %v, %v", entries, err)
 	}
 	b := openReadOnly(t, path)
 	if diff := cmp.Diff(before, toldBy(t, b)); diff != "" {

@@ -11,7 +11,7 @@ import (
 func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 	a := open(t)
 	if id, err := a.UnderWay(t.Context()); id != 0 || err != nil {
-		t.Errorf("run %d is under way in an empty archive, %v", id, err)
+		t.Errorf("run %d is in progress in an empty archive, %v", id, err)
 	}
 	finished(t, a, 2, 2, 50)
 	w, err := begin(t.Context(), a, 2, testPhases)
@@ -19,7 +19,7 @@ func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 		t.Fatal(err)
 	}
 	if id, err := a.UnderWay(t.Context()); id != w.ID() || err != nil {
-		t.Errorf("run %d is under way, %v", id, err)
+		t.Errorf("run %d is in progress, %v", id, err)
 	}
 	all, err := load(w, 2, 1, 3, 50)
 	if err != nil {
@@ -65,7 +65,7 @@ func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 		t.Errorf("its seconds have %d operations, want %d", count, want)
 	}
 	if id, err := a.UnderWay(t.Context()); id != 0 || err != nil {
-		t.Errorf("run %d is under way when all have ended, %v", id, err)
+		t.Errorf("run %d is in progress when all have ended, %v", id, err)
 	}
 }
 

@@ -155,7 +155,7 @@ func TestQueryErrors(t *testing.T) {
 	}
 	left, err := filepath.Glob(filepath.Join(dir, "*"))
 	if err != nil || len(left) != len(before)+1 { // plus the other database
-		t.Errorf("left beside the archive: %v (%v)", left, err)
+		t.Errorf("left next to the archive: %v (%v)", left, err)
 	}
 	checkSums(t, a, run)
 	sound(t, a)

@@ -32,7 +32,7 @@ func TestCorruptRunIsSkipped(t *testing.T) {
 		_, errFigures := strict.Figures(ctx, true)
 		_, errCompared := strict.Compared(ctx)
 		if err := errors.Join(errLines, errFigures, errCompared); !errors.Is(err, ErrDamaged) {
-			t.Errorf("%s: nobody is told, and it does not fail: %v", change, err)
+			t.Errorf("%s: no warning and no error: %v", change, err)
 		}
 		closeNow(t, strict)
 
@@ -61,7 +61,7 @@ func TestCorruptRunIsSkipped(t *testing.T) {
 			t.Errorf("%s: told of %v", change, told)
 		}
 		if _, err := a.Account(ctx, 2); !errors.Is(err, ErrDamaged) {
-			t.Errorf("%s: the damaged run itself: %v", change, err)
+			t.Errorf("%s: the corrupt run itself: %v", change, err)
 		}
 		closeNow(t, a)
 	}

@@ -93,7 +93,7 @@ func TestSimplifiedLineKeepsItsShape(t *testing.T) {
 		from, to := kept[n], kept[n+1]
 		y := from.Y + (to.Y-from.Y)*(line[i].X-from.X)/(to.X-from.X)
 		if off := math.Abs(float64(y - line[i].Y)); off > 0.3 {
-			t.Fatalf("%v is %v beside the line", line[i], off)
+			t.Fatalf("%v is %v off the line", line[i], off)
 		}
 	}
 	if got := string(briefer([]byte("M0,0L640,0L640,5.5L0,5.5L1,6"))); got != "M0,0H640V5.5H0L1,6" {

@@ -138,7 +138,7 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 				}
 			}
 			if len(times) > 0 {
-				note += fmt.Sprintf("; data folder on %s, where an fsync takes %s", folder.Values[0], spread(times))
+				note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", folder.Values[0], spread(times))
 			}
 		}
 		notes = append(notes, note)

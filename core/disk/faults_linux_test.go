@@ -269,7 +269,7 @@ func TestOrdinaryFileOperations(t *testing.T) {
 		check(t, os.WriteFile(filepath.Join(dir, "d", fmt.Sprint(i)), nil, 0o600))
 	}
 	if err := unix.Rmdir(filepath.Join(dir, "d")); !errors.Is(err, unix.ENOTEMPTY) {
-		t.Errorf("a folder that is not empty can be removed: %v", err)
+		t.Errorf("a directory that is not empty can be removed: %v", err)
 	}
 	entries, err := os.ReadDir(filepath.Join(dir, "d"))
 	if err != nil || len(entries) != 500 {

@@ -144,7 +144,7 @@ func TestStateAfterPowerLoss(t *testing.T) {
 				t.Error(err)
 			}
 			if got := tree(t, folder); got != r.left {
-				t.Errorf("the disk shows %q, and the folder has %q", r.left, got)
+				t.Errorf("the disk shows %q, and the directory has %q", r.left, got)
 			}
 		})
 	}

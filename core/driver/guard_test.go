@@ -60,7 +60,7 @@ func TestGuardAbortsBlockedOperation(t *testing.T) {
 			defer cancel()
 			end(g, g.Begin(given), cancel)
 			if <-tries || !<-tries {
-				t.Fatal("it is broken off once more, and told so, only when the first time did not help")
+				t.Fatal("want a second abort, flagged as such, only if the first had no effect")
 			}
 			if err := g.End(); err == nil {
 				t.Fatal("it ended without an error")
@@ -82,7 +82,7 @@ func TestGuardTimeoutDoesNotAffectNextOperation(t *testing.T) {
 	}
 	select {
 	case <-broken:
-		t.Fatal("one of many short operations was broken off")
+		t.Fatal("one of many short operations was aborted")
 	default:
 	}
 }

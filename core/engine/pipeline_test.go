@@ -151,7 +151,7 @@ func TestPipelinedOperations(t *testing.T) {
 		for phase := range w.Phases {
 			for _, property := range []string{"read-back", "linearizable"} {
 				if v := s.verdicts[phase][property]; v.Result != record.Held {
-					t.Errorf("%d at once, phase %d, %s: %+v", ahead, phase, property, v)
+					t.Errorf("%d pipelined, phase %d, %s: %+v", ahead, phase, property, v)
 				}
 			}
 		}
@@ -167,7 +167,7 @@ func TestPipelinedOperations(t *testing.T) {
 		// The last phase ends when either thread runs out of keys, so its length varies.
 		for thread, executed := range d.executed {
 			if want := generated(w, thread, 4); !slices.Equal(executed[:len(want)], want) {
-				t.Errorf("thread %d executes something else than its seed gives when %d are sent at once", thread, ahead)
+				t.Errorf("thread %d deviates from its seeded sequence with %d pipelined operations", thread, ahead)
 			}
 		}
 	}

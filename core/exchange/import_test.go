@@ -160,7 +160,7 @@ func TestPublishedResultsAreLabelledInComparisons(t *testing.T) {
 	}
 	if text := strings.Join(slices.Concat(l.Warnings, c.RunWarnings, c.Machines), "\n"); !strings.Contains(text, `published in "Zookeeper vs Etcd" (about 2014)`) ||
 		!strings.Contains(text, "unknown guarantees count as unequal") || !strings.Contains(text, "the machine is not known") {
-		t.Errorf("beside them stands\n%s", text)
+		t.Errorf("unexpected accompanying output\n%s", text)
 	}
 	all, err := compared(t, a, "workload:dbtester-write").By([]string{"store"}, "etcd")
 	if err != nil {

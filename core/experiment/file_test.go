@@ -152,7 +152,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"option without store":  {"raftembed.sync", "sync", `x.yaml:16:7: option "sync" should be written store.key: value`},
 	"option of another":     {"raftembed.sync", "zookeeper.sync", "x.yaml:16:7: store zookeeper is not in this experiment, which has etcd, raftembed"},
 	"option has a list":     {"sync: false", "sync: [[false]]", "x.yaml:16:24: raftembed.sync is a list: it should be a single value"},
-	"bad variable":          {"    nodes: 3", "    env: {1A: x}\n    nodes: 3", `x.yaml:14:11: "1A" is no name of an environment variable: use letters, digits and _, no digit first`},
+	"bad variable":          {"    nodes: 3", "    env: {1A: x}\n    nodes: 3", `x.yaml:14:11: "1A" is not a valid environment variable name: use letters, digits and _, no digit first`},
 	"variable of ours":      {"    nodes: 3", "    env: {PLUGIN_MIN_PORT: 1}\n    nodes: 3", "x.yaml:14:11: the environment variable PLUGIN_MIN_PORT is for what benchctl and its plugins say to each other: it cannot be added"},
 	"endpoints of another":  {"      etcd: [", "      consul: [", "x.yaml:19:7: store consul is not in this experiment, which has etcd, raftembed"},
 	"nodes and endpoints":   {"  - endpoints:", "  - nodes: [1, 3]\n    endpoints:", "x.yaml:20:7: store etcd has 3 endpoints, so the number of nodes must be 3"},

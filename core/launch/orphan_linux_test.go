@@ -44,7 +44,7 @@ func TestPluginDiesWithController(t *testing.T) {
 			_ = controller.Wait() // it was killed
 			eventually(t, "the plugin has ended", func() bool { return ended(pid) })
 			if left, err := os.ReadDir(temporary); err != nil || len(left) > 0 {
-				t.Errorf("left in the temporary folder: %v, %v", left, err)
+				t.Errorf("left in the temporary directory: %v, %v", left, err)
 			}
 		})
 	}

@@ -232,11 +232,11 @@ func TestTree(t *testing.T) {
 	for _, folders := range []map[string]int{top, leaf} {
 		sizes := slices.Sorted(maps.Values(folders))
 		if sizes[len(sizes)-1]-sizes[0] > 1 {
-			t.Errorf("folders are uneven: %v", folders)
+			t.Errorf("prefixes are uneven: %v", folders)
 		}
 	}
 	if len(top) != 12 || len(leaf) != 144 {
-		t.Errorf("%d folders at the top, %d at the bottom", len(top), len(leaf))
+		t.Errorf("%d prefixes at the top, %d at the bottom", len(top), len(leaf))
 	}
 	if got := generate(g, 2, 2); !slices.Equal(got, []string{"list /b/t003/00/00/", "list /b/t003/01/00/"}) {
 		t.Errorf("lists %v", got)
@@ -246,7 +246,7 @@ func TestTree(t *testing.T) {
 	}
 	w.Keys.Depth, w.Keys.FanOut = 16, 1
 	if got := generate(NewGenerator(w, 1, 3, 4, "/b"), 0, 1); got[0] != "create /b/t003/"+strings.Repeat("0/", 16)+"00000000" {
-		t.Errorf("a chain of folders: %v", got)
+		t.Errorf("a chain of prefixes: %v", got)
 	}
 }
 

@@ -28,11 +28,11 @@ func TestEnvironment(t *testing.T) {
 		t.Errorf("fsync takes %v, %v", took, err)
 	}
 	if _, err := machine.Fsync("/nowhere", "/nowhere"); !errors.Is(err, machine.ErrDataFolder) {
-		t.Errorf("fsync in a folder that is not there: %v", err)
+		t.Errorf("fsync in a directory that is not there: %v", err)
 	}
 	otherDir := []hint.Hint{{Remedy: hint.OtherDataDir}}
 	if _, err := machine.Read(t.Context(), "/nowhere"); !errors.Is(err, machine.ErrDataFolder) || !slices.Equal(hint.Of(err), otherDir) {
-		t.Errorf("a folder that is not there: %v", err)
+		t.Errorf("a directory that is not there: %v", err)
 	}
 	file := filepath.Join(t.TempDir(), "größe")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
@@ -41,7 +41,7 @@ func TestEnvironment(t *testing.T) {
 	for _, place := range []string{file, "/dev/null", filepath.Join(file, "below")} {
 		_, err := machine.Read(t.Context(), place)
 		if !errors.Is(err, machine.ErrDataFolder) || !strings.HasPrefix(err.Error(), "cannot use data directory "+place+": ") || !slices.Equal(hint.Of(err), otherDir) {
-			t.Errorf("%s, which is no folder: %v", place, err)
+			t.Errorf("%s, which is not a directory: %v", place, err)
 		}
 	}
 }

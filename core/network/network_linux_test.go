@@ -100,7 +100,7 @@ func hear(t *testing.T, c net.Conn, word string) {
 	t.Helper()
 	heard := make([]byte, len(word))
 	if _, err := io.ReadFull(c, heard); err != nil || string(heard) != word {
-		t.Fatalf("heard %q, want %q: %v", heard, word, err)
+		t.Fatalf("received %q, want %q: %v", heard, word, err)
 	}
 }
 

@@ -128,7 +128,7 @@ func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 			t.Error(err)
 		}
 		if _, err := os.Stat(dir); !errors.Is(err, os.ErrNotExist) {
-			t.Errorf("the cluster's folder is left: %v", err)
+			t.Errorf("the cluster's directory is left: %v", err)
 		}
 	})
 	return c, seen, dir

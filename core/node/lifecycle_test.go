@@ -167,7 +167,7 @@ func TestNodesInPluginProcess(t *testing.T) {
 		t.Error(err)
 	}
 	if _, err := os.Stat(dir); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("the cluster's folder is left: %v", err)
+		t.Errorf("the cluster's directory is left: %v", err)
 	}
 	calls := strings.Join(inside.calls, ", ")
 	if want := "stop a, start a, kill a, stop b, kill b"; !strings.HasSuffix(calls, want) {

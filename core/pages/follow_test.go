@@ -29,7 +29,7 @@ func TestColumnsOfALongRun(t *testing.T) {
 		t.Errorf("p50 %v, p99 %v", p50, p99)
 	}
 	if n := v.Nodes[0]; n.CPU[124] != 0.5 || n.Memory[124] != 3 || !math.IsNaN(n.CPU[0]) {
-		t.Errorf("the node has %v processors and %v MiB", n.CPU[124], n.Memory[124])
+		t.Errorf("the node has %v CPUs and %v MiB", n.CPU[124], n.Memory[124])
 	}
 	if want := "Run 1 is in phase load: 996 ops/s after 16m40s, 1 failures/s."; len(v.Phases) != 1 || v.Said != want {
 		t.Errorf("%v, %q, want %q", v.Phases, v.Said, want)

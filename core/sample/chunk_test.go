@@ -144,7 +144,7 @@ func TestLatencies(t *testing.T) {
 		}
 	}
 	if got, err := d.Latencies(e.Append(nil, []Sample{{Latency: -1}})); !errors.Is(err, ErrDamaged) {
-		t.Errorf("a latency below 0 comes to %+v (%v)", got, err)
+		t.Errorf("a latency below 0 decodes as %+v (%v)", got, err)
 	}
 }
 

@@ -19,7 +19,7 @@ var (
 	NodeRestarted = define(Kind{
 		Code: "node-restarted", Scope: node, Severity: caution,
 		Template: "{node} had to be restarted: {detail}",
-		Meaning:  "A node did not become ready by itself after a disk fault was undone, so benchctl restarted it.",
+		Meaning:  "A node did not become ready on its own after a disk fault was undone, so benchctl restarted it.",
 		Effect:   "Recovery times include the wait and the restart.",
 		Remedy:   "Read the node's log and the events in `benchctl show RUN`.",
 	})

@@ -48,7 +48,7 @@ func TestHostOverSSH(t *testing.T) {
 		}
 		dir, err := h.MakeFolder(t.Context(), host.Folder{Name: "test"})
 		if err != nil || filepath.Dir(dir) != server.Temp {
-			t.Fatalf("a folder at %s: %v", dir, err)
+			t.Fatalf("a directory at %s: %v", dir, err)
 		}
 		p, err := h.Start(t.Context(), host.Command{Args: []string{"sleep", "600"}, Dir: dir})
 		if err != nil {

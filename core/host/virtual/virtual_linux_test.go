@@ -159,7 +159,7 @@ func TestNodeIsReachableFromAnotherHost(t *testing.T) {
 	}
 	<-p.Ended()
 	if _, err := os.Stat(dir); !os.IsNotExist(err) {
-		t.Errorf("the folder is left: %v", err)
+		t.Errorf("the directory is left: %v", err)
 	}
 }
 

@@ -191,7 +191,7 @@ func TestMissingTempDirectory(t *testing.T) {
 		t.Error(err)
 	}
 	if _, err := Make(missing, "x"); !os.IsNotExist(err) {
-		t.Errorf("in a folder that is missing: %v", err)
+		t.Errorf("in a directory that is missing: %v", err)
 	}
 }
 

@@ -68,7 +68,7 @@ var name = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
 func Check(variable, value string) error {
 	switch {
 	case !name.MatchString(variable):
-		return fmt.Errorf("%q is no name of an environment variable: use letters, digits and _, no digit first", variable)
+		return fmt.Errorf("%q is not a valid environment variable name: use letters, digits and _, no digit first", variable)
 	case strings.HasPrefix(variable, "PLUGIN_"), strings.HasPrefix(variable, "BENCHCTL_"):
 		return fmt.Errorf("the environment variable %s is for what benchctl and its plugins say to each other: it cannot be added", variable)
 	case strings.ContainsRune(value, 0):

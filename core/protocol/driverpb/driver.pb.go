@@ -620,8 +620,8 @@ func (*ControlNodeReply) Descriptor() ([]byte, []int) {
 type OperateRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	SetupJson     []byte                 `protobuf:"bytes,1,opt,name=setup_json,json=setupJson,proto3" json:"setup_json,omitempty"`
-	What          string                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`         // a capability of what operators do, such as move-leader
-	Endpoint      string                 `protobuf:"bytes,3,opt,name=endpoint,proto3" json:"endpoint,omitempty"` // of the node at which it is done; empty for the store as a whole
+	What          string                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`         // a maintenance capability, such as move-leader
+	Endpoint      string                 `protobuf:"bytes,3,opt,name=endpoint,proto3" json:"endpoint,omitempty"` // of the target node; empty for the whole cluster
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -719,12 +719,12 @@ type RunRequest struct {
 	WorkloadJson   []byte                 `protobuf:"bytes,2,opt,name=workload_json,json=workloadJson,proto3" json:"workload_json,omitempty"`
 	Threads        int32                  `protobuf:"varint,3,opt,name=threads,proto3" json:"threads,omitempty"`
 	Seed           uint64                 `protobuf:"varint,4,opt,name=seed,proto3" json:"seed,omitempty"`
-	KeyPrefix      string                 `protobuf:"bytes,5,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`                   // every key of the run begins with it
+	KeyPrefix      string                 `protobuf:"bytes,5,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`                   // prefix of every key of the run
 	SpillDir       string                 `protobuf:"bytes,6,opt,name=spill_dir,json=spillDir,proto3" json:"spill_dir,omitempty"`                      // where chunks wait when benchctl cannot keep up
 	StartTimeoutNs int64                  `protobuf:"varint,7,opt,name=start_timeout_ns,json=startTimeoutNs,proto3" json:"start_timeout_ns,omitempty"` // to connect and open all sessions
 	Verify         string                 `protobuf:"bytes,8,opt,name=verify,proto3" json:"verify,omitempty"`                                          // none, read-back, linearizable; empty: none
-	// Of several load generators each runs some of the threads, which are numbered
-	// through: own_threads of them, from first_thread on. 0 own_threads: all.
+	// With several load generators, threads are numbered globally. This one runs
+	// own_threads of them, starting at first_thread. If own_threads is 0, it runs all.
 	FirstThread   int32 `protobuf:"varint,400,opt,name=first_thread,json=firstThread,proto3" json:"first_thread,omitempty"`
 	OwnThreads    int32 `protobuf:"varint,401,opt,name=own_threads,json=ownThreads,proto3" json:"own_threads,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1041,11 +1041,11 @@ func (*RunEvent_Failure) isRunEvent_Event() {}
 
 func (*RunEvent_Offered) isRunEvent_Event() {}
 
-// Started fixes the run's zero, from which every other time counts.
+// Started marks the run start, the origin of all other times.
 type Started struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WallUnixNs    int64                  `protobuf:"varint,1,opt,name=wall_unix_ns,json=wallUnixNs,proto3" json:"wall_unix_ns,omitempty"`
-	StoreVersion  string                 `protobuf:"bytes,2,opt,name=store_version,json=storeVersion,proto3" json:"store_version,omitempty"` // of the servers, as they say; empty: unknown
+	StoreVersion  string                 `protobuf:"bytes,2,opt,name=store_version,json=storeVersion,proto3" json:"store_version,omitempty"` // as reported by the servers; empty if unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1094,7 +1094,7 @@ func (x *Started) GetStoreVersion() string {
 	return ""
 }
 
-// Incident is something that befell a session.
+// Incident is an event that affected a session.
 type Incident struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	AtNs          int64                  `protobuf:"varint,1,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"`
@@ -1215,12 +1215,12 @@ func (x *PhaseStarted) GetAtNs() int64 {
 	return 0
 }
 
-// Offered is what is to arrive in the phase of an open loop that begins next.
+// Offered is the offered load of the next open-loop phase.
 type Offered struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
-	Rate          float64                `protobuf:"fixed64,2,opt,name=rate,proto3" json:"rate,omitempty"` // arrivals a second of all threads together, on average
-	Bound         string                 `protobuf:"bytes,3,opt,name=bound,proto3" json:"bound,omitempty"` // of a search: kept, at that rate, or broken, by every rate; empty: it is none
+	Rate          float64                `protobuf:"fixed64,2,opt,name=rate,proto3" json:"rate,omitempty"` // mean arrivals per second, over all threads
+	Bound         string                 `protobuf:"bytes,3,opt,name=bound,proto3" json:"bound,omitempty"` // latency target of a search: kept (met at this rate) or broken (missed at every rate); otherwise empty
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1357,7 +1357,7 @@ func (x *Chunk) GetData() []byte {
 type PhaseEnded struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
-	AtNs          int64                  `protobuf:"varint,2,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // when the last thread came back from it
+	AtNs          int64                  `protobuf:"varint,2,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // when the last thread finished the phase
 	Samples       int64                  `protobuf:"varint,3,opt,name=samples,proto3" json:"samples,omitempty"`
 	Unstarted     int64                  `protobuf:"varint,4,opt,name=unstarted,proto3" json:"unstarted,omitempty"` // arrivals of an open loop that were due and not started
 	unknownFields protoimpl.UnknownFields
@@ -1422,16 +1422,16 @@ func (x *PhaseEnded) GetUnstarted() int64 {
 	return 0
 }
 
-// Failure is what operations of one kind failed of in a phase. It follows the
-// last chunk of its phase, before its end.
+// Failure describes the failed operations of one kind in a phase. It follows the
+// last chunk of its phase and precedes PhaseEnded.
 type Failure struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
 	Op            int32                  `protobuf:"varint,2,opt,name=op,proto3" json:"op,omitempty"`         // as in docs/format/chunk.md
-	Status        int32                  `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"` // the same
+	Status        int32                  `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"` // as in docs/format/chunk.md
 	Count         int64                  `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`
 	AtNs          int64                  `protobuf:"varint,5,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // when the first one ended
-	Error         string                 `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`            // what that one said, in one line
+	Error         string                 `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`            // the first failure's error message, on one line
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1508,16 +1508,16 @@ func (x *Failure) GetError() string {
 	return ""
 }
 
-// Verdict is what came of checking that the store did what it said. It follows
+// Verdict is the result of verifying one of the store's guarantees. It follows
 // the end of its phase.
 type Verdict struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
 	Property      string                 `protobuf:"bytes,2,opt,name=property,proto3" json:"property,omitempty"` // such as read-back
 	Result        string                 `protobuf:"bytes,3,opt,name=result,proto3" json:"result,omitempty"`     // held, violated, undecided
-	Checked       int64                  `protobuf:"varint,4,opt,name=checked,proto3" json:"checked,omitempty"`  // keys, operations or events that were looked at
+	Checked       int64                  `protobuf:"varint,4,opt,name=checked,proto3" json:"checked,omitempty"`  // number of keys, operations or events checked
 	Detail        string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`     // one sentence
-	History       string                 `protobuf:"bytes,6,opt,name=history,proto3" json:"history,omitempty"`   // what shows a violation
+	History       string                 `protobuf:"bytes,6,opt,name=history,proto3" json:"history,omitempty"`   // evidence of a violation
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1662,7 +1662,7 @@ func (x *Progress) GetErrors() int64 {
 	return 0
 }
 
-// Finished is the last event of a run that the plugin brought to its end.
+// Finished is the last event of a run that the plugin completed.
 type Finished struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Samples        int64                  `protobuf:"varint,1,opt,name=samples,proto3" json:"samples,omitempty"`
@@ -1673,7 +1673,7 @@ type Finished struct {
 	SpilledBytes   int64                  `protobuf:"varint,6,opt,name=spilled_bytes,json=spilledBytes,proto3" json:"spilled_bytes,omitempty"` // chunks that went through the temporary file
 	Warnings       []string               `protobuf:"bytes,7,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	WarningDetails []*Warning             `protobuf:"bytes,8,rep,name=warning_details,json=warningDetails,proto3" json:"warning_details,omitempty"` // structured forms of warnings, matched by text
-	HopNs          int64                  `protobuf:"varint,200,opt,name=hop_ns,json=hopNs,proto3" json:"hop_ns,omitempty"`                         // to a driver in another process and back; 0: it is in this one
+	HopNs          int64                  `protobuf:"varint,200,opt,name=hop_ns,json=hopNs,proto3" json:"hop_ns,omitempty"`                         // round-trip IPC overhead to the driver; 0 if it is in this process
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2040,10 +2040,10 @@ func (*StopReply) Descriptor() ([]byte, []int) {
 	return file_driver_proto_rawDescGZIP(), []int{28}
 }
 
-// Instruction is one thing to do. The first of a call opens the store.
+// Instruction is one request in a Converse call. The first opens the store.
 type Instruction struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // of the caller's choice, never twice
+	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // unique, chosen by the caller
 	Verb          Instruction_Verb       `protobuf:"varint,2,opt,name=verb,proto3,enum=benchctl.driver.v1.Instruction_Verb" json:"verb,omitempty"`
 	Session       int32                  `protobuf:"varint,3,opt,name=session,proto3" json:"session,omitempty"`
 	Op            int32                  `protobuf:"varint,4,opt,name=op,proto3" json:"op,omitempty"` // as in docs/format/chunk.md
@@ -2053,7 +2053,7 @@ type Instruction struct {
 	SetupJson     []byte                 `protobuf:"bytes,8,opt,name=setup_json,json=setupJson,proto3" json:"setup_json,omitempty"`
 	Target        int64                  `protobuf:"varint,9,opt,name=target,proto3" json:"target,omitempty"`                         // the instruction to cancel
 	TimeoutNs     int64                  `protobuf:"varint,10,opt,name=timeout_ns,json=timeoutNs,proto3" json:"timeout_ns,omitempty"` // to open the store or a session
-	Cancelled     bool                   `protobuf:"varint,11,opt,name=cancelled,proto3" json:"cancelled,omitempty"`                  // begin under a context that has ended
+	Cancelled     bool                   `protobuf:"varint,11,opt,name=cancelled,proto3" json:"cancelled,omitempty"`                  // start with a context that is already cancelled
 	Keys          [][]byte               `protobuf:"bytes,12,rep,name=keys,proto3" json:"keys,omitempty"`
 	Values        [][]byte               `protobuf:"bytes,13,rep,name=values,proto3" json:"values,omitempty"` // one for each key
 	unknownFields protoimpl.UnknownFields
@@ -2181,12 +2181,12 @@ func (x *Instruction) GetValues() [][]byte {
 	return nil
 }
 
-// Outcome is what an instruction came to.
+// Outcome is the result of an instruction.
 type Outcome struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
 	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"` // as in docs/format/chunk.md
-	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`    // with a status other than ok, in words
+	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`    // error message, if the status is not ok
 	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`
 	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`
 	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`
@@ -2389,8 +2389,8 @@ func (*ClockRequest) Descriptor() ([]byte, []int) {
 
 type ClockReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	AskedNs       int64                  `protobuf:"varint,1,opt,name=asked_ns,json=askedNs,proto3" json:"asked_ns,omitempty"`          // when the request had come, on the plugin's monotonic clock
-	AnsweredNs    int64                  `protobuf:"varint,2,opt,name=answered_ns,json=answeredNs,proto3" json:"answered_ns,omitempty"` // when the reply was sent, on the same
+	AskedNs       int64                  `protobuf:"varint,1,opt,name=asked_ns,json=askedNs,proto3" json:"asked_ns,omitempty"`          // when the request arrived, on the plugin's monotonic clock
+	AnsweredNs    int64                  `protobuf:"varint,2,opt,name=answered_ns,json=answeredNs,proto3" json:"answered_ns,omitempty"` // when the reply was sent, on the same clock
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2441,8 +2441,8 @@ func (x *ClockReply) GetAnsweredNs() int64 {
 
 type ReadyRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`      // as many as there are phases: the end of the run
-	Memories      []*Memory              `protobuf:"bytes,2,rep,name=memories,proto3" json:"memories,omitempty"` // of the others, to the load generator of thread 0, which checks the store
+	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`      // the number of phases means the end of the run
+	Memories      []*Memory              `protobuf:"bytes,2,rep,name=memories,proto3" json:"memories,omitempty"` // from the other load generators, for the one with thread 0, which verifies the store
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2493,7 +2493,7 @@ func (x *ReadyRequest) GetMemories() []*Memory {
 
 type ReadyReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Memory        []byte                 `protobuf:"bytes,1,opt,name=memory,proto3" json:"memory,omitempty"` // empty of the load generator of thread 0, and where nothing is checked
+	Memory        []byte                 `protobuf:"bytes,1,opt,name=memory,proto3" json:"memory,omitempty"` // empty from the load generator with thread 0, and if nothing is verified
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2535,11 +2535,11 @@ func (x *ReadyReply) GetMemory() []byte {
 	return nil
 }
 
-// Memory is what threads remember of their operations, in a form of the engine's own.
+// Memory is the threads' verification state, in an encoding private to the engine.
 type Memory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Memory        []byte                 `protobuf:"bytes,1,opt,name=memory,proto3" json:"memory,omitempty"`
-	UnsureNs      int64                  `protobuf:"varint,2,opt,name=unsure_ns,json=unsureNs,proto3" json:"unsure_ns,omitempty"` // its times may be off by so much
+	UnsureNs      int64                  `protobuf:"varint,2,opt,name=unsure_ns,json=unsureNs,proto3" json:"unsure_ns,omitempty"` // maximum error of its timestamps
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2591,8 +2591,8 @@ func (x *Memory) GetUnsureNs() int64 {
 type BeginRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
-	ZeroNs        int64                  `protobuf:"varint,2,opt,name=zero_ns,json=zeroNs,proto3" json:"zero_ns,omitempty"` // the run's zero, on the plugin's monotonic clock
-	AtNs          int64                  `protobuf:"varint,3,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"`       // when the phase begins, from the zero
+	ZeroNs        int64                  `protobuf:"varint,2,opt,name=zero_ns,json=zeroNs,proto3" json:"zero_ns,omitempty"` // the run start, on the plugin's monotonic clock
+	AtNs          int64                  `protobuf:"varint,3,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"`       // when the phase begins, relative to the run start
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2650,8 +2650,8 @@ func (x *BeginRequest) GetAtNs() int64 {
 
 type BeginReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	BeganNs       int64                  `protobuf:"varint,1,opt,name=began_ns,json=beganNs,proto3" json:"began_ns,omitempty"` // when it did, from the zero
-	EndedNs       int64                  `protobuf:"varint,2,opt,name=ended_ns,json=endedNs,proto3" json:"ended_ns,omitempty"` // when the last thread came back from it
+	BeganNs       int64                  `protobuf:"varint,1,opt,name=began_ns,json=beganNs,proto3" json:"began_ns,omitempty"` // when the phase began, relative to the run start
+	EndedNs       int64                  `protobuf:"varint,2,opt,name=ended_ns,json=endedNs,proto3" json:"ended_ns,omitempty"` // when the last thread finished the phase
 	Exhausted     bool                   `protobuf:"varint,3,opt,name=exhausted,proto3" json:"exhausted,omitempty"`            // a thread had no key left, which ends the phase for all
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2791,7 +2791,7 @@ func (*EndReply) Descriptor() ([]byte, []int) {
 type AcknowledgedRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
-	Memories      []*Memory              `protobuf:"bytes,2,rep,name=memories,proto3" json:"memories,omitempty"` // what the other load generators have replied since the last call
+	Memories      []*Memory              `protobuf:"bytes,2,rep,name=memories,proto3" json:"memories,omitempty"` // the other load generators' replies since the last call
 	Over          bool                   `protobuf:"varint,3,opt,name=over,proto3" json:"over,omitempty"`        // the phase is over for all threads
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2850,7 +2850,7 @@ func (x *AcknowledgedRequest) GetOver() bool {
 
 type AcknowledgedReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Memory        []byte                 `protobuf:"bytes,1,opt,name=memory,proto3" json:"memory,omitempty"` // of the writes since the last call; empty: there is nothing to tell
+	Memory        []byte                 `protobuf:"bytes,1,opt,name=memory,proto3" json:"memory,omitempty"` // the writes since the last call; empty if there were none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2954,7 +2954,7 @@ func (x *TurnRequest) GetProbe() bool {
 
 type TurnReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	AtNs          int64                  `protobuf:"varint,1,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // the run's clock, which stands still until the next turn
+	AtNs          int64                  `protobuf:"varint,1,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // the run's clock, which is paused until the next turn
 	Ops           int64                  `protobuf:"varint,2,opt,name=ops,proto3" json:"ops,omitempty"`               // executed in this turn
 	More          bool                   `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`             // the next turn is another slice of the same phase
 	Finished      bool                   `protobuf:"varint,4,opt,name=finished,proto3" json:"finished,omitempty"`     // the run is over

@@ -45,40 +45,40 @@ const (
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 type DriverClient interface {
-	// Describe says what the plugin is and can do.
+	// Describe returns the plugin's identity and capabilities.
 	Describe(ctx context.Context, in *DescribeRequest, opts ...grpc.CallOption) (*DescribeReply, error)
-	// Prepare checks a setup, and says what it guarantees and how many ports a node needs.
+	// Prepare validates a setup, and returns its guarantees and the number of ports per node.
 	Prepare(ctx context.Context, in *PrepareRequest, opts ...grpc.CallOption) (*PrepareReply, error)
-	// Provision says how to start each node of a setup. It starts nothing.
+	// Provision returns how to start each node of a setup. It starts nothing.
 	Provision(ctx context.Context, in *ProvisionRequest, opts ...grpc.CallOption) (*ProvisionReply, error)
-	// Initiate makes a store of the nodes that Provision described, once all serve.
+	// Initiate forms a cluster from the provisioned nodes, once all are ready.
 	Initiate(ctx context.Context, in *InitiateRequest, opts ...grpc.CallOption) (*InitiateReply, error)
 	// ControlNode starts, stops or kills a node that lives inside the plugin.
 	ControlNode(ctx context.Context, in *ControlNodeRequest, opts ...grpc.CallOption) (*ControlNodeReply, error)
-	// Operate does to a store that serves what its operators do, and returns when it is done.
+	// Operate performs a maintenance operation on a running store, and returns when it is done.
 	Operate(ctx context.Context, in *OperateRequest, opts ...grpc.CallOption) (*OperateReply, error)
-	// Run executes one run and streams what it measures. Cancelling the call
-	// stops all threads; the samples measured until then are still sent when the
-	// stop was asked for with Stop.
+	// Run executes one run and streams its measurements. Cancelling the call
+	// stops all threads. To receive the samples measured until then, end the
+	// run with Stop instead.
 	Run(ctx context.Context, in *RunRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[RunEvent], error)
-	// Proceed lets a run go on that waits after a phase in which its store has suffered faults.
+	// Proceed resumes a run that is waiting after a phase with fault injection.
 	Proceed(ctx context.Context, in *ProceedRequest, opts ...grpc.CallOption) (*ProceedReply, error)
-	// Stop ends the run that is under way, which then finishes as stopped.
+	// Stop ends the run in progress, which then finishes as stopped.
 	Stop(ctx context.Context, in *StopRequest, opts ...grpc.CallOption) (*StopReply, error)
-	// Converse opens a store and sessions and executes single operations, those
-	// of one session one after the other. It is how a plugin is checked. The end
-	// of the call closes what it has opened.
+	// Converse opens a store and sessions and executes single operations, in order
+	// within each session. The conformance suite uses it. Ending the call closes
+	// everything that it opened.
 	Converse(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[Instruction, Outcome], error)
-	// The calls that follow lead a load generator that is one of several through their
-	// run. Clock reads its monotonic clock, run or not.
+	// The following calls coordinate a run with several load generators.
+	// Clock reads the plugin's monotonic clock, even if no run is in progress.
 	Clock(ctx context.Context, in *ClockRequest, opts ...grpc.CallOption) (*ClockReply, error)
-	// Ready answers once the load generator could begin a phase.
+	// Ready returns once the load generator can begin a phase.
 	Ready(ctx context.Context, in *ReadyRequest, opts ...grpc.CallOption) (*ReadyReply, error)
-	// Begin names the moment at which a phase begins, and answers when it is over there.
+	// Begin sets a phase's start time, and returns when this load generator has finished the phase.
 	Begin(ctx context.Context, in *BeginRequest, opts ...grpc.CallOption) (*BeginReply, error)
-	// End ends a phase that is over at another load generator for want of keys.
+	// End ends a phase because another load generator has run out of keys.
 	End(ctx context.Context, in *EndRequest, opts ...grpc.CallOption) (*EndReply, error)
-	// Acknowledged passes on, while a phase with watchers is on, when writes were acknowledged.
+	// Acknowledged exchanges the acknowledgement times of writes during a phase with watchers.
 	Acknowledged(ctx context.Context, in *AcknowledgedRequest, opts ...grpc.CallOption) (*AcknowledgedReply, error)
 }
 
@@ -256,40 +256,40 @@ func (c *driverClient) Acknowledged(ctx context.Context, in *AcknowledgedRequest
 // All implementations must embed UnimplementedDriverServer
 // for forward compatibility.
 type DriverServer interface {
-	// Describe says what the plugin is and can do.
+	// Describe returns the plugin's identity and capabilities.
 	Describe(context.Context, *DescribeRequest) (*DescribeReply, error)
-	// Prepare checks a setup, and says what it guarantees and how many ports a node needs.
+	// Prepare validates a setup, and returns its guarantees and the number of ports per node.
 	Prepare(context.Context, *PrepareRequest) (*PrepareReply, error)
-	// Provision says how to start each node of a setup. It starts nothing.
+	// Provision returns how to start each node of a setup. It starts nothing.
 	Provision(context.Context, *ProvisionRequest) (*ProvisionReply, error)
-	// Initiate makes a store of the nodes that Provision described, once all serve.
+	// Initiate forms a cluster from the provisioned nodes, once all are ready.
 	Initiate(context.Context, *InitiateRequest) (*InitiateReply, error)
 	// ControlNode starts, stops or kills a node that lives inside the plugin.
 	ControlNode(context.Context, *ControlNodeRequest) (*ControlNodeReply, error)
-	// Operate does to a store that serves what its operators do, and returns when it is done.
+	// Operate performs a maintenance operation on a running store, and returns when it is done.
 	Operate(context.Context, *OperateRequest) (*OperateReply, error)
-	// Run executes one run and streams what it measures. Cancelling the call
-	// stops all threads; the samples measured until then are still sent when the
-	// stop was asked for with Stop.
+	// Run executes one run and streams its measurements. Cancelling the call
+	// stops all threads. To receive the samples measured until then, end the
+	// run with Stop instead.
 	Run(*RunRequest, grpc.ServerStreamingServer[RunEvent]) error
-	// Proceed lets a run go on that waits after a phase in which its store has suffered faults.
+	// Proceed resumes a run that is waiting after a phase with fault injection.
 	Proceed(context.Context, *ProceedRequest) (*ProceedReply, error)
-	// Stop ends the run that is under way, which then finishes as stopped.
+	// Stop ends the run in progress, which then finishes as stopped.
 	Stop(context.Context, *StopRequest) (*StopReply, error)
-	// Converse opens a store and sessions and executes single operations, those
-	// of one session one after the other. It is how a plugin is checked. The end
-	// of the call closes what it has opened.
+	// Converse opens a store and sessions and executes single operations, in order
+	// within each session. The conformance suite uses it. Ending the call closes
+	// everything that it opened.
 	Converse(grpc.BidiStreamingServer[Instruction, Outcome]) error
-	// The calls that follow lead a load generator that is one of several through their
-	// run. Clock reads its monotonic clock, run or not.
+	// The following calls coordinate a run with several load generators.
+	// Clock reads the plugin's monotonic clock, even if no run is in progress.
 	Clock(context.Context, *ClockRequest) (*ClockReply, error)
-	// Ready answers once the load generator could begin a phase.
+	// Ready returns once the load generator can begin a phase.
 	Ready(context.Context, *ReadyRequest) (*ReadyReply, error)
-	// Begin names the moment at which a phase begins, and answers when it is over there.
+	// Begin sets a phase's start time, and returns when this load generator has finished the phase.
 	Begin(context.Context, *BeginRequest) (*BeginReply, error)
-	// End ends a phase that is over at another load generator for want of keys.
+	// End ends a phase because another load generator has run out of keys.
 	End(context.Context, *EndRequest) (*EndReply, error)
-	// Acknowledged passes on, while a phase with watchers is on, when writes were acknowledged.
+	// Acknowledged exchanges the acknowledgement times of writes during a phase with watchers.
 	Acknowledged(context.Context, *AcknowledgedRequest) (*AcknowledgedReply, error)
 	mustEmbedUnimplementedDriverServer()
 }
@@ -703,10 +703,10 @@ const (
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// Pairing is served beside Driver by plugins that support paired runs. It is a service of
-// its own because a new call would change the released Go interfaces of Driver.
+// Pairing is served in addition to Driver by plugins that support paired runs. It is a separate
+// service because a new call would change the released Go interfaces of Driver.
 type PairingClient interface {
-	// Turn lets a paired run take its next step, and answers when the run waits again.
+	// Turn lets a paired run take its next step, and returns when the run waits again.
 	Turn(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error)
 }
 
@@ -732,10 +732,10 @@ func (c *pairingClient) Turn(ctx context.Context, in *TurnRequest, opts ...grpc.
 // All implementations must embed UnimplementedPairingServer
 // for forward compatibility.
 //
-// Pairing is served beside Driver by plugins that support paired runs. It is a service of
-// its own because a new call would change the released Go interfaces of Driver.
+// Pairing is served in addition to Driver by plugins that support paired runs. It is a separate
+// service because a new call would change the released Go interfaces of Driver.
 type PairingServer interface {
-	// Turn lets a paired run take its next step, and answers when the run waits again.
+	// Turn lets a paired run take its next step, and returns when the run waits again.
 	Turn(context.Context, *TurnRequest) (*TurnReply, error)
 	mustEmbedUnimplementedPairingServer()
 }
