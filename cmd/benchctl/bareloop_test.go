@@ -39,9 +39,9 @@ var bareACL = zk.WorldACL(zk.PermAll)
 
 // bareLoop holds go-zookeeper connections, each with its own key prefix.
 type bareLoop struct {
-	conns   []*zk.Conn
-	folders []string
-	value   []byte
+	conns        []*zk.Conn
+	completeDirs []string
+	value        []byte
 }
 
 func newBareLoop(endpoint string, threads int) *bareLoop {
@@ -50,14 +50,14 @@ func newBareLoop(endpoint string, threads int) *bareLoop {
 	for thread := range threads {
 		conn, _, err := zk.Connect([]string{endpoint}, 10*time.Second, zk.WithLogInfo(false))
 		must(err)
-		folder := ""
+		directory := ""
 		for _, name := range []string{"benchctl", run, fmt.Sprintf("t%03d", thread)} {
-			folder += "/" + name
-			if _, err := conn.Create(folder, nil, zk.FlagPersistent, bareACL); !errors.Is(err, zk.ErrNodeExists) {
+			directory += "/" + name
+			if _, err := conn.Create(directory, nil, zk.FlagPersistent, bareACL); !errors.Is(err, zk.ErrNodeExists) {
 				must(err)
 			}
 		}
-		l.conns, l.folders = append(l.conns, conn), append(l.folders, folder)
+		l.conns, l.completeDirs = append(l.conns, conn), append(l.completeDirs, directory)
 	}
 	return l
 }
@@ -68,7 +68,9 @@ func (l *bareLoop) close() {
 	}
 }
 
-func (l *bareLoop) key(thread, i int) string { return fmt.Sprintf("%s/%08d", l.folders[thread], i) }
+func (l *bareLoop) key(thread, i int) string {
+	return fmt.Sprintf("%s/%08d", l.completeDirs[thread], i)
+}
 
 func (l *bareLoop) create(thread, i int) error {
 	_, err := l.conns[thread].Create(l.key(thread, i), l.value, zk.FlagPersistent, bareACL)

@@ -32,7 +32,7 @@ func nobody(t *testing.T) somebody {
 	if err := as(id, exec.Command("unshare", "--user", "true")).Run(); err != nil {
 		testenv.Skip(t, testenv.Namespaces, "user nobody cannot create a user namespace: "+err.Error())
 	}
-	bin := folderOf(t, id)
+	bin := dirOf(t, id)
 	program, err := os.ReadFile(filepath.Join(installed(t), "benchctl"))
 	store, errStore := os.ReadFile(filepath.Join(installed(t), "benchctl-plugin-raftembed"))
 	first := filepath.Join(bin, "benchctl")
@@ -60,8 +60,8 @@ func as(id int, cmd *exec.Cmd) *exec.Cmd {
 	return cmd
 }
 
-// folderOf returns a temporary directory that the given user owns and can access.
-func folderOf(t *testing.T, id int) string {
+// dirOf returns a temporary directory that the given user owns and can access.
+func dirOf(t *testing.T, id int) string {
 	t.Helper()
 	dir := t.TempDir()
 	if id == 0 {
@@ -80,18 +80,18 @@ func folderOf(t *testing.T, id int) string {
 // machines.
 const become = `mount --bind "$0/fuse" /dev/fuse && id=$1 && shift && exec setpriv --reuid "$id" --regid "$id" --clear-groups "$@"`
 
-// suffers starts a run as this user, with concurrent faults of the given duration.
-func (who somebody) suffers(t *testing.T, faults []string, lasts string, duration string) *started {
+// runWithFaults starts a run as this user, with concurrent faults of the given duration.
+func (who somebody) runWithFaults(t *testing.T, faults []string, lasts string, duration string) *started {
 	t.Helper()
 	args := []string{"run", "read-write", "--store", "raftembed", "--nodes", "3", "--threads", "3", "--param", "keys=10", "--duration", duration, "--warmup", "50ms",
 		"--option", "raftembed.placement=processes", "--fault", "kill:3@100ms+100ms"}
 	for _, fault := range faults {
 		args = append(args, "--fault", fault+lasts)
 	}
-	dir := folderOf(t, who.id)
+	dir := dirOf(t, who.id)
 	s := prepared(t, dir, []string{"HOME=" + dir}, filepath.Join(dir, "a.db"), args...)
 	if who.id != 0 {
-		s.temporary = folderOf(t, who.id)
+		s.temporary = dirOf(t, who.id)
 		s.cmd.Path = "/bin/sh"
 		s.cmd.Args = append([]string{"sh", "-c", become, who.bin, strconv.Itoa(who.id), filepath.Join(who.bin, "benchctl")}, s.cmd.Args[1:]...)
 		s.cmd.Env = append(s.cmd.Env, "TMPDIR="+s.temporary)
@@ -104,9 +104,9 @@ func (who somebody) suffers(t *testing.T, faults []string, lasts string, duratio
 // kindsOfFaults are sets of faults that each use other resources that could be left behind.
 var kindsOfFaults = [][]string{{"partition:1@50ms+", "loss=20%:2@50ms+"}, {"hang-disk:1@50ms+", "slow-disk=20ms:2@50ms+"}}
 
-// suffering waits until one node has been killed and restarted, and faults are active on
+// awaitFault waits until one node has been killed and restarted, and faults are active on
 // the others.
-func (s *started) suffering() {
+func (s *started) awaitFault() {
 	s.t.Helper()
 	defer func() {
 		if s.t.Failed() {
@@ -153,11 +153,11 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 			turn := 0
 			next := func() []string { turn++; return kindsOfFaults[turn%len(kindsOfFaults)] }
 
-			s := who.suffers(t, next(), "1s", "4s")
+			s := who.runWithFaults(t, next(), "1s", "4s")
 			s.ends("success", exitDone)
 
-			s = who.suffers(t, next(), "50s", "60s")
-			s.suffering()
+			s = who.runWithFaults(t, next(), "50s", "60s")
+			s.awaitFault()
 			for pid, name := range s.processes() {
 				if strings.HasSuffix(name, " node") {
 					_ = syscall.Kill(pid, syscall.SIGKILL) // the process may have exited
@@ -165,15 +165,15 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 			}
 			s.ends("all nodes exited", exitFailed)
 
-			s = who.suffers(t, next(), "50s", "60s")
-			s.suffering()
+			s = who.runWithFaults(t, next(), "50s", "60s")
+			s.awaitFault()
 			if err := s.cmd.Process.Signal(syscall.SIGINT); err != nil {
 				t.Fatal(err)
 			}
 			s.ends("an interrupt", exitInterrupted)
 
 			for range moments {
-				s := who.suffers(t, next(), "1s", "2s")
+				s := who.runWithFaults(t, next(), "1s", "2s")
 				moment := rand.N(5 * time.Second) // covers startup, the faults and shutdown
 				time.Sleep(moment)
 				_ = s.cmd.Process.Kill() // the process may have exited

@@ -66,7 +66,7 @@ func files(endings ...string) completion {
 	}
 }
 
-func folders(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+func completeDirs(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 	return nil, cobra.ShellCompDirectiveFilterDirs
 }
 
@@ -136,7 +136,7 @@ func first(complete completion) completion {
 // flag name.
 func (a *app) flagCompletions() map[string]completion {
 	return map[string]completion{
-		"archive": files("db"), "baseline": files("db"), "data-dir": folders, "plot": files("svg", "png", "pdf"),
+		"archive": files("db"), "baseline": files("db"), "data-dir": completeDirs, "plot": files("svg", "png", "pdf"),
 		"store": listed("store", a.stores), "option": a.options, "param": a.params, "resume": a.experiments,
 		"reads": words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale)), "verify": words(verifications()...),
 		"theme": words(slices.Sorted(maps.Keys(themes))...), "over": a.over, "by": listed("by", a.runKeys), "vs": a.sideNames, "fail-on": a.thresholds, "metric": listed("metric", words(comparison.MetricNames()...)), "from": files("svg", "png", "pdf"),
@@ -151,7 +151,7 @@ func (a *app) flagCompletions() map[string]completion {
 var ownCompletions = map[string]completion{
 	"benchctl plot --output":          files("svg", "png", "pdf"),
 	"benchctl plot --format":          words("svg", "png", "pdf"),
-	"benchctl report --output":        folders,
+	"benchctl report --output":        completeDirs,
 	"benchctl compare --format":       words("text", "markdown"),
 	"benchctl sql --format":           words(report.Formats...),
 	"benchctl export --format":        words(exportFormats()...),
@@ -161,11 +161,11 @@ var ownCompletions = map[string]completion{
 	"benchctl import --published":     words(published.Names()...),
 	"benchctl workload list --format": words("table", "markdown", "json"),
 	"benchctl plugin check --format":  words("table", "markdown", "json"),
-	"benchctl man --output":           folders,
+	"benchctl man --output":           completeDirs,
 	"benchctl plugin check --case":    listed("case", words(conformance.Cases()...)),
-	"benchctl plugin check --output":  folders,
-	"benchctl plugin new --output":    folders,
-	"benchctl plugin new --source":    folders,
+	"benchctl plugin check --output":  completeDirs,
+	"benchctl plugin new --output":    completeDirs,
+	"benchctl plugin new --source":    completeDirs,
 	"benchctl plugin new --module":    nothing,
 }
 

@@ -225,10 +225,10 @@ func TestDocumentedCommandLines(t *testing.T) {
 }
 
 var (
-	synopsis  = regexp.MustCompile(`\[[A-Z-]|\b(NAME|FILE|DIR|SELECT|KIND|RUN|QUERY|EXPERIMENT)\b.*[…|\[]|…`)
-	elsewhere = regexp.MustCompile(`--endpoints (https://)?a:|--node-hosts (ssh:n1|kube:)`) // hosts that exist only in the docs
-	checks    = regexp.MustCompile(`benchctl plugin check (.*)`)
-	runs      = regexp.MustCompile(`benchctl run\b`)
+	synopsis    = regexp.MustCompile(`\[[A-Z-]|\b(NAME|FILE|DIR|SELECT|KIND|RUN|QUERY|EXPERIMENT)\b.*[…|\[]|…`)
+	remoteFlags = regexp.MustCompile(`--endpoints (https://)?a:|--node-hosts (ssh:n1|kube:)`) // hosts that exist only in the docs
+	checks      = regexp.MustCompile(`benchctl plugin check (.*)`)
+	runs        = regexp.MustCompile(`benchctl run\b`)
 )
 
 func (s shell) try(t *testing.T, line string) {
@@ -255,7 +255,7 @@ func (s shell) try(t *testing.T, line string) {
 		s.must(t, strings.ReplaceAll(line, "| benchstat", "| ./benchstat"))
 	case strings.Contains(line, "plugin new mystore"):
 		s.must(t, strings.ReplaceAll(line, "mystore", "another")) // mystore already exists, for later lines
-	case elsewhere.MatchString(line):
+	case remoteFlags.MatchString(line):
 		// The only acceptable error is that the hosts do not exist.
 		_, stderr, code, err := s.run("KUBECONFIG=/dev/null " + line + " --dry-run --ready-timeout 1s --timeout 1s") // KUBECONFIG keeps the test away from the developer's cluster
 		if err != nil || code == exitUsage || code == exitWorkload || code != exitDone && !strings.Contains(stderr, "a:") && !strings.Contains(stderr, " cannot be reached by ssh") && !strings.Contains(stderr, "kubectl") {

@@ -116,7 +116,7 @@ func (e *export) check() error {
 		return usagef("--metric is only for benchfmt: the other formats have fixed columns")
 	}
 	switch f, isFile := e.environment.stdout.(*os.File); {
-	case e.toFolder() && e.format != exchange.Parquet:
+	case e.toDir() && e.format != exchange.Parquet:
 		return usagef("%s is a directory, and only parquet can be exported to a directory: name a file", e.output)
 	case e.output == "" && e.format.Binary() && isFile && term.IsTerminal(int(f.Fd())):
 		return usagef("%s is a binary format and cannot be printed to a terminal: write it to a file with -o FILE", e.format)
@@ -124,7 +124,7 @@ func (e *export) check() error {
 	return nil
 }
 
-func (e *export) toFolder() bool {
+func (e *export) toDir() bool {
 	info, err := os.Stat(e.output)
 	return err == nil && info.IsDir() || strings.HasSuffix(e.output, "/")
 }
@@ -151,7 +151,7 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 	progress := func(done, of int, rows int64) {
 		line.status("exported %s of %s, %s rows", format.Integer(done), format.Count(of, "run"), format.Integer(rows))
 	}
-	if e.toFolder() {
+	if e.toDir() {
 		laid, err := exchange.Lay(ctx, from, ids, e.of, e.output, progress)
 		line.clear()
 		if err != nil {
@@ -212,10 +212,10 @@ func (e *export) put(write func(io.Writer) error) error {
 }
 
 func (e *export) sayLaid(laid exchange.Laid) {
-	folder := filepath.Join(e.output, string(e.of))
-	said := []string{fmt.Sprintf("wrote %s with %s rows into %s", format.Count(laid.Written, "file"), format.Integer(laid.Rows), folder)}
+	directory := filepath.Join(e.output, string(e.of))
+	said := []string{fmt.Sprintf("wrote %s with %s rows into %s", format.Count(laid.Written, "file"), format.Integer(laid.Rows), directory)}
 	if laid.Written == 0 {
-		said[0] = "nothing new for " + folder
+		said[0] = "nothing new for " + directory
 	}
 	for _, some := range []struct {
 		n    int

@@ -57,38 +57,38 @@ func TestInterruptStopsPausedNode(t *testing.T) {
 
 // witness observes the second node of a run using only the kernel.
 type witness struct {
-	t      *testing.T
-	s      *started
-	folder string   // the node's working directory
-	pids   []int    // the node's processes
-	mounts *os.File // the node's mount namespace
-	links  *netlink.Handle
-	resent int    // TCP retransmissions of all hosts before the fault
-	calm   int    // peak bytes per second received before the faults
-	told   string // output of the last write to the node's disk
+	t         *testing.T
+	s         *started
+	directory string   // the node's working directory
+	pids      []int    // the node's processes
+	mounts    *os.File // the node's mount namespace
+	links     *netlink.Handle
+	resent    int    // TCP retransmissions of all hosts before the fault
+	calm      int    // peak bytes per second received before the faults
+	told      string // output of the last write to the node's disk
 }
 
 // running finds the node's processes by their working directory, because some servers
 // overwrite their arguments and environment.
-func (w *witness) running() (pids []int, folder string) {
+func (w *witness) running() (pids []int, directory string) {
 	all, _ := filepath.Glob("/proc/[0-9]*/cwd")
 	for _, link := range all {
 		at, _ := os.Readlink(link) // the process may have exited
 		if strings.HasPrefix(at, w.s.temporary) && filepath.Base(at) == "node-2" {
 			pid, _ := strconv.Atoi(strings.Split(link, "/")[2])
-			pids, folder = append(pids, pid), at
+			pids, directory = append(pids, pid), at
 		}
 	}
-	return pids, folder
+	return pids, directory
 }
 
 // find waits until the node is running. Some faults restart it with new PIDs.
 func (w *witness) find() {
 	w.t.Helper()
 	eventually(w.t, "the node runs", func() bool {
-		pids, folder := w.running()
+		pids, directory := w.running()
 		if len(pids) > 0 {
-			w.pids, w.folder = pids, folder
+			w.pids, w.directory = pids, directory
 		}
 		return len(pids) > 0
 	})
@@ -179,16 +179,16 @@ func (w *witness) rate() int {
 	return int(float64(received()-before) / time.Since(began).Seconds())
 }
 
-func (w *witness) hearsLess() bool    { return w.rate() < w.calm/2 }
-func (w *witness) hearsNothing() bool { return w.calm > 0 && w.rate() == 0 }
-func (w *witness) losesMuch() bool    { return w.sentAgain() > w.resent+2 }
+func (w *witness) rateDropped() bool { return w.rate() < w.calm/2 }
+func (w *witness) rateIsZero() bool  { return w.calm > 0 && w.rate() == 0 }
+func (w *witness) losesMuch() bool   { return w.sentAgain() > w.resent+2 }
 
 // write runs dd on the node's disk and returns its duration and output.
 func (w *witness) write() (took time.Duration, said string) {
 	ctx, cancel := context.WithTimeout(w.t.Context(), 700*time.Millisecond)
 	defer cancel()
 	// Write enough to fail on a full disk even if the server has freed some space.
-	cmd := exec.CommandContext(ctx, "nsenter", "--mount=/proc/self/fd/3", "dd", "if=/dev/zero", "of="+filepath.Join(w.folder, rand.Text()), "bs=1M", "count=1", "conv=fsync")
+	cmd := exec.CommandContext(ctx, "nsenter", "--mount=/proc/self/fd/3", "dd", "if=/dev/zero", "of="+filepath.Join(w.directory, rand.Text()), "bs=1M", "count=1", "conv=fsync")
 	cmd.ExtraFiles = []*os.File{w.mounts}
 	began := time.Now()
 	out, err := cmd.CombinedOutput()
@@ -204,21 +204,21 @@ func writes(within time.Duration, says string) func(*witness) bool {
 	}
 }
 
-// suffering is a fault that applies to any store, with a check that detects its effect.
-type suffering struct {
+// observedFault is a fault that applies to any store, with a check that detects its effect.
+type observedFault struct {
 	fault string
 	seen  func(*witness) bool
 }
 
-var sufferings = []suffering{
+var observedFaults = []observedFault{
 	{"kill", (*witness).ended},
 	{"stop", (*witness).ended},
 	{"pause", (*witness).stopped},
 	{"power", (*witness).ended},
 	{"loss, by: 40%", (*witness).losesMuch}, // before the other faults that cause retransmissions
-	{"partition", (*witness).hearsNothing},
+	{"partition", (*witness).rateIsZero},
 	{"delay, by: 100ms", (*witness).waitsForAnswers},
-	{"bandwidth, by: 20kbit", (*witness).hearsLess},
+	{"bandwidth, by: 20kbit", (*witness).rateDropped},
 	{"slow-disk, by: 300ms", writes(300*time.Millisecond, "copied")},
 	{"hang-disk", writes(0, "signal: killed")},
 	{"fail-disk", writes(0, "Input/output error")},
@@ -233,13 +233,13 @@ func TestFaultsAreVisibleToKernel(t *testing.T) {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
 			drivertest.Needs(t, store.driver)
-			witnessFaults(t, store, sufferings)
+			witnessFaults(t, store, observedFaults)
 		})
 	}
 }
 
 // witnessFaults injects the faults in one run, and expects to see the effect of each.
-func witnessFaults(t *testing.T, store subject, faults []suffering) {
+func witnessFaults(t *testing.T, store subject, faults []observedFault) {
 	w := &witness{t: t}
 	defer w.close()
 	text := "name: suffering\nversion: 1\nsummary: One fault after the other\nsource: this test\nkeys: {space: thread}\nvalues: {size: 10}\nphases:\n"

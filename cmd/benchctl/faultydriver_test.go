@@ -145,16 +145,16 @@ func deaf(s *faultySession) {
 		if err != nil {
 			return nil, err
 		}
-		heard := make(chan driver.WatchEvent, cap(events))
+		receivedEvents := make(chan driver.WatchEvent, cap(events))
 		go func() {
-			defer close(heard)
+			defer close(receivedEvents)
 			n := 0
 			for e := range events {
 				if n++; n != 50 {
-					heard <- e
+					receivedEvents <- e
 				}
 			}
 		}()
-		return heard, nil
+		return receivedEvents, nil
 	}
 }

@@ -134,7 +134,7 @@ func (s *started) wait() int {
 	return s.waitWithin(5 * time.Minute)
 }
 
-func (s *started) waitWithin(patience time.Duration) int {
+func (s *started) waitWithin(timeLimit time.Duration) int {
 	s.t.Helper()
 	done := make(chan error, 1)
 	go func() { done <- s.cmd.Wait() }()
@@ -145,7 +145,7 @@ func (s *started) waitWithin(patience time.Duration) int {
 			s.t.Fatal(err)
 		}
 		return s.cmd.ProcessState.ExitCode()
-	case <-time.After(patience):
+	case <-time.After(timeLimit):
 		s.t.Fatalf("benchctl does not end:\n%s", s.stderr.String())
 		return 0
 	}
@@ -277,12 +277,12 @@ func remains(temporary string) string {
 }
 
 // mounted describes the mounts under a directory, in the mount namespace of any process.
-func mounted(folder string) string {
+func mounted(directory string) string {
 	tables, _ := filepath.Glob("/proc/[0-9]*/mountinfo")
 	for _, table := range tables {
 		mounts, _ := os.ReadFile(table) // the process may have exited
 		for mount := range strings.Lines(string(mounts)) {
-			if strings.Contains(mount, folder) {
+			if strings.Contains(mount, directory) {
 				return table + " has " + mount
 			}
 		}

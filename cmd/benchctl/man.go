@@ -58,21 +58,21 @@ func manualPage(of *cobra.Command) ([]byte, error) {
 }
 
 // writeManual writes the man pages of a command and all its subcommands.
-func (a *app) writeManual(of *cobra.Command, folder string) error {
-	if err := os.MkdirAll(folder, 0o755); err != nil {
+func (a *app) writeManual(of *cobra.Command, directory string) error {
+	if err := os.MkdirAll(directory, 0o755); err != nil {
 		return fmt.Errorf("create the man page directory: %w", err)
 	}
 	text, err := manualPage(of)
 	if err != nil {
 		return err
 	}
-	file := filepath.Join(folder, strings.ReplaceAll(of.CommandPath(), " ", "-")+".1")
+	file := filepath.Join(directory, strings.ReplaceAll(of.CommandPath(), " ", "-")+".1")
 	if err := create(file, func(w io.Writer) error { _, err := w.Write(text); return err }); err != nil {
 		return err
 	}
 	for _, sub := range of.Commands() {
 		if sub.IsAvailableCommand() {
-			if err := a.writeManual(sub, folder); err != nil {
+			if err := a.writeManual(sub, directory); err != nil {
 				return err
 			}
 		}

@@ -257,10 +257,10 @@ func (s *started) expectClocks(at map[int][]time.Duration) {
 	next := map[int]int{}
 	for _, row := range s.rows("select thread, phases.phase, start_ns from samples join phases on name = samples.phase order by thread, start_ns") {
 		thread, phase, told := int(row[0]), row[1], time.Duration(row[2])
-		truly := at[thread][next[thread]] - zero
+		actualStart := at[thread][next[thread]] - zero
 		next[thread]++
 		of := min(thread/2, 1)
-		off[of][phase], began[of][phase] = max(off[of][phase], told-truly), min(began[of][phase], truly)
+		off[of][phase], began[of][phase] = max(off[of][phase], told-actualStart), min(began[of][phase], actualStart)
 	}
 	bounds := s.rows("select least_ns, most_ns from clocks order by process, at_ns") // two for each phase
 	if len(bounds) != 2*2*countedPhases {
@@ -325,7 +325,7 @@ func TestCleanupOnManyHosts(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name   string // short, because it becomes part of a socket path
-		harm   func(*testing.T, *network.Network, *started, *sshtest.Server)
+		inject func(*testing.T, *network.Network, *started, *sshtest.Server)
 		on     int // index of the host to check
 		code   int // benchctl's exit code
 		kept   string
@@ -353,15 +353,15 @@ func TestCleanupOnManyHosts(t *testing.T) {
 			links, servers := machines(t, 0)
 			s := onMachines(t, servers, "run", creating(t), "--store", "etcd", "--threads", "4", "--timeout", "1s", "--duration", "30s", "--hosts", "ssh:n4,ssh:n5")
 			s.measuring()
-			began, harmed := time.Now(), servers[c.on]
-			c.harm(t, links, s, harmed)
+			began, faultTarget := time.Now(), servers[c.on]
+			c.inject(t, links, s, faultTarget)
 			var looking sync.WaitGroup
 			looking.Go(func() {
-				if left := remains(harmed.Temp); left != "" {
-					t.Errorf("left on %s: %s", harmed.Name, left)
+				if left := remains(faultTarget.Temp); left != "" {
+					t.Errorf("left on %s: %s", faultTarget.Name, left)
 					return
 				}
-				t.Logf("nothing was left on %s after %.1f s", harmed.Name, time.Since(began).Seconds())
+				t.Logf("nothing was left on %s after %.1f s", faultTarget.Name, time.Since(began).Seconds())
 			})
 			code := s.wait()
 			t.Logf("benchctl had ended after %.1f s", time.Since(began).Seconds())

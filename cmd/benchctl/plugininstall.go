@@ -54,14 +54,14 @@ benchctl looks for plugins.`,
 // directory.
 func (a *app) install(ctx context.Context, what, sum string) (pluginDocument, error) {
 	var none pluginDocument
-	folder := launch.Installed(a.getenv)
-	if folder == "" {
+	directory := launch.Installed(a.getenv)
+	if directory == "" {
 		return none, usagef("there is no directory to install into: set HOME, or XDG_DATA_HOME, to an absolute path")
 	}
-	if err := os.MkdirAll(folder, 0o755); err != nil {
+	if err := os.MkdirAll(directory, 0o755); err != nil {
 		return none, err
 	}
-	staging, err := os.MkdirTemp(folder, ".installing-*")
+	staging, err := os.MkdirTemp(directory, ".installing-*")
 	if err != nil {
 		return none, err
 	}
@@ -78,32 +78,32 @@ func (a *app) install(ctx context.Context, what, sum string) (pluginDocument, er
 	case sum != "" && staged.SHA256 != sum:
 		return none, fmt.Errorf("%s is not installed: its sha256 is %s", what, staged.SHA256)
 	}
-	staged.Path = filepath.Join(folder, filepath.Base(binary))
+	staged.Path = filepath.Join(directory, filepath.Base(binary))
 	return staged, os.Rename(binary, staged.Path)
 }
 
 // stage copies a file or builds a package into a directory, and returns the binary's path.
-func (a *app) stage(ctx context.Context, what, folder string) (string, error) {
+func (a *app) stage(ctx context.Context, what, directory string) (string, error) {
 	info, err := os.Stat(what)
 	if err == nil && info.Mode().IsRegular() {
 		if !strings.HasPrefix(filepath.Base(what), protocol.BinaryPrefix) {
 			return "", usagef("%s is not a plugin: its name must begin with %s", what, protocol.BinaryPrefix)
 		}
-		binary := filepath.Join(folder, filepath.Base(what))
+		binary := filepath.Join(directory, filepath.Base(what))
 		return binary, copyProgram(what, binary)
 	}
 	if !strings.Contains(what, "@") {
 		return "", usagef("%s is neither a file nor a Go package with its version, such as example.com/mystore/cmd/%smystore@latest", what, protocol.BinaryPrefix)
 	}
 	build := exec.CommandContext(ctx, "go", "install", what)
-	build.Env = append(os.Environ(), "GOBIN="+folder)
+	build.Env = append(os.Environ(), "GOBIN="+directory)
 	build.Stdout, build.Stderr = a.stderr, a.stderr
 	if err := build.Run(); errors.Is(err, exec.ErrNotFound) {
 		return "", errors.New("cannot build the plugin: go is not on PATH: install Go, or name a file")
 	} else if err != nil {
 		return "", fmt.Errorf("go install %s: %w: see its output above", what, err)
 	}
-	built, err := filepath.Glob(filepath.Join(folder, protocol.BinaryPrefix+"*"))
+	built, err := filepath.Glob(filepath.Join(directory, protocol.BinaryPrefix+"*"))
 	if err != nil || len(built) != 1 {
 		return "", usagef("%s is not a plugin: its package must be named %sNAME", what, protocol.BinaryPrefix)
 	}

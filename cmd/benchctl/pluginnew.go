@@ -75,7 +75,7 @@ var (
 
 // required returns how a new plugin's go.mod refers to benchctl: by a released version or
 // by a source directory.
-func required(source string) (version, folder string, err error) {
+func required(source string) (version, directory string, err error) {
 	if version = buildVersion(); source == "" && release.MatchString(version) {
 		return version, "", nil
 	}
@@ -84,14 +84,14 @@ func required(source string) (version, folder string, err error) {
 		_, file, _, _ := runtime.Caller(0)
 		source = filepath.Dir(filepath.Dir(filepath.Dir(file)))
 	}
-	folder, err = filepath.Abs(source)
+	directory, err = filepath.Abs(source)
 	if err != nil {
 		return "", "", err
 	}
-	text, err := os.ReadFile(filepath.Join(folder, "go.mod"))
+	text, err := os.ReadFile(filepath.Join(directory, "go.mod"))
 	switch {
 	case err == nil && ofModule.Match(text):
-		return unpublished, folder, nil
+		return unpublished, directory, nil
 	case named:
 		return "", "", fmt.Errorf("%s is not benchctl's source directory: name the directory that contains its go.mod", source)
 	}

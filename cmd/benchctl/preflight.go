@@ -49,7 +49,7 @@ func (e *execution) checkPlaces(ctx context.Context, runs []experiment.Run) erro
 	if err := archive.CheckWritable(ctx, e.archivePath); err != nil {
 		return err
 	}
-	if err := e.checkDataFolder(ctx); err != nil {
+	if err := e.checkDataDir(ctx); err != nil {
 		return err
 	}
 	asked := map[string]bool{}
@@ -104,13 +104,13 @@ func (e *execution) checkOpen(ctx context.Context, run experiment.Run) error {
 	return nil
 }
 
-// checkDataFolder fails if nodes cannot keep their data in the plan's directory.
-func (e *execution) checkDataFolder(ctx context.Context) error {
-	folder := e.plan.DataHere()
-	if _, err := machine.Read(ctx, folder); err != nil || !e.deploys {
+// checkDataDir fails if nodes cannot keep their data in the plan's directory.
+func (e *execution) checkDataDir(ctx context.Context) error {
+	directory := e.plan.DataHere()
+	if _, err := machine.Read(ctx, directory); err != nil || !e.deploys {
 		return err
 	}
-	_, err := host.Fsync(folder)
+	_, err := host.Fsync(directory)
 	return err
 }
 
@@ -129,7 +129,7 @@ func (e *execution) checkStart(ctx context.Context, from *archive.Archive, serve
 	if _, err := newDecider(e.plan, from, e.console); err != nil {
 		return err
 	}
-	return e.checkDataFolder(ctx)
+	return e.checkDataDir(ctx)
 }
 
 // checkEndpoints connects to each endpoint of a store. It warns if some are unreachable,

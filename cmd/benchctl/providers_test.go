@@ -25,8 +25,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// way is one way of hosting a load generator, with its measurements.
-type way struct {
+// hostKind is one way of hosting a load generator, with its measurements.
+type hostKind struct {
 	name     string
 	on       host.Host
 	launched []float64 // launch times in seconds
@@ -55,7 +55,7 @@ func BenchmarkProviders(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer links.Close()
-	ways := []*way{{name: "this machine", on: host.This}, {name: "one that ssh reaches", on: reached}, {name: "a host of a network", on: links.Hosts()[0]}}
+	hostKinds := []*hostKind{{name: "this machine", on: host.This}, {name: "one that ssh reaches", on: reached}, {name: "a host of a network", on: links.Hosts()[0]}}
 	if cluster := os.Getenv("BENCHCTL_TEST_CLUSTER"); cluster != "" {
 		b.Setenv("KUBECONFIG", filepath.Join(cluster, "admin.conf"))
 		pods, err := kube.Start(b.Context(), kube.Options{Image: agentImage}, 1)
@@ -63,7 +63,7 @@ func BenchmarkProviders(b *testing.B) {
 			b.Fatal(err)
 		}
 		defer pods[0].Close()
-		ways = append(ways, &way{name: "a pod", on: pods[0]})
+		hostKinds = append(hostKinds, &hostKind{name: "a pod", on: pods[0]})
 	}
 
 	endpoint, definition := etcdForPeers(b), onSharedKeys(b, "{name: put, mix: {put: 1}, for: $duration}")
@@ -74,11 +74,11 @@ func BenchmarkProviders(b *testing.B) {
 	}
 	one, two := "ssh:n1", "ssh:n1,ssh:n2"
 
-	for _, w := range ways { // copy the programs to the hosts before measuring
+	for _, w := range hostKinds { // copy the programs to the hosts before measuring
 		w.measure(b, bin)
-		*w = way{name: w.name, on: w.on}
+		*w = hostKind{name: w.name, on: w.on}
 	}
-	order, hosts := slices.Clone(ways), []string{one, two}
+	order, hosts := slices.Clone(hostKinds), []string{one, two}
 	for b.Loop() {
 		for _, w := range order {
 			w.measure(b, bin)
@@ -92,7 +92,7 @@ func BenchmarkProviders(b *testing.B) {
 	b.ReportMetric(0, "ns/op") // the time per round is meaningless
 
 	fmt.Print("\n| the load generator is on | it is launched in | its connection carries | samples that come, a second | an operation that takes no time is measured as |\n| --- | --- | --- | --- | --- |\n")
-	for _, w := range ways {
+	for _, w := range hostKinds {
 		fmt.Printf("| %s | %s | %s MB/s | %.1f million | %s |\n", w.name, format.Duration(time.Duration(1e9*middle(w.launched))),
 			format.Number(middle(w.carried)/1e6), middle(w.samples)/1e6, format.Duration(time.Duration(middle(w.latency))))
 	}
@@ -112,7 +112,7 @@ func BenchmarkProviders(b *testing.B) {
 func middle(of []float64) float64 { return median(slices.Sorted(slices.Values(of))) }
 
 // measure launches the plugin of a store with no latency and reads from it at full speed.
-func (w *way) measure(b *testing.B, bin string) {
+func (w *hostKind) measure(b *testing.B, bin string) {
 	b.Helper()
 	options := launch.Options{}
 	if w.on != host.This {

@@ -40,13 +40,13 @@ func readSource(path string) ([]byte, error) {
 
 // parseExperiment reads an experiment file, whose workloads are named relative to it.
 func parseExperiment(path string, source []byte) (experiment.Spec, error) {
-	folder := filepath.Dir(path)
+	directory := filepath.Dir(path)
 	if strings.HasPrefix(path, "/dev/") || strings.HasPrefix(path, "/proc/") {
-		folder = "." // a pipe has no directory
+		directory = "." // a pipe has no directory
 	}
 	return experiment.ParseFile(path, source, func(named string) (*workload.Definition, error) {
 		if isFile(named) && !filepath.IsAbs(named) {
-			named = filepath.Join(folder, named)
+			named = filepath.Join(directory, named)
 			if !isFile(named) {
 				named = "./" + named
 			}

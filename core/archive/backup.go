@@ -33,12 +33,12 @@ func (a *Archive) Backup(ctx context.Context, path string, replace bool, progres
 		return err
 	}
 	owned.Sweep(filepath.Dir(path)) // remove the leftovers of killed backups
-	folder, err := owned.Make(filepath.Dir(path), "backup")
+	directory, err := owned.Make(filepath.Dir(path), "backup")
 	if err != nil {
 		return fmt.Errorf("back up archive %s: %w", a.path, err)
 	}
-	defer func() { err = errors.Join(err, folder.Remove()) }()
-	copied := filepath.Join(folder.Path, filepath.Base(path))
+	defer func() { err = errors.Join(err, directory.Remove()) }()
+	copied := filepath.Join(directory.Path, filepath.Base(path))
 	if err := a.copyTo(ctx, copied, progress); err != nil {
 		return a.explainBackup(path, err)
 	}
@@ -65,7 +65,7 @@ func (a *Archive) confined(copied string) error {
 
 // vacant returns an error if a backup cannot be written to path.
 func (a *Archive) vacant(path string, replace bool) error {
-	if folder, err := os.Stat(filepath.Dir(path)); err != nil || !folder.IsDir() {
+	if directory, err := os.Stat(filepath.Dir(path)); err != nil || !directory.IsDir() {
 		return fmt.Errorf("directory %s does not exist: create it, or choose another path", filepath.Dir(path))
 	}
 	if same(path, a.path) {

@@ -162,15 +162,15 @@ func readRow(rows *sql.Rows, fields ...any) error {
 
 // checkWritable returns an error if the archive at path cannot be written.
 func checkWritable(path string) error {
-	folder := filepath.Dir(path)
-	info, err := os.Stat(folder)
+	directory := filepath.Dir(path)
+	info, err := os.Stat(directory)
 	switch {
 	case err != nil:
-		return hint.With(hint.CreateArchiveDir, faultf(ErrMissing, "the archive's directory %s does not exist", folder))
+		return hint.With(hint.CreateArchiveDir, faultf(ErrMissing, "the archive's directory %s does not exist", directory))
 	case !info.IsDir():
-		return hint.With(hint.OtherArchive, faultf(ErrMissing, "%s is not a directory, so it cannot contain an archive", folder))
-	case !writable(folder):
-		return hint.With(hint.WritableArchive, faultf(ErrReadOnly, "directory %s is read-only, but benchctl must create files next to archive %s", folder, filepath.Base(path)))
+		return hint.With(hint.OtherArchive, faultf(ErrMissing, "%s is not a directory, so it cannot contain an archive", directory))
+	case !writable(directory):
+		return hint.With(hint.WritableArchive, faultf(ErrReadOnly, "directory %s is read-only, but benchctl must create files next to archive %s", directory, filepath.Base(path)))
 	}
 	switch err := checkFile(path); {
 	case errors.Is(err, os.ErrNotExist):

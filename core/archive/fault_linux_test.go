@@ -23,14 +23,14 @@ import (
 // tmpfs mounts a small filesystem and returns its directory.
 func tmpfs(t *testing.T, options string) string {
 	t.Helper()
-	folder := t.TempDir()
-	mount(t, "tmpfs", folder, "tmpfs", 0, options)
+	directory := t.TempDir()
+	mount(t, "tmpfs", directory, "tmpfs", 0, options)
 	t.Cleanup(func() {
-		if err := unix.Unmount(folder, 0); err != nil {
+		if err := unix.Unmount(directory, 0); err != nil {
 			t.Error("unmount:", err)
 		}
 	})
-	return folder
+	return directory
 }
 
 func mount(t *testing.T, source, target, kind string, flags uintptr, options string) {
@@ -42,9 +42,9 @@ func mount(t *testing.T, source, target, kind string, flags uintptr, options str
 	}
 }
 
-func setReadOnly(t *testing.T, folder string) {
+func setReadOnly(t *testing.T, directory string) {
 	t.Helper()
-	mount(t, "tmpfs", folder, "tmpfs", unix.MS_REMOUNT|unix.MS_RDONLY, "")
+	mount(t, "tmpfs", directory, "tmpfs", unix.MS_REMOUNT|unix.MS_RDONLY, "")
 }
 
 // closeNow closes an archive before its test ends.
@@ -114,9 +114,9 @@ func TestOpenErrors(t *testing.T) {
 		{"file as folder", func(t *testing.T) string { return filepath.Join(write(t, "x"), "x.db") }, Open, ErrMissing,
 			"DIR is not a directory, so it cannot contain an archive"},
 		{"read-only folder", func(t *testing.T) string {
-			folder := tmpfs(t, "size=4m")
-			setReadOnly(t, folder)
-			return filepath.Join(folder, "x.db")
+			directory := tmpfs(t, "size=4m")
+			setReadOnly(t, directory)
+			return filepath.Join(directory, "x.db")
 		}, Open, ErrReadOnly, "directory DIR is read-only, but benchctl must create files next to archive x.db"},
 		{"read-only file", func(t *testing.T) string {
 			path := changed(t, "select 1")
@@ -181,8 +181,8 @@ func TestCorruptPageIsReported(t *testing.T) {
 func TestArchiveOnReadOnlyMediaCanBeRead(t *testing.T) {
 	for _, state := range []string{"closed", "killed"} {
 		t.Run(state, func(t *testing.T) {
-			folder := tmpfs(t, "size=32m")
-			path := filepath.Join(folder, "x.db")
+			directory := tmpfs(t, "size=32m")
+			path := filepath.Join(directory, "x.db")
 			a := openAt(t, path)
 			run, _ := finished(t, a, 2, 2, 1000)
 			closeNow(t, a)
@@ -192,7 +192,7 @@ func TestArchiveOnReadOnlyMediaCanBeRead(t *testing.T) {
 				c.Process.Kill()
 				c.Wait()
 			}
-			setReadOnly(t, folder)
+			setReadOnly(t, directory)
 			b, err := OpenReadOnly(t.Context(), path)
 			if err != nil {
 				t.Fatal(err)
@@ -215,16 +215,16 @@ func TestArchiveOnReadOnlyMediaCanBeRead(t *testing.T) {
 
 func TestAnOldArchiveOnReadOnlyMediaCanBeRead(t *testing.T) {
 	testenv.WithoutRace(t)
-	folder := tmpfs(t, "size=32m")
+	directory := tmpfs(t, "size=32m")
 	data, err := os.ReadFile(ofSchema(t, 3))
 	if err != nil {
 		t.Fatal(err)
 	}
-	path := filepath.Join(folder, "x.db")
+	path := filepath.Join(directory, "x.db")
 	if err := os.WriteFile(path, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	setReadOnly(t, folder)
+	setReadOnly(t, directory)
 	a := openReadOnly(t, path)
 	sound(t, a)
 	if run, err := a.Run(t.Context(), 19); err != nil || run.State != record.Interrupted {
@@ -265,9 +265,9 @@ func TestFullDisk(t *testing.T) {
 		{"cannot be finished", false, true, record.Running},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			folder := tmpfs(t, "size=32m")
-			path := filepath.Join(folder, "x.db")
-			ballast := filepath.Join(folder, "ballast")
+			directory := tmpfs(t, "size=32m")
+			path := filepath.Join(directory, "x.db")
+			ballast := filepath.Join(directory, "ballast")
 			if err := os.WriteFile(ballast, make([]byte, 20<<20), 0o600); err != nil {
 				t.Fatal(err)
 			}
@@ -320,13 +320,13 @@ func TestFullDisk(t *testing.T) {
 
 func TestFullDiskCanBeRead(t *testing.T) {
 	testenv.WithoutRace(t)
-	folder := tmpfs(t, "size=32m")
-	path := filepath.Join(folder, "x.db")
+	directory := tmpfs(t, "size=32m")
+	path := filepath.Join(directory, "x.db")
 	c := startChild(t, "endless", path)
 	c.says(t, "committed")
 	c.Process.Kill()
 	c.Wait()
-	ballast := filepath.Join(folder, "ballast")
+	ballast := filepath.Join(directory, "ballast")
 	if err := os.WriteFile(ballast, make([]byte, 64<<20), 0o600); !errors.Is(err, unix.ENOSPC) {
 		t.Fatal(err)
 	}

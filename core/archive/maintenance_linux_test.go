@@ -15,9 +15,9 @@ import (
 )
 
 // fillUp fills a directory's filesystem until free is called.
-func fillUp(t *testing.T, folder string) (free func()) {
+func fillUp(t *testing.T, directory string) (free func()) {
 	t.Helper()
-	ballast := filepath.Join(folder, "ballast")
+	ballast := filepath.Join(directory, "ballast")
 	if err := os.WriteFile(ballast, make([]byte, 64<<20), 0o600); !errors.Is(err, unix.ENOSPC) {
 		t.Fatal(err)
 	}
@@ -90,8 +90,8 @@ func TestMaintenanceOnFullDisk(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			folder := tmpfs(t, "size=4m")
-			path := filepath.Join(folder, "a.db")
+			directory := tmpfs(t, "size=4m")
+			path := filepath.Join(directory, "a.db")
 			if name == "merge" || name == "import" {
 				closeNow(t, openAt(t, path))
 				from = openReadOnly(t, source)
@@ -100,7 +100,7 @@ func TestMaintenanceOnFullDisk(t *testing.T) {
 			}
 			a := openAt(t, path)
 			before := toldBy(t, a)
-			free := fillUp(t, folder)
+			free := fillUp(t, directory)
 			if err := work(a); !errors.Is(err, ErrFull) {
 				t.Errorf("on a full disk: %v", err)
 			}

@@ -66,7 +66,7 @@ func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, 
 			return m.Merged, err
 		}
 		progress(i+1, len(m.lacking))
-		if err := makeWay(ctx, began); err != nil {
+		if err := yieldLock(ctx, began); err != nil {
 			return m.Merged, err
 		}
 	}
@@ -99,10 +99,10 @@ func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, er
 	return all, nil
 }
 
-// makeWay sleeps for a quarter of the time elapsed since the given time, so that other
+// yieldLock sleeps for a quarter of the time elapsed since the given time, so that other
 // writers get the lock. SQLite's locks are not fair: a writer that returns immediately can
 // starve the others.
-func makeWay(ctx context.Context, since time.Time) error {
+func yieldLock(ctx context.Context, since time.Time) error {
 	select {
 	case <-time.After(time.Since(since) / 4):
 		return nil

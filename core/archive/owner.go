@@ -53,13 +53,13 @@ func (a *Archive) gone(ctx context.Context, document string) (bool, error) {
 
 // gone reports whether the owner has died. A process from another boot or container counts
 // as alive while it holds its lock on the archive's directory.
-func (o owner) gone(ctx context.Context, folder string) (bool, error) {
+func (o owner) gone(ctx context.Context, directory string) (bool, error) {
 	boot, err := bootIdentity(ctx)
 	if err != nil {
 		return false, fmt.Errorf("read the boot ID: %w", err)
 	}
 	if o.Boot != boot {
-		return !o.holdsLock(folder), nil
+		return !o.holdsLock(directory), nil
 	}
 	started, alive, err := processStart(ctx, o.PID)
 	return err == nil && (!alive || started != o.Started), err

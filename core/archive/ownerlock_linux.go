@@ -17,8 +17,8 @@ import (
 
 // holdLock takes the lock that shows that o is alive, until the result is closed. It
 // returns nil if the filesystem does not support such locks.
-func (o owner) holdLock(folder string) io.Closer {
-	f, err := os.Open(folder)
+func (o owner) holdLock(directory string) io.Closer {
+	f, err := os.Open(directory)
 	if err != nil {
 		return nil
 	}
@@ -31,8 +31,8 @@ func (o owner) holdLock(folder string) io.Closer {
 }
 
 // holdsLock reports whether o still holds its lock.
-func (o owner) holdsLock(folder string) bool {
-	f, err := os.Open(folder)
+func (o owner) holdsLock(directory string) bool {
+	f, err := os.Open(directory)
 	if err != nil {
 		return false
 	}

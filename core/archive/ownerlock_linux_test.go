@@ -36,18 +36,18 @@ func TestARunInAnotherContainerIsLeftAlone(t *testing.T) {
 }
 
 func TestOwnerLockIsReleasedOnExit(t *testing.T) {
-	folder := t.TempDir()
-	elsewhere := owner{Boot: "elsewhere", PID: 1, Started: 2}
-	lock := elsewhere.holdLock(folder)
+	directory := t.TempDir()
+	isImported := owner{Boot: "elsewhere", PID: 1, Started: 2}
+	lock := isImported.holdLock(directory)
 	if lock == nil {
 		t.Fatal("no lock was taken")
 	}
-	another := elsewhere
+	another := isImported
 	another.PID++
-	if !elsewhere.holdsLock(folder) || another.holdsLock(folder) {
+	if !isImported.holdsLock(directory) || another.holdsLock(directory) {
 		t.Error("the lock is not that of one process")
 	}
-	if err := lock.Close(); err != nil || elsewhere.holdsLock(folder) {
+	if err := lock.Close(); err != nil || isImported.holdsLock(directory) {
 		t.Error("the lock is still there", err)
 	}
 }

@@ -65,7 +65,7 @@ func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing strin
 			return p, err
 		}
 		progress("dropping samples", i+1, len(p.Runs))
-		if err := makeWay(ctx, began); err != nil {
+		if err := yieldLock(ctx, began); err != nil {
 			return p, err
 		}
 	}
@@ -115,7 +115,7 @@ func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, 
 			break // incremental vacuum is off, because rewrite was skipped
 		}
 		progress("reclaiming disk space", int(all-left), int(all))
-		if err := makeWay(ctx, began); err != nil {
+		if err := yieldLock(ctx, began); err != nil {
 			return err
 		}
 	}

@@ -83,9 +83,9 @@ func (a *Archive) Quantiles(ctx context.Context, percentiles []float64, take fun
 		}
 		h, err := Histogram(s)
 		if err != nil && len(s.HDR) == 0 {
-			var elsewhere bool // imported runs have no histograms
-			asked := a.reader.QueryRowContext(ctx, "select exists (select 1 from runs where id = ? and origin is not null)", s.RunID).Scan(&elsewhere)
-			if asked != nil || elsewhere {
+			var isImported bool // imported runs have no histograms
+			asked := a.reader.QueryRowContext(ctx, "select exists (select 1 from runs where id = ? and origin is not null)", s.RunID).Scan(&isImported)
+			if asked != nil || isImported {
 				return explain(a.path, "read histograms", asked)
 			}
 		}

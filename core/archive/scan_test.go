@@ -58,14 +58,14 @@ func TestScanDeliversEachSampleOnce(t *testing.T) {
 func TestScanReportsCorruption(t *testing.T) {
 	testenv.WithoutRace(t)
 	none := []func(sample.Header, []sample.Sample){func(sample.Header, []sample.Sample) {}, func(sample.Header, []sample.Sample) {}}
-	for name, c := range map[string]struct{ harm, want string }{
+	for name, c := range map[string]struct{ corruption, want string }{
 		"a chunk":           {"update chunks set data = zeroblob(20) where thread = 1", "thread 1, chunk"},
 		"a chunk's number":  {"update chunks set count = 41 where first = 40", "contains 40 samples, want 41"},
 		"a chunk that went": {"delete from chunks where first = 80", "has 1800 samples, but its chunks contain 1440"},
 	} {
 		a := open(t)
 		run, _ := finished(t, a, 3, 5, 40)
-		if _, err := a.writer.ExecContext(t.Context(), c.harm); err != nil {
+		if _, err := a.writer.ExecContext(t.Context(), c.corruption); err != nil {
 			t.Fatal(err)
 		}
 		if err := a.Scan(t.Context(), run, none); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), c.want) {

@@ -143,7 +143,7 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 // because two processes may get here concurrently and SQLite does not wait for its lock
 // when it changes the journal mode.
 func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
-	unlock, err := lockFolder(ctx, filepath.Dir(path))
+	unlock, err := lockDir(ctx, filepath.Dir(path))
 	if err != nil {
 		return err
 	}
@@ -219,11 +219,11 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 	return saved.restore(ctx, tx)
 }
 
-// lockFolder takes an exclusive lock on a directory, waiting if necessary. It does not
+// lockDir takes an exclusive lock on a directory, waiting if necessary. It does not
 // lock the archive itself, because closing a second descriptor of an SQLite file would
 // release SQLite's own locks.
-func lockFolder(ctx context.Context, folder string) (unlock func(), err error) {
-	f, err := os.Open(folder)
+func lockDir(ctx context.Context, directory string) (unlock func(), err error) {
+	f, err := os.Open(directory)
 	if err != nil {
 		return nil, err
 	}
@@ -235,7 +235,7 @@ func lockFolder(ctx context.Context, folder string) (unlock func(), err error) {
 			return func() { f.Close() }, nil
 		}
 		if !errors.Is(err, unix.EWOULDBLOCK) && !errors.Is(err, unix.EINTR) {
-			return nil, errors.Join(fmt.Errorf("lock directory %s: %w", folder, err), f.Close())
+			return nil, errors.Join(fmt.Errorf("lock directory %s: %w", directory, err), f.Close())
 		}
 		select {
 		case <-ctx.Done():

@@ -82,11 +82,11 @@ func fewer(line []vg.Point) []vg.Point {
 	kept := line[:1:1]
 	from := 0
 	for i := 1; i < len(line)-1; i++ {
-		way := line[i+1].Sub(line[from])
-		length := vg.Length(math.Hypot(float64(way.X), float64(way.Y)))
+		segmentVector := line[i+1].Sub(line[from])
+		length := vg.Length(math.Hypot(float64(segmentVector.X), float64(segmentVector.Y)))
 		for _, p := range line[from+1 : i+1] {
 			off := p.Sub(line[from])
-			if length == 0 || max(way.X*off.Y-way.Y*off.X, way.Y*off.X-way.X*off.Y) > seen*length {
+			if length == 0 || max(segmentVector.X*off.Y-segmentVector.Y*off.X, segmentVector.Y*off.X-segmentVector.X*off.Y) > seen*length {
 				kept, from = append(kept, line[i]), i
 				break
 			}

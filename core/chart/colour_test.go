@@ -131,7 +131,7 @@ func apartFor(a, b color.Color) (least float64, of string) {
 	return least, of
 }
 
-var grounds = map[string]struct {
+var backgrounds = map[string]struct {
 	Theme
 	palette palette
 }{"light": {Slide, onLight}, "dark": {Slide.Dark(), onDark}}
@@ -151,7 +151,7 @@ const (
 )
 
 func TestColoursContrastWithBackground(t *testing.T) {
-	for name, g := range grounds {
+	for name, g := range backgrounds {
 		for _, text := range []color.Color{g.Title.Color, g.Subtitle.Color, g.Label.Color, g.Value.Color, g.Caption.Color, g.Warning.Color} {
 			if got := contrast(text, g.Background); got < leastOfText {
 				t.Errorf("%s: text %v has a contrast of %.2f", name, text, got)
@@ -182,7 +182,7 @@ func (p palette) all() map[string]shades {
 }
 
 func TestColoursAreColourBlindSafe(t *testing.T) {
-	for name, g := range grounds {
+	for name, g := range backgrounds {
 		all := g.palette.all()
 		closest := math.Inf(1)
 		for hue, s := range all {
@@ -243,7 +243,7 @@ func TestUnknownStoresGetUnusedHues(t *testing.T) {
 // or pattern, and that any two series differ in more than colour.
 func TestSeriesAreDistinguishable(t *testing.T) {
 	stores := []string{"etcd", "memory", "raftembed", "zookeeper"}
-	for name, g := range grounds {
+	for name, g := range backgrounds {
 		words := []string{"a", "b", "c"}
 		of := [][]Series{seriesOf(stores, words[:2], words[:2]), seriesOf(three, words[:2], words), seriesOf(three, words, words[:2])}
 		for setups := 1; setups <= 6; setups++ {

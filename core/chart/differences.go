@@ -46,8 +46,8 @@ func (d Differences) draw(a area) {
 	begin := -width * vg.Length(len(a.looks)) / 2
 	style, valued := d.values(a, width)
 	radius := min(4.2*a.theme.scale, max(width*0.4, 2))
-	away := radius + 5 // label distance from the marker's centre, clear of a ring
-	aside := d.widest(a, style)+2*away <= width && d.widest(a, style)+away <= a.slot/2
+	labelGap := radius + 5 // label distance from the marker's centre, clear of a ring
+	aside := d.widest(a, style)+2*labelGap <= width && d.widest(a, style)+labelGap <= a.slot/2
 	for i, look := range a.looks {
 		a.begin(look)
 		for j, e := range d.Estimates[i] {
@@ -64,7 +64,7 @@ func (d Differences) draw(a area) {
 			}
 			switch {
 			case aside:
-				a.onGround(style, x+away, y-style.Font.Size/2, draw.XLeft, a.unit.brief(e.Value))
+				a.drawOnBackground(style, x+labelGap, y-style.Font.Size/2, draw.XLeft, a.unit.brief(e.Value))
 			case valued:
 				a.said(style, e, x, radius, e.Value < d.Zero)
 			}
@@ -86,7 +86,7 @@ func (a area) said(style draw.TextStyle, e stats.Estimate, x, radius vg.Length, 
 		if under := bottom - 3 - style.Font.Size; under >= a.Min.Y {
 			y = under
 		} else if near := marker + radius + 3; near+style.Font.Size < top {
-			a.onGround(style, x, near, draw.XCenter, text)
+			a.drawOnBackground(style, x, near, draw.XCenter, text)
 			return
 		}
 	}

@@ -52,9 +52,9 @@ func (l Levels) draw(a area) {
 // labels. It returns the areas of all labels so far.
 func (a area) above(at vg.Point, label string, falls bool, names []vg.Rectangle) []vg.Rectangle {
 	style := a.theme.Value
-	width, size, away := style.Width(written(style, label)), style.Font.Size, 9*a.theme.scale
+	width, size, labelGap := style.Width(written(style, label)), style.Font.Size, 9*a.theme.scale
 	left := min(max(at.X-width/2, a.Min.X), a.Max.X-width)
-	sides := []vg.Length{at.Y + away, at.Y - away - size}
+	sides := []vg.Length{at.Y + labelGap, at.Y - labelGap - size}
 	if falls {
 		slices.Reverse(sides)
 	}

@@ -25,7 +25,7 @@ type Mark interface {
 type layer int
 
 const (
-	ground   layer = iota // below the grid lines
+	backdrop layer = iota // below the grid lines
 	standing              // above the grid lines and below the x axis
 	over                  // above the x axis; such marks get ticks at their x positions
 )

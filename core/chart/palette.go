@@ -157,10 +157,10 @@ var markers = []draw.GlyphDrawer{
 }
 
 // point draws the series marker.
-func (l look) point(c draw.Canvas, ground color.Color, at vg.Point, radius vg.Length) {
+func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.Length) {
 	c.DrawGlyphNoClip(draw.GlyphStyle{Color: l.color, Radius: radius, Shape: l.marker}, at)
 	if l.open {
-		c.DrawGlyphNoClip(draw.GlyphStyle{Color: ground, Radius: radius * 0.5, Shape: l.marker}, at)
+		c.DrawGlyphNoClip(draw.GlyphStyle{Color: backdrop, Radius: radius * 0.5, Shape: l.marker}, at)
 	}
 }
 

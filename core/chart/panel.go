@@ -122,7 +122,7 @@ func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks 
 	} else {
 		p.slots(&inside, slices.ContainsFunc(p.Marks, func(m Mark) bool { return m.layer() == over }))
 	}
-	p.marks(inside, ground)
+	p.marks(inside, backdrop)
 	for _, tick := range y.spaced(top-bottom, theme.Label.Font.Size*1.2) {
 		height := y.at(tick, bottom, top)
 		c.StrokeLine2(draw.LineStyle{Color: theme.Grid, Width: 0.7}, left, height, c.Max.X, height)

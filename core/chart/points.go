@@ -148,7 +148,7 @@ func between(joined []vg.Point) []vg.Point {
 // far.
 func (a area) beside(at vg.Point, label string, names []vg.Rectangle, taken []vg.Point) []vg.Rectangle {
 	style := a.theme.Value
-	width, half, away := style.Width(written(style, label)), style.Font.Size*0.5, 6*a.theme.scale
+	width, half, labelGap := style.Width(written(style, label)), style.Font.Size*0.5, 6*a.theme.scale
 	const gap = 3 // clearance from lines and points
 	free := func(room vg.Rectangle) bool {
 		inside := room.Min.X >= a.Min.X && room.Max.X <= a.Max.X && room.Min.Y >= a.Min.Y && room.Max.Y <= a.Max.Y
@@ -159,7 +159,7 @@ func (a area) beside(at vg.Point, label string, names []vg.Rectangle, taken []vg
 		return inside && !slices.ContainsFunc(names, on) && !slices.ContainsFunc(taken, under)
 	}
 	for _, side := range []vg.Point{{X: 1}, {X: 1, Y: -1}, {X: -1, Y: 1}, {X: 1, Y: 1}, {X: -1}, {X: -1, Y: -1}} {
-		middle := vg.Point{X: at.X + side.X*(away+width/2), Y: at.Y + side.Y*style.Font.Size*0.9}
+		middle := vg.Point{X: at.X + side.X*(labelGap+width/2), Y: at.Y + side.Y*style.Font.Size*0.9}
 		room := vg.Rectangle{Min: vg.Point{X: middle.X - width/2, Y: middle.Y - half}, Max: vg.Point{X: middle.X + width/2, Y: middle.Y + half}}
 		if free(room) {
 			a.theme.text(a.Canvas, style, middle.X, middle.Y, draw.XCenter, draw.YCenter, label)

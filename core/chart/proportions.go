@@ -12,7 +12,7 @@ type Proportions []float64
 
 func (Proportions) span() span { return nothing }
 
-func (Proportions) layer() layer { return ground }
+func (Proportions) layer() layer { return backdrop }
 
 func (p Proportions) only(series []int) Mark { return Proportions(chosen(p, series)) }
 

@@ -48,7 +48,7 @@ func (r References) draw(a area) {
 	for _, reference := range slices.SortedStableFunc(slices.Values(r), func(x, y Reference) int { return cmp.Compare(x.At, y.At) }) {
 		label := elided(style, reference.Label+": "+a.unit.exact(reference.At), 2*half)
 		at := a.along(style, label, a.at(reference.Place), half, a.height(reference.At), taken, names)
-		a.onGround(style, at.Min.X, at.Min.Y, draw.XLeft, label)
+		a.drawOnBackground(style, at.Min.X, at.Min.Y, draw.XLeft, label)
 		names = append(names, at)
 	}
 }

@@ -59,14 +59,14 @@ func (r Rules) draw(a area) {
 		}
 		label := rule.Label + ": " + a.unit.measured(rule.At)
 		base := max(min(a.height(rule.At)+2, a.Max.Y-style.Font.Size), above)
-		a.onGround(style, a.Max.X-10, base, draw.XRight, elided(style, label, a.Size().X-14))
+		a.drawOnBackground(style, a.Max.X-10, base, draw.XRight, elided(style, label, a.Size().X-14))
 		above = base + style.Font.Size*1.2
 	}
 }
 
-// onGround draws text, with its bottom at y, on a background-coloured box so that no line runs
+// drawOnBackground draws text, with its bottom at y, on a background-coloured box so that no line runs
 // through it.
-func (a area) onGround(style draw.TextStyle, x, y vg.Length, align draw.XAlignment, text string) {
+func (a area) drawOnBackground(style draw.TextStyle, x, y vg.Length, align draw.XAlignment, text string) {
 	width := style.Width(written(style, text))
 	left := x + width*vg.Length(align)
 	fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: left - 1, Y: y}, Max: vg.Point{X: left + width + 1, Y: y + style.Font.Size}}, a.theme.Background)
@@ -91,7 +91,7 @@ type Span struct {
 
 func (Spans) span() span { return nothing }
 
-func (Spans) layer() layer { return ground }
+func (Spans) layer() layer { return backdrop }
 
 func (s Spans) only([]int) Mark { return s }
 
@@ -114,7 +114,7 @@ type Band struct{ From, To, Over float64 }
 
 func (Bands) span() span { return nothing }
 
-func (Bands) layer() layer { return ground }
+func (Bands) layer() layer { return backdrop }
 
 func (b Bands) only([]int) Mark { return b }
 

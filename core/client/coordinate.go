@@ -23,7 +23,7 @@ func (c *Client) Clock(ctx context.Context) (clock.Probe, error) {
 		return p, Failf(err, "plugin %s does not support multiple load generators: rebuild it with this version's SDK", c.store)
 	}
 	if err != nil {
-		return p, c.astray(ctx, "report its clock", err)
+		return p, c.coordinationError(ctx, "report its clock", err)
 	}
 	reading := protocol.ReadReading(reply)
 	p.Asked, p.Answered = reading.Asked, reading.Answered
@@ -38,7 +38,7 @@ func (c *Client) Clock(ctx context.Context) (clock.Probe, error) {
 func (c *Client) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error) {
 	reply, err := c.rpc.Ready(ctx, r.Message())
 	if err != nil {
-		return nil, c.astray(ctx, "prepare a phase", err)
+		return nil, c.coordinationError(ctx, "prepare a phase", err)
 	}
 	return reply.Memory, nil
 }
@@ -47,7 +47,7 @@ func (c *Client) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error
 func (c *Client) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over, error) {
 	reply, err := c.rpc.Begin(ctx, b.Message())
 	if err != nil {
-		return protocol.Over{}, c.astray(ctx, "begin a phase", err)
+		return protocol.Over{}, c.coordinationError(ctx, "begin a phase", err)
 	}
 	return protocol.ReadOver(reply), nil
 }
@@ -55,7 +55,7 @@ func (c *Client) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over
 // End ends a phase early.
 func (c *Client) End(ctx context.Context, phase int) error {
 	if _, err := c.rpc.End(ctx, &driverpb.EndRequest{Phase: int32(phase)}); err != nil {
-		return c.astray(ctx, "end a phase", err)
+		return c.coordinationError(ctx, "end a phase", err)
 	}
 	return nil
 }
@@ -68,13 +68,13 @@ func (c *Client) Acknowledged(ctx context.Context, a protocol.Acknowledgements) 
 		return nil, Failf(err, "plugin %s does not support watchers with multiple load generators: rebuild it with this version's SDK", c.store)
 	}
 	if err != nil {
-		return nil, c.astray(ctx, "report its acknowledged writes", err)
+		return nil, c.coordinationError(ctx, "report its acknowledged writes", err)
 	}
 	return reply.Memory, nil
 }
 
-// astray converts the error of a coordination call.
-func (c *Client) astray(ctx context.Context, what string, err error) error {
+// coordinationError converts the error of a coordination call.
+func (c *Client) coordinationError(ctx context.Context, what string, err error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}

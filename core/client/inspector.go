@@ -121,12 +121,12 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 	started := event.GetStarted()
 	switch {
 	case i.finished:
-		return breach("%s came after Finished", nameOf(event))
+		return violationf("%s came after Finished", nameOf(event))
 	case started == nil && !i.started:
-		return breach("%s came before Started", nameOf(event))
+		return violationf("%s came before Started", nameOf(event))
 	case event.GetChunk() == nil:
 		if i.notes++; i.notes > mostNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
-			return breach("more than %d non-sample events came per second", notesASecond)
+			return violationf("more than %d non-sample events came per second", notesASecond)
 		}
 	}
 	switch e := event.Event.(type) {
@@ -156,7 +156,7 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 
 func (i *inspector) start(e *driverpb.Started) error {
 	if i.started {
-		return breach("Started came twice")
+		return violationf("Started came twice")
 	}
 	i.started = true
 	return within("Started", "store_version", e.StoreVersion, mostText)
@@ -168,11 +168,11 @@ func (i *inspector) is(name string, phase int32) error {
 	case int(phase) == i.next && i.on:
 		return nil
 	case int(phase) == i.next && i.next < len(i.stages):
-		return breach("%s of phase %s came before PhaseStarted", name, i.stages[phase].Name)
+		return violationf("%s of phase %s came before PhaseStarted", name, i.stages[phase].Name)
 	case i.on:
-		return breach("%s of phase %d came while phase %d was running", name, phase, i.next)
+		return violationf("%s of phase %d came while phase %d was running", name, phase, i.next)
 	}
-	return breach("%s of phase %d came, but that phase is not running", name, phase)
+	return violationf("%s of phase %d came, but that phase is not running", name, phase)
 }
 
 // comes rejects an event that does not belong to the next phase.
@@ -181,9 +181,9 @@ func (i *inspector) comes(name string, phase int32) error {
 	case i.owed != nil && !i.stopped():
 		return i.owed
 	case i.on:
-		return breach("%s of phase %d came before the end of phase %d", name, phase, i.next)
+		return violationf("%s of phase %d came before the end of phase %d", name, phase, i.next)
 	case int(phase) != i.next || i.next == len(i.stages):
-		return breach("%s of phase %d came after %d of %d phases", name, phase, i.next, len(i.stages))
+		return violationf("%s of phase %d came after %d of %d phases", name, phase, i.next, len(i.stages))
 	}
 	return nil
 }
@@ -196,11 +196,11 @@ func (i *inspector) offer(e *driverpb.Offered) error {
 	bound := record.Bound(e.Bound)
 	switch {
 	case stage.Rate == 0 || i.offered:
-		return breach("Offered of phase %s came twice, or for a phase without a rate", stage.Name)
+		return violationf("Offered of phase %s came twice, or for a phase without a rate", stage.Name)
 	case !(e.Rate > 0 && e.Rate <= load.Limits.Rate.Most*float64(i.threads)): // the negation also rejects NaN
-		return breach("Offered of phase %s has the invalid rate %g per second", stage.Name, e.Rate)
+		return violationf("Offered of phase %s has the invalid rate %g per second", stage.Name, e.Rate)
 	case bound != "" && bound != record.BoundKept && bound != record.BoundBroken:
-		return breach("Offered of phase %s has the invalid bound %.40q", stage.Name, e.Bound)
+		return violationf("Offered of phase %s has the invalid bound %.40q", stage.Name, e.Bound)
 	}
 	i.offered = true
 	return nil
@@ -253,9 +253,9 @@ func (i *inspector) failure(e *driverpb.Failure) error {
 	kind := failureKind{sample.Op(e.Op), sample.Status(e.Status)}
 	switch {
 	case int32(kind.op) != e.Op || int32(kind.status) != e.Status || e.Count < 1 || i.phase.named[kind] > 0:
-		return breach("%s has an invalid or duplicate entry: count %d, operation %d, status %d", of, e.Count, e.Op, e.Status)
+		return violationf("%s has an invalid or duplicate entry: count %d, operation %d, status %d", of, e.Count, e.Op, e.Status)
 	case e.Count > i.phase.failed[kind]:
-		return breach("%s counts %d %s operations as %s, but the samples have %d", of, e.Count, kind.op, kind.status, i.phase.failed[kind])
+		return violationf("%s counts %d %s operations as %s, but the samples have %d", of, e.Count, kind.op, kind.status, i.phase.failed[kind])
 	}
 	i.phase.named[kind] = e.Count
 	return i.moment(of, e.AtNs, i.phase.began)
@@ -267,7 +267,7 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 			return err
 		}
 		if stage := i.stages[i.next]; stage.Try == 0 || e.Samples != 0 || e.Unstarted != 0 {
-			return breach("PhaseEnded of phase %s came before PhaseStarted", stage.Name)
+			return violationf("PhaseEnded of phase %s came before PhaseStarted", stage.Name)
 		}
 		i.next++
 		return i.moment("PhaseEnded", e.AtNs, i.since)
@@ -281,17 +281,17 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 		return err
 	}
 	if e.Samples != p.samples {
-		return breach("%s counts %d samples, and %d came", of, e.Samples, p.samples)
+		return violationf("%s counts %d samples, and %d came", of, e.Samples, p.samples)
 	}
 	if most := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > most {
-		return breach("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, most)
+		return violationf("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, most)
 	}
 	// If the run is stopped early, hung threads are only partly counted, so these
 	// violations are deferred.
 	i.owed = i.moment(of, e.AtNs, p.last-skew)
 	for kind, n := range p.failed {
 		if p.named[kind] < n {
-			i.owed = breach("%s came without a Failure for all %d %s operations that ended as %s", of, n, kind.op, kind.status)
+			i.owed = violationf("%s came without a Failure for all %d %s operations that ended as %s", of, n, kind.op, kind.status)
 		}
 	}
 	i.samples += p.samples
@@ -318,7 +318,7 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 		}
 	}
 	if e.Ops < 0 || e.Errors < 0 {
-		return breach("Progress of phase %d counts %d operations and %d errors", e.Phase, e.Ops, e.Errors)
+		return violationf("Progress of phase %d counts %d operations and %d errors", e.Phase, e.Ops, e.Errors)
 	}
 	i.phase.told = max(i.phase.told, e.Ops)
 	return i.moment("Progress", e.AtNs, 0)
@@ -330,10 +330,10 @@ var kinds = regexp.MustCompile(`^(session|search|space|warm-up)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
 	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+1) {
-		return breach("more than %d incidents came", mostIncidents)
+		return violationf("more than %d incidents came", mostIncidents)
 	}
 	if !kinds.MatchString(e.Kind) {
-		return breach("an Incident has the invalid kind %.40q", e.Kind)
+		return violationf("an Incident has the invalid kind %.40q", e.Kind)
 	}
 	if err := within("Incident", "text", e.Node+e.Detail, mostText); err != nil {
 		return err
@@ -345,14 +345,14 @@ var properties = regexp.MustCompile(`^[a-z][a-z-]{0,40}$`)
 
 func (i *inspector) verdict(e *driverpb.Verdict) error {
 	if i.on || int(e.Phase) != i.next-1 {
-		return breach("a Verdict of phase %d came, but that is not the phase that just ended", e.Phase)
+		return violationf("a Verdict of phase %d came, but that is not the phase that just ended", e.Phase)
 	}
 	results := []record.Result{record.Held, record.Violated, record.Undecided}
 	if !properties.MatchString(e.Property) || !slices.Contains(results, record.Result(e.Result)) || e.Checked < 0 {
-		return breach("a Verdict of phase %s is invalid: property %.40q, result %.40q, %d checks", i.stages[e.Phase].Name, e.Property, e.Result, e.Checked)
+		return violationf("a Verdict of phase %s is invalid: property %.40q, result %.40q, %d checks", i.stages[e.Phase].Name, e.Property, e.Result, e.Checked)
 	}
 	if i.phase.verdicts++; i.phase.verdicts > mostVerdicts {
-		return breach("more than %d verdicts of phase %s came", mostVerdicts, i.stages[e.Phase].Name)
+		return violationf("more than %d verdicts of phase %s came", mostVerdicts, i.stages[e.Phase].Name)
 	}
 	if err := within("Verdict", "history", e.History, mostHistory); err != nil {
 		return err
@@ -366,22 +366,22 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 	case i.owed != nil && !stopped:
 		return i.owed
 	case i.on:
-		return breach("Finished came before the end of phase %s", i.stages[i.next].Name)
+		return violationf("Finished came before the end of phase %s", i.stages[i.next].Name)
 	case e.Stopped && !stopped:
-		return breach("Finished reports that the run was stopped, but no stop was requested")
+		return violationf("Finished reports that the run was stopped, but no stop was requested")
 	case i.next < len(i.stages) && !stopped:
-		return breach("Finished came before phase %s", i.stages[i.next].Name)
+		return violationf("Finished came before phase %s", i.stages[i.next].Name)
 	case e.Samples != i.samples:
-		return breach("Finished counts %d samples, and %d came", e.Samples, i.samples)
+		return violationf("Finished counts %d samples, and %d came", e.Samples, i.samples)
 	case len(e.Warnings) > mostWarnings:
-		return breach("Finished has %d warnings, but the limit is %d", len(e.Warnings), mostWarnings)
+		return violationf("Finished has %d warnings, but the limit is %d", len(e.Warnings), mostWarnings)
 	}
 	elapsed := i.now()
 	if cpu := e.CpuSeconds; !(cpu >= 0 && cpu <= mostCores*max(1, elapsed.Seconds())) {
-		return breach("Finished reports an invalid CPU time of %g s", cpu)
+		return violationf("Finished reports an invalid CPU time of %g s", cpu)
 	}
 	if e.Stalls < 0 || e.SpilledBytes < 0 || e.HopNs < 0 || e.StalledNs < 0 || float64(e.StalledNs) > float64(elapsed)*float64(len(i.phase.threads)) {
-		return breach("Finished reports invalid buffer statistics: %d stalls, %v stalled, %d bytes spilled", e.Stalls, time.Duration(e.StalledNs), e.SpilledBytes)
+		return violationf("Finished reports invalid buffer statistics: %d stalls, %v stalled, %d bytes spilled", e.Stalls, time.Duration(e.StalledNs), e.SpilledBytes)
 	}
 	for _, warning := range e.Warnings {
 		if err := within("Finished", "warning", warning, mostText); err != nil {
@@ -400,9 +400,9 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 func (i *inspector) moment(what string, at, least int64) error {
 	switch {
 	case at < least:
-		return breach("%s is at t=%v, before the preceding event at t=%v", what, time.Duration(at), time.Duration(least))
+		return violationf("%s is at t=%v, before the preceding event at t=%v", what, time.Duration(at), time.Duration(least))
 	case at > int64(i.now()):
-		return breach("%s is at t=%v, ahead of benchctl's clock", what, time.Duration(at))
+		return violationf("%s is at t=%v, ahead of benchctl's clock", what, time.Duration(at))
 	}
 	return nil
 }

@@ -248,7 +248,7 @@ func TestReportsProtocolViolations(t *testing.T) {
 				events = slices.Delete(events, c.at+1, c.at+2)
 			}
 			_, err := inspect(t, &taken{}, false, events)
-			var broken *breached
+			var broken *violationError
 			if !errors.As(err, &broken) || !strings.HasPrefix(err.Error(), c.want) || c.want != err.Error() && name != "damaged samples" {
 				t.Errorf("\ngot  %v\nwant %s", err, c.want)
 			}

@@ -42,14 +42,14 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	i := c.newInspector(r, sink, func() bool { return wanted.Err() != nil })
 	clock := c.runClock(r)
 	silence := &watchdog{clock: clock, expire: func() { giveUp(errSilent) }}
-	silence.reset(i.patience())
+	silence.reset(i.timeLimit())
 	defer silence.stop()
 	ended := func(err error) error {
 		switch cause := context.Cause(wanted); {
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case errors.Is(cause, errSilent):
-			return Failf(nil, "plugin %s hangs: it sent nothing for %v %s", c.store, i.patience(), i.when())
+			return Failf(nil, "plugin %s hangs: it sent nothing for %v %s", c.store, i.timeLimit(), i.when())
 		case cause != nil:
 			return cause
 		case !errors.Is(err, io.EOF):
@@ -64,7 +64,7 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 		return ended(err)
 	}
 	for {
-		silence.reset(i.patience())
+		silence.reset(i.timeLimit())
 		began := clock()
 		event, err := stream.Recv()
 		if err != nil {

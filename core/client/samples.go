@@ -20,22 +20,22 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	p, name := &i.phase, i.stages[i.next].Name
 	own := i.place(int(e.Thread))
 	if own < 0 {
-		return breach("a Chunk of phase %s is from thread %d, but the load generator has %d threads starting at %d", name, e.Thread, len(p.threads), i.own.First)
+		return violationf("a Chunk of phase %s is from thread %d, but the load generator has %d threads starting at %d", name, e.Thread, len(p.threads), i.own.First)
 	}
 	thread := &p.threads[own]
 	if e.First != thread.samples {
-		return breach("a Chunk of phase %s, thread %d begins with sample %d, want sample %d", name, e.Thread, e.First, thread.samples)
+		return violationf("a Chunk of phase %s, thread %d begins with sample %d, want sample %d", name, e.Thread, e.First, thread.samples)
 	}
 	var err error
 	if p.decoded, err = p.decoder.Decode(p.decoded[:0], e.Data); err != nil {
-		return breach("a Chunk of phase %s, thread %d cannot be read: %v", name, e.Thread, err)
+		return violationf("a Chunk of phase %s, thread %d cannot be read: %v", name, e.Thread, err)
 	}
 	if len(p.decoded) != int(e.Count) {
-		return breach("a Chunk of phase %s, thread %d has %d samples but declares %d", name, e.Thread, len(p.decoded), e.Count)
+		return violationf("a Chunk of phase %s, thread %d has %d samples but declares %d", name, e.Thread, len(p.decoded), e.Count)
 	}
 	watches := own >= i.own.Threads
 	if at, why := p.disorder(p.decoded, thread.end, int64(i.now()), watches); why != "" {
-		return breach("sample %d of phase %s, thread %d %s", e.First+int64(at), name, e.Thread, why)
+		return violationf("sample %d of phase %s, thread %d %s", e.First+int64(at), name, e.Thread, why)
 	}
 	n := int64(len(p.decoded))
 	thread.samples += n
@@ -49,7 +49,7 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 		most = min(most, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
 	}
 	if thread.samples > most {
-		return breach("%d samples of phase %s came from thread %d, which can have executed at most %d", thread.samples, name, e.Thread, most)
+		return violationf("%d samples of phase %s came from thread %d, which can have executed at most %d", thread.samples, name, e.Thread, most)
 	}
 	return nil
 }

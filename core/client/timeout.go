@@ -25,8 +25,8 @@ const (
 	gaps = 30
 )
 
-// patience returns how long the plugin may stay silent in the run's current state.
-func (i *inspector) patience() time.Duration {
+// timeLimit returns how long the plugin may stay silent in the run's current state.
+func (i *inspector) timeLimit() time.Duration {
 	planned := i.timeout + i.client.grace
 	switch {
 	case !i.started:

@@ -15,7 +15,7 @@ func (c *Client) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnRes
 	c.turns.Start()
 	reply, err := c.pairing.Turn(ctx, turn.Message())
 	if err != nil {
-		return protocol.TurnResult{}, c.astray(ctx, "take a turn", err)
+		return protocol.TurnResult{}, c.coordinationError(ctx, "take a turn", err)
 	}
 	result := protocol.ReadTurnResult(reply)
 	if result.At < 0 || result.Ops < 0 || result.More && turn.Last {

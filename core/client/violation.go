@@ -7,17 +7,19 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// breached is a protocol violation by a plugin.
-type breached struct{ text string }
+// violationError is a protocol violation by a plugin.
+type violationError struct{ text string }
 
-func (b *breached) Error() string { return b.text }
+func (b *violationError) Error() string { return b.text }
 
-func breach(format string, args ...any) error { return &breached{fmt.Sprintf(format, args...)} }
+func violationf(format string, args ...any) error {
+	return &violationError{fmt.Sprintf(format, args...)}
+}
 
 // blame converts a protocol violation into an ErrPlugin, and returns other errors
 // unchanged.
 func (c *Client) blame(err error) error {
-	var broken *breached
+	var broken *violationError
 	if errors.As(err, &broken) {
 		return Failf(nil, "plugin %s breaks the protocol: %s: report this to the plugin's author", c.store, broken.text)
 	}
@@ -26,7 +28,7 @@ func (c *Client) blame(err error) error {
 
 func within(name, field, text string, most int) error {
 	if len(text) > most {
-		return breach("%s has a %s of %d bytes, more than %d", name, field, len(text), most)
+		return violationf("%s has a %s of %d bytes, more than %d", name, field, len(text), most)
 	}
 	return nil
 }

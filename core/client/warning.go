@@ -24,22 +24,22 @@ var (
 // newer than benchctl.
 func checkWarnings(e *driverpb.Finished) error {
 	if len(e.WarningDetails) > len(e.Warnings) {
-		return breach("Finished has %d warning details for %d warnings", len(e.WarningDetails), len(e.Warnings))
+		return violationf("Finished has %d warning details for %d warnings", len(e.WarningDetails), len(e.Warnings))
 	}
 	for _, w := range e.WarningDetails {
 		switch size := proto.Size(w); {
 		case !warningCode.MatchString(w.Code):
-			return breach("Finished has a warning with the invalid code %.80q", w.Code)
+			return violationf("Finished has a warning with the invalid code %.80q", w.Code)
 		case !slices.Contains(severities, record.Severity(w.Severity)):
-			return breach("warning %s has the invalid severity %.80q", w.Code, w.Severity)
+			return violationf("warning %s has the invalid severity %.80q", w.Code, w.Severity)
 		case !slices.Contains(scopes, record.Scope(w.Scope)):
-			return breach("warning %s has the invalid scope %.80q", w.Code, w.Scope)
+			return violationf("warning %s has the invalid scope %.80q", w.Code, w.Scope)
 		case size > maxWarningBytes:
-			return breach("warning %s has %d bytes, more than %d", w.Code, size, maxWarningBytes)
+			return violationf("warning %s has %d bytes, more than %d", w.Code, size, maxWarningBytes)
 		}
 		for name, x := range w.Numbers {
 			if math.IsNaN(x) || math.IsInf(x, 0) {
-				return breach("warning %s has the value %v for %.80q", w.Code, x, name)
+				return violationf("warning %s has the value %v for %.80q", w.Code, x, name)
 			}
 		}
 	}

@@ -29,8 +29,8 @@ func (o *other) advance(by time.Duration) time.Duration {
 
 func (o *other) shows() time.Duration { return o.now + time.Duration(math.Round(o.ahead)) }
 
-// way returns a random one-way delay, which is usually short and sometimes long.
-func way(random *rand.Rand, usual time.Duration) time.Duration {
+// oneWayDelay returns a random one-way delay, which is usually short and sometimes long.
+func oneWayDelay(random *rand.Rand, usual time.Duration) time.Duration {
 	return time.Duration(float64(usual) * math.Exp(3*random.NormFloat64()))
 }
 
@@ -47,10 +47,10 @@ func TestBoundsContainTrueOffset(t *testing.T) {
 		for range 20 {
 			p := clock.Probe{Sent: o.now}
 			note()
-			p.Asked = o.advance(way(random, there))
+			p.Asked = o.advance(oneWayDelay(random, there))
 			note()
 			p.Answered = o.advance(time.Duration(random.Int64N(1e6)))
-			o.advance(way(random, back))
+			o.advance(oneWayDelay(random, back))
 			p.Received = o.now
 			note()
 			c.Add(p)

@@ -283,7 +283,7 @@ func (l *Workload) moments(ctx context.Context, from Detailed) (map[*Series]*Cou
 	begin, end := extent(slices.Concat(l.values(phases)...), func(p record.Phase) bool { return slices.Contains(l.Phases, p.Name) })
 	columns := min(max(mostMoments/int(math.Ceil(math.Sqrt(float64(len(l.Series))))), mostMoments/4), l.momentsFor())
 	rows := l.rowsBy()
-	courses := map[*Series]*Course{}
+	timelines := map[*Series]*Course{}
 	for _, s := range l.Series {
 		c := &Course{Begin: begin, Width: (end-begin)/time.Duration(columns) + 1, Columns: columns}
 		for _, run := range runsOf(s.Rows) {
@@ -297,9 +297,9 @@ func (l *Workload) moments(ctx context.Context, from Detailed) (map[*Series]*Cou
 			}
 			c.Parts = merged(c.Parts, parts)
 		}
-		courses[s] = c
+		timelines[s] = c
 	}
-	return courses, nil
+	return timelines, nil
 }
 
 // momentsFor returns the number of columns that the busiest series has enough operations to

@@ -95,8 +95,8 @@ func (r *Run) ofFault(phase, name string) []record.Fault {
 	return found
 }
 
-// suffered lists the kinds of faults injected in a run.
-func (r *Run) suffered() string {
+// faultKinds lists the kinds of faults injected in a run.
+func (r *Run) faultKinds() string {
 	var names []string
 	for _, f := range r.Faults {
 		names = append(names, FaultName(f))

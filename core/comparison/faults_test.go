@@ -96,9 +96,9 @@ func TestOutagesAreCompared(t *testing.T) {
 	}
 }
 
-// suffered returns runs of the same load under two kinds of faults, each with its own workload
+// runsWithFaults returns runs of the same load under two kinds of faults, each with its own workload
 // definition.
-func suffered(t *testing.T) comparison.Measured {
+func runsWithFaults(t *testing.T) comparison.Measured {
 	const definition = `{name: %s, version: 1, summary: s, source: t, params: {%s: {default: 1s, help: h}}, keys: {space: thread}, values: {size: 10},
 		phases: [{name: mix, mix: {set: 1}, for: 20s, faults: [{do: %s, to: leader, at: 5s, for: $%s}]}]}`
 	var records []comparisontest.Record
@@ -119,7 +119,7 @@ func suffered(t *testing.T) comparison.Measured {
 // TestComparesFaultKinds compares faults under the same load, even if the workloads have
 // different names.
 func TestComparesFaultKinds(t *testing.T) {
-	m := suffered(t)
+	m := runsWithFaults(t)
 	apart, err := comparison.Of(m)
 	if err != nil || len(apart.Workloads) != 2 {
 		t.Fatalf("%d workloads, %v", len(apart.Workloads), err)

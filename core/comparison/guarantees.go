@@ -100,8 +100,8 @@ func distinction(some, all []*Run, promise func(*Run) string) string {
 	if len(others) == 0 {
 		return ""
 	}
-	from, elsewhere := selection.ValuesOf(some, selection.Origin), selection.ValuesOf(others, selection.Origin)
-	if !slices.ContainsFunc(from, func(v string) bool { return slices.Contains(elsewhere, v) }) {
+	from, otherOrigins := selection.ValuesOf(some, selection.Origin), selection.ValuesOf(others, selection.Origin)
+	if !slices.ContainsFunc(from, func(v string) bool { return slices.Contains(otherOrigins, v) }) {
 		return strings.Join(from, " or ") + " figures"
 	}
 	for _, key := range selection.Series(all) {

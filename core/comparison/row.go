@@ -121,7 +121,7 @@ func (r *Run) Value(key string) string {
 	case "lost":
 		return strconv.Itoa(r.LostNodes)
 	case selection.Fault:
-		return r.suffered()
+		return r.faultKinds()
 	case loadKey:
 		return r.load
 	case "run":

@@ -130,15 +130,15 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 		case !e.Known():
 			note = "the machine is " + note
 		}
-		for _, folder := range selection.GroupBy(machine.Rows, "filesystem") {
+		for _, byFilesystem := range selection.GroupBy(machine.Rows, "filesystem") {
 			var times []time.Duration
-			for _, run := range folder.Rows {
+			for _, run := range byFilesystem.Rows {
 				if run.Fsync > 0 {
 					times = append(times, run.Fsync)
 				}
 			}
 			if len(times) > 0 {
-				note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", folder.Values[0], spread(times))
+				note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", byFilesystem.Values[0], spread(times))
 			}
 		}
 		notes = append(notes, note)

@@ -166,17 +166,17 @@ func Table(history []Step) string {
 	if len(history) == 0 {
 		return ""
 	}
-	folder := ""
+	directory := ""
 	for _, s := range history {
 		if found := caseDirectory.FindString(s.Key); found != "" {
-			folder = found
+			directory = found
 		}
 	}
 	var text strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(table, "session\tfrom (s)\tto (s)\toperation\tkey under %s\tvalue\tresult\n", folder)
+	fmt.Fprintf(table, "session\tfrom (s)\tto (s)\toperation\tkey under %s\tvalue\tresult\n", directory)
 	for _, s := range history {
-		below := func(text string) string { return strings.ReplaceAll(text, folder, "") }
+		below := func(text string) string { return strings.ReplaceAll(text, directory, "") }
 		fmt.Fprintf(table, "%d\t%.6f\t%.6f\t%s\t%s\t%s\t%s\n", s.Session, s.From.Seconds(), s.To.Seconds(), s.Operation, below(s.Key), s.Value, below(s.Answer))
 	}
 	_ = table.Flush() // writing to a strings.Builder cannot fail

@@ -154,7 +154,7 @@ func same(a, b driver.WatchEvent) bool { return a.Type == b.Type && a.Key == b.K
 
 // gather collects events until enough returns true and the watch has gone quiet.
 func (t *trial) gather(events <-chan driver.WatchEvent, enough func(seen []driver.WatchEvent, missed int) bool) (seen []driver.WatchEvent, missed int) {
-	patience := eventWithin
+	timeLimit := eventWithin
 	for {
 		select {
 		case e, ok := <-events:
@@ -164,11 +164,11 @@ func (t *trial) gather(events <-chan driver.WatchEvent, enough func(seen []drive
 			missed += e.Missed
 			e.Missed = 0
 			seen = append(seen, e)
-		case <-time.After(patience):
+		case <-time.After(timeLimit):
 			return seen, missed
 		}
 		if enough(seen, missed) {
-			patience = quiet
+			timeLimit = quiet
 		}
 	}
 }

@@ -54,9 +54,9 @@ func BenchmarkDisk(b *testing.B) {
 			return again.Close()
 		}},
 	} {
-		for where, folder := range map[string]string{"folder": plain, "disk": filepath.Join(inside, below)} {
+		for where, directory := range map[string]string{"folder": plain, "disk": filepath.Join(inside, below)} {
 			b.Run(c.name+"/"+where, func(b *testing.B) {
-				f, err := os.Create(filepath.Join(folder, "a"))
+				f, err := os.Create(filepath.Join(directory, "a"))
 				check(b, err)
 				defer f.Close()
 				for at := int64(0); at < c.size; at += int64(len(large)) {

@@ -25,7 +25,7 @@ func (v *volume) list(n *node) ([]fuse.DirEntry, error) {
 		if errno != 0 {
 			return nil, errno
 		}
-		if n.id == fuse.FUSE_ROOT_ID && entry.Name == removedFolder {
+		if n.id == fuse.FUSE_ROOT_ID && entry.Name == removedDir {
 			continue
 		}
 		entry.Off = uint64(len(all) + 1)

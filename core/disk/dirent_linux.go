@@ -17,7 +17,7 @@ func (v *volume) add(in *fuse.InHeader, name string, out *fuse.EntryOut, first b
 	v.journal.mu.Lock()
 	defer v.journal.mu.Unlock()
 	parent := v.node(in.NodeId)
-	if parent.id == fuse.FUSE_ROOT_ID && name == removedFolder {
+	if parent.id == fuse.FUSE_ROOT_ID && name == removedDir {
 		return nil, unix.EPERM
 	}
 	if err := create(parent.fd); err != nil {
@@ -117,7 +117,7 @@ func (v *volume) remove(in *fuse.InHeader, name string) error {
 	defer v.journal.mu.Unlock()
 	parent := v.node(in.NodeId)
 	c := change{about: []uint64{parent.ino}}
-	if err := v.takeAway(parent, name, &c); err != nil {
+	if err := v.removeEntry(parent, name, &c); err != nil {
 		return err
 	}
 	v.room.give(c.frees)
@@ -125,19 +125,19 @@ func (v *volume) remove(in *fuse.InHeader, name string) error {
 	return nil
 }
 
-// takeAway removes a directory entry as part of change c.
-func (v *volume) takeAway(parent *node, name string, c *change) error {
+// removeEntry removes a directory entry as part of change c.
+func (v *volume) removeEntry(parent *node, name string, c *change) error {
 	var st unix.Stat_t
 	if err := unix.Fstatat(parent.fd, name, &st, unix.AT_SYMLINK_NOFOLLOW); err != nil {
 		return err
 	}
-	folder := st.Mode&unix.S_IFMT == unix.S_IFDIR
-	if folder {
+	directory := st.Mode&unix.S_IFMT == unix.S_IFDIR
+	if directory {
 		if err := v.checkEmpty(parent, name); err != nil {
 			return err
 		}
 	}
-	undo, settle, err := v.journal.remove(parent, name, st.Ino, folder)
+	undo, settle, err := v.journal.remove(parent, name, st.Ino, directory)
 	if err != nil {
 		return err
 	}
@@ -167,7 +167,7 @@ func (v *volume) Rename(_ <-chan struct{}, in *fuse.RenameIn, name, newName stri
 	v.journal.mu.Lock()
 	defer v.journal.mu.Unlock()
 	from, to := v.node(in.NodeId), v.node(in.Newdir)
-	if to.id == fuse.FUSE_ROOT_ID && newName == removedFolder {
+	if to.id == fuse.FUSE_ROOT_ID && newName == removedDir {
 		return fuse.EPERM
 	}
 	var st unix.Stat_t
@@ -177,7 +177,7 @@ func (v *volume) Rename(_ <-chan struct{}, in *fuse.RenameIn, name, newName stri
 	c := change{about: []uint64{from.ino, to.ino, st.Ino}}
 	switch in.Flags {
 	case 0:
-		if err := v.takeAway(to, newName, &c); err != nil && !errors.Is(err, unix.ENOENT) {
+		if err := v.removeEntry(to, newName, &c); err != nil && !errors.Is(err, unix.ENOENT) {
 			return fuse.ToStatus(err)
 		}
 	case unix.RENAME_EXCHANGE:

@@ -20,11 +20,11 @@ import (
 // faults holds a disk's active faults.
 type faults struct {
 	mu  sync.Mutex
-	now atomic.Pointer[ills] // nil if there are none, which keeps that path cheap
+	now atomic.Pointer[activeFaults] // nil if there are none, which keeps that path cheap
 }
 
-// ills is a set of active faults that are healed together.
-type ills struct {
+// activeFaults is a set of active faults that are healed together.
+type activeFaults struct {
 	faults []Fault
 	healed chan struct{}
 }
@@ -38,7 +38,7 @@ func (f *faults) add(added Fault) error {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	next := &ills{faults: []Fault{added}, healed: make(chan struct{})}
+	next := &activeFaults{faults: []Fault{added}, healed: make(chan struct{})}
 	if old := f.now.Load(); old != nil {
 		next.faults, next.healed = slices.Concat(old.faults, next.faults), old.healed
 	}
@@ -59,7 +59,7 @@ func (f *faults) heal() {
 // v.power, which blocks power loss until the caller unlocks it.
 func (v *volume) begin(what Request, n *node, cancel <-chan struct{}, pid uint32) syscall.Errno {
 	losses := v.losses.Load()
-	errno := v.suffer(what, n, cancel, pid)
+	errno := v.applyFaults(what, n, cancel, pid)
 	v.power.RLock()
 	if losses != v.losses.Load() {
 		return unix.EINTR
@@ -67,17 +67,17 @@ func (v *volume) begin(what Request, n *node, cancel <-chan struct{}, pid uint32
 	return errno
 }
 
-func (v *volume) suffer(what Request, n *node, cancel <-chan struct{}, pid uint32) syscall.Errno {
-	ills := v.faults.now.Load()
-	if ills == nil {
+func (v *volume) applyFaults(what Request, n *node, cancel <-chan struct{}, pid uint32) syscall.Errno {
+	activeFaults := v.faults.now.Load()
+	if activeFaults == nil {
 		return 0
 	}
-	for _, f := range ills.faults {
+	for _, f := range activeFaults.faults {
 		if f.On != what || !v.concerns(f.Files, n) {
 			continue
 		}
 		v.failed.Add(1)
-		if !f.wait(ills.healed, cancel, pid) {
+		if !f.wait(activeFaults.healed, cancel, pid) {
 			return unix.EINTR
 		}
 		if f.Error != 0 {

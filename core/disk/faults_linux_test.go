@@ -18,9 +18,9 @@ import (
 // process can access it.
 func one(t testing.TB) (s *Server, d *Disk, seen string) {
 	t.Helper()
-	folder := t.TempDir()
-	s, inside := begin(t, Options{Folder: folder})
-	return s, s.Disk(folder), filepath.Join(inside, folder)
+	directory := t.TempDir()
+	s, inside := begin(t, Options{Folder: directory})
+	return s, s.Disk(directory), filepath.Join(inside, directory)
 }
 
 func check(t testing.TB, errs ...error) {
@@ -142,7 +142,7 @@ func TestDelayedAndHangingRequests(t *testing.T) {
 func TestBlockedProcessCanBeKilled(t *testing.T) {
 	s, d, seen := one(t)
 	check(t, steps(t, seen, "write a new"), d.Inject(Fault{On: Fsync, Hang: true}))
-	command := s.Inside(d.folder, "/bin/sh", "-c", "trap : TERM; exec sync a")
+	command := s.Inside(d.directory, "/bin/sh", "-c", "trap : TERM; exec sync a")
 	cmd := exec.Command(command[0], command[1:]...)
 	check(t, cmd.Start())
 	for hangs := false; !hangs; {
@@ -183,10 +183,10 @@ func TestSomeUnsyncedWritesSurvivePowerLoss(t *testing.T) {
 	for _, how := range []Survival{InOrder, AnyPages} {
 		results := map[string]bool{}
 		for seed := range uint64(8) {
-			folders := []Options{{Folder: t.TempDir()}, {Folder: t.TempDir()}}
-			s, inside := begin(t, folders...)
+			dirs := []Options{{Folder: t.TempDir()}, {Folder: t.TempDir()}}
+			s, inside := begin(t, dirs...)
 			var left []string
-			for _, o := range folders {
+			for _, o := range dirs {
 				name := filepath.Join(inside, o.Folder, "a")
 				f, err := os.Create(name)
 				check(t, err)

@@ -14,9 +14,9 @@ type journal struct {
 	first   uint64       // sequence number of changes[0]
 	changes []change
 	marks   map[uint64]mark // by inode
-	removed int             // descriptor of removedFolder
+	removed int             // descriptor of removedDir
 	count   uint64          // removals so far
-	links   tally           // links in removedFolder
+	links   tally           // links in removedDir
 }
 
 // mark locates the changes that involve an inode. Each field is a change's sequence number
@@ -134,9 +134,9 @@ func (j *journal) pending() int {
 	return len(j.changes)
 }
 
-// remove removes a directory entry by moving it to removedFolder, where it stays until the
+// remove removes a directory entry by moving it to removedDir, where it stays until the
 // removal is durable.
-func (j *journal) remove(parent *node, name string, ino uint64, folder bool) (undo func() error, settle func(), err error) {
+func (j *journal) remove(parent *node, name string, ino uint64, directory bool) (undo func() error, settle func(), err error) {
 	j.count++
 	kept := strconv.FormatUint(j.count, 10)
 	if err := unix.Renameat(parent.fd, name, j.removed, kept); err != nil {
@@ -151,7 +151,7 @@ func (j *journal) remove(parent *node, name string, ino uint64, folder bool) (un
 	settle = func() {
 		j.links.add(ino, -1)
 		flags := 0
-		if folder {
+		if directory {
 			flags = unix.AT_REMOVEDIR
 		}
 		_ = unix.Unlinkat(j.removed, kept, flags) // leftovers go when the data directory is removed

@@ -14,15 +14,15 @@ import (
 
 // cost measures the disk's overhead. It uses a child process, because this process could
 // not serve the disk while blocked on it.
-func (v *volume) cost(folder string) (c Cost, err error) {
+func (v *volume) cost(directory string) (c Cost, err error) {
 	fd, err := unix.FcntlInt(uintptr(v.below), unix.F_DUPFD_CLOEXEC, 0) // closed by below.Close
 	if err != nil {
 		return c, err
 	}
-	below := os.NewFile(uintptr(fd), folder)
+	below := os.NewFile(uintptr(fd), directory)
 	defer below.Close()
 	cmd := exec.Command("/proc/self/exe")
-	cmd.Args = []string{ProcessName, folder, "/proc/self/fd/3"}
+	cmd.Args = []string{ProcessName, directory, "/proc/self/fd/3"}
 	cmd.ExtraFiles = []*os.File{below}
 	cmd.Stderr = os.Stderr
 	said, err := cmd.Output()
@@ -41,12 +41,12 @@ const (
 )
 
 // compare writes to the directories in turn and prints the median latency of each.
-func compare(folders ...string) error {
+func compare(dirs ...string) error {
 	block := make([]byte, costSize)
-	times := make([][]time.Duration, len(folders))
-	files := make([]*os.File, len(folders))
-	for i, folder := range folders {
-		f, err := os.Create(filepath.Join(folder, fmt.Sprintf(".cost-%d", i)))
+	times := make([][]time.Duration, len(dirs))
+	files := make([]*os.File, len(dirs))
+	for i, directory := range dirs {
+		f, err := os.Create(filepath.Join(directory, fmt.Sprintf(".cost-%d", i)))
 		if err != nil {
 			return err
 		}

@@ -125,25 +125,25 @@ func TestStateAfterPowerLoss(t *testing.T) {
 	}
 	s, inside := begin(t, disks...)
 	for i, r := range rules {
-		folder := disks[i].Folder
+		directory := disks[i].Folder
 		t.Run(r.rule, func(t *testing.T) {
-			seen := filepath.Join(inside, folder)
+			seen := filepath.Join(inside, directory)
 			for step := range strings.SplitSeq(r.do, ", ") {
 				if err := perform(seen, strings.Fields(step)); err != nil {
 					t.Fatalf("%s: %v", step, err)
 				}
 			}
-			lost, err := s.Disk(folder).PowerLoss(Loss{})
+			lost, err := s.Disk(directory).PowerLoss(Loss{})
 			if err != nil {
 				t.Fatal(err)
 			}
 			if got := tree(t, seen); got != r.left {
 				t.Errorf("after %q: %q is left, want %q (%+v)", r.do, got, r.left, lost)
 			}
-			if err := os.RemoveAll(filepath.Join(folder, removedFolder)); err != nil {
+			if err := os.RemoveAll(filepath.Join(directory, removedDir)); err != nil {
 				t.Error(err)
 			}
-			if got := tree(t, folder); got != r.left {
+			if got := tree(t, directory); got != r.left {
 				t.Errorf("the disk shows %q, and the directory has %q", r.left, got)
 			}
 		})

@@ -58,9 +58,9 @@ func serve(in io.Reader, out io.WriteCloser) error {
 		return err
 	}
 	server.ServeConn(pipes{in, out})
-	for folder := range c.volumes {
+	for directory := range c.volumes {
 		// After a lazy unmount, current users keep access until this process exits.
-		_ = unix.Unmount(folder, unix.MNT_DETACH)
+		_ = unix.Unmount(directory, unix.MNT_DETACH)
 	}
 	return nil
 }
@@ -71,13 +71,13 @@ type control struct {
 	volumes map[string]*volume // by directory
 }
 
-func (c *control) volume(folder string) (*volume, error) {
+func (c *control) volume(directory string) (*volume, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if v := c.volumes[folder]; v != nil {
+	if v := c.volumes[directory]; v != nil {
 		return v, nil
 	}
-	return nil, fmt.Errorf("no fault injection disk is mounted on %s", folder)
+	return nil, fmt.Errorf("no fault injection disk is mounted on %s", directory)
 }
 
 // Mount mounts a disk over a directory.

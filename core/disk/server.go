@@ -119,12 +119,12 @@ func (s *Server) Close() error {
 
 // Inside wraps a command so that it runs in the disks' mount namespace, with folder as its
 // working directory. The wrapper execs the command, so the process ID stays the same.
-func (s *Server) Inside(folder string, command ...string) []string {
+func (s *Server) Inside(directory string, command ...string) []string {
 	// Change directory after entering: nsenter's own working directory is underneath the
 	// mount.
-	enter := []string{"nsenter", "--target", strconv.Itoa(s.pid), "--mount", "--", "/bin/sh", "-c", `cd -- "$0" && exec "$@"`, folder}
+	enter := []string{"nsenter", "--target", strconv.Itoa(s.pid), "--mount", "--", "/bin/sh", "-c", `cd -- "$0" && exec "$@"`, directory}
 	if s.foreign {
-		enter = []string{"/bin/sh", "-c", enterAsUser, folder, strconv.Itoa(s.pid)}
+		enter = []string{"/bin/sh", "-c", enterAsUser, directory, strconv.Itoa(s.pid)}
 	}
 	return append(enter, command...)
 }
@@ -138,12 +138,12 @@ case $(readlink -- "$program") in /proc/*) exec 9<"$program"; program=/proc/self
 exec nsenter --target "$server" --user --preserve-credentials --mount -- /bin/sh -c 'cd -- "$0" && exec "$@"' "$folder" "$program" "$@"`
 
 // Disk returns the disk mounted over a directory.
-func (s *Server) Disk(folder string) *Disk { return &Disk{s, folder} }
+func (s *Server) Disk(directory string) *Disk { return &Disk{s, directory} }
 
 // Disk is a handle to one of a server's disks.
 type Disk struct {
-	server *Server
-	folder string
+	server    *Server
+	directory string
 }
 
 // Order is the argument of an RPC to a disk.
@@ -156,7 +156,7 @@ type Order struct {
 
 func (d *Disk) tell(method string, o Order, answer any) error {
 	var err error
-	if o.Folder, err = filepath.Abs(d.folder); err != nil {
+	if o.Folder, err = filepath.Abs(d.directory); err != nil {
 		return err
 	}
 	return d.server.call(method, o, answer)

@@ -25,18 +25,18 @@ const nobody = "65534"
 // asNobody reruns the test as an unprivileged user with access to FUSE.
 func asNobody(t *testing.T) {
 	t.Helper()
-	folder, err := os.MkdirTemp("", "disk")
-	check(t, err, os.Chmod(folder, 0o777))
-	defer os.RemoveAll(folder)
-	device := filepath.Join(folder, "fuse")
+	directory, err := os.MkdirTemp("", "disk")
+	check(t, err, os.Chmod(directory, 0o777))
+	defer os.RemoveAll(directory)
+	device := filepath.Join(directory, "fuse")
 	check(t, unix.Mknod(device, unix.S_IFCHR|0o666, int(unix.Mkdev(10, 229))), os.Chmod(device, 0o666))
 	self, err := os.Open("/proc/self/exe")
 	check(t, err)
 	defer self.Close()
 	const become = `mount --bind "$0" /dev/fuse && exec setpriv --reuid "$1" --regid "$1" --clear-groups /proc/self/fd/3 -test.v -test.run "$2"`
 	cmd := exec.Command("/bin/sh", "-c", become, device, nobody, "^"+t.Name()+"$")
-	cmd.Env = append(os.Environ(), "TMPDIR="+folder)
-	cmd.Dir = folder
+	cmd.Env = append(os.Environ(), "TMPDIR="+directory)
+	cmd.Dir = directory
 	cmd.ExtraFiles = []*os.File{self}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNS}
 	said, err := cmd.CombinedOutput()
@@ -56,25 +56,25 @@ func self(variable string) *exec.Cmd {
 
 func TestProcessesInMountNamespace(t *testing.T) {
 	testenv.NeedFUSE(t)
-	folder := t.TempDir()
-	s, err := Start("", Options{Folder: folder})
+	directory := t.TempDir()
+	s, err := Start("", Options{Folder: directory})
 	check(t, err)
-	command := s.Inside(folder, "/bin/sh", "-c", "echo one >a && sync a && echo two >b && cat a b && pwd && id -u")
+	command := s.Inside(directory, "/bin/sh", "-c", "echo one >a && sync a && echo two >b && cat a b && pwd && id -u")
 	said, err := exec.Command(command[0], command[1:]...).CombinedOutput()
-	if want := fmt.Sprintf("one\ntwo\n%s\n%d\n", folder, os.Geteuid()); err != nil || string(said) != want {
+	if want := fmt.Sprintf("one\ntwo\n%s\n%d\n", directory, os.Geteuid()); err != nil || string(said) != want {
 		t.Errorf("%q, %v; want %q", said, err, want)
 	}
 	// Nodes that run the plugin's binary are started through a link like this one.
-	link := filepath.Join(folder, "link")
+	link := filepath.Join(directory, "link")
 	check(t, os.Symlink(fmt.Sprintf("/proc/%d/exe", os.Getpid()), link))
-	command = s.Inside(folder, link, "-test.run", "^$")
+	command = s.Inside(directory, link, "-test.run", "^$")
 	if said, err := exec.Command(command[0], command[1:]...).CombinedOutput(); err != nil {
 		t.Errorf("%v: %s", err, said)
 	}
 	check(t, os.Remove(link))
-	_, err = s.Disk(folder).PowerLoss(Loss{})
-	check(t, err, s.Close(), os.RemoveAll(filepath.Join(folder, removedFolder)))
-	if got := tree(t, folder); got != "a=one\n" {
+	_, err = s.Disk(directory).PowerLoss(Loss{})
+	check(t, err, s.Close(), os.RemoveAll(filepath.Join(directory, removedDir)))
+	if got := tree(t, directory); got != "a=one\n" {
 		t.Errorf("%q is left", got)
 	}
 	if os.Geteuid() == 0 {
@@ -86,9 +86,9 @@ func TestProcessesInMountNamespace(t *testing.T) {
 // node-like process in its namespace exit.
 func TestDisksAreCleanedUpAfterKill(t *testing.T) {
 	testenv.NeedFUSE(t)
-	folder := t.TempDir()
+	directory := t.TempDir()
 	owner := self("DISK_TEST_OWNER")
-	owner.Args = append(owner.Args, folder)
+	owner.Args = append(owner.Args, directory)
 	out, err := owner.StdoutPipe()
 	check(t, err)
 	_, err = owner.StdinPipe()
@@ -97,7 +97,7 @@ func TestDisksAreCleanedUpAfterKill(t *testing.T) {
 	check(t, err)
 	mounts, err := os.ReadFile("/proc/self/mounts")
 	check(t, err, owner.Process.Kill())
-	if strings.Contains(string(mounts), folder) {
+	if strings.Contains(string(mounts), directory) {
 		t.Errorf("the disk is to be seen by all:\n%s", mounts)
 	}
 	_ = owner.Wait() // it was killed
@@ -123,12 +123,12 @@ func zombie(pid string) bool {
 
 // own starts a disk server and a process in its namespace, prints their IDs and waits to
 // be killed.
-func own(folder string) error {
-	s, err := Start("", Options{Folder: folder})
+func own(directory string) error {
+	s, err := Start("", Options{Folder: directory})
 	if err != nil {
 		return err
 	}
-	command := s.Inside(folder, "sleep", "60")
+	command := s.Inside(directory, "sleep", "60")
 	node := exec.Command(command[0], command[1:]...)
 	node.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 	if err := node.Start(); err != nil {
@@ -146,10 +146,10 @@ func own(folder string) error {
 
 func TestRejectsInvalidDisk(t *testing.T) {
 	testenv.NeedFUSE(t)
-	for _, folder := range []string{"/nowhere", "/proc"} {
-		s, err := Start("", Options{Folder: folder})
+	for _, directory := range []string{"/nowhere", "/proc"} {
+		s, err := Start("", Options{Folder: directory})
 		if err == nil {
-			t.Errorf("%s is a disk: %v", folder, s.Close())
+			t.Errorf("%s is a disk: %v", directory, s.Close())
 			continue
 		}
 		t.Log(err)

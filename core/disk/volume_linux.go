@@ -41,9 +41,9 @@ type volume struct {
 	fsyncs, fsyncing, writes, written, failed, held atomic.Int64
 }
 
-// removedFolder holds removed entries until their removal is durable. It is in the
+// removedDir holds removed entries until their removal is durable. It is in the
 // underlying directory and is hidden from the disk's users.
-const removedFolder = ".removed-from-disk"
+const removedDir = ".removed-from-disk"
 
 // attributesFor is how long the kernel may cache a file's attributes.
 const attributesFor = time.Second
@@ -57,14 +57,14 @@ func mount(o Options) (*volume, error) {
 	if err := syscall.Fstat(fd, &st); err != nil {
 		return nil, err
 	}
-	if err := unix.Mkdirat(fd, removedFolder, 0o700); err != nil && !errors.Is(err, unix.EEXIST) {
+	if err := unix.Mkdirat(fd, removedDir, 0o700); err != nil && !errors.Is(err, unix.EEXIST) {
 		return nil, err
 	}
-	removed, err := unix.Openat(fd, removedFolder, unix.O_PATH|unix.O_DIRECTORY|unix.O_CLOEXEC, 0)
+	removed, err := unix.Openat(fd, removedDir, unix.O_PATH|unix.O_DIRECTORY|unix.O_CLOEXEC, 0)
 	if err != nil {
 		return nil, err
 	}
-	root := &node{id: fuse.FUSE_ROOT_ID, ino: st.Ino, fd: fd, folder: true, lookups: 1}
+	root := &node{id: fuse.FUSE_ROOT_ID, ino: st.Ino, fd: fd, directory: true, lookups: 1}
 	v := &volume{
 		RawFileSystem: fuse.NewDefaultRawFileSystem(),
 		dev:           st.Dev,
@@ -100,14 +100,14 @@ func (v *volume) counters() Counters {
 
 // node is a file or directory.
 type node struct {
-	id      uint64 // FUSE node ID
-	ino     uint64 // inode number in the underlying filesystem
-	fd      int    // O_PATH descriptor of the underlying file
-	folder  bool
-	lookups uint64 // kernel references; guarded by volume.mu
-	handles int    // open handles; guarded by volume.mu
-	gone    bool   // permanently unlinked; guarded by volume.mu
-	content content
+	id        uint64 // FUSE node ID
+	ino       uint64 // inode number in the underlying filesystem
+	fd        int    // O_PATH descriptor of the underlying file
+	directory bool
+	lookups   uint64 // kernel references; guarded by volume.mu
+	handles   int    // open handles; guarded by volume.mu
+	gone      bool   // permanently unlinked; guarded by volume.mu
+	content   content
 }
 
 // path returns a path to the node that stays valid across renames.
@@ -140,7 +140,7 @@ func (v *volume) find(parent *node, name string, out *fuse.EntryOut) (*node, err
 		_ = unix.Close(fd)
 	} else {
 		v.last++
-		n = &node{id: v.last, ino: st.Ino, fd: fd, folder: st.Mode&syscall.S_IFMT == syscall.S_IFDIR, content: content{held: &v.held}}
+		n = &node{id: v.last, ino: st.Ino, fd: fd, directory: st.Mode&syscall.S_IFMT == syscall.S_IFDIR, content: content{held: &v.held}}
 		v.nodes[n.id], v.inodes[n.ino] = n, n
 	}
 	n.lookups++
@@ -161,7 +161,7 @@ func (v *volume) describe(st *syscall.Stat_t, out *fuse.Attr) {
 // release frees a node that is unused and has no undo data. Directories stay open as long
 // as they exist, because undoing their changes needs the descriptor.
 func (v *volume) release(n *node) {
-	if n.lookups > 0 || n.handles > 0 || !n.gone && (n.folder || n.content.changed.Load()) {
+	if n.lookups > 0 || n.handles > 0 || !n.gone && (n.directory || n.content.changed.Load()) {
 		return
 	}
 	n.content.close()
@@ -197,7 +197,7 @@ func (v *volume) left(ino uint64) {
 
 // Lookup looks up a name in a directory.
 func (v *volume) Lookup(_ <-chan struct{}, in *fuse.InHeader, name string, out *fuse.EntryOut) fuse.Status {
-	if in.NodeId == fuse.FUSE_ROOT_ID && name == removedFolder {
+	if in.NodeId == fuse.FUSE_ROOT_ID && name == removedDir {
 		return fuse.ENOENT
 	}
 	v.journal.mu.RLock() // a rename takes several steps

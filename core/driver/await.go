@@ -12,9 +12,9 @@ import (
 
 const (
 	knockEvery = 50 * time.Millisecond
-	// externalPatience is the connect timeout for an external cluster, which should
+	// externalTimeout is the connect timeout for an external cluster, which should
 	// already be ready.
-	externalPatience = 10 * time.Second
+	externalTimeout = 10 * time.Second
 	// diagnoseWithin bounds the check of whether anything listens at the endpoints.
 	diagnoseWithin = 500 * time.Millisecond
 )
@@ -27,7 +27,7 @@ const (
 func (s Setup) Await(ctx context.Context, store, servers string, knock func(context.Context) error) error {
 	if s.External {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, externalPatience)
+		ctx, cancel = context.WithTimeout(ctx, externalTimeout)
 		defer cancel()
 	}
 	at := strings.Join(s.Endpoints, ", ")

@@ -186,7 +186,7 @@ func (e *engine) meet(ctx context.Context, stage int) (begins bool, err error) {
 	if e.Lead == nil {
 		return true, nil
 	}
-	memory, err := e.recollect()
+	memory, err := e.encodeVerifyState()
 	if err != nil {
 		return false, err
 	}

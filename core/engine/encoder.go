@@ -27,7 +27,7 @@ type encoder struct {
 	phase   int
 	observe func([]sample.Sample) // receives all samples of a phase and must not retain them; may be nil
 	looked  func(now time.Time)   // is called after each pass over the rings; may be nil
-	still   *standstills          // detects stalls; nil if they do not matter in this phase
+	still   *stallTracker         // detects stalls; nil if they do not matter in this phase
 	sent    []int64               // by thread, samples of this phase
 	flushed []time.Time           // by thread, when its last chunk was sent
 }

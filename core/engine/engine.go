@@ -64,8 +64,8 @@ type engine struct {
 	cancel     context.CancelCauseFunc // ends the run
 	hung       []int                   // threads that did not return after being stopped
 
-	heard    *heard // the watchers' results for the latest phase; nil if it had no watchers
-	missed   int64  // changes that watches reported as missed
+	received *received // the watchers' results for the latest phase; nil if it had no watchers
+	missed   int64     // changes that watches reported as missed
 	warnings []record.Warning
 
 	incidents incidents
@@ -329,8 +329,8 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	}
 	encoder.still = nil
 	if !phase.Warmup && stage.Try == 0 {
-		encoder.still = newStandstills(e.zero, e.began)
-		encoder.still.suffers, encoder.still.clock = phase.Faulty, e.Turns.stopwatch()
+		encoder.still = newStallTracker(e.zero, e.began)
+		encoder.still.hasFaults, encoder.still.clock = phase.Faulty, e.Turns.stopwatch()
 		if e.hops.store != nil {
 			e.hops.begin(encoder)
 		}
@@ -384,7 +384,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		watching.whileFaultsEnd(ctx)
 	}
 	if phase.Watchers > 0 && len(e.hung) == 0 && ctx.Err() == nil {
-		e.heard = watching.heard()
+		e.received = watching.received()
 	}
 	return ended, nil
 }

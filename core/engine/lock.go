@@ -104,13 +104,13 @@ func (r *recipe) queued(prefix string) claim {
 }
 
 // queue joins the queue below a prefix, and returns once the thread's key is the first.
-func (r *recipe) queue(ctx context.Context, folder string) (place string, err error) {
-	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(folder+"n-"), nil)
+func (r *recipe) queue(ctx context.Context, keyPrefix string) (place string, err error) {
+	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(keyPrefix+"n-"), nil)
 	if err != nil {
 		return place, step("join the queue", err)
 	}
 	for {
-		places, err := r.session.List(ctx, []byte(folder))
+		places, err := r.session.List(ctx, []byte(keyPrefix))
 		if err != nil {
 			return place, step("list the queue", err)
 		}

@@ -200,7 +200,7 @@ func (b *readBack) readKeys(ctx context.Context) journal.Totals {
 func (b *readBack) readerAfter(last int, key journal.Key) int {
 	for step := 1; step <= len(b.readers); step++ {
 		next := (last + step) % len(b.readers)
-		if r := b.readers[next]; !r.away.Load() && (key.Acknowledged == 0 || key.Values[0].Thread != r.worker.thread) {
+		if r := b.readers[next]; !r.gaveUp.Load() && (key.Acknowledged == 0 || key.Values[0].Thread != r.worker.thread) {
 			return next
 		}
 	}

@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	readBackAway  = 10 * time.Second      // time for a session to find a node that responds
-	readBackLate  = 2 * time.Second       // time for a session with stale reads to catch up
-	readBackPause = 20 * time.Millisecond // pause before a request is repeated
+	readBackGiveUp = 10 * time.Second      // time for a session to find a node that responds
+	readBackLate   = 2 * time.Second       // time for a session with stale reads to catch up
+	readBackPause  = 20 * time.Millisecond // pause before a request is repeated
 )
 
 // reader is a thread's session during one read-back.
@@ -28,14 +28,14 @@ type reader struct {
 	worker   *worker
 	found    findings
 
-	away       atomic.Bool // no node responded for readBackAway, so the reader has given up
+	gaveUp     atomic.Bool // no node responded for readBackGiveUp, so the reader has given up
 	late       bool        // the deadline passed before all keys were read
 	staleUntil time.Time   // a read that returns a wrong value is repeated until this time
 }
 
 // readAll checks keys until a deadline, if there is one.
 func (r *reader) readAll(ctx context.Context, keys []journal.Key, deadline time.Time) {
-	for pipeline := r.worker.ahead != nil; len(keys) > 0 && ctx.Err() == nil && !r.away.Load(); {
+	for pipeline := r.worker.ahead != nil; len(keys) > 0 && ctx.Err() == nil && !r.gaveUp.Load(); {
 		if !deadline.IsZero() && time.Now().After(deadline) {
 			r.late = true
 			return
@@ -90,7 +90,7 @@ func (r *reader) read(ctx context.Context, key journal.Key) {
 		switch {
 		case !answered:
 			r.found.failure = cmp.Or(r.found.failure, fmt.Sprintf("%s could not be read: %v", key.Name, err))
-			r.away.Store(unanswered(err))
+			r.gaveUp.Store(unanswered(err))
 			return
 		case wrong == "" || !r.awaitFresh():
 			r.count(key, wrong)
@@ -135,14 +135,14 @@ func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, 
 // list checks that the number of keys below a prefix is in the expected range, and reports
 // whether it could list them.
 func (r *reader) list(ctx context.Context, d journal.Directory) bool {
-	for ctx.Err() == nil && !r.away.Load() {
+	for ctx.Err() == nil && !r.gaveUp.Load() {
 		var keys []string
 		err := r.answered(ctx, func() (err error) {
 			keys, err = r.worker.session.List(ctx, []byte(d.Prefix))
 			return err
 		})
 		if err != nil {
-			r.away.Store(unanswered(err))
+			r.gaveUp.Store(unanswered(err))
 			break
 		}
 		n := int64(len(keys))
@@ -164,7 +164,7 @@ func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 // answered repeats a request while no node responds. After a fault a session may still be
 // reconnecting although all nodes are ready, and giving up then would hide a lost write.
 func (r *reader) answered(ctx context.Context, ask func() error) error {
-	for giveUp := time.Now().Add(readBackAway); ; time.Sleep(readBackPause) {
+	for giveUp := time.Now().Add(readBackGiveUp); ; time.Sleep(readBackPause) {
 		err := ask()
 		r.verifier.work.Add(1)
 		if !unanswered(err) || ctx.Err() != nil || time.Now().After(giveUp) {

@@ -184,18 +184,18 @@ func (r *recipe) expire(ctx context.Context, key []byte) {
 // enterAndLeave passes a double barrier: all threads enter before any goes on,
 // and all leave before any goes on (Hunt et al., 2010).
 func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
-	folder := string(key)
-	own := fmt.Appendf(nil, "%st%d", folder, r.thread)
-	open := strings.TrimSuffix(folder, "/") + "-open"
+	keyPrefix := string(key)
+	own := fmt.Appendf(nil, "%st%d", keyPrefix, r.thread)
+	open := strings.TrimSuffix(keyPrefix, "/") + "-open"
 	err := step("create the participant's key", r.able.ephemeral.CreateEphemeral(ctx, own, nil))
 	if err == nil {
-		err = r.awaitAll(ctx, folder, open)
+		err = r.awaitAll(ctx, keyPrefix, open)
 	}
 	if !r.part(sample.OpBarrierEnter, err) {
 		return
 	}
 	if err = step("delete the participant's key", r.session.Delete(ctx, own)); err == nil {
-		err = r.awaitNone(ctx, folder)
+		err = r.awaitNone(ctx, keyPrefix)
 	}
 	if r.part(sample.OpBarrierLeave, err) && r.thread == 0 {
 		_ = r.session.Delete(ctx, []byte(open)) // a later round uses a different key
@@ -204,8 +204,8 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 
 // awaitAll returns once all threads have entered. A thread that sees them all opens the
 // barrier for the others.
-func (r *recipe) awaitAll(ctx context.Context, folder, open string) error {
-	entered, err := r.session.List(ctx, []byte(folder))
+func (r *recipe) awaitAll(ctx context.Context, keyPrefix, open string) error {
+	entered, err := r.session.List(ctx, []byte(keyPrefix))
 	if err != nil {
 		return step("list the barrier's participants", err)
 	}
@@ -219,9 +219,9 @@ func (r *recipe) awaitAll(ctx context.Context, folder, open string) error {
 }
 
 // awaitNone returns once all threads have left.
-func (r *recipe) awaitNone(ctx context.Context, folder string) error {
+func (r *recipe) awaitNone(ctx context.Context, keyPrefix string) error {
 	for {
-		left, err := r.session.List(ctx, []byte(folder))
+		left, err := r.session.List(ctx, []byte(keyPrefix))
 		if err != nil || len(left) == 0 {
 			return step("list the remaining participants", err)
 		}

@@ -12,20 +12,20 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// A stall is a period of at least standstillLeast in which no operation ended. For the
-// store it must also last standstillTimes the median latency, so that slow operations do
-// not count as stalls. Time is divided into steps of standstillStep.
+// A stall is a period of at least stallMinDuration in which no operation ended. For the
+// store it must also last stallFactor times the median latency, so that slow operations do
+// not count as stalls. Time is divided into steps of stallStep.
 const (
-	standstillLeast = time.Second
-	standstillTimes = 10
-	standstillStep  = 10 * time.Millisecond
-	standstillMost  = 1 << 23 // most steps tracked, about 23 hours
+	stallMinDuration = time.Second
+	stallFactor      = 10
+	stallStep        = 10 * time.Millisecond
+	stallMaxSteps    = 1 << 23 // most steps tracked, about 23 hours
 )
 
-// standstills detects stalls in a phase. It uses the samples, and also late wake-ups of
+// stallTracker detects stalls in a phase. It uses the samples, and also late wake-ups of
 // the encoder, which show that the whole process was suspended. It adds no work to the
 // threads. Only the encoder's goroutine uses it.
-type standstills struct {
+type stallTracker struct {
 	zero      time.Time     // the run start
 	began     time.Duration // the phase start
 	ended     []uint64      // a bit for each step in which an operation ended
@@ -33,13 +33,13 @@ type standstills struct {
 	latencies [65]int64     // histogram by the bit length of the latency
 	looked    time.Duration // time of the encoder's last poll
 	late      []gap         // periods in which the encoder overslept
-	suffers   bool          // faults are injected, so store stalls are expected
+	hasFaults bool          // faults are injected, so store stalls are expected
 
 	clock *protocol.Stopwatch // replaces zero in a paired run; else nil
 }
 
 // at returns the current time on the run's clock.
-func (s *standstills) at(now time.Time) time.Duration {
+func (s *stallTracker) at(now time.Time) time.Duration {
 	if s.clock != nil {
 		return s.clock.Elapsed()
 	}
@@ -51,24 +51,24 @@ type gap struct{ from, until time.Duration }
 
 func (g gap) long() time.Duration { return g.until - g.from }
 
-func newStandstills(zero time.Time, began time.Duration) *standstills {
-	return &standstills{zero: zero, began: began, looked: began}
+func newStallTracker(zero time.Time, began time.Duration) *stallTracker {
+	return &stallTracker{zero: zero, began: began, looked: began}
 }
 
 // look records a poll of the encoder, which had meant to sleep for slept.
-func (s *standstills) look(now, slept time.Duration) {
-	if g := (gap{s.looked, now}); g.long() >= standstillLeast+slept {
+func (s *stallTracker) look(now, slept time.Duration) {
+	if g := (gap{s.looked, now}); g.long() >= stallMinDuration+slept {
 		s.late = append(s.late, g)
 	}
 	s.looked = now
 }
 
-func (s *standstills) observe(samples []sample.Sample) {
+func (s *stallTracker) observe(samples []sample.Sample) {
 	for i := range samples {
 		o := &samples[i]
 		s.latencies[bits.Len64(uint64(o.Latency))]++
 		from, to := s.step(o.Intended), s.step(o.End())
-		if to >= standstillMost {
+		if to >= stallMaxSteps {
 			continue
 		}
 		for to/64 >= len(s.ended) {
@@ -82,12 +82,12 @@ func (s *standstills) observe(samples []sample.Sample) {
 }
 
 // step returns the index of the step that contains a time since the run start.
-func (s *standstills) step(at int64) int {
-	return max(0, int((time.Duration(at)-s.began)/standstillStep))
+func (s *stallTracker) step(at int64) int {
+	return max(0, int((time.Duration(at)-s.began)/stallStep))
 }
 
 // usual returns the median latency, rounded up to a power of two.
-func (s *standstills) usual() time.Duration {
+func (s *stallTracker) usual() time.Duration {
 	var all, below int64
 	for _, n := range s.latencies {
 		all += n
@@ -101,9 +101,9 @@ func (s *standstills) usual() time.Duration {
 }
 
 // find returns the stalls of the load generator, and those of the store or the network.
-func (s *standstills) find() (client, store []gap) {
-	least := max(standstillLeast, standstillTimes*s.usual())
-	for _, g := range s.runs(func(word int) uint64 { return ^s.ended[word] }, standstillLeast) {
+func (s *stallTracker) find() (client, store []gap) {
+	least := max(stallMinDuration, stallFactor*s.usual())
+	for _, g := range s.runs(func(word int) uint64 { return ^s.ended[word] }, stallMinDuration) {
 		if slices.ContainsFunc(s.late, func(late gap) bool { return min(late.until, g.until)-max(late.from, g.from) > g.long()/2 }) {
 			client = append(client, g)
 		}
@@ -117,7 +117,7 @@ func (s *standstills) find() (client, store []gap) {
 }
 
 // runs returns the periods, no shorter than least, in which every step has its bit set.
-func (s *standstills) runs(bit func(word int) uint64, least time.Duration) (gaps []gap) {
+func (s *stallTracker) runs(bit func(word int) uint64, least time.Duration) (gaps []gap) {
 	from := -1
 	for step := range 64*len(s.ended) + 1 {
 		if step < 64*len(s.ended) && bit(step/64)>>(step%64)&1 == 1 {
@@ -126,7 +126,7 @@ func (s *standstills) runs(bit func(word int) uint64, least time.Duration) (gaps
 			}
 			continue
 		}
-		g := gap{s.began + time.Duration(max(from, 0))*standstillStep, s.began + time.Duration(step)*standstillStep}
+		g := gap{s.began + time.Duration(max(from, 0))*stallStep, s.began + time.Duration(step)*stallStep}
 		if from >= 0 && g.long() >= least {
 			gaps = append(gaps, g)
 		}
@@ -136,7 +136,7 @@ func (s *standstills) runs(bit func(word int) uint64, least time.Duration) (gaps
 }
 
 // warnings reports the stalls of a phase, which ended at the given time.
-func (s *standstills) warnings(phase string, ended time.Duration) (warnings []record.Warning) {
+func (s *stallTracker) warnings(phase string, ended time.Duration) (warnings []record.Warning) {
 	client, store := s.find()
 	if len(client) > 0 {
 		var total time.Duration
@@ -147,7 +147,7 @@ func (s *standstills) warnings(phase string, ended time.Duration) (warnings []re
 		warnings = append(warnings, warning.GeneratorStalled.New(warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
 			warning.Int("stalls", len(client)).If(len(client) > 1), warning.Fraction(float64(total)/float64(max(ended-s.began, total)))))
 	}
-	if len(store) > 0 && !s.suffers {
+	if len(store) > 0 && !s.hasFaults {
 		g := longest(store)
 		warnings = append(warnings, warning.StoreStalled.New(warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
 			warning.Int("stalls", len(store)).If(len(store) > 1)))

@@ -66,7 +66,7 @@ func TestStallIsDetectedWithoutOtherWarnings(t *testing.T) {
 		},
 	}
 	for name, c := range cases {
-		still := newStandstills(time.Now(), s)
+		still := newStallTracker(time.Now(), s)
 		for _, samples := range c.threads {
 			still.observe(samples)
 		}

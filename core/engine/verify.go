@@ -27,8 +27,8 @@ const (
 // acknowledged.
 type verifier struct {
 	*engine
-	others           []*memory // verification state of the other load generators' threads
-	expiredElsewhere bool      // a session of another load generator has expired
+	others          []*memory // verification state of the other load generators' threads
+	expiredRemotely bool      // a session of another load generator has expired
 
 	// The last read-back that passed covered the stages before passedUntil, which had
 	// passedKeys keys.
@@ -49,8 +49,8 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 	if err := v.gather(ctx, index); err != nil {
 		return err
 	}
-	if v.heard != nil && ctx.Err() == nil {
-		if err := v.outbox.Put(protocol.Verdict(index, v.heard.verdict())); err != nil {
+	if v.received != nil && ctx.Err() == nil {
+		if err := v.outbox.Put(protocol.Verdict(index, v.received.verdict())); err != nil {
 			return err
 		}
 	}
@@ -142,7 +142,7 @@ const keysHaveExpired = "sessions expired, which deleted their ephemeral keys"
 // keysExpired reports whether the store may have deleted ephemeral keys because a session
 // expired.
 func (v *verifier) keysExpired() bool {
-	return (v.incidents.expired() || v.expiredElsewhere) && slices.ContainsFunc(v.Load.Ops(), sample.Op.Ephemeral)
+	return (v.incidents.expired() || v.expiredRemotely) && slices.ContainsFunc(v.Load.Ops(), sample.Op.Ephemeral)
 }
 
 // sequence checks for duplicate or out-of-order sequence numbers.

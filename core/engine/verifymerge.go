@@ -12,12 +12,12 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// recollection is a load generator's verification state, as sent to the load generator of
+// verifyState is a load generator's verification state, as sent to the load generator of
 // thread 0. That one verifies for all of them, because any of them may have written a key.
-type recollection struct {
+type verifyState struct {
 	Expired  bool // a session has expired
 	Memories []recalled
-	Heard    *heard // the watchers' results; nil if the phase had no watchers
+	Heard    *received // the watchers' results; nil if the phase had no watchers
 }
 
 type recalled struct {
@@ -27,13 +27,13 @@ type recalled struct {
 	Unfilled int64
 }
 
-// recollect encodes the verification state for the load generator of thread 0. It returns
+// encodeVerifyState encodes the verification state for the load generator of thread 0. It returns
 // nil on that load generator, and if nothing is verified.
-func (e *engine) recollect() ([]byte, error) {
-	if e.Verify == load.VerifyNone && e.heard == nil || e.own.First == 0 {
+func (e *engine) encodeVerifyState() ([]byte, error) {
+	if e.Verify == load.VerifyNone && e.received == nil || e.own.First == 0 {
 		return nil, nil
 	}
-	r := recollection{Expired: e.incidents.expired(), Heard: e.heard}
+	r := verifyState{Expired: e.incidents.expired(), Heard: e.received}
 	for _, w := range e.workers {
 		r.Memories = append(r.Memories, recalled{w.thread, w.journal, w.history, w.unfilled})
 	}
@@ -55,15 +55,15 @@ func (v *verifier) gather(ctx context.Context, stage int) error {
 	if err != nil {
 		return nil //nolint:nilerr // the run was stopped, and nothing more is checked
 	}
-	v.others, v.expiredElsewhere = nil, false
+	v.others, v.expiredRemotely = nil, false
 	for _, m := range memories {
-		var r recollection
+		var r verifyState
 		if err := gob.NewDecoder(bytes.NewReader(m.Data)).Decode(&r); err != nil {
 			return fmt.Errorf("decode another load generator's verification state: %w", err)
 		}
-		v.expiredElsewhere = v.expiredElsewhere || r.Expired
-		if v.heard != nil && r.Heard != nil {
-			v.heard.add(*r.Heard)
+		v.expiredRemotely = v.expiredRemotely || r.Expired
+		if v.received != nil && r.Heard != nil {
+			v.received.add(*r.Heard)
 		}
 		for _, t := range r.Memories {
 			if t.Journal == nil && v.Verify != load.VerifyNone {

@@ -40,9 +40,9 @@ type watcher struct {
 	disorder     string
 	broke        atomic.Bool // the watch ended unexpectedly
 
-	suffering *suffering // nil unless the phase injects faults
-	latest    time.Duration
-	failed    failures
+	watchResume *watchResume // nil unless the phase injects faults
+	latest      time.Duration
+	failed      failures
 }
 
 // told is a received event.
@@ -58,22 +58,22 @@ type stamp struct {
 }
 
 // watch establishes the watch. It is called before the threads of a phase start.
-func (w *watcher) watch(ctx context.Context, folder []byte, suffers bool) error {
+func (w *watcher) watch(ctx context.Context, keyPrefix []byte, hasFaults bool) error {
 	ctx, w.cancel = context.WithCancel(ctx)
 	w.told.Store(0)
 	w.missed.Store(0)
 	w.broke.Store(false)
-	w.waiting, w.disorder, w.last, w.over, w.latest, w.suffering = nil, "", nil, make(chan struct{}), 0, nil
-	if suffers {
-		w.suffering = w.suffer(ctx, folder)
+	w.waiting, w.disorder, w.last, w.over, w.latest, w.watchResume = nil, "", nil, make(chan struct{}), 0, nil
+	if hasFaults {
+		w.watchResume = w.newWatchResume(ctx, keyPrefix)
 	}
 	if e := w.engine; e.Load.Keys.Count*len(e.watchers) <= watchLastKeys {
 		w.last = make(map[string]stamp, e.Load.Keys.Count)
 	}
 	var err error
-	if w.events, err = w.able.watcher.Watch(ctx, folder); err != nil {
+	if w.events, err = w.able.watcher.Watch(ctx, keyPrefix); err != nil {
 		w.cancel()
-		return fmt.Errorf("watcher %d: watch %s: %w", w.number, folder, err)
+		return fmt.Errorf("watcher %d: watch %s: %w", w.number, keyPrefix, err)
 	}
 	return nil
 }
@@ -116,7 +116,7 @@ func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
 	if !ok || thread >= len(w.engine.acks) {
 		return // a deletion, or a value too small to identify its write
 	}
-	w.hearOf(thread, write)
+	w.markReceived(thread, write)
 	now := stamp{thread, write}
 	w.waiting = append(w.waiting, told{now, at})
 	if w.last == nil {
@@ -184,10 +184,10 @@ func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
 	}
 	var group errgroup.Group
 	group.SetLimit(openAtOnce)
-	folder := e.workers[0].operations.Folder()
+	keyPrefix := e.workers[0].operations.Folder()
 	watchers := e.firstWatchers(n)
 	for _, w := range watchers {
-		group.Go(func() error { return w.watch(ctx, folder, phase.Faulty) })
+		group.Go(func() error { return w.watch(ctx, keyPrefix, phase.Faulty) })
 	}
 	err := group.Wait()
 	if err != nil {
@@ -215,13 +215,13 @@ type watching struct {
 	engine    *engine
 	watchers  []*watcher
 	following sync.WaitGroup
-	suffers   bool // the phase injects faults
+	hasFaults bool // the phase injects faults
 }
 
 // startWatching starts receiving events on the established watches of a phase.
 func (e *engine) startWatching(phase load.Phase) *watching {
-	on := &watching{engine: e, watchers: e.firstWatchers(phase.Watchers), suffers: phase.Faulty}
-	e.heard = nil
+	on := &watching{engine: e, watchers: e.firstWatchers(phase.Watchers), hasFaults: phase.Faulty}
+	e.received = nil
 	for _, w := range on.watchers {
 		on.following.Go(w.follow)
 	}
@@ -249,7 +249,7 @@ func (on *watching) stop(ctx context.Context, ended time.Duration) {
 		close(w.over)
 	}
 	on.following.Wait()
-	if on.suffers && ctx.Err() == nil && len(on.engine.hung) == 0 {
+	if on.hasFaults && ctx.Err() == nil && len(on.engine.hung) == 0 {
 		on.missRest(ended)
 	}
 }
@@ -260,12 +260,12 @@ func (on *watching) await(ctx context.Context, watchers []*watcher) {
 	changes := all.Acknowledged
 	var last []int64 // by thread, the last acknowledged write
 	switch {
-	case on.suffers && on.engine.guarantees.WatchCoalesces:
+	case on.hasFaults && on.engine.guarantees.WatchCoalesces:
 		changes += all.Doubtful // otherwise their events could stand in for ones still in flight
-	case on.suffers:
+	case on.hasFaults:
 		last = lastOf(on.engine.acks)
 	}
-	complete := func(w *watcher) bool { return w.told.Load()+w.missed.Load() >= changes && w.heardOf(last) }
+	complete := func(w *watcher) bool { return w.told.Load()+w.missed.Load() >= changes && w.hasReceived(last) }
 	deadline := time.Now().Add(watchGrace)
 	for _, w := range watchers {
 		for !complete(w) && time.Now().Before(deadline) && ctx.Err() == nil {

@@ -15,43 +15,43 @@ import (
 // watchAgainAfter is the pause between attempts to re-establish a watch.
 const watchAgainAfter = 20 * time.Millisecond
 
-// suffering is a watcher's extra state in a phase with fault injection. The watch may end
+// watchResume is a watcher's extra state in a phase with fault injection. The watch may end
 // together with its node, and is then re-established. Each event that the watcher misses
 // is recorded as a failed watch operation.
-type suffering struct {
+type watchResume struct {
 	renew func() (<-chan driver.WatchEvent, error)
 	ended <-chan struct{} // closed when the watch is cancelled
 
 	// next holds, by thread, the number after the last write that was recorded, or 0 if
 	// there is none. It is nil if values do not identify their write.
-	next  []int64
-	heard []atomic.Int64 // like next, but updated as soon as an event arrives
+	next     []int64
+	received []atomic.Int64 // like next, but updated as soon as an event arrives
 }
 
-func (w *watcher) suffer(ctx context.Context, folder []byte) *suffering {
-	s := &suffering{ended: ctx.Done(), renew: func() (<-chan driver.WatchEvent, error) { return w.able.watcher.Watch(ctx, folder) }}
+func (w *watcher) newWatchResume(ctx context.Context, keyPrefix []byte) *watchResume {
+	s := &watchResume{ended: ctx.Done(), renew: func() (<-chan driver.WatchEvent, error) { return w.able.watcher.Watch(ctx, keyPrefix) }}
 	if w.engine.Load.Values.Stamped() {
-		s.next, s.heard = make([]int64, w.engine.Threads), make([]atomic.Int64, w.engine.Threads)
+		s.next, s.received = make([]int64, w.engine.Threads), make([]atomic.Int64, w.engine.Threads)
 	}
 	return s
 }
 
-// hearOf records that the watcher has received the event for a write.
-func (w *watcher) hearOf(thread int, write int64) {
-	if w.suffering != nil && w.suffering.heard != nil {
-		heard := &w.suffering.heard[thread]
-		heard.Store(max(heard.Load(), write+1))
+// markReceived records that the watcher has received the event for a write.
+func (w *watcher) markReceived(thread int, write int64) {
+	if w.watchResume != nil && w.watchResume.received != nil {
+		received := &w.watchResume.received[thread]
+		received.Store(max(received.Load(), write+1))
 	}
 }
 
-// heardOf reports whether, for every thread, the watcher has received writes[thread] or a
+// hasReceived reports whether, for every thread, the watcher has received writes[thread] or a
 // later write.
-func (w *watcher) heardOf(writes []int64) bool {
-	if w.suffering == nil || w.suffering.heard == nil {
+func (w *watcher) hasReceived(writes []int64) bool {
+	if w.watchResume == nil || w.watchResume.received == nil {
 		return true
 	}
 	for thread, write := range writes {
-		if w.suffering.heard[thread].Load() <= write {
+		if w.watchResume.received[thread].Load() <= write {
 			return false
 		}
 	}
@@ -76,11 +76,11 @@ func lastOf(acks []*acks) []int64 {
 // watchAgain re-establishes a watch that has ended during fault injection. It retries
 // until the store accepts the watch.
 func (w *watcher) watchAgain() {
-	if w.suffering == nil {
+	if w.watchResume == nil {
 		return
 	}
 	for {
-		events, err := w.suffering.renew()
+		events, err := w.watchResume.renew()
 		if err == nil {
 			w.events = events
 			return
@@ -88,7 +88,7 @@ func (w *watcher) watchAgain() {
 		select {
 		case <-w.over:
 			return
-		case <-w.suffering.ended:
+		case <-w.watchResume.ended:
 			return
 		case <-time.After(watchAgainAfter):
 		}
@@ -98,18 +98,18 @@ func (w *watcher) watchAgain() {
 // missBefore records the thread's earlier unseen writes as missed when event t arrives.
 // They cannot arrive later, because events are delivered in order.
 func (w *watcher) missBefore(t told) {
-	if w.suffering == nil || w.suffering.next == nil {
+	if w.watchResume == nil || w.watchResume.next == nil {
 		return
 	}
 	if !w.engine.guarantees.WatchCoalesces {
 		w.missUntil(t.thread, t.write, t.at)
 	}
-	w.suffering.next[t.thread] = max(w.suffering.next[t.thread], t.write+1)
+	w.watchResume.next[t.thread] = max(w.watchResume.next[t.thread], t.write+1)
 }
 
 // missUntil records a thread's unseen writes with numbers below before as missed.
 func (w *watcher) missUntil(thread int, before int64, at time.Duration) {
-	for write := max(w.suffering.next[thread], w.engine.acks[thread].first.Load()); write < before; write++ {
+	for write := max(w.watchResume.next[thread], w.engine.acks[thread].first.Load()); write < before; write++ {
 		w.miss(thread, write, at)
 	}
 }
@@ -138,12 +138,12 @@ func (on *watching) missRest(ended time.Duration) {
 	}
 	for _, w := range on.watchers {
 		until := max(ended, w.latest)
-		for thread := range w.suffering.next {
+		for thread := range w.watchResume.next {
 			if !coalesces {
 				w.missUntil(thread, acks[thread].next.Load(), until)
 			}
 		}
-		if w.last == nil || w.suffering.next == nil {
+		if w.last == nil || w.watchResume.next == nil {
 			continue
 		}
 		for key, write := range last {
@@ -170,7 +170,7 @@ func (w *watcher) toldSince(key string, write ledger.Write) bool {
 // measured.
 func (on *watching) whileFaultsEnd(ctx context.Context) {
 	for _, w := range on.watchers {
-		on.following.Go(w.hear)
+		on.following.Go(w.receiveUnmeasured)
 	}
 	on.engine.recovered(ctx)
 	if len(on.watchers) > 0 {
@@ -180,11 +180,11 @@ func (on *watching) whileFaultsEnd(ctx context.Context) {
 	on.following.Wait()
 }
 
-// hear receives events without recording samples, until the watch ends.
-func (w *watcher) hear() {
+// receiveUnmeasured receives events without recording samples, until the watch ends.
+func (w *watcher) receiveUnmeasured() {
 	for {
 		select {
-		case <-w.suffering.ended:
+		case <-w.watchResume.ended:
 			return
 		case e, ok := <-w.events:
 			switch {
@@ -204,7 +204,7 @@ func (w *watcher) hear() {
 // cancelled reports whether the engine has ended the watch deliberately.
 func (w *watcher) cancelled() bool {
 	select {
-	case <-w.suffering.ended:
+	case <-w.watchResume.ended:
 		return true
 	default:
 		return false

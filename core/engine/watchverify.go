@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// heard summarizes the events that watchers received in a phase.
-type heard struct {
+// received summarizes the events that watchers received in a phase.
+type received struct {
 	Watchers     int
 	Told, Missed int64  // changes received and missed, summed over all watchers
 	Changes      int64  // acknowledged changes
@@ -17,14 +17,14 @@ type heard struct {
 }
 
 // add merges in the results of another load generator.
-func (h *heard) add(other heard) {
+func (h *received) add(other received) {
 	h.Watchers += other.Watchers
 	h.Told += other.Told
 	h.Missed += other.Missed
 	h.Broken = cmp.Or(h.Broken, other.Broken)
 }
 
-func (h *heard) verdict() record.Verdict {
+func (h *received) verdict() record.Verdict {
 	v := record.Verdict{Property: propertyWatch, Result: record.Held, Checked: h.Told}
 	v.Detail = fmt.Sprintf("%d watchers received %d events in total and missed %d; %d were expected per watcher", h.Watchers, h.Told, h.Missed, h.Changes)
 	if h.Broken != "" {
@@ -33,13 +33,13 @@ func (h *heard) verdict() record.Verdict {
 	return v
 }
 
-// heard checks the watch guarantee: each watcher must have received every change in order,
+// received checks the watch guarantee: each watcher must have received every change in order,
 // or the last change of every key if the driver declares that watches coalesce.
-func (on *watching) heard() *heard {
+func (on *watching) received() *received {
 	changes := on.changes()
 	least, most := changes.Acknowledged, changes.Acknowledged+changes.Doubtful
 	coalesces := on.engine.guarantees.WatchCoalesces
-	h := &heard{Watchers: len(on.watchers), Changes: least}
+	h := &received{Watchers: len(on.watchers), Changes: least}
 	violate := func(format string, args ...any) {
 		if h.Broken == "" {
 			h.Broken = fmt.Sprintf(format, args...)
@@ -54,7 +54,7 @@ func (on *watching) heard() *heard {
 			violate("watcher %d: %s", w.number, w.disorder)
 		case told+missed > most:
 			violate("watcher %d received %d events and missed %d, but there were only %d changes", w.number, told, missed, most)
-		case on.suffers && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
+		case on.hasFaults && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
 			continue
 		case !coalesces && told+missed < least:
 			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged%s", w.number, told, missed, least, w.why())

@@ -165,13 +165,13 @@ func orEmpty(m map[string]string) map[string]string {
 // unknown.
 type summary struct {
 	*record.Summary
-	elsewhere bool
+	isImported bool
 }
 
-func (s *summary) number(n int64) value { return given(integerOf(n), n != 0 || !s.elsewhere) }
+func (s *summary) number(n int64) value { return given(integerOf(n), n != 0 || !s.isImported) }
 
 // errorsKnown reports whether the number of failed operations is known.
-func (s *summary) errorsKnown() bool { return s.Ops+s.Errors > 0 || !s.elsewhere }
+func (s *summary) errorsKnown() bool { return s.Ops+s.Errors > 0 || !s.isImported }
 
 // latency returns a latency value, or null if no operation succeeded.
 func (s *summary) latency(ns int64) value {

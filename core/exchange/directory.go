@@ -36,19 +36,19 @@ type Laid struct {
 //
 // Finished runs never change, so existing files are kept. A file appears under its name
 // only once it is complete and synced.
-func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, folder string, progress Progress) (laid Laid, err error) {
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return laid, fmt.Errorf("create directory %s: %w", folder, cause(err))
+func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir string, progress Progress) (laid Laid, err error) {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return laid, fmt.Errorf("create directory %s: %w", dir, cause(err))
 	}
-	owned.Sweep(folder) // remove the leftovers of killed exports
-	begun, err := owned.Make(folder, "export")
+	owned.Sweep(dir) // remove the leftovers of killed exports
+	begun, err := owned.Make(dir, "export")
 	if err != nil {
-		return laid, fmt.Errorf("write into %s: %w", folder, cause(err))
+		return laid, fmt.Errorf("write into %s: %w", dir, cause(err))
 	}
 	defer func() { err = errors.Join(err, begun.Remove()) }()
 	m := newMeter(progress, len(ids), 1)
 	err = eachRun(ctx, from, ids, m, func(r *run) error {
-		file := fileOf(r.Run, of, folder)
+		file := fileOf(r.Run, of, dir)
 		_, missing := os.Stat(file)
 		switch {
 		case r.UID == "":
@@ -89,8 +89,8 @@ func cause(err error) error {
 }
 
 // fileOf returns the path of a run's file.
-func fileOf(r *record.Run, of Of, folder string) string {
-	return filepath.Join(folder, string(of), escape.Partition("store", r.Store), escape.Partition("uid", r.UID), string(of)+".parquet")
+func fileOf(r *record.Run, of Of, dir string) string {
+	return filepath.Join(dir, string(of), escape.Partition("store", r.Store), escape.Partition("uid", r.UID), string(of)+".parquet")
 }
 
 // writeRun writes and syncs the file of one run.

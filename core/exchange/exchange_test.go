@@ -197,18 +197,18 @@ func duckdb(t *testing.T, queries string) string {
 func TestDuckDBReadsParquetExport(t *testing.T) {
 	testenv.NeedProgram(t, testenv.DuckDB, "duckdb")
 	a := measured(t, 2)
-	folder := t.TempDir()
+	dir := t.TempDir()
 	var queries, wants []string
 	for of, sums := range map[exchange.Of]string{
 		exchange.Summaries: "sum(ops), sum(errors), sum(p99_ns)",
 		exchange.Seconds:   "sum(ops), sum(errors), sum(max_ns)",
 		exchange.Samples:   "count(*), sum(latency_ns), max(start_ns)",
 	} {
-		file := filepath.Join(folder, string(of)+".parquet")
+		file := filepath.Join(dir, string(of)+".parquet")
 		if err := os.WriteFile(file, []byte(written(t, a, of, exchange.Parquet)), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		laid, err := exchange.Lay(t.Context(), a, ids(t, a), of, filepath.Join(folder, "lake"), nil)
+		laid, err := exchange.Lay(t.Context(), a, ids(t, a), of, filepath.Join(dir, "lake"), nil)
 		if err != nil || laid.Written != 4 {
 			t.Fatalf("%+v, %v", laid, err)
 		}
@@ -228,12 +228,12 @@ func TestDuckDBReadsParquetExport(t *testing.T) {
 		if err := answer.Close(); err != nil {
 			t.Fatal(err)
 		}
-		for _, from := range []string{file, filepath.Join(folder, "lake", string(of), "**", "*.parquet")} {
+		for _, from := range []string{file, filepath.Join(dir, "lake", string(of), "**", "*.parquet")} {
 			queries = append(queries, fmt.Sprintf("select store, min(uid), %s from read_parquet('%s') group by 1 order by 1", sums, from))
 			wants = append(wants, want)
 		}
 	}
-	queries = append(queries, fmt.Sprintf(`select distinct labels ->> '$."Note 1"' from '%s'`, filepath.Join(folder, "summaries.parquet")))
+	queries = append(queries, fmt.Sprintf(`select distinct labels ->> '$."Note 1"' from '%s'`, filepath.Join(dir, "summaries.parquet")))
 	wants = append(wants, `"`+strings.ReplaceAll(hostile, `"`, `""`)+"\"\n")
 	// The documented queries must run too.
 	page, err := os.ReadFile("../../docs/scale.md")
@@ -242,7 +242,7 @@ func TestDuckDBReadsParquetExport(t *testing.T) {
 	}
 	examples := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(string(page), -1)
 	for _, example := range examples {
-		queries = append(queries, strings.ReplaceAll(example[1], "'lake/", "'"+filepath.Join(folder, "lake")+"/"))
+		queries = append(queries, strings.ReplaceAll(example[1], "'lake/", "'"+filepath.Join(dir, "lake")+"/"))
 	}
 	got, want := duckdb(t, strings.Join(queries, ";\n")), strings.Join(wants, "")
 	rest, same := strings.CutPrefix(got, want)
@@ -253,11 +253,11 @@ func TestDuckDBReadsParquetExport(t *testing.T) {
 
 func TestDirectoryExportIsIncremental(t *testing.T) {
 	a := measured(t, 1)
-	folder := filepath.Join(t.TempDir(), "lake")
+	dir := filepath.Join(t.TempDir(), "lake")
 	all := ids(t, a)
 	lay := func(some []int64) exchange.Laid {
 		t.Helper()
-		laid, err := exchange.Lay(t.Context(), a, some, exchange.Seconds, folder, nil)
+		laid, err := exchange.Lay(t.Context(), a, some, exchange.Seconds, dir, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -270,7 +270,7 @@ func TestDirectoryExportIsIncremental(t *testing.T) {
 		t.Errorf("both runs: %+v", laid)
 	}
 	// Unrelated files must be kept.
-	foreign := []string{filepath.Join(folder, "benchctl-notes", "a.txt"), filepath.Join(folder, "seconds", "README")}
+	foreign := []string{filepath.Join(dir, "benchctl-notes", "a.txt"), filepath.Join(dir, "seconds", "README")}
 	for _, file := range foreign {
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, nil, 0o600)); err != nil {
 			t.Fatal(err)
@@ -278,17 +278,17 @@ func TestDirectoryExportIsIncremental(t *testing.T) {
 	}
 	interrupted, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := exchange.Lay(interrupted, a, all, exchange.Samples, folder, nil); err == nil {
+	if _, err := exchange.Lay(interrupted, a, all, exchange.Samples, dir, nil); err == nil {
 		t.Error("an export that was interrupted has no error")
 	}
 	var files []string
-	err := filepath.WalkDir(folder, func(path string, d os.DirEntry, err error) error {
+	err := filepath.WalkDir(dir, func(path string, d os.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
 			files = append(files, path)
 		}
 		return err
 	})
-	if err != nil || len(files) != 4 || !slices.Equal(files[:2], foreign) || !strings.HasPrefix(files[3], filepath.Join(folder, "seconds", "store=zoo%3Dkeeper%2F2", "uid=0")) {
+	if err != nil || len(files) != 4 || !slices.Equal(files[:2], foreign) || !strings.HasPrefix(files[3], filepath.Join(dir, "seconds", "store=zoo%3Dkeeper%2F2", "uid=0")) {
 		t.Errorf("%q, %v", files, err)
 	}
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// victim is the store that a run injects faults into.
-type victim struct {
+// faultTarget is the store that a run injects faults into.
+type faultTarget struct {
 	cluster Cluster      // nil for an external cluster, which only supports maintenance operations
 	setup   driver.Setup // includes the endpoints
 	plugin  Loader
@@ -23,7 +23,7 @@ type victim struct {
 }
 
 // names returns the names of the nodes, in the order of their endpoints.
-func (v victim) names() []string {
+func (v faultTarget) names() []string {
 	if v.cluster != nil {
 		return v.cluster.Names()
 	}
@@ -35,18 +35,18 @@ func (v victim) names() []string {
 }
 
 // runs reports whether a node is running. External nodes are assumed to be.
-func (v victim) runs(name string) bool {
+func (v faultTarget) runs(name string) bool {
 	return v.cluster == nil || slices.Contains(v.cluster.Running(), name)
 }
 
-// way is the handler of a fault action.
-type way struct {
+// faultHandler is the handler of a fault action.
+type faultHandler struct {
 	// do injects the fault. It returns the affected nodes and a function that removes the
 	// fault and waits until they are ready again. end is nil if the action has already
 	// finished.
-	do func(ctx context.Context, v victim, f load.Fault, nodes []string) (suffer []string, end func(context.Context) error, err error)
+	do func(ctx context.Context, v faultTarget, f load.Fault, nodes []string) (affected []string, end func(context.Context) error, err error)
 	// away is set if the nodes are down, or may go down, during the fault.
-	away bool
+	takesDown bool
 	// operator marks a maintenance operation, which the driver performs if it has the
 	// capability of the same name. It also works on external clusters, unless away is set.
 	operator bool
@@ -56,29 +56,29 @@ type way struct {
 	lacks func(n driver.Node) string
 }
 
-// ways has a handler for every action in load.Actions.
-var ways = map[load.Action]way{
-	load.Kill: {do: toEach(Cluster.KillNode, Cluster.StartNode), away: true},
-	load.Stop: {do: toEach(Cluster.StopNode, Cluster.StartNode), away: true},
+// faultHandlers has a handler for every action in load.Actions.
+var faultHandlers = map[load.Action]faultHandler{
+	load.Kill: {do: toEach(Cluster.KillNode, Cluster.StartNode), takesDown: true},
+	load.Stop: {do: toEach(Cluster.StopNode, Cluster.StartNode), takesDown: true},
 	load.Pause: {
 		do:    toEach(func(c Cluster, _ context.Context, name string) error { return c.PauseNode(name) }, Cluster.ResumeNode),
 		lacks: lacksProcess,
 	},
-	load.Power:      {do: toEach(Cluster.LosePower, Cluster.StartNode), away: true, lacks: lacksDisk},
+	load.Power:      {do: toEach(Cluster.LosePower, Cluster.StartNode), takesDown: true, lacks: lacksDisk},
 	load.SlowDisk:   {do: onDisks(func(f load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Delay: f.By.Time} }), lacks: lacksDisk},
 	load.HangDisk:   {do: onDisks(func(load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Hang: true} }), lacks: lacksDisk},
-	load.FailDisk:   {do: onDisks(func(load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Error: syscall.EIO} }), away: true, lacks: lacksDisk},
-	load.FullDisk:   {do: toEach(Cluster.FillDisk, Cluster.HealDisk), away: true, lacks: lacksDisk},
-	load.Partition:  {do: harmLinks},
-	load.Delay:      {do: harmLinks},
-	load.Loss:       {do: harmLinks},
-	load.Bandwidth:  {do: harmLinks},
+	load.FailDisk:   {do: onDisks(func(load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Error: syscall.EIO} }), takesDown: true, lacks: lacksDisk},
+	load.FullDisk:   {do: toEach(Cluster.FillDisk, Cluster.HealDisk), takesDown: true, lacks: lacksDisk},
+	load.Partition:  {do: injectLinkFault},
+	load.Delay:      {do: injectLinkFault},
+	load.Loss:       {do: injectLinkFault},
+	load.Bandwidth:  {do: injectLinkFault},
 	load.MoveLeader: {do: operate, operator: true},
 	load.Compact:    {do: operate, operator: true},
 	load.Defragment: {do: operate, operator: true},
 	load.Snapshot:   {do: operate, operator: true},
 
-	load.ReplaceMember: {do: replace, operator: true, away: true, lacks: lacksData},
+	load.ReplaceMember: {do: replace, operator: true, takesDown: true, lacks: lacksData},
 }
 
 // processes is the store option value that runs nodes as separate processes instead of
@@ -119,10 +119,10 @@ func lacksHost(n driver.Node) string {
 }
 
 // onDisks returns a handler that injects a disk fault into each node.
-func onDisks(wrong func(load.Fault) disk.Fault) func(context.Context, victim, load.Fault, []string) ([]string, func(context.Context) error, error) {
-	return func(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-		harm := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, wrong(f)) }
-		return toEach(harm, Cluster.HealDisk)(ctx, v, f, nodes)
+func onDisks(wrong func(load.Fault) disk.Fault) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
+	return func(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+		inject := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, wrong(f)) }
+		return toEach(inject, Cluster.HealDisk)(ctx, v, f, nodes)
 	}
 }
 
@@ -135,11 +135,11 @@ func lacksDisk(n driver.Node) string {
 }
 
 // toEach returns a handler that applies do, and later undo, to all nodes concurrently.
-func toEach(do, undo func(Cluster, context.Context, string) error) func(context.Context, victim, load.Fault, []string) ([]string, func(context.Context) error, error) {
-	return func(ctx context.Context, v victim, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-		suffer, err := all(nodes, func(name string) error { return do(v.cluster, ctx, name) })
-		return suffer, func(ctx context.Context) error {
-			_, err := all(suffer, func(name string) error { return undo(v.cluster, ctx, name) })
+func toEach(do, undo func(Cluster, context.Context, string) error) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
+	return func(ctx context.Context, v faultTarget, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+		affected, err := all(nodes, func(name string) error { return do(v.cluster, ctx, name) })
+		return affected, func(ctx context.Context) error {
+			_, err := all(affected, func(name string) error { return undo(v.cluster, ctx, name) })
 			return err
 		}, err
 	}
@@ -155,7 +155,7 @@ func lacksData(n driver.Node) string {
 
 // replace kills nodes, removes their data and replaces them with new members. All new
 // members are added to the cluster before any of them is started.
-func replace(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+func replace(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 	lost, begin, err := toEach(Cluster.LoseNode, Cluster.StartNode)(ctx, v, f, nodes)
 	return lost, func(ctx context.Context) error {
 		for _, name := range lost {
@@ -170,7 +170,7 @@ func replace(ctx context.Context, v victim, f load.Fault, nodes []string) ([]str
 
 // operate asks the driver to run a maintenance operation on each node, or on the whole
 // store if the fault has no target.
-func operate(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+func operate(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 	what, names := driver.Capability(f.Do), v.names()
 	if f.To == "" {
 		return nil, nil, v.plugin.Operate(ctx, v.setup, what, "")

@@ -72,8 +72,8 @@ func (r Run) needsDisks() bool {
 // nodes are provisioned, or "".
 func (r Run) impossible(f load.Fault, plugin protocol.Description, setup driver.Setup) string {
 	needs, _ := f.Do.Needs()
-	operator := ways[f.Do].operator
-	ours := !operator || ways[f.Do].away // the fault needs nodes that benchctl started
+	operator := faultHandlers[f.Do].operator
+	ours := !operator || faultHandlers[f.Do].takesDown // the fault needs nodes that benchctl started
 	switch {
 	case operator && !plugin.Has(driver.Capability(f.Do)):
 		return fmt.Sprintf("the plugin does not support %s: remove the fault, or choose a store that supports it", f.Do)
@@ -111,7 +111,7 @@ func lacking(f load.Fault, n driver.Node, nodes int, plugin protocol.Description
 	if asks := f.To == load.ToLeader || f.To == load.ToFollower; asks && nodes > 1 && n.Leads.Address == "" {
 		return "the plugin cannot identify the leader: use the target \"any\" or a node number"
 	}
-	if lacks := lacksFor(ways[f.Do].lacks, n, plugin); lacks != "" {
+	if lacks := lacksFor(faultHandlers[f.Do].lacks, n, plugin); lacks != "" {
 		return fmt.Sprintf("%s: %s", n.Name, lacks)
 	}
 	return ""
@@ -123,7 +123,7 @@ func LackingFaults(l *load.Load, plugin protocol.Description) (lacks []string) {
 	for _, phase := range l.Phases {
 		for _, f := range phase.Faults {
 			needs := driver.CapabilityProvision
-			if ways[f.Do].operator {
+			if faultHandlers[f.Do].operator {
 				needs = driver.Capability(f.Do)
 			}
 			if able := plugin.Has(needs) && plugin.Supports(protocol.FeatureFaults); !able && !slices.Contains(lacks, string(f.Do)) {

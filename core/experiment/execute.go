@@ -134,15 +134,15 @@ func (o *Outcome) count(end ended) {
 
 // execution is the state of an experiment in progress.
 type execution struct {
-	executor    *Executor
-	plan        *Plan
-	earlier     Earlier
-	dataDir     string
-	environment record.Environment
-	machines    map[string]record.Environment // remote hosts, by name
-	truly       bool                          // the kernel counts bytes written to the data directory accurately
-	deployments *deployments
-	networkCost *network.Cost // nil until measured
+	executor       *Executor
+	plan           *Plan
+	earlier        Earlier
+	dataDir        string
+	environment    record.Environment
+	machines       map[string]record.Environment // remote hosts, by name
+	writesAccurate bool                          // the kernel counts bytes written to the data directory accurately
+	deployments    *deployments
+	networkCost    *network.Cost // nil until measured
 }
 
 func (x *Executor) execution(plan *Plan, earlier Earlier) *execution {
@@ -182,7 +182,7 @@ func (e *execution) begin(ctx context.Context) (int64, error) {
 	if e.environment.ID, err = e.executor.Archive.Environment(ctx, e.environment); err != nil {
 		return 0, err
 	}
-	e.truly = e.executor.CountsWrites(e.dataDir)
+	e.writesAccurate = e.executor.CountsWrites(e.dataDir)
 	if e.earlier.Experiment != 0 {
 		return e.earlier.Experiment, nil // the workloads and plan are already archived
 	}

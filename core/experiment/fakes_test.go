@@ -42,7 +42,7 @@ type world struct {
 	load        func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error
 	machine     record.Environment
 	// The interference in every phase, and whether written bytes are counted inaccurately.
-	surroundings *record.Surroundings
+	interference *record.Surroundings
 	foldsWrites  bool
 	external     bool        // the cluster is external
 	node         driver.Node // description of every node
@@ -67,7 +67,7 @@ func newWorld(t *testing.T) *world {
 		Fsync:  func(string) (time.Duration, error) { return time.Millisecond, nil },
 		Deploy: w.deploy,
 		Watch: func(...string) func() *record.Surroundings {
-			return func() *record.Surroundings { return w.surroundings }
+			return func() *record.Surroundings { return w.interference }
 		},
 		Network: w.makeNetwork,
 		NetworkCost: func(ctx context.Context) (network.Cost, error) {

@@ -19,7 +19,7 @@ import (
 // choices of nodes depend only on the run's seed.
 type faults struct {
 	run     Run
-	store   victim
+	store   faultTarget
 	writer  RunWriter
 	back    time.Duration // timeout for a node to become ready again
 	running context.Context
@@ -32,13 +32,13 @@ type faults struct {
 	over   context.CancelFunc
 	each   sync.WaitGroup
 
-	mu        sync.Mutex
-	number    int              // number of the next fault
-	suffering map[string]bool  // nodes with an active fault
-	away      int              // number of active faults that take nodes down
-	warnings  []record.Warning // for the current phase
-	skipped   map[skip]int     // for the current phase
-	suffered  map[string]int   // number of faults per node in the current phase
+	mu          sync.Mutex
+	number      int              // number of the next fault
+	faulted     map[string]bool  // nodes with an active fault
+	downFaults  int              // number of active faults that take nodes down
+	warnings    []record.Warning // for the current phase
+	skipped     map[skip]int     // for the current phase
+	faultCounts map[string]int   // number of faults per node in the current phase
 }
 
 // skip is a fault that was not injected, and the reason.
@@ -50,7 +50,7 @@ func (f *faults) begin(stage load.Stage, at time.Duration) {
 		return
 	}
 	f.coming, f.over = context.WithCancel(f.running)
-	f.warnings, f.skipped, f.suffered = nil, map[skip]int{}, map[string]int{}
+	f.warnings, f.skipped, f.faultCounts = nil, map[skip]int{}, map[string]int{}
 	f.each.Go(func() { f.follow(stage, f.zero.Add(at)) })
 }
 
@@ -75,14 +75,14 @@ func (f *faults) end() []record.Warning {
 func (f *faults) holds() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.away > 0
+	return f.downFaults > 0
 }
 
 // mayEnd reports whether a node has an active fault that may make it exit.
 func (f *faults) mayEnd(name string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.away > 0 && f.suffering[name]
+	return f.downFaults > 0 && f.faulted[name]
 }
 
 // due is a fault that is scheduled for its first or next injection.
@@ -140,13 +140,13 @@ func (f *faults) come(stage load.Stage, d *due) {
 	order := rand.New(rand.NewPCG(f.run.Seed, uint64(stage.Of)<<48|uint64(d.index)<<32|uint64(d.turn))).Perm(len(names))
 	before := d.before
 	d.before++
-	befall := func(leader string) {
+	injectInto := func(leader string) {
 		nodes, why := f.choose(d.Fault, names, leader, order, before)
 		f.each.Go(func() {
 			if why != "" {
 				f.leave(d.Fault, why)
 			} else {
-				f.befall(stage, d.Fault, nodes)
+				f.injectInto(stage, d.Fault, nodes)
 			}
 			f.mu.Lock()
 			defer f.mu.Unlock()
@@ -154,7 +154,7 @@ func (f *faults) come(stage load.Stage, d *due) {
 		})
 	}
 	if len(names) == 1 || d.To != load.ToLeader && d.To != load.ToFollower {
-		befall(names[0])
+		injectInto(names[0])
 		return
 	}
 	f.each.Go(func() {
@@ -163,7 +163,7 @@ func (f *faults) come(stage load.Stage, d *due) {
 			f.leave(d.Fault, "there was no leader until the phase ended")
 			return
 		}
-		befall(leader)
+		injectInto(leader)
 	})
 }
 
@@ -183,24 +183,24 @@ func (f *faults) warn(w record.Warning) {
 	f.warnings = append(f.warnings, w)
 }
 
-// befall injects a fault into nodes, waits for its duration and removes it.
-func (f *faults) befall(stage load.Stage, fault load.Fault, nodes []string) {
-	way := ways[fault.Do]
-	defer f.release(nodes, way.away)
+// injectInto injects a fault into nodes, waits for its duration and removes it.
+func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) {
+	handler := faultHandlers[fault.Do]
+	defer f.release(nodes, handler.takesDown)
 	doing, cancel := f.within()
 	defer cancel()
 	injected := time.Since(f.zero)
-	suffer, end, err := way.do(doing, f.store, fault, nodes)
+	affected, end, err := handler.do(doing, f.store, fault, nodes)
 	if f.running.Err() != nil {
 		end = nil // the nodes are about to be shut down anyway
 	}
 	if err != nil && f.running.Err() == nil {
 		f.warn(warning.FaultFailed.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
 	}
-	if err != nil && len(suffer) == 0 {
+	if err != nil && len(affected) == 0 {
 		return
 	}
-	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), Nodes: suffer, Injected: injected, Detail: f.store.detail(fault, suffer)}
+	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), Nodes: affected, Injected: injected, Detail: f.store.detail(fault, affected)}
 	if end == nil {
 		if f.running.Err() == nil {
 			r.Undone = time.Since(f.zero)
@@ -271,9 +271,9 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 			}
 		}
 		// Prefer nodes with fewer faults so far, so that two faults hit different nodes.
-		slices.SortStableFunc(from, func(a, b string) int { return cmp.Compare(f.suffered[a], f.suffered[b]) })
+		slices.SortStableFunc(from, func(a, b string) int { return cmp.Compare(f.faultCounts[a], f.faultCounts[b]) })
 	}
-	from = slices.DeleteFunc(slices.Clone(from), func(name string) bool { return f.suffering[name] })
+	from = slices.DeleteFunc(slices.Clone(from), func(name string) bool { return f.faulted[name] })
 	count := fault.To.Count(len(names))
 	if len(from) < count {
 		return nil, "its target already had an active fault"
@@ -281,28 +281,28 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 	nodes = from[:count]
 	slices.Sort(nodes)
 	for _, name := range nodes {
-		f.suffering[name] = true
-		f.suffered[name]++
+		f.faulted[name] = true
+		f.faultCounts[name]++
 	}
-	if ways[fault.Do].away {
-		f.away++
+	if faultHandlers[fault.Do].takesDown {
+		f.downFaults++
 	}
 	return nodes, ""
 }
 
 // release marks nodes as free of faults, except those that did not come back.
-func (f *faults) release(nodes []string, away bool) {
+func (f *faults) release(nodes []string, takesDown bool) {
 	f.mu.Lock()
 	for _, name := range nodes {
 		if f.store.runs(name) {
-			delete(f.suffering, name)
+			delete(f.faulted, name)
 		}
 	}
-	if away {
-		f.away--
+	if takesDown {
+		f.downFaults--
 	}
 	f.mu.Unlock()
-	if away {
+	if takesDown {
 		f.freed()
 	}
 }

@@ -22,9 +22,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// suffering returns a workload with a ten-second phase with the given faults, followed by
+// withFaults returns a workload with a ten-second phase with the given faults, followed by
 // a one-second phase without.
-func suffering(t *testing.T, faults string) *workload.Definition {
+func withFaults(t *testing.T, faults string) *workload.Definition {
 	t.Helper()
 	d, err := workload.Parse("w.yaml", []byte("name: w\nversion: 1\nsummary: s\nsource: t\nkeys: {space: thread}\nvalues: {size: 1}\nphases:\n"+
 		"  - {name: bad, mix: {set: 1}, for: 10s, faults: ["+faults+"]}\n  - {name: good, mix: {set: 1}, for: 1s}\n"))
@@ -168,7 +168,7 @@ func TestFaults(t *testing.T) {
 				if c.world != nil {
 					c.world(w)
 				}
-				outcome, err := w.Execute(t.Context(), planOf(t, func(s *Spec) { s.Workloads = []Workload{{Definition: suffering(t, c.faults)}} }))
+				outcome, err := w.Execute(t.Context(), planOf(t, func(s *Spec) { s.Workloads = []Workload{{Definition: withFaults(t, c.faults)}} }))
 				if err != nil || outcome.Complete != 1 {
 					t.Errorf("%+v, %v", outcome, err)
 				}
@@ -201,7 +201,7 @@ func TestSeedDeterminesFaultTargets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
-		d := suffering(t, "{do: kill, to: any, every: 1s}, {do: pause, to: minority, every: 1500ms, for: 10ms}, {do: stop, to: follower, at: 5s}")
+		d := withFaults(t, "{do: kill, to: any, every: 1s}, {do: pause, to: minority, every: 1500ms, for: 10ms}, {do: stop, to: follower, at: 5s}")
 		plan := planOf(t, func(s *Spec) {
 			s.Workloads, s.Stores, s.Setups[0].Nodes, s.Repeat = []Workload{{Definition: d}}, []string{"a", "b"}, []int{5}, 2
 		})
@@ -235,7 +235,7 @@ func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 				for i := range 3 {
 					w.on["start "+driver.NodeName(i)] = func() error { return c.start }
 				}
-				d := suffering(t, "{do: kill, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: 3, at: 2s, for: 4s}")
+				d := withFaults(t, "{do: kill, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: 3, at: 2s, for: 4s}")
 				if _, err := w.Execute(t.Context(), planOf(t, func(s *Spec) { s.Workloads = []Workload{{Definition: d}} })); err != nil {
 					t.Fatal(err)
 				}
@@ -257,7 +257,7 @@ func TestInterruptDoesNotUndoFaults(t *testing.T) {
 		w.load = timed
 		ctx, interrupt := context.WithCancel(t.Context())
 		time.AfterFunc(3*time.Second, interrupt)
-		d := suffering(t, "{do: pause, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: leader, at: 4s}")
+		d := withFaults(t, "{do: pause, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: leader, at: 4s}")
 		began := time.Now()
 		if _, err := w.Execute(ctx, planOf(t, func(s *Spec) { s.Workloads = []Workload{{Definition: d}} })); !errors.Is(err, context.Canceled) {
 			t.Error(err)
@@ -274,7 +274,7 @@ func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
-		d := suffering(t, "{do: kill, to: 2, at: 1s, for: 1s}")
+		d := withFaults(t, "{do: kill, to: 2, at: 1s, for: 1s}")
 		if _, err := w.Execute(t.Context(), planOf(t, func(s *Spec) { s.Workloads = []Workload{{Definition: d}} })); err != nil {
 			t.Fatal(err)
 		}
@@ -288,7 +288,7 @@ func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 
 // TestDiskFaults injects every disk fault, including one that makes a node exit.
 func TestDiskFaults(t *testing.T) {
-	d := suffering(t, "{do: power, to: all, at: 1s, for: 1s}, {do: slow-disk, by: 50ms, to: 1, at: 3s, for: 1s}, {do: full-disk, to: 2, at: 3s, for: 1s}")
+	d := withFaults(t, "{do: power, to: all, at: 1s, for: 1s}, {do: slow-disk, by: 50ms, to: 1, at: 3s, for: 1s}, {do: full-disk, to: 2, at: 3s, for: 1s}")
 	testenv.NeedFUSE(t) // otherwise the run is rejected
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -406,7 +406,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 				c.world(w)
 			}
 			plan := planOf(t, func(s *Spec) {
-				s.Workloads, s.Setups[0].Nodes = []Workload{{Definition: suffering(t, c.fault)}}, []int{c.nodes}
+				s.Workloads, s.Setups[0].Nodes = []Workload{{Definition: withFaults(t, c.fault)}}, []int{c.nodes}
 				if c.setup != nil {
 					c.setup(&s.Setups[0])
 				}
@@ -425,12 +425,12 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 // TestEveryActionHasAHandler checks that ways matches load.Actions.
 func TestEveryActionHasAHandler(t *testing.T) {
 	for _, name := range load.ActionNames() {
-		if ways[name].do == nil {
+		if faultHandlers[name].do == nil {
 			t.Errorf("nothing executes %s", name)
 		}
 	}
-	if len(ways) != len(load.Actions) {
-		t.Errorf("%d ways for %d actions", len(ways), len(load.Actions))
+	if len(faultHandlers) != len(load.Actions) {
+		t.Errorf("%d ways for %d actions", len(faultHandlers), len(load.Actions))
 	}
 }
 
@@ -440,17 +440,17 @@ func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
 		plan := planOf(t, func(s *Spec) {
-			s.Workloads, s.Setups[0].Nodes = []Workload{{Definition: suffering(t, "{do: kill, to: follower, every: 2s}")}}, []int{5}
+			s.Workloads, s.Setups[0].Nodes = []Workload{{Definition: withFaults(t, "{do: kill, to: follower, every: 2s}")}}, []int{5}
 		})
 		if _, err := w.Execute(t.Context(), plan); err != nil {
 			t.Fatal(err)
 		}
-		befallen := map[string]int{}
+		targetNodes := map[string]int{}
 		for _, f := range w.runs[0].faults {
-			befallen[f.Nodes[0]]++
+			targetNodes[f.Nodes[0]]++
 		}
-		if len(befallen) != 4 || befallen["node-1"] > 0 {
-			t.Errorf("%v", befallen)
+		if len(targetNodes) != 4 || targetNodes["node-1"] > 0 {
+			t.Errorf("%v", targetNodes)
 		}
 	})
 }
@@ -461,7 +461,7 @@ func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 		w := newWorld(t)
 		w.load, w.node.Data = timed, "data"
 		w.description.Capabilities = append(w.description.Capabilities, "replace-member")
-		d := suffering(t, "{do: replace-member, to: 1, at: 1s, for: 2s}")
+		d := withFaults(t, "{do: replace-member, to: 1, at: 1s, for: 2s}")
 		if _, err := w.Execute(t.Context(), planOf(t, func(s *Spec) { s.Workloads = []Workload{{Definition: d}} })); err != nil {
 			t.Fatal(err)
 		}
@@ -491,7 +491,7 @@ func TestDriverPerformsMaintenanceOperations(t *testing.T) {
 				w.description.Capabilities = append(w.description.Capabilities, "compact", "snapshot", "defragment")
 				w.on["snapshot 127.0.0.1:1"] = func() error { time.Sleep(time.Second); return nil }
 				plan := planOf(t, func(s *Spec) {
-					s.Workloads, s.Setups[0].Nodes, s.Setups[0].Endpoints = []Workload{{Definition: suffering(t, upkeep)}}, []int{1}, c.endpoints
+					s.Workloads, s.Setups[0].Nodes, s.Setups[0].Endpoints = []Workload{{Definition: withFaults(t, upkeep)}}, []int{1}, c.endpoints
 				})
 				if outcome, err := w.Execute(t.Context(), plan); err != nil || outcome.Complete != 1 {
 					t.Fatalf("%+v, %v", outcome, err)

@@ -42,7 +42,7 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 // ignoresHosts reports whether a plugin puts its nodes on 127.0.0.1 even when it is given
 // another address.
 func ignoresHosts(ctx context.Context, nodes Provisioner, setup driver.Setup, ports int) (bool, error) {
-	elsewhere := func(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+	provisionRemote := func(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		places = slices.Clone(places)
 		for i := range places {
 			places[i].Host = "127.0.0.2" // never connected to
@@ -50,7 +50,7 @@ func ignoresHosts(ctx context.Context, nodes Provisioner, setup driver.Setup, po
 		return nodes.Provision(ctx, setup, places)
 	}
 	described, err := node.Describe(ctx, node.Deployment{
-		Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: elsewhere, Inside: nodes,
+		Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: provisionRemote, Inside: nodes,
 	})
 	return slices.ContainsFunc(described, func(n driver.Node) bool { return !strings.Contains(n.Endpoint, "127.0.0.2") }), err
 }

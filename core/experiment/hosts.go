@@ -180,8 +180,8 @@ func (e *execution) loadNotes(ctx context.Context, d *deployment) ([]string, err
 	return machines.of("load from"), nil
 }
 
-// away returns the number of CPUs available to each remote load generator.
-func (r *running) away() map[string]float64 {
+// remoteCPUs returns the number of CPUs available to each remote load generator.
+func (r *running) remoteCPUs() map[string]float64 {
 	cores := map[string]float64{}
 	for i, g := range r.deployment.generators {
 		if g.host != Local {

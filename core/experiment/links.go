@@ -19,17 +19,17 @@ type links struct {
 	Network
 	distance time.Duration // round-trip time between nodes
 
-	mu    sync.Mutex // held while links are reconfigured
-	harms []*harm
+	mu         sync.Mutex // held while links are reconfigured
+	linkFaults []*linkFault
 }
 
-// harm is an active network fault on a set of link directions.
-type harm struct {
-	ways  []network.Way
-	shape network.Shape // the zero value cuts the links
+// linkFault is an active network fault on a set of link directions.
+type linkFault struct {
+	directions []network.Way
+	shape      network.Shape // the zero value cuts the links
 }
 
-func (h *harm) cuts() bool { return h.shape == network.Shape{} }
+func (h *linkFault) cuts() bool { return h.shape == network.Shape{} }
 
 // load returns the index of the load generator's host.
 func (l *links) load() int { return len(l.Hosts()) - 1 }
@@ -44,34 +44,34 @@ func (l *links) separate(ctx context.Context) error {
 }
 
 // begin activates a network fault.
-func (l *links) begin(ctx context.Context, h *harm) error {
+func (l *links) begin(ctx context.Context, h *linkFault) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.harms = append(l.harms, h)
+	l.linkFaults = append(l.linkFaults, h)
 	return l.apply(ctx, h)
 }
 
 // end removes a network fault. Other faults on the same links stay in effect.
-func (l *links) end(ctx context.Context, h *harm) error {
+func (l *links) end(ctx context.Context, h *linkFault) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.harms = slices.DeleteFunc(l.harms, func(other *harm) bool { return other == h })
+	l.linkFaults = slices.DeleteFunc(l.linkFaults, func(other *linkFault) bool { return other == h })
 	return l.apply(ctx, h)
 }
 
 // apply reconfigures the links of a fault that has just begun or ended.
-func (l *links) apply(ctx context.Context, h *harm) error {
+func (l *links) apply(ctx context.Context, h *linkFault) error {
 	cut := map[bool][]network.Way{}
 	shaped := map[network.Shape][]network.Way{}
-	for _, way := range h.ways {
-		shape, isCut := l.state(way)
-		cut[isCut] = append(cut[isCut], way)
-		shaped[shape] = append(shaped[shape], way)
+	for _, direction := range h.directions {
+		shape, isCut := l.state(direction)
+		cut[isCut] = append(cut[isCut], direction)
+		shaped[shape] = append(shaped[shape], direction)
 	}
 	var errs []error
 	if !h.cuts() {
-		for shape, ways := range shaped {
-			errs = append(errs, l.Shape(ctx, shape, ways...))
+		for shape, directions := range shaped {
+			errs = append(errs, l.Shape(ctx, shape, directions...))
 		}
 		return errors.Join(errs...)
 	}
@@ -85,12 +85,12 @@ func (l *links) apply(ctx context.Context, h *harm) error {
 }
 
 // state combines the base delay and all active faults for one link direction.
-func (l *links) state(way network.Way) (s network.Shape, cut bool) {
-	if l.load() != way.From && l.load() != way.To {
+func (l *links) state(direction network.Way) (s network.Shape, cut bool) {
+	if l.load() != direction.From && l.load() != direction.To {
 		s.Delay = l.distance / 2
 	}
-	for _, h := range l.harms {
-		if !slices.Contains(h.ways, way) {
+	for _, h := range l.linkFaults {
+		if !slices.Contains(h.directions, direction) {
 			continue
 		}
 		cut = cut || h.cuts()
@@ -105,17 +105,17 @@ func (l *links) state(way network.Way) (s network.Shape, cut bool) {
 
 // severed is the two groups of hosts that a network fault separates.
 type severed struct {
-	nodes  []int // the target nodes
-	others []int // the hosts on the other side: nodes, the load generator or both
-	way    load.Way
+	nodes     []int // the target nodes
+	others    []int // the hosts on the other side: nodes, the load generator or both
+	direction load.Way
 }
 
 // sever returns the groups that a fault on the befallen nodes separates. The targets can
 // still reach each other, unless the fault targets all nodes, which isolates each one.
-func sever(f load.Fault, befallen []int, nodes int) severed {
-	s := severed{nodes: befallen, way: f.Way}
+func sever(f load.Fault, targetNodes []int, nodes int) severed {
+	s := severed{nodes: targetNodes, direction: f.Way}
 	for i := range nodes {
-		if f.From != load.FromClients && (f.To == load.ToAll || !slices.Contains(befallen, i)) {
+		if f.From != load.FromClients && (f.To == load.ToAll || !slices.Contains(targetNodes, i)) {
 			s.others = append(s.others, i)
 		}
 	}
@@ -125,20 +125,20 @@ func sever(f load.Fault, befallen []int, nodes int) severed {
 	return s
 }
 
-// ways returns the affected link directions, without duplicates.
-func (s severed) ways() []network.Way {
-	var ways []network.Way
-	if s.way != load.In {
-		ways = network.Ways(s.nodes, s.others)
+// directions returns the affected link directions, without duplicates.
+func (s severed) directions() []network.Way {
+	var directions []network.Way
+	if s.direction != load.In {
+		directions = network.Ways(s.nodes, s.others)
 	}
-	if s.way != load.Out {
-		for _, way := range network.Ways(s.others, s.nodes) {
-			if !slices.Contains(ways, way) {
-				ways = append(ways, way)
+	if s.direction != load.Out {
+		for _, direction := range network.Ways(s.others, s.nodes) {
+			if !slices.Contains(directions, direction) {
+				directions = append(directions, direction)
 			}
 		}
 	}
-	return ways
+	return directions
 }
 
 // describe names the hosts on each side of the fault, and its direction.
@@ -150,7 +150,7 @@ func (s severed) describe(names []string) string {
 		}
 		return strings.Join(words, ", ")
 	}
-	switch s.way {
+	switch s.direction {
 	case load.In:
 		return "from " + list(s.others) + " to " + list(s.nodes)
 	case load.Out:
@@ -169,7 +169,7 @@ func upTo(n int) []int {
 }
 
 // severed returns the groups that a fault on the named nodes separates.
-func (v victim) severed(f load.Fault, nodes []string) severed {
+func (v faultTarget) severed(f load.Fault, nodes []string) severed {
 	names := v.names()
 	places := make([]int, len(nodes))
 	for i, name := range nodes {
@@ -179,7 +179,7 @@ func (v victim) severed(f load.Fault, nodes []string) severed {
 }
 
 // detail describes the magnitude of a fault and, for a network fault, the affected links.
-func (v victim) detail(f load.Fault, nodes []string) string {
+func (v faultTarget) detail(f load.Fault, nodes []string) string {
 	text := f.By.String()
 	if f.NeedsNetwork() {
 		text = strings.TrimSpace(text + " " + v.severed(f, nodes).describe(v.names()))
@@ -187,10 +187,10 @@ func (v victim) detail(f load.Fault, nodes []string) string {
 	return text
 }
 
-// harmLinks injects a network fault. The returned function removes it and waits until the
+// injectLinkFault injects a network fault. The returned function removes it and waits until the
 // nodes are ready.
-func harmLinks(ctx context.Context, v victim, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-	h := &harm{ways: v.severed(f, nodes).ways(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
+func injectLinkFault(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+	h := &linkFault{directions: v.severed(f, nodes).directions(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
 	if err := v.links.begin(ctx, h); err != nil {
 		return nil, nil, err
 	}

@@ -58,10 +58,10 @@ func send(t *testing.T, l *links, datagrams int) map[network.Way]network.Traffic
 	if err != nil {
 		t.Fatal(err)
 	}
-	for way, count := range after {
-		count.Sent.Frames -= before[way].Sent.Frames
-		count.Delivered.Frames -= before[way].Delivered.Frames
-		after[way] = count
+	for direction, count := range after {
+		count.Sent.Frames -= before[direction].Sent.Frames
+		count.Delivered.Frames -= before[direction].Delivered.Frames
+		after[direction] = count
 	}
 	return after
 }
@@ -69,15 +69,15 @@ func send(t *testing.T, l *links, datagrams int) map[network.Way]network.Traffic
 // silent lists the link directions on which nothing was delivered. "c" is the load
 // generator.
 func silent(l *links, traffic map[network.Way]network.Traffic) string {
-	var ways []string
+	var directions []string
 	for from := range l.load() + 1 {
 		for to := range l.load() + 1 {
 			if count := traffic[network.Way{From: from, To: to}]; count.Sent.Frames > 0 && count.Delivered.Frames == 0 {
-				ways = append(ways, strings.ReplaceAll(fmt.Sprintf("%d%d", from+1, to+1), fmt.Sprint(l.load()+1), "c"))
+				directions = append(directions, strings.ReplaceAll(fmt.Sprintf("%d%d", from+1, to+1), fmt.Sprint(l.load()+1), "c"))
 			}
 		}
 	}
-	return strings.Join(ways, " ")
+	return strings.Join(directions, " ")
 }
 
 // TestPartitions checks partitions against the kernel's traffic counters.
@@ -97,7 +97,7 @@ func TestPartitions(t *testing.T) {
 		"all from each other":        {load.Fault{To: load.ToAll, From: load.FromNodes}, []int{0, 1, 2}, "12 13 21 23 31 32"},
 		"all, and from clients, too": {load.Fault{To: load.ToAll}, []int{0, 1, 2}, "12 13 1c 21 23 2c 31 32 3c c1 c2 c3"},
 	} {
-		h := &harm{ways: sever(c.fault, c.nodes, 3).ways()}
+		h := &linkFault{directions: sever(c.fault, c.nodes, 3).directions()}
 		if err := l.begin(t.Context(), h); err != nil {
 			t.Fatal(err)
 		}
@@ -117,13 +117,13 @@ func TestPartitions(t *testing.T) {
 func TestOverlappingFaultsOnOneLink(t *testing.T) {
 	l := wire(t, 2)
 	l.distance = 2 * time.Hour
-	all := func(do func(context.Context, *harm) error, h *harm) {
+	all := func(do func(context.Context, *linkFault) error, h *linkFault) {
 		t.Helper()
 		if err := do(t.Context(), h); err != nil {
 			t.Fatal(err)
 		}
 	}
-	first, second := &harm{ways: network.Between([]int{0}, []int{1})}, &harm{ways: network.Ways([]int{0}, []int{1, 2})}
+	first, second := &linkFault{directions: network.Between([]int{0}, []int{1})}, &linkFault{directions: network.Ways([]int{0}, []int{1, 2})}
 	all(l.begin, first)
 	all(l.begin, second)
 	all(l.end, first)
@@ -131,20 +131,20 @@ func TestOverlappingFaultsOnOneLink(t *testing.T) {
 		t.Errorf("nothing comes through on %s", got)
 	}
 	all(l.end, second)
-	slow := &harm{ways: first.ways, shape: network.Shape{Delay: time.Hour}}
-	lossy := &harm{ways: second.ways, shape: network.Shape{Loss: 0.5, Rate: 1e6}}
-	narrow := &harm{ways: second.ways, shape: network.Shape{Loss: 0.5, Rate: 2e6}}
+	slow := &linkFault{directions: first.directions, shape: network.Shape{Delay: time.Hour}}
+	lossy := &linkFault{directions: second.directions, shape: network.Shape{Loss: 0.5, Rate: 1e6}}
+	narrow := &linkFault{directions: second.directions, shape: network.Shape{Loss: 0.5, Rate: 2e6}}
 	all(l.begin, slow)
 	all(l.begin, lossy)
 	all(l.begin, narrow)
-	for way, want := range map[network.Way]network.Shape{
+	for direction, want := range map[network.Way]network.Shape{
 		{From: 0, To: 1}: {Delay: 2 * time.Hour, Loss: 0.75, Rate: 1e6}, // includes one hour of base delay
 		{From: 1, To: 0}: {Delay: 2 * time.Hour},
 		{From: 0, To: 2}: {Loss: 0.75, Rate: 1e6},
 		{From: 2, To: 0}: {},
 	} {
-		if got, cut := l.state(way); got != want || cut {
-			t.Errorf("%v is %+v, want %+v", way, got, want)
+		if got, cut := l.state(direction); got != want || cut {
+			t.Errorf("%v is %+v, want %+v", direction, got, want)
 		}
 	}
 	traffic := send(t, l, 200)

@@ -18,9 +18,9 @@ import (
 // Network is an emulated network of hosts on this machine. *virtual.Network implements it.
 type Network interface {
 	Hosts() []host.Host
-	Cut(ctx context.Context, ways ...network.Way) error
-	Heal(ctx context.Context, ways ...network.Way) error
-	Shape(ctx context.Context, s network.Shape, ways ...network.Way) error
+	Cut(ctx context.Context, directions ...network.Way) error
+	Heal(ctx context.Context, directions ...network.Way) error
+	Shape(ctx context.Context, s network.Shape, directions ...network.Way) error
 	Close() error
 }
 

@@ -35,14 +35,14 @@ func (w *world) makeNetwork(ctx context.Context, names []string) (Network, error
 
 func (n *fakeNetwork) Hosts() []host.Host { return n.hosts }
 func (n *fakeNetwork) Close() error       { return n.closing() }
-func (n *fakeNetwork) Cut(ctx context.Context, ways ...network.Way) error {
-	return n.call(ctx, "cut %v", ways)
+func (n *fakeNetwork) Cut(ctx context.Context, directions ...network.Way) error {
+	return n.call(ctx, "cut %v", directions)
 }
-func (n *fakeNetwork) Heal(ctx context.Context, ways ...network.Way) error {
-	return n.call(ctx, "heal %v", ways)
+func (n *fakeNetwork) Heal(ctx context.Context, directions ...network.Way) error {
+	return n.call(ctx, "heal %v", directions)
 }
-func (n *fakeNetwork) Shape(ctx context.Context, s network.Shape, ways ...network.Way) error {
-	return n.call(ctx, "delay by %v %v", s.Delay, ways)
+func (n *fakeNetwork) Shape(ctx context.Context, s network.Shape, directions ...network.Way) error {
+	return n.call(ctx, "delay by %v %v", s.Delay, directions)
 }
 
 // A run gets an emulated network only if its faults need one.
@@ -56,7 +56,7 @@ func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
 			return deploy(ctx, d)
 		}
 		plan := planOf(t, func(s *Spec) {
-			s.Workloads = []Workload{{Definition: suffering(t, "{do: partition, to: leader, from: clients, way: out, at: 1s, for: 2s}")}}
+			s.Workloads = []Workload{{Definition: withFaults(t, "{do: partition, to: leader, from: clients, way: out, at: 1s, for: 2s}")}}
 		})
 		if _, err := w.Execute(t.Context(), plan); err != nil {
 			t.Fatal(err)
@@ -103,7 +103,7 @@ func TestRejectsInvalidNetworkSetups(t *testing.T) {
 			setup.Nodes = []int{1}
 		}
 		spec := Defaults()
-		spec.Stores, spec.Workloads, spec.Setups = []string{"a"}, []Workload{{Definition: suffering(t, "{do: kill, to: 1, at: 1s}")}}, []Setup{setup}
+		spec.Stores, spec.Workloads, spec.Setups = []string{"a"}, []Workload{{Definition: withFaults(t, "{do: kill, to: 1, at: 1s}")}}, []Setup{setup}
 		if _, err := NewPlan(spec); !errors.Is(err, ErrNetwork) || fmt.Sprint(err) != want {
 			t.Errorf("got  %v\nwant %s", err, want)
 		}

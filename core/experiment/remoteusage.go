@@ -14,9 +14,9 @@ import (
 // lookWithin is the timeout for reading a remote machine's activity counters.
 const lookWithin = 2 * time.Second
 
-// elsewhere measures interference during a phase on the remote machines that run load
+// remoteUsage measures interference during a phase on the remote machines that run load
 // generators or nodes.
-type elsewhere struct {
+type remoteUsage struct {
 	machines []*otherMachine
 	cgroups  func() []string // returns the nodes' cgroups
 	groups   []string        // the nodes' cgroups at the start of the phase
@@ -32,10 +32,10 @@ type otherMachine struct {
 	before chan machine.Activity // counters at the start of the phase; closed empty on failure
 }
 
-// elsewhere returns a monitor for the run's distinct remote machines. Hosts that share
+// remoteUsage returns a monitor for the run's distinct remote machines. Hosts that share
 // this machine's CPUs are not remote.
-func (r *running) elsewhere(ctx context.Context, p prepared) (*elsewhere, error) {
-	e := &elsewhere{external: p.setup.External, cgroups: r.cgroups, paired: r.side != nil}
+func (r *running) remoteUsage(ctx context.Context, p prepared) (*remoteUsage, error) {
+	e := &remoteUsage{external: p.setup.External, cgroups: r.cgroups, paired: r.side != nil}
 	known := map[host.Host]bool{}
 	add := func(name string, on host.Host) error {
 		if on.About().Here || known[on] {
@@ -60,7 +60,7 @@ func (r *running) elsewhere(ctx context.Context, p prepared) (*elsewhere, error)
 }
 
 // start reads the machines' counters in the background, so as not to delay the phase.
-func (e *elsewhere) start(at time.Duration) {
+func (e *remoteUsage) start(at time.Duration) {
 	groups := e.cgroups()
 	e.began, e.wall, e.groups = at, time.Now(), groups
 	for _, m := range e.machines {
@@ -83,7 +83,7 @@ func (m *otherMachine) look(groups []string) (machine.Activity, error) {
 
 // end returns the interference on each machine during the phase, by name, and any warnings
 // about it. Machines that do not respond are omitted.
-func (e *elsewhere) end(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
+func (e *remoteUsage) end(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
 	found := make([]*record.Surroundings, len(e.machines))
 	var asking errgroup.Group
 	for i, m := range e.machines {

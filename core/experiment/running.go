@@ -114,15 +114,15 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	x.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
-	suffers := &faults{
-		run: r.run, store: victim{r.deployment.cluster, p.setup, r.deployment.plugin.Loads, r.deployment.links}, writer: r.writer, running: loading, freed: r.endWithoutNodes,
-		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), suffering: map[string]bool{},
+	injector := &faults{
+		run: r.run, store: faultTarget{r.deployment.cluster, p.setup, r.deployment.plugin.Loads, r.deployment.links}, writer: r.writer, running: loading, freed: r.endWithoutNodes,
+		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), faulted: map[string]bool{},
 	}
 	r.mu.Lock()
-	r.stop, r.faults = stop, suffers
+	r.stop, r.faults = stop, injector
 	r.mu.Unlock()
 	s := &sink{
-		run: r.run, faults: suffers, stages: r.run.load.Stages(), writer: r.writer, observer: x.Observer, journal: &r.journal, losses: &r.losses,
+		run: r.run, faults: injector, stages: r.run.load.Stages(), writer: r.writer, observer: x.Observer, journal: &r.journal, losses: &r.losses,
 		asked: time.Now(), around: around{environment: r.execution.environment, watch: r.watch, external: p.setup.External},
 		sample: func(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
 			r.sample(ctx, zero, p.site.known(report))
@@ -135,16 +135,16 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		return err
 	}
 	var err error
-	if s.elsewhere, err = r.elsewhere(ctx, p); err != nil {
+	if s.remoteUsage, err = r.remoteUsage(ctx, p); err != nil {
 		return err
 	}
-	s.sampling.used.apart, s.sampling.used.away = len(p.site.hosts) > 0, r.away()
+	s.sampling.used.apart, s.sampling.used.remoteCPUs = len(p.site.hosts) > 0, r.remoteCPUs()
 	r.losses.load(true)
 	err = r.execute(loading, r.request(p), s)
 	r.losses.load(false)
 	if err != nil { // the load may have stopped in the middle of a phase
 		stop()
-		suffers.end()
+		injector.end()
 	}
 	r.nodesLost(ctx, err)
 	warn(r.writer, r.run, s.sampling.end(r.execution.environment)...)
@@ -272,7 +272,7 @@ const lastFailures = time.Second
 func (r *running) nodeEvent(e node.Event) {
 	e = r.side.onClock(e)
 	r.journal.add(e)
-	if e.Kind == node.Exited && !r.suffers(e.Node) {
+	if e.Kind == node.Exited && !r.exitExpected(e.Node) {
 		if n, counts := r.losses.add(e); counts {
 			_ = r.writer.LostNodes(n)
 		}
@@ -288,9 +288,9 @@ func (r *running) nodeEvent(e node.Event) {
 	}
 }
 
-// suffers reports whether a node's exit is expected because of an active fault, which will
+// exitExpected reports whether a node's exit is expected because of an active fault, which will
 // restart the node.
-func (r *running) suffers(name string) bool {
+func (r *running) exitExpected(name string) bool {
 	r.mu.Lock()
 	faults := r.faults
 	r.mu.Unlock()

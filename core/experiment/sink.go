@@ -28,14 +28,14 @@ type sink struct {
 	faults   *faults
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
-	asked      time.Time // when the run was requested from the plugin
-	around     around
-	elsewhere  *elsewhere
-	sampling   sampling
-	trend      trend            // throughput of the current phase
-	violations []error          // violated guarantees
-	failed     []record.Failure // failures in the current phase
-	empty      []error          // measured phases in which no operation succeeded
+	asked       time.Time // when the run was requested from the plugin
+	around      around
+	remoteUsage *remoteUsage
+	sampling    sampling
+	trend       trend            // throughput of the current phase
+	violations  []error          // violated guarantees
+	failed      []record.Failure // failures in the current phase
+	empty       []error          // measured phases in which no operation succeeded
 }
 
 // Started archives the run start and starts the recorders whose times are relative to it.
@@ -59,7 +59,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.failed = nil
 	s.losses.phase(s.stages[phase].Name, at)
 	s.around.start(at)
-	s.elsewhere.start(at)
+	s.remoteUsage.start(at)
 	if err := s.writer.PhaseStarted(phase, at); err != nil {
 		return err
 	}
@@ -77,13 +77,13 @@ func (s *sink) Chunk(header sample.Header, data []byte) error { return s.writer.
 // the phase's faults.
 func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	p := s.stages[phase]
-	surroundings, warnings := s.around.end(p.Phase, at)
-	if surroundings != nil {
-		if err := s.writer.Surroundings(phase, *surroundings); err != nil {
+	interference, warnings := s.around.end(p.Phase, at)
+	if interference != nil {
+		if err := s.writer.Surroundings(phase, *interference); err != nil {
 			return err
 		}
 	}
-	others, more := s.elsewhere.end(at)
+	others, more := s.remoteUsage.end(at)
 	if len(others) > 0 {
 		if err := s.writer.OtherHosts(phase, others); err != nil {
 			return err

@@ -19,19 +19,19 @@ import (
 
 // site describes the machines that a run's nodes are deployed on.
 type site struct {
-	hosts       []host.Host        // empty means this machine
-	names       []string           // names of the hosts
-	dir         string             // data directory
-	environment record.Environment // the local machine, but with the data directory's filesystem
-	fsync       time.Duration      // fsync latency in dir, on the slowest host
-	truly       bool               // bytes written to dir are counted accurately
-	notes       []string
-	warnings    []record.Warning
+	hosts          []host.Host        // empty means this machine
+	names          []string           // names of the hosts
+	dir            string             // data directory
+	environment    record.Environment // the local machine, but with the data directory's filesystem
+	fsync          time.Duration      // fsync latency in dir, on the slowest host
+	writesAccurate bool               // bytes written to dir are counted accurately
+	notes          []string
+	warnings       []record.Warning
 }
 
 // site inspects the machines that a run's nodes will be deployed on.
 func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
-	s = site{dir: e.dataDir, environment: e.environment, truly: e.truly}
+	s = site{dir: e.dataDir, environment: e.environment, writesAccurate: e.writesAccurate}
 	if run.Here() {
 		s.fsync, err = e.executor.Fsync(e.dataDir)
 		s.warnOfMemory("", e.environment.Filesystem)
@@ -45,7 +45,7 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 		s.hosts, s.names = append(s.hosts, hosts...), append(s.names, eachOf(name, hosts)...)
 	}
 	s.hosts = s.hosts[:min(len(s.hosts), run.Nodes)] // one name may expand to several hosts
-	s.truly = true
+	s.writesAccurate = true
 	s.dir = e.plan.DataDir // if empty, each host uses its own default
 	var filesystems []string
 	machines := machineNotes{}
@@ -55,7 +55,7 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 			return s, &runFault{err}
 		}
 		e.machines[s.names[i]] = m.Environment
-		s.fsync, s.truly = max(s.fsync, m.Fsync), s.truly && m.CountsWrites
+		s.fsync, s.writesAccurate = max(s.fsync, m.Fsync), s.writesAccurate && m.CountsWrites
 		if !slices.Contains(filesystems, m.Filesystem) {
 			filesystems = append(filesystems, m.Filesystem)
 		}
@@ -115,7 +115,7 @@ func (s *site) warnOfMemory(on, filesystem string) {
 // accurately.
 func (s *site) known(report func(record.NodeSecond)) func(record.NodeSecond) {
 	return func(second record.NodeSecond) {
-		if !s.truly {
+		if !s.writesAccurate {
 			second.WrittenBytes = nil
 		}
 		report(second)

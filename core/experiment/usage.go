@@ -20,13 +20,13 @@ const (
 
 // usage sums the CPU time used during measured phases.
 type usage struct {
-	apart     bool               // the nodes run on other machines
-	away      map[string]float64 // CPUs available to each remote load generator
-	most      map[string]float64 // peak CPU usage of each remote load generator
-	measuring time.Time          // when measuring began; zero during a warm-up and before the first phase
-	seconds   float64
-	client    float64
-	nodes     float64
+	apart      bool               // the nodes run on other machines
+	remoteCPUs map[string]float64 // CPUs available to each remote load generator
+	most       map[string]float64 // peak CPU usage of each remote load generator
+	measuring  time.Time          // when measuring began; zero during a warm-up and before the first phase
+	seconds    float64
+	client     float64
+	nodes      float64
 }
 
 func (u *usage) phase(warmup bool) {
@@ -42,7 +42,7 @@ func (u *usage) add(s record.NodeSecond) {
 	if u.measuring.IsZero() || time.Since(u.measuring) < time.Second {
 		return
 	}
-	if _, away := u.away[s.Node]; away {
+	if _, isRemote := u.remoteCPUs[s.Node]; isRemote {
 		if u.most == nil {
 			u.most = map[string]float64{}
 		}
@@ -67,7 +67,7 @@ func (u *usage) warnings(e record.Environment) []record.Warning {
 		return []record.Warning{warning.GeneratorSaturated.New(warning.String("name", name), warning.Fraction(used/cores), warning.Cores(cores))}
 	}
 	for _, name := range slices.Sorted(maps.Keys(u.most)) {
-		if cores := u.away[name]; cores > 0 && u.most[name] > clientBusy*cores {
+		if cores := u.remoteCPUs[name]; cores > 0 && u.most[name] > clientBusy*cores {
 			return saturated(name, u.most[name], cores)
 		}
 	}

@@ -57,27 +57,27 @@ func TestMeasurementWarnings(t *testing.T) {
 			w.load = paced(1, 0, level...)
 		}, "% of 2 cores, so CPU limited throughput"},
 		"other processes": {closed, func(w *world) {
-			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 1.6}
+			w.interference = &record.Surroundings{ForeignCPUSeconds: 1.6}
 			w.load = paced(1, 0, level...)
 		}, "a, 3 nodes, 1 thread, phase create: other processes used 0.800 of 2 cores (40 %)"},
 		"other processes beside a store that runs already": {closed, func(w *world) {
-			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 1.6}
+			w.interference = &record.Surroundings{ForeignCPUSeconds: 1.6}
 			w.load, w.external = paced(1, 0, level...), true
 		}, "other processes used 0.800 of 2 cores (40 %), including the store if it runs there"},
 		"a little of other processes": {closed, func(w *world) {
-			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 0.19}
+			w.interference = &record.Surroundings{ForeignCPUSeconds: 0.19}
 			w.load = paced(1, 0, level...)
 		}, ""},
 		"a host that takes": {closed, func(w *world) {
-			w.surroundings = &record.Surroundings{StolenCPUSeconds: 1}
+			w.interference = &record.Surroundings{StolenCPUSeconds: 1}
 			w.load = paced(1, 0, level...)
 		}, "a, 3 nodes, 1 thread, phase create: CPU steal averaged 0.500 of 2 cores (25 %)"},
 		"a limit that holds it up": {closed, func(w *world) {
-			w.surroundings, w.machine.CPULimit = &record.Surroundings{Throttled: 500 * time.Millisecond}, 0.5
+			w.interference, w.machine.CPULimit = &record.Surroundings{Throttled: 500 * time.Millisecond}, 0.5
 			w.load = paced(1, 0, level...)
 		}, "a, 3 nodes, 1 thread, phase create: CPU throttling at a quota of 0.5 cores lasted 500 ms in 2.00 s, summed over CPUs"},
 		"a disturbed warm-up": {closed, func(w *world) {
-			w.surroundings = &record.Surroundings{ForeignCPUSeconds: 1.6, StolenCPUSeconds: 1, Throttled: time.Second}
+			w.interference = &record.Surroundings{ForeignCPUSeconds: 1.6, StolenCPUSeconds: 1, Throttled: time.Second}
 			w.load = paced(0, 0, level...)
 		}, ""},
 		"all that the limit allows": {closed, func(w *world) {

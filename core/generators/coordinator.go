@@ -26,8 +26,8 @@ const (
 	spreadMost = 0.01 // fraction of a phase above which start or stop skew triggers a warning
 )
 
-// conductor coordinates the members through the phases.
-type conductor struct {
+// coordinator coordinates the members through the phases.
+type coordinator struct {
 	*Load
 	stages  []load.Stage
 	threads int
@@ -39,7 +39,7 @@ type conductor struct {
 }
 
 // conduct runs all phases and returns when the members have finished the last one.
-func (c *conductor) conduct(ctx context.Context) error {
+func (c *coordinator) conduct(ctx context.Context) error {
 	c.unsure = make([]time.Duration, len(c.Members))
 	if err := c.probe(ctx, 1); err != nil { // also checks that every member supports coordination
 		return err
@@ -68,13 +68,13 @@ func (c *conductor) conduct(ctx context.Context) error {
 		if err := c.streams.await(ctx); err != nil {
 			return err
 		}
-		c.doubtDelays(phase)
+		c.warnClockUncertainty(phase)
 	}
 	return nil
 }
 
 // each calls do for all members concurrently.
-func (c *conductor) each(do func(i int, m Member) error) error {
+func (c *coordinator) each(do func(i int, m Member) error) error {
 	var group errgroup.Group
 	for i, m := range c.Members {
 		group.Go(func() error { return do(i, m) })
@@ -83,7 +83,7 @@ func (c *conductor) each(do func(i int, m Member) error) error {
 }
 
 // probe probes each member's clock the given number of times.
-func (c *conductor) probe(ctx context.Context, times int) error {
+func (c *coordinator) probe(ctx context.Context, times int) error {
 	return c.each(func(i int, m Member) error {
 		for range times {
 			p, err := m.Clock(ctx)
@@ -99,7 +99,7 @@ func (c *conductor) probe(ctx context.Context, times int) error {
 // ready waits until all members are ready for a phase. The first member receives the
 // others' verification state from the previous phase and verifies the store for all of
 // them.
-func (c *conductor) ready(ctx context.Context, phase int) error {
+func (c *coordinator) ready(ctx context.Context, phase int) error {
 	memories := make([]protocol.Memory, len(c.Members))
 	err := c.each(func(i int, m Member) (err error) {
 		if i > 0 {
@@ -122,7 +122,7 @@ func (c *conductor) ready(ctx context.Context, phase int) error {
 }
 
 // execute runs a phase on all members.
-func (c *conductor) execute(ctx context.Context, phase int) error {
+func (c *coordinator) execute(ctx context.Context, phase int) error {
 	now := clock.Now()
 	if phase == 0 {
 		c.zero = now
@@ -179,7 +179,7 @@ func (c *conductor) execute(ctx context.Context, phase int) error {
 }
 
 // end ends a phase on all members except the one that ran out of keys.
-func (c *conductor) end(ctx context.Context, phase, but int) error {
+func (c *coordinator) end(ctx context.Context, phase, but int) error {
 	return c.each(func(i int, m Member) error {
 		if i == but {
 			return nil
@@ -206,7 +206,7 @@ func every(on context.Context, interval time.Duration, do func() error) error {
 
 // account updates each member's maximum timestamp error after a phase that started at
 // local time from and used the given clock offsets.
-func (c *conductor) account(from time.Duration, offsets []time.Duration) {
+func (c *coordinator) account(from time.Duration, offsets []time.Duration) {
 	now := clock.Now()
 	for i := range c.clocks {
 		bounds := c.clocks[i].Within(from, now)
@@ -221,7 +221,7 @@ func (c *conductor) account(from time.Duration, offsets []time.Duration) {
 
 // compare warns if the members started or stopped a phase at significantly different
 // times.
-func (c *conductor) compare(phase int, overs []protocol.Over) {
+func (c *coordinator) compare(phase int, overs []protocol.Over) {
 	first, last := overs[0], overs[0]
 	unsure, exhausted := time.Duration(0), false
 	for i, o := range overs {

@@ -23,7 +23,7 @@ const (
 // relay exchanges the writes that each member has had acknowledged since the last call, in
 // a phase with watchers. It is called twice at the end of a phase: once to collect the
 // last writes and once to deliver them.
-func (c *conductor) relay(ctx context.Context, phase int, over bool) error {
+func (c *coordinator) relay(ctx context.Context, phase int, over bool) error {
 	replies := make([][]byte, len(c.Members))
 	err := c.each(func(i int, m Member) (err error) {
 		replies[i], err = m.Acknowledged(ctx, protocol.Acknowledgements{Phase: phase, Memories: c.news[i], Over: over})
@@ -40,9 +40,9 @@ func (c *conductor) relay(ctx context.Context, phase int, over bool) error {
 	return err
 }
 
-// doubtDelays warns if the clock uncertainty between two members is significant compared
+// warnClockUncertainty warns if the clock uncertainty between two members is significant compared
 // with the watch delays.
-func (c *conductor) doubtDelays(phase int) {
+func (c *coordinator) warnClockUncertainty(phase int) {
 	median := c.streams.medianDelay()
 	off := slices.Sorted(slices.Values(c.unsure))
 	n := len(off)

@@ -21,27 +21,27 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// elsewhere simulates a remote load generator whose clock is offset by ahead. Its probe
+// remoteHost simulates a remote load generator whose clock is offset by ahead. Its probe
 // requests take 2*off longer than the responses, so the estimated offset is wrong by off.
-type elsewhere struct {
+type remoteHost struct {
 	generators.Generator
 	ahead, off time.Duration
 	trusts     bool // treats the others' timestamps as exact
 }
 
-func (e elsewhere) Clock(ctx context.Context) (clock.Probe, error) {
+func (e remoteHost) Clock(ctx context.Context) (clock.Probe, error) {
 	p, err := e.Generator.Clock(ctx)
 	p.Sent -= 2 * e.off
 	p.Asked, p.Answered = p.Asked+e.ahead, p.Answered+e.ahead
 	return p, err
 }
 
-func (e elsewhere) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over, error) {
+func (e remoteHost) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over, error) {
 	b.Zero -= e.ahead
 	return e.Generator.Begin(ctx, b)
 }
 
-func (e elsewhere) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error) {
+func (e remoteHost) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error) {
 	for i := range r.Memories {
 		if e.trusts {
 			r.Memories[i].Unsure = 0
@@ -131,10 +131,10 @@ func (s tellingSession) Watch(ctx context.Context, _ []byte) (<-chan driver.Watc
 }
 
 // executeApart runs a load with one local and several simulated remote load generators.
-func executeApart(t *testing.T, d driver.Driver, r protocol.RunRequest, here elsewhere, others ...elsewhere) *run {
+func executeApart(t *testing.T, d driver.Driver, r protocol.RunRequest, here remoteHost, others ...remoteHost) *run {
 	t.Helper()
 	l := &generators.Load{}
-	for i, e := range append([]elsewhere{here}, others...) {
+	for i, e := range append([]remoteHost{here}, others...) {
 		e.Generator = drivertest.Serve(t, d)
 		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint("client-", i+1), Generator: e})
 	}
@@ -171,7 +171,7 @@ func TestWatchersAcrossGenerators(t *testing.T) {
 		t.Run(fmt.Sprint(n+1), func(t *testing.T) {
 			r := request(t, watched)
 			r.Verify = load.VerifyNone
-			got := executeApart(t, newTelling(0), r, elsewhere{}, slices.Repeat([]elsewhere{{ahead: -time.Hour}}, n)...)
+			got := executeApart(t, newTelling(0), r, remoteHost{}, slices.Repeat([]remoteHost{{ahead: -time.Hour}}, n)...)
 			changes := 0
 			for thread := range 5 {
 				changes += len(got.samples[fmt.Sprint("1/", thread)])
@@ -202,7 +202,7 @@ func TestRemoteWatcherMissesEvent(t *testing.T) {
 	w.Phases[1].For = 50 * time.Millisecond
 	d := newTelling(0)
 	d.keeps = func(thread int, key string) bool { return thread == 5+3 && strings.HasSuffix(key, "3") }
-	got := executeApart(t, d, request(t, &w), elsewhere{}, elsewhere{})
+	got := executeApart(t, d, request(t, &w), remoteHost{}, remoteHost{})
 	if v := got.verdict(t, "watch"); v.Result != record.Violated || !strings.HasPrefix(v.Detail, "watcher 3 received ") {
 		t.Errorf("%+v", v)
 	}
@@ -215,7 +215,7 @@ func TestWatchDelaysBelowClockUncertainty(t *testing.T) {
 	w.Phases = slices.Clone(w.Phases)
 	w.Phases[1].For = 50 * time.Millisecond
 	for off, warns := range map[time.Duration]bool{0: false, 50 * time.Millisecond: true} {
-		got := executeApart(t, newTelling(50*time.Millisecond), request(t, &w), elsewhere{}, elsewhere{off: off})
+		got := executeApart(t, newTelling(50*time.Millisecond), request(t, &w), remoteHost{}, remoteHost{off: off})
 		if warned := strings.Contains(strings.Join(got.finished.Warnings, "\n"), "phase change: clock offsets between load generators may distort watch delays by "); warned != warns {
 			t.Errorf("times are off by %v: %q", off, got.finished.Warnings)
 		}
@@ -235,7 +235,7 @@ func TestHistoriesWithSkewedClocks(t *testing.T) {
 		},
 	}
 	for _, trusts := range []bool{false, true} {
-		got := executeApart(t, memory.Driver(), request(t, w), elsewhere{trusts: trusts}, elsewhere{ahead: time.Hour, off: 20 * time.Millisecond})
+		got := executeApart(t, memory.Driver(), request(t, w), remoteHost{trusts: trusts}, remoteHost{ahead: time.Hour, off: 20 * time.Millisecond})
 		want := record.Held
 		if trusts {
 			want = record.Violated

@@ -57,10 +57,10 @@ func hire(dir string, env, command []string, waits *janitor) (*janitor, error) {
 	return &janitor{stdin: input, cmd: cmd}, nil
 }
 
-func hireForFolders(folders []string) (*janitor, error) {
-	j, err := hire("/", variables.Make(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, folders...), nil)
+func startDirJanitor(dirs []string) (*janitor, error) {
+	j, err := hire("/", variables.Make(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, dirs...), nil)
 	if err != nil {
-		return nil, fmt.Errorf("start /bin/sh to remove %s if benchctl is killed: %w", folders[0], err)
+		return nil, fmt.Errorf("start /bin/sh to remove %s if benchctl is killed: %w", dirs[0], err)
 	}
 	return j, nil
 }

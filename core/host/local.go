@@ -25,7 +25,7 @@ type local struct {
 
 	mu        sync.Mutex
 	closed    bool
-	folders   map[string]*folder
+	dirs      map[string]*managedDir
 	processes map[*process]bool
 	ports     map[int]bool
 
@@ -38,7 +38,7 @@ type local struct {
 
 // NewLocal returns the local machine as a host with the given name and address.
 func NewLocal(about About) Host {
-	return &local{about: about, folders: map[string]*folder{}, processes: map[*process]bool{}, ports: map[int]bool{}}
+	return &local{about: about, dirs: map[string]*managedDir{}, processes: map[*process]bool{}, ports: map[int]bool{}}
 }
 
 func (l *local) About() About { return l.about }
@@ -84,9 +84,9 @@ func (l *local) Close() error {
 	for p := range l.processes {
 		processes = append(processes, p)
 	}
-	var folders []string
-	for path := range l.folders {
-		folders = append(folders, path)
+	var dirs []string
+	for path := range l.dirs {
+		dirs = append(dirs, path)
 	}
 	var ports []int
 	for port := range l.ports {
@@ -95,15 +95,15 @@ func (l *local) Close() error {
 	l.mu.Unlock()
 	Kill(processes...)
 	var errs []error
-	for _, path := range folders {
+	for _, path := range dirs {
 		errs = append(errs, l.RemoveFolder(context.Background(), path))
 	}
 	l.ReleasePorts(ports...)
 	return errors.Join(errs...)
 }
 
-// folder is a directory that is removed when this process exits.
-type folder struct {
+// managedDir is a directory that is removed when this process exits.
+type managedDir struct {
 	*owned.Folder
 	janitor *janitor
 }
@@ -144,7 +144,7 @@ func (l *local) own(in, name string) (*owned.Folder, error) {
 	if err != nil {
 		return nil, err
 	}
-	janitor, err := hireForFolders(planned.Paths())
+	janitor, err := startDirJanitor(planned.Paths())
 	if err != nil {
 		return nil, err
 	}
@@ -152,14 +152,14 @@ func (l *local) own(in, name string) (*owned.Folder, error) {
 		janitor.dismiss()
 		return nil, err
 	}
-	l.folders[planned.Path] = &folder{planned, janitor}
+	l.dirs[planned.Path] = &managedDir{planned, janitor}
 	return planned, nil
 }
 
 func (l *local) RemoveFolder(_ context.Context, path string) error {
 	l.mu.Lock()
-	mine := l.folders[path]
-	delete(l.folders, path)
+	mine := l.dirs[path]
+	delete(l.dirs, path)
 	l.mu.Unlock()
 	if mine == nil { // created with Keep
 		return os.RemoveAll(path)
@@ -172,8 +172,8 @@ func (l *local) RemoveFolder(_ context.Context, path string) error {
 func (l *local) janitorOf(path string) *janitor {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for folder, mine := range l.folders {
-		if below, err := filepath.Rel(folder, path); err == nil && !strings.HasPrefix(below, "..") {
+	for managedDir, mine := range l.dirs {
+		if below, err := filepath.Rel(managedDir, path); err == nil && !strings.HasPrefix(below, "..") {
 			return mine.janitor
 		}
 	}

@@ -27,12 +27,12 @@ type binary struct {
 // openBinary opens and hashes a plugin's executable. It fails if other users can write to
 // the file, or if admit is not nil and rejects the hash. folder is a private directory
 // that exists while the plugin starts.
-func openBinary(path, folder string, admit func(sha256 string) error) (*binary, error) {
+func openBinary(path, directory string, admit func(sha256 string) error) (*binary, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, client.Failf(err, "read plugin %s: %v", path, err)
 	}
-	b := &binary{path: path, file: file, runs: filepath.Join(folder, filepath.Base(path))}
+	b := &binary{path: path, file: file, runs: filepath.Join(directory, filepath.Base(path))}
 	err = b.read()
 	if err == nil && admit != nil {
 		err = admit(b.sha256)

@@ -23,7 +23,7 @@ type Found struct {
 
 // Search is the list of directories to search for plugins.
 type Search struct {
-	folders []string
+	dirs []string
 }
 
 // Installed returns the directory for user-installed plugins, under the XDG data
@@ -42,30 +42,30 @@ func Installed(getenv func(string) string) string {
 // NewSearch returns the default search path: $BENCHCTL_PLUGIN_PATH, the Installed
 // directory, the directory of benchctl's own binary, and then $PATH.
 func NewSearch(getenv func(string) string) Search {
-	folders := append(filepath.SplitList(getenv("BENCHCTL_PLUGIN_PATH")), Installed(getenv))
+	dirs := append(filepath.SplitList(getenv("BENCHCTL_PLUGIN_PATH")), Installed(getenv))
 	if self, err := os.Executable(); err == nil {
 		if resolved, err := filepath.EvalSymlinks(self); err == nil {
 			self = resolved
 		}
-		folders = append(folders, filepath.Dir(self))
+		dirs = append(dirs, filepath.Dir(self))
 	}
-	folders = append(folders, filepath.SplitList(getenv("PATH"))...)
+	dirs = append(dirs, filepath.SplitList(getenv("PATH"))...)
 	var search Search
 	seen := map[string]bool{}
-	for _, folder := range folders {
-		if folder == "" { // like os/exec, do not search the working directory implicitly
+	for _, directory := range dirs {
+		if directory == "" { // like os/exec, do not search the working directory implicitly
 			continue
 		}
-		folder, err := filepath.Abs(folder) // exec would look up a bare name on PATH
+		directory, err := filepath.Abs(directory) // exec would look up a bare name on PATH
 		if err != nil {
 			continue
 		}
-		resolved, err := filepath.EvalSymlinks(folder)
+		resolved, err := filepath.EvalSymlinks(directory)
 		if err != nil || seen[resolved] {
 			continue
 		}
 		seen[resolved] = true
-		search.folders = append(search.folders, folder)
+		search.dirs = append(search.dirs, directory)
 	}
 	return search
 }
@@ -75,8 +75,8 @@ func NewSearch(getenv func(string) string) Search {
 func (s Search) List() []Found {
 	var all []Found
 	seen := map[string]bool{}
-	for _, folder := range s.folders {
-		entries, err := os.ReadDir(folder)
+	for _, directory := range s.dirs {
+		entries, err := os.ReadDir(directory)
 		if err != nil {
 			continue // PATH may list unreadable directories
 		}
@@ -85,7 +85,7 @@ func (s Search) List() []Found {
 			if !ok || name == "" {
 				continue
 			}
-			path := filepath.Join(folder, entry.Name())
+			path := filepath.Join(directory, entry.Name())
 			info, err := os.Stat(path)
 			if err != nil || !info.Mode().IsRegular() {
 				continue

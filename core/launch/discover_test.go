@@ -50,7 +50,7 @@ func TestPluginsAreFoundInOrder(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	list := func(folders ...string) string { return strings.Join(folders, string(os.PathListSeparator)) }
+	list := func(dirs ...string) string { return strings.Join(dirs, string(os.PathListSeparator)) }
 	search := launch.NewSearch(getenv(map[string]string{
 		"BENCHCTL_PLUGIN_PATH": list(at("first"), at("sec[o]nd *")),
 		"PATH":                 list(at("missing"), "", at("path"), at("same")),

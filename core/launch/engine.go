@@ -20,7 +20,7 @@ func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, erro
 		p.Close()
 		return nil, client.Failf(nil, "plugin %s has no load engine, and %s, which provides one, was not found: put it in benchctl's directory or on PATH", p.Path(), engineBinary)
 	}
-	open := func(folder string) (*binary, error) { return openBinary(program, folder, nil) }
+	open := func(directory string) (*binary, error) { return openBinary(program, directory, nil) }
 	engine, err := launch(ctx, p.name, open, p, options)
 	if err != nil {
 		p.Close() // close first, so that all of its output has been read
@@ -35,8 +35,8 @@ func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, erro
 // Program returns the path of one of benchctl's companion programs, or "" if it is not
 // found.
 func (s Search) Program(name string) string {
-	for _, folder := range s.folders {
-		if path, err := exec.LookPath(filepath.Join(folder, name)); err == nil {
+	for _, directory := range s.dirs {
+		if path, err := exec.LookPath(filepath.Join(directory, name)); err == nil {
 			return path
 		}
 	}

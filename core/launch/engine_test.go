@@ -32,11 +32,11 @@ func serveEngineless() {
 func TestPluginWithoutEngine(t *testing.T) {
 	path := binary(t, "benchctl-plugin-engineless")
 	engine := binary(t, "benchctl-engine")
-	for _, c := range []struct{ folder, want string }{
+	for _, c := range []struct{ directory, want string }{
 		{t.TempDir(), "plugin " + path + " has no load engine, and benchctl-engine, which provides one, was not found: put it in benchctl's directory or on PATH"},
 		{filepath.Dir(engine), "plugin " + path + " cannot serve: the driver process closed the connection instead of answering; its last lines:\nout of luck"},
 	} {
-		t.Setenv("PATH", c.folder)
+		t.Setenv("PATH", c.directory)
 		p, err := launch.Launch(t.Context(), "engineless", path, launch.Options{})
 		if err == nil {
 			p.Close()

@@ -12,7 +12,7 @@ import (
 // Name is the path that os.Executable returns in the plugin, even if that file has since
 // been replaced. Own returns nil if the plugin has exited or runs on a remote host.
 func (p *Plugin) Own() *host.Program {
-	if p.process.away != nil {
+	if p.process.remoteProcess != nil {
 		return nil
 	}
 	running := fmt.Sprintf("/proc/%d/exe", p.PID())

@@ -37,8 +37,8 @@ func listenMutely() {
 
 func TestUnresponsivePlugin(t *testing.T) {
 	t.Parallel()
-	describe := func(patience time.Duration) error {
-		p, err := launch.Launch(t.Context(), "mute", binary(t, protocol.BinaryPrefix+"mute"), launch.Options{StartTimeout: patience})
+	describe := func(timeout time.Duration) error {
+		p, err := launch.Launch(t.Context(), "mute", binary(t, protocol.BinaryPrefix+"mute"), launch.Options{StartTimeout: timeout})
 		if err == nil {
 			defer p.Close()
 			_, err = p.Describe(t.Context())
@@ -72,8 +72,8 @@ func TestLogFloodKillsPlugin(t *testing.T) {
 func TestPluginsWritableByOthers(t *testing.T) {
 	testenv.NeedRoot(t) // needed for chown
 	above := t.TempDir()
-	folder := filepath.Join(above, "bin")
-	path := filepath.Join(folder, "benchctl-plugin-x")
+	directory := filepath.Join(above, "bin")
+	path := filepath.Join(directory, "benchctl-plugin-x")
 	write(t, path, 0o755)
 	for name, c := range map[string]struct {
 		where string
@@ -84,14 +84,14 @@ func TestPluginsWritableByOthers(t *testing.T) {
 	}{
 		"nobody can":               {path, 0o755, 0, 0, ""},
 		"the file":                 {path, 0o757, 0, 0, "everybody"},
-		"its folder":               {folder, 0o777, 0, 0, "everybody"},
+		"its folder":               {directory, 0o777, 0, 0, "everybody"},
 		"a folder above":           {above, 0o777, 0, 0, "everybody"},
-		"a sticky folder":          {folder, 0o777 | fs.ModeSticky, 0, 0, ""},
-		"a group of many":          {folder, 0o775, 0, 4242, "the group 4242"},
-		"the user's own group":     {folder, 0o775, 0, 0, ""},
+		"a sticky folder":          {directory, 0o777 | fs.ModeSticky, 0, 0, ""},
+		"a group of many":          {directory, 0o775, 0, 4242, "the group 4242"},
+		"the user's own group":     {directory, 0o775, 0, 0, ""},
 		"another user's file":      {path, 0o755, 4242, 0, "the user 4242"},
-		"another user's folder":    {folder, 0o755, 4242, 0, "the user 4242"},
-		"his, in a sticky folder":  {folder, 0o777 | fs.ModeSticky, 4242, 0, ""},
+		"another user's folder":    {directory, 0o755, 4242, 0, "the user 4242"},
+		"his, in a sticky folder":  {directory, 0o777 | fs.ModeSticky, 4242, 0, ""},
 		"another user's far above": {above, 0o755, 4242, 0, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

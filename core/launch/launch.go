@@ -93,7 +93,7 @@ func Launch(ctx context.Context, store, path string, options Options) (*Plugin, 
 	if err != nil {
 		return nil, client.Failf(err, "find plugin %s: %v", path, err)
 	}
-	open := func(folder string) (*binary, error) { return openBinary(path, folder, options.Admit) }
+	open := func(directory string) (*binary, error) { return openBinary(path, directory, options.Admit) }
 	p, err := launch(ctx, store, open, nil, options)
 	if err == nil && p.frames != "" {
 		return p.withEngine(ctx, options)
@@ -102,19 +102,19 @@ func Launch(ctx context.Context, store, path string, options Options) (*Plugin, 
 }
 
 // launch starts a plugin or, if beside is not nil, an engine for that plugin.
-func launch(ctx context.Context, store string, open func(folder string) (*binary, error), beside *Plugin, options Options) (*Plugin, error) {
+func launch(ctx context.Context, store string, open func(directory string) (*binary, error), beside *Plugin, options Options) (*Plugin, error) {
 	socket, err := newSocket(ctx)
 	if err != nil {
 		return nil, err
 	}
-	runs, err := open(socket.folder)
+	runs, err := open(socket.directory)
 	if err != nil {
 		_ = socket.remove() // a later sweep removes any leftovers
 		return nil, err
 	}
-	var on *away
+	var on *remoteProcess
 	if options.Host != nil {
-		if on, err = newAway(ctx, options.Host, runs); err != nil {
+		if on, err = newRemoteProcess(ctx, options.Host, runs); err != nil {
 			runs.close()
 			return nil, errors.Join(err, socket.remove())
 		}
@@ -126,10 +126,10 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 		r := &router{log: options.Log.Named(store), tail: p.stderr, trace: &p.trace}
 		return &lines{take: r.take, allowed: allowed}
 	}
-	mark := plugin.EnvUnixSocketDir + "=" + socket.folder
+	mark := plugin.EnvUnixSocketDir + "=" + socket.directory
 	environment := variables.Make(options.Env, driver.HomeVariable(store), driver.CredentialsVariable(store))
 	if on != nil {
-		mark = plugin.EnvUnixSocketDir + "=" + on.folder
+		mark = plugin.EnvUnixSocketDir + "=" + on.directory
 		if !on.host.About().Here {
 			environment = variables.List(options.Env)
 		}
@@ -137,7 +137,7 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 	if beside != nil {
 		environment = append(environment, protocol.FramesVariable+"="+beside.frames)
 	}
-	p.process = &process{binary: runs, mark: mark, away: on, cmd: &exec.Cmd{Stderr: output()}, ended: make(chan struct{})}
+	p.process = &process{binary: runs, mark: mark, remoteProcess: on, cmd: &exec.Cmd{Stderr: output()}, ended: make(chan struct{})}
 	dialling := append(client.DialOptions(), grpc.WithIdleTimeout(0),
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: options.StartTimeout}))
 	if on != nil {
@@ -157,7 +157,7 @@ func launch(ctx context.Context, store string, open func(folder string) (*binary
 			p.process.cmd.Env = slices.Concat(environment, cmd.Env, []string{mark})
 			return p.process, os.Remove(unused)
 		},
-		UnixSocketConfig: &plugin.UnixSocketConfig{TempDir: socket.folder},
+		UnixSocketConfig: &plugin.UnixSocketConfig{TempDir: socket.directory},
 		SkipHostEnv:      true,
 		AutoMTLS:         true,
 		AllowedProtocols: []plugin.Protocol{plugin.ProtocolGRPC, protocol.Frames},
@@ -208,9 +208,9 @@ func (p *Plugin) connect() error {
 	if err != nil {
 		return err
 	}
-	check := func(addr net.Addr) error { return checkAddress(p.socket.folder, addr) }
-	if p.process.away != nil {
-		check = p.process.away.check
+	check := func(addr net.Addr) error { return checkAddress(p.socket.directory, addr) }
+	if p.process.remoteProcess != nil {
+		check = p.process.remoteProcess.check
 	}
 	if err := check(addr); err != nil {
 		p.stranger = true
@@ -346,8 +346,8 @@ func (p *Plugin) Close() error {
 			_ = p.driver.Close()
 		}
 		_ = p.socket.remove() // a later sweep removes any leftovers
-		if p.process.away != nil {
-			p.process.away.leave()
+		if p.process.remoteProcess != nil {
+			p.process.remoteProcess.leave()
 		}
 		close(p.gone)
 	})
@@ -365,7 +365,7 @@ func (p *Plugin) end(fault string) {
 func (p *Plugin) crashed(when string) error {
 	ended := p.awaitEnd(crashTimeout)
 	// On a lost host the exit is reported late, so wait again.
-	if on := p.process.away; ended == nil && on != nil && host.Lost(context.Background(), on.host) {
+	if on := p.process.remoteProcess; ended == nil && on != nil && host.Lost(context.Background(), on.host) {
 		ended = p.awaitEnd(closeTimeout)
 	}
 	if ended == nil {

@@ -114,7 +114,7 @@ func TestDistinguishesRejectionsFromFailures(t *testing.T) {
 }
 
 func TestErrorNamesNonPluginBinary(t *testing.T) {
-	const patience = 500 * time.Millisecond // start timeout for the plugin that hangs
+	const timeout = 500 * time.Millisecond // start timeout for the plugin that hangs
 	cases := []struct{ name, script, want string }{
 		{"prints something else", "echo hello, world", `PATH did not complete the plugin handshake (it printed: "hello, world"): either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start`},
 		{"fails", "echo no libfoo >&2; exit 1", `PATH did not complete the plugin handshake (it printed: "no libfoo"): either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start`},
@@ -135,7 +135,7 @@ func TestErrorNamesNonPluginBinary(t *testing.T) {
 			seen := &logs{}
 			options := launch.Options{Log: seen.at(hclog.Info), StartTimeout: time.Minute}
 			if test.name == "hangs" {
-				options.StartTimeout = patience
+				options.StartTimeout = timeout
 			}
 			_, err := launch.Launch(t.Context(), "x", path, options)
 			if want := strings.ReplaceAll(test.want, "PATH", path); !errors.Is(err, client.ErrPlugin) || err.Error() != want {

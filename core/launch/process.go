@@ -18,18 +18,18 @@ const lastWords = time.Second
 // process implements go-plugin's runner.Runner for a plugin process. When it exits, its
 // children are killed.
 type process struct {
-	binary *binary
-	cmd    *exec.Cmd // with Env and Stderr set
-	mark   string    // environment variable unique to this process and its children
-	away   *away     // nil for a local process
-	stdout io.ReadCloser
-	ended  chan struct{} // closed when the process has been reaped
+	binary        *binary
+	cmd           *exec.Cmd      // with Env and Stderr set
+	mark          string         // environment variable unique to this process and its children
+	remoteProcess *remoteProcess // nil for a local process
+	stdout        io.ReadCloser
+	ended         chan struct{} // closed when the process has been reaped
 }
 
 // Start implements runner.Runner.
 func (p *process) Start(ctx context.Context) error {
-	if p.away != nil {
-		return p.away.start(ctx, p)
+	if p.remoteProcess != nil {
+		return p.remoteProcess.start(ctx, p)
 	}
 	read, write, err := os.Pipe()
 	if err != nil {
@@ -64,8 +64,8 @@ func (p *process) Wait(context.Context) error {
 
 // how returns the exit status.
 func (p *process) how() string {
-	if p.away != nil && p.away.Process != nil {
-		return p.away.How()
+	if p.remoteProcess != nil && p.remoteProcess.Process != nil {
+		return p.remoteProcess.How()
 	}
 	return p.cmd.ProcessState.String()
 }
@@ -73,8 +73,8 @@ func (p *process) how() string {
 // pid returns the process ID on its host, or 0 if the process has not started.
 func (p *process) pid() int {
 	switch {
-	case p.away != nil && p.away.Process != nil:
-		return p.away.ID()
+	case p.remoteProcess != nil && p.remoteProcess.Process != nil:
+		return p.remoteProcess.ID()
 	case p.cmd.Process != nil:
 		return p.cmd.Process.Pid
 	}
@@ -91,8 +91,8 @@ func (p *process) kill() {
 	select {
 	case <-p.ended: // the process ID may have been reused
 	default:
-		if p.away != nil && p.away.Process != nil {
-			p.away.Signal(syscall.SIGKILL)
+		if p.remoteProcess != nil && p.remoteProcess.Process != nil {
+			p.remoteProcess.Signal(syscall.SIGKILL)
 		} else if p.cmd.Process != nil {
 			kill(p.cmd.Process.Pid)
 		}

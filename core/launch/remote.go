@@ -14,28 +14,28 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// away is a plugin process on a remote host.
-type away struct {
+// remoteProcess is a plugin process on a remote host.
+type remoteProcess struct {
 	host.Process // nil until started
 	host         host.Host
-	folder       string // private directory on the host, for the socket
+	directory    string // private directory on the host, for the socket
 	program      string // path of the plugin binary in that directory
 }
 
-// newAway creates a directory on the host with a path short enough for a socket, and
+// newRemoteProcess creates a directory on the host with a path short enough for a socket, and
 // uploads the hashed binary unless the host has it cached. The upload does not count
 // towards the plugin's start timeout.
-func newAway(ctx context.Context, on host.Host, runs *binary) (*away, error) {
-	folder, err := on.MakeFolder(ctx, host.Folder{Name: "plugin"})
-	if err == nil && len(filepath.Join(folder, socketName)) > longestSocket {
-		if err = on.RemoveFolder(ctx, folder); err == nil {
-			folder, err = on.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"})
+func newRemoteProcess(ctx context.Context, on host.Host, runs *binary) (*remoteProcess, error) {
+	directory, err := on.MakeFolder(ctx, host.Folder{Name: "plugin"})
+	if err == nil && len(filepath.Join(directory, socketName)) > longestSocket {
+		if err = on.RemoveFolder(ctx, directory); err == nil {
+			directory, err = on.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"})
 		}
 	}
 	if err != nil {
 		return nil, client.Failf(err, "create a directory for the plugin's socket: %v", err)
 	}
-	a := &away{host: on, folder: folder, program: filepath.Join(folder, filepath.Base(runs.path))}
+	a := &remoteProcess{host: on, directory: directory, program: filepath.Join(directory, filepath.Base(runs.path))}
 	if err := on.PlaceProgram(ctx, &host.Program{Name: runs.path, Path: runs.held()}, a.program); err != nil {
 		a.leave()
 		return nil, cmp.Or(ctx.Err(), client.Failf(err, "plugin %s cannot be started: %v", runs.path, err))
@@ -44,9 +44,9 @@ func newAway(ctx context.Context, on host.Host, runs *binary) (*away, error) {
 }
 
 // start runs the program.
-func (a *away) start(ctx context.Context, p *process) error {
+func (a *remoteProcess) start(ctx context.Context, p *process) error {
 	read, write := io.Pipe()
-	started, err := a.host.Start(ctx, host.Command{Args: []string{a.program}, Env: p.cmd.Env, Dir: a.folder, Stdout: write, Stderr: p.cmd.Stderr})
+	started, err := a.host.Start(ctx, host.Command{Args: []string{a.program}, Env: p.cmd.Env, Dir: a.directory, Stdout: write, Stderr: p.cmd.Stderr})
 	if err != nil {
 		return err
 	}
@@ -60,16 +60,16 @@ func (a *away) start(ctx context.Context, p *process) error {
 }
 
 // dialer connects to the plugin's socket through its host.
-func (a *away) dialer(at func() string) grpc.DialOption {
+func (a *remoteProcess) dialer(at func() string) grpc.DialOption {
 	return grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return a.host.Dial(ctx, "unix", at()) })
 }
 
 // leave removes the directory. Call it after the process has exited.
-func (a *away) leave() { _ = a.host.RemoveFolder(context.Background(), a.folder) } // closing the host removes any leftovers
+func (a *remoteProcess) leave() { _ = a.host.RemoveFolder(context.Background(), a.directory) } // closing the host removes any leftovers
 
 // check rejects a socket address outside the plugin's directory.
-func (a *away) check(addr net.Addr) error {
-	if addr.Network() == "unix" && filepath.Dir(filepath.Clean(addr.String())) == a.folder {
+func (a *remoteProcess) check(addr net.Addr) error {
+	if addr.Network() == "unix" && filepath.Dir(filepath.Clean(addr.String())) == a.directory {
 		return nil
 	}
 	return fmt.Errorf("the plugin announced address %q, which is not a socket in $PLUGIN_UNIX_SOCKET_DIR", addr)

@@ -25,40 +25,40 @@ const (
 // socket is the directory for a plugin's socket. benchctl connects only to sockets in this
 // directory, so a plugin cannot make it touch other files. The directory is removed
 // however this process exits.
-type socket struct{ folder string }
+type socket struct{ directory string }
 
 func newSocket(ctx context.Context) (s socket, err error) {
 	dir := os.TempDir()
 	if err := prereq.Proc(); err != nil { // plugins are executed through /proc/self/fd
 		return s, client.Failf(err, "%v", err)
 	}
-	if s.folder, err = host.This.MakeFolder(ctx, host.Folder{Name: "plugin"}); err != nil {
+	if s.directory, err = host.This.MakeFolder(ctx, host.Folder{Name: "plugin"}); err != nil {
 		if cause := prereq.Cause(err); cause != nil {
 			return s, client.Failf(err, "%v", cause)
 		}
 		return s, client.Failf(err, "create a directory for the plugin's socket: %v: set TMPDIR to an existing, writable directory", err)
 	}
-	if len(filepath.Join(s.folder, socketName)) <= longestSocket {
+	if len(filepath.Join(s.directory, socketName)) <= longestSocket {
 		return s, nil
 	}
 	if err := s.remove(); err != nil {
 		return s, client.Failf(err, "remove the directory for the plugin's socket: %v", err)
 	}
-	if s.folder, err = host.This.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"}); err != nil {
+	if s.directory, err = host.This.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"}); err != nil {
 		return s, client.Failf(err, "the path of %s is too long for a plugin's socket, and %s cannot be used instead: %v: set TMPDIR to a directory with a shorter path", dir, everywhere, err)
 	}
 	return s, nil
 }
 
-func (s socket) remove() error { return host.This.RemoveFolder(context.Background(), s.folder) }
+func (s socket) remove() error { return host.This.RemoveFolder(context.Background(), s.directory) }
 
 // checkAddress rejects a Unix address that is not a socket in folder.
-func checkAddress(folder string, addr net.Addr) error {
+func checkAddress(directory string, addr net.Addr) error {
 	if addr.Network() != "unix" {
 		return nil
 	}
 	path := filepath.Clean(addr.String())
-	if filepath.Dir(path) != folder {
+	if filepath.Dir(path) != directory {
 		return fmt.Errorf("the plugin announced socket %q, which is not in $PLUGIN_UNIX_SOCKET_DIR", path)
 	}
 	info, err := os.Lstat(path)

@@ -29,8 +29,8 @@ func checkTrust(path string, file fs.FileInfo) error {
 		return client.Failf(err, "read plugin %s: %v", path, err)
 	}
 	for _, path := range slices.Compact([]string{path, followed}) {
-		for folder, above := filepath.Dir(path), ""; folder != above; folder, above = filepath.Dir(folder), folder {
-			info, err := os.Stat(folder)
+		for directory, above := filepath.Dir(path), ""; directory != above; directory, above = filepath.Dir(directory), directory {
+			info, err := os.Stat(directory)
 			if err != nil {
 				return client.Failf(err, "read plugin %s: %v", path, err)
 			}
@@ -41,7 +41,7 @@ func checkTrust(path string, file fs.FileInfo) error {
 				who = owner(info)
 			}
 			if who != "" {
-				return distrust(path, who, folder)
+				return distrust(path, who, directory)
 			}
 		}
 	}

@@ -27,14 +27,14 @@ type Arrivals struct {
 	active staircase
 	over   time.Duration // when the phase ends
 
-	stretch
+	segment
 	number int64   // constant: index of this thread's next arrival in the common sequence
 	due    float64 // Poisson: integral of the thread's rate at its next arrival
 }
 
-// stretch is a part of a phase in which neither the rate nor the thread count steps. Its
+// segment is a part of a phase in which neither the rate nor the thread count steps. Its
 // rate covers all threads for constant arrivals, and one thread for Poisson arrivals.
-type stretch struct {
+type segment struct {
 	begin, end  time.Duration
 	threads     int
 	rate, slope float64 // arrivals per second, and the change in that per second
@@ -70,7 +70,7 @@ func NewArrivals(p Phase, seed uint64, index, thread, threads int) *Arrivals {
 // the phase ends first.
 func (a *Arrivals) Next() (time.Duration, bool) {
 	for {
-		if at, ok := a.inStretch(); ok {
+		if at, ok := a.nextInSegment(); ok {
 			return at, true
 		}
 		if a.end >= a.over {
@@ -80,8 +80,8 @@ func (a *Arrivals) Next() (time.Duration, bool) {
 	}
 }
 
-// inStretch returns the thread's next arrival if it falls in the current stretch.
-func (a *Arrivals) inStretch() (time.Duration, bool) {
+// nextInSegment returns the thread's next arrival if it falls in the current segment.
+func (a *Arrivals) nextInSegment() (time.Duration, bool) {
 	due := float64(a.number)
 	if a.poisson {
 		due = a.due
@@ -100,7 +100,7 @@ func (a *Arrivals) inStretch() (time.Duration, bool) {
 // enter moves to the stretch that starts at begin.
 func (a *Arrivals) enter(begin time.Duration) {
 	rateStep, activeStep := a.rates.at(begin), a.active.at(begin)
-	s := stretch{begin: begin, end: a.over, threads: a.active.threads(activeStep), before: a.after}
+	s := segment{begin: begin, end: a.over, threads: a.active.threads(activeStep), before: a.after}
 	if rateStep < a.rates.steps-1 {
 		s.end = min(s.end, a.rates.begins(rateStep+1))
 	}
@@ -118,7 +118,7 @@ func (a *Arrivals) enter(begin time.Duration) {
 	}
 	seconds := (s.end - s.begin).Seconds()
 	s.after = s.before + seconds*(s.rate+s.slope*seconds/2)
-	a.stretch = s
+	a.segment = s
 	first := int64(math.Ceil(s.before))
 	a.number = first + int64(mod(a.thread-int(first%int64(s.threads)), s.threads))
 }
@@ -137,7 +137,7 @@ func (a *Arrivals) part(threads int) float64 {
 }
 
 // reach returns the time at which the integral of the rate reaches number.
-func (s *stretch) reach(number float64) time.Duration {
+func (s *segment) reach(number float64) time.Duration {
 	more := number - s.before
 	seconds := more / s.rate
 	if s.slope != 0 {

@@ -200,14 +200,14 @@ var Ways = Words[Way]{Both, In, Out}
 // Whom returns the fault's target in command-line syntax, such as "leader" or
 // "leader:clients:in".
 func (f Fault) Whom() string {
-	whom := string(f.To)
+	faultTarget := string(f.To)
 	if f.From != "" && f.From != FromAll {
-		whom += ":" + string(f.From)
+		faultTarget += ":" + string(f.From)
 	}
 	if f.Way != "" && f.Way != Both {
-		whom += ":" + string(f.Way)
+		faultTarget += ":" + string(f.Way)
 	}
-	return whom
+	return faultTarget
 }
 
 // String describes the fault, such as "kill leader at 5s for 3s".
@@ -270,8 +270,8 @@ func (f Fault) Breach(p Phase) *Breach {
 	)
 }
 
-// breachOfFaults checks that the phase may have faults, and validates each fault.
-func (p Phase) breachOfFaults() *Breach {
+// validateFaults checks that the phase may have faults, and validates each fault.
+func (p Phase) validateFaults() *Breach {
 	if len(p.Faults) == 0 {
 		return nil
 	}

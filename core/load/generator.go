@@ -54,8 +54,8 @@ func NewGenerator(l *Load, seed uint64, thread, threads int, prefix string) *Gen
 	g.contents = newContents(l.Values, seed)
 	g.buffer = g.contents.buffer()
 	random := rand.New(g.source)
-	space := func(folder string) keySpace {
-		return newKeySpace(prefix+folder, l.Keys, g.thread, g.threads, random)
+	space := func(keyPrefix string) keySpace {
+		return newKeySpace(prefix+keyPrefix, l.Keys, g.thread, g.threads, random)
 	}
 	if l.Keys.Space == SpaceShared {
 		g.steady = space("/k/")
@@ -156,9 +156,9 @@ func (g *Generator) next() (sample.Op, bool) {
 		g.key = g.key[:0]
 		found = g.transaction.pick(g.keys)
 	case sample.TargetFolder:
-		found = g.folder()
+		found = g.pickPrefix()
 	case sample.TargetPrefix:
-		g.key = append(append(g.key[:0], g.keys.folder...), "s-"...)
+		g.key = append(append(g.key[:0], g.keys.keyPrefix...), "s-"...)
 	default:
 		g.nameOutside(op.Target())
 	}
@@ -215,16 +215,16 @@ func (g *Generator) remove() bool {
 	return ok
 }
 
-// folder picks a key as usual and selects its parent prefix. Without a key tree there is
+// pickPrefix picks a key as usual and selects its parent prefix. Without a key tree there is
 // only one prefix.
-func (g *Generator) folder() bool {
+func (g *Generator) pickPrefix() bool {
 	if g.keys.depth == 0 {
-		g.key = append(g.key[:0], g.keys.folder...)
+		g.key = append(g.key[:0], g.keys.keyPrefix...)
 		return true
 	}
 	number, ok := g.keys.pick()
 	if ok {
-		g.key = g.keys.appendFolder(g.key[:0], number)
+		g.key = g.keys.appendPrefix(g.key[:0], number)
 	}
 	return ok
 }
@@ -245,7 +245,7 @@ func (g *Generator) Adds() bool { return g.adds }
 
 // Folder returns the prefix, with a trailing slash, of all keys that the thread uses
 // outside of warm-up.
-func (g *Generator) Folder() []byte { return g.steady.folder }
+func (g *Generator) Folder() []byte { return g.steady.keyPrefix }
 
 // LastWrite returns the number of the thread's latest value in the run, starting at 0. It
 // returns -1 before the first write.

@@ -12,7 +12,7 @@ const keyDigits = 8
 // [head, next), plus the shared keys if shared > 0. A key's number determines its name and
 // its path in the key tree.
 type keySpace struct {
-	folder          []byte // prefix of the space, with a trailing slash
+	keyPrefix       []byte // prefix of the space, with a trailing slash
 	shared          int64
 	thread, threads int64
 	head, next      int64
@@ -31,9 +31,9 @@ type keySpace struct {
 	hotShare float64 // fraction of operations that use hot keys
 }
 
-func newKeySpace(folder string, keys Keys, thread, threads int64, random *rand.Rand) keySpace {
+func newKeySpace(keyPrefix string, keys Keys, thread, threads int64, random *rand.Rand) keySpace {
 	k := keySpace{
-		folder: []byte(folder), shared: int64(keys.Count), thread: thread, threads: threads,
+		keyPrefix: []byte(keyPrefix), shared: int64(keys.Count), thread: thread, threads: threads,
 		depth: keys.Depth, fanOut: int64(keys.FanOut), digits: len(strconv.Itoa(max(keys.FanOut-1, 0))),
 		choice: keys.Choose, uniform: keys.Choose == ChooseUniform, latest: keys.Choose == ChooseLatest, random: random, hotKeys: keys.HotKeys, hotShare: keys.HotOps / 100,
 	}
@@ -44,7 +44,7 @@ func newKeySpace(folder string, keys Keys, thread, threads int64, random *rand.R
 }
 
 // room returns the maximum length of a key name in bytes.
-func (k *keySpace) room() int { return len(k.folder) + k.depth*(k.digits+1) + 20 }
+func (k *keySpace) room() int { return len(k.keyPrefix) + k.depth*(k.digits+1) + 20 }
 
 // rewind resets the sequential cursor for a new phase. In a shared space each thread
 // starts at a different key, so that threads do not move in lockstep.
@@ -150,14 +150,14 @@ func (k *keySpace) pick() (int64, bool) {
 
 // appendName appends the full name of the key with the given number.
 func (k *keySpace) appendName(to []byte, number int64) []byte {
-	return appendDecimal(k.appendFolder(to, number), number, keyDigits)
+	return appendDecimal(k.appendPrefix(to, number), number, keyDigits)
 }
 
-// appendFolder appends the parent prefix of the key with the given number. In a tree, the
+// appendPrefix appends the parent prefix of the key with the given number. In a tree, the
 // path elements are the number's digits in base fanOut, least significant first.
 // Consecutive keys thus have different parents, and keys are spread evenly at every level.
-func (k *keySpace) appendFolder(to []byte, number int64) []byte {
-	to = append(to, k.folder...)
+func (k *keySpace) appendPrefix(to []byte, number int64) []byte {
+	to = append(to, k.keyPrefix...)
 	for range k.depth {
 		to = appendDecimal(to, number%k.fanOut, k.digits)
 		to = append(to, '/')

@@ -229,10 +229,10 @@ func TestTree(t *testing.T) {
 		top[parts[3]]++
 		leaf[parts[3]+"/"+parts[4]]++
 	}
-	for _, folders := range []map[string]int{top, leaf} {
-		sizes := slices.Sorted(maps.Values(folders))
+	for _, prefixes := range []map[string]int{top, leaf} {
+		sizes := slices.Sorted(maps.Values(prefixes))
 		if sizes[len(sizes)-1]-sizes[0] > 1 {
-			t.Errorf("prefixes are uneven: %v", folders)
+			t.Errorf("prefixes are uneven: %v", prefixes)
 		}
 	}
 	if len(top) != 12 || len(leaf) != 144 {

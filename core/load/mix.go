@@ -20,7 +20,7 @@ func BreachOfOp(op sample.Op) *Breach {
 	return rule(instead == "", "mix", "%s cannot be used in a mix: %s", op, instead)
 }
 
-func breachOfMix(mix []Share) *Breach {
+func validateMix(mix []Share) *Breach {
 	if len(mix) == 0 {
 		return rule(false, "mix", "the mix is empty: name at least one operation")
 	}
@@ -37,8 +37,8 @@ func breachOfMix(mix []Share) *Breach {
 	return rule(math.Abs(sum-1) <= 1e-6, "mix", "the fractions of the mix sum to %v, not 1", sum)
 }
 
-// breachOfOps checks that the phase meets the requirements of each operation in its mix.
-func (p Phase) breachOfOps(space Space) *Breach {
+// validateOps checks that the phase meets the requirements of each operation in its mix.
+func (p Phase) validateOps(space Space) *Breach {
 	for _, share := range p.Mix {
 		alone, shares := share.Op.Alone(), share.Op.Shares()
 		if broken := cmp.Or(

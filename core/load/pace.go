@@ -44,7 +44,7 @@ var (
 
 func (b Bound) String() string { return fmt.Sprintf("%s < %v", b.Of, b.Below) }
 
-func (p Phase) breachOfPace() *Breach {
+func (p Phase) validatePace() *Breach {
 	open, ramp, search := p.Rate != 0, p.RateTo != 0, p.Until != nil
 	return cmp.Or(
 		within("rate", p.Rate, Limits.Rate),

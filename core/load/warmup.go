@@ -23,7 +23,7 @@ type Auto struct {
 	Ops   int64         `json:"ops,omitempty"` // successful operations of all threads together
 }
 
-func (p Phase) breachOfAuto() *Breach {
+func (p Phase) validateAuto() *Breach {
 	if p.Auto == nil {
 		return nil
 	}

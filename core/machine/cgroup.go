@@ -11,9 +11,9 @@ const groupsRoot = "sys/fs/cgroup"
 func GroupUsage(path string) (u Usage, ok bool) { return here.groupUsage(path) }
 
 func (s system) groupUsage(path string) (u Usage, ok bool) {
-	read := func(file string, folders ...string) (text string) {
-		for _, folder := range folders {
-			if text = s.read(groupsRoot, folder, path, file); text != "" {
+	read := func(file string, directories ...string) (text string) {
+		for _, directory := range directories {
+			if text = s.read(groupsRoot, directory, path, file); text != "" {
 				break
 			}
 		}

@@ -73,7 +73,7 @@ func Read(ctx context.Context, dataDir string) (record.Environment, error) {
 	}
 	dir, err := filepath.Abs(dataDir)
 	if err == nil {
-		err = checkFolder(dir)
+		err = checkDir(dir)
 	}
 	if err == nil {
 		e.Filesystem, err = filesystem(dir)
@@ -96,7 +96,7 @@ func CheckName(dir string) error {
 	return nil
 }
 
-func checkFolder(dir string) error {
+func checkDir(dir string) error {
 	info, err := os.Stat(dir)
 	if err == nil && !info.IsDir() {
 		return errors.New("not a directory")

@@ -57,8 +57,8 @@ func exit(err error) {
 	}
 }
 
-// readElsewhere returns the environment as another process sees it.
-func readElsewhere(t *testing.T, dir string, attributes *syscall.SysProcAttr, env ...string) (e record.Environment) {
+// readInSubprocess returns the environment as another process sees it.
+func readInSubprocess(t *testing.T, dir string, attributes *syscall.SysProcAttr, env ...string) (e record.Environment) {
 	t.Helper()
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(append(os.Environ(), "MACHINE_TEST_DIR="+dir), env...)
@@ -81,7 +81,7 @@ func needsRoot(t *testing.T) {
 func TestFilesystemInPrivateMountNamespace(t *testing.T) {
 	needsRoot(t)
 	dir := t.TempDir()
-	e := readElsewhere(t, dir, &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNS}, "MACHINE_TEST_MOUNT=1")
+	e := readInSubprocess(t, dir, &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNS}, "MACHINE_TEST_MOUNT=1")
 	if e.Filesystem != "tmpfs" {
 		t.Errorf("in a mount namespace of its own: %q", e.Filesystem)
 	}
@@ -134,7 +134,7 @@ func TestRealCgroupLimit(t *testing.T) {
 	if groups == nil {
 		testenv.Skip(t, testenv.Root, "cannot create a cgroup")
 	}
-	e := readElsewhere(t, t.TempDir(), nil, "MACHINE_TEST_GROUP="+strings.Join(groups, string(filepath.ListSeparator)))
+	e := readInSubprocess(t, t.TempDir(), nil, "MACHINE_TEST_GROUP="+strings.Join(groups, string(filepath.ListSeparator)))
 	if e.CPULimit != 0.5 || e.MemoryLimitBytes != 256<<20 {
 		t.Errorf("%v cores and %d bytes in %v", e.CPULimit, e.MemoryLimitBytes, groups)
 	}

@@ -73,8 +73,8 @@ const first32 = 8
 
 // elements returns the set elements for link directions, each a pair of input and output
 // interface.
-func (f *filter) elements(ways []Way) (all []nftables.SetElement) {
-	for _, w := range ways {
+func (f *filter) elements(directions []Way) (all []nftables.SetElement) {
+	for _, w := range directions {
 		key := binary.NativeEndian.AppendUint32(nil, uint32(f.ports[w.From]))
 		all = append(all, nftables.SetElement{Key: binary.NativeEndian.AppendUint32(key, uint32(f.ports[w.To]))})
 	}

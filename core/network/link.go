@@ -10,15 +10,15 @@ import (
 type Way struct{ From, To int }
 
 // Ways returns the link directions from every host in from to every host in to.
-func Ways(from, to []int) (ways []Way) {
+func Ways(from, to []int) (directions []Way) {
 	for _, a := range from {
 		for _, b := range to {
 			if a != b {
-				ways = append(ways, Way{a, b})
+				directions = append(directions, Way{a, b})
 			}
 		}
 	}
-	return ways
+	return directions
 }
 
 // Between returns both directions of all links between two groups of hosts.
@@ -57,23 +57,23 @@ type change struct {
 
 // Cut silently drops all traffic in the given directions from the time it returns,
 // including frames in flight.
-func (n *Network) Cut(ctx context.Context, ways ...Way) error {
+func (n *Network) Cut(ctx context.Context, directions ...Way) error {
 	cut := true
-	return n.change(ctx, change{Ways: ways, Cut: &cut})
+	return n.change(ctx, change{Ways: directions, Cut: &cut})
 }
 
 // Heal undoes Cut for the given directions.
-func (n *Network) Heal(ctx context.Context, ways ...Way) error {
+func (n *Network) Heal(ctx context.Context, directions ...Way) error {
 	cut := false
-	return n.change(ctx, change{Ways: ways, Cut: &cut})
+	return n.change(ctx, change{Ways: directions, Cut: &cut})
 }
 
 // Shape sets the traffic shaping of the given directions.
-func (n *Network) Shape(ctx context.Context, s Shape, ways ...Way) error {
+func (n *Network) Shape(ctx context.Context, s Shape, directions ...Way) error {
 	if err := s.refuse(); err != nil {
 		return err
 	}
-	return n.change(ctx, change{Ways: ways, Shape: &s})
+	return n.change(ctx, change{Ways: directions, Shape: &s})
 }
 
 func (n *Network) change(ctx context.Context, c change) error {

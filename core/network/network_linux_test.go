@@ -86,7 +86,7 @@ func connect(t *testing.T, from, to *network.Host) pair {
 func pass(t *testing.T, from, to net.Conn, word string) {
 	t.Helper()
 	say(t, from, word)
-	hear(t, to, word)
+	expectWord(t, to, word)
 }
 
 func say(t *testing.T, c net.Conn, word string) {
@@ -96,11 +96,11 @@ func say(t *testing.T, c net.Conn, word string) {
 	}
 }
 
-func hear(t *testing.T, c net.Conn, word string) {
+func expectWord(t *testing.T, c net.Conn, word string) {
 	t.Helper()
-	heard := make([]byte, len(word))
-	if _, err := io.ReadFull(c, heard); err != nil || string(heard) != word {
-		t.Fatalf("received %q, want %q: %v", heard, word, err)
+	gotBytes := make([]byte, len(word))
+	if _, err := io.ReadFull(c, gotBytes); err != nil || string(gotBytes) != word {
+		t.Fatalf("received %q, want %q: %v", gotBytes, word, err)
 	}
 }
 
@@ -131,19 +131,19 @@ func TestCutIsOneWay(t *testing.T) {
 	a, b := connect(t, n.Hosts[0], n.Hosts[1]), connect(t, n.Hosts[1], n.Hosts[2])
 	pass(t, a.near, a.far, "before")
 	for _, shape := range []network.Shape{{}, {Delay: time.Millisecond}} {
-		way := network.Way{From: 0, To: 1}
-		must(t, n.Shape(t.Context(), shape, way))
-		must(t, n.Cut(t.Context(), way))
-		before := traffic(t, n, way, func(network.Traffic) bool { return true })
+		direction := network.Way{From: 0, To: 1}
+		must(t, n.Shape(t.Context(), shape, direction))
+		must(t, n.Cut(t.Context(), direction))
+		before := traffic(t, n, direction, func(network.Traffic) bool { return true })
 		say(t, a.near, "lost")
 		pass(t, a.far, a.near, "the other way")
 		pass(t, b.near, b.far, "another link")
-		after := traffic(t, n, way, func(now network.Traffic) bool { return now.Lost().Frames > before.Lost().Frames })
+		after := traffic(t, n, direction, func(now network.Traffic) bool { return now.Lost().Frames > before.Lost().Frames })
 		if after.Delivered != before.Delivered {
 			t.Errorf("%+v: delivered were %v, and %v after the cut", shape, before.Delivered, after.Delivered)
 		}
-		must(t, n.Heal(t.Context(), way))
-		hear(t, a.far, "lost") // TCP retransmits it
+		must(t, n.Heal(t.Context(), direction))
+		expectWord(t, a.far, "lost") // TCP retransmits it
 	}
 }
 
@@ -170,7 +170,7 @@ func TestPartitionInHalvesHeals(t *testing.T) {
 	}
 	must(t, n.Heal(t.Context(), network.Between(left, right)...))
 	for _, p := range across {
-		hear(t, p.far, "x")
+		expectWord(t, p.far, "x")
 	}
 }
 
@@ -186,7 +186,7 @@ func TestMaximumHostCount(t *testing.T) {
 	traffic(t, n, network.Way{From: 0, To: network.Most - 1}, func(now network.Traffic) bool { return now.Lost().Frames > 0 })
 	must(t, n.Heal(t.Context(), network.Ways(all, all)...))
 	must(t, n.Shape(t.Context(), network.Shape{Delay: time.Millisecond}, network.Ways(all, all)...))
-	hear(t, p.far, "x")
+	expectWord(t, p.far, "x")
 	if _, err := network.Start(t.Context(), network.Options{Hosts: make([]network.HostOptions, network.Most+1)}); err == nil || err.Error() != "a network has 1 to 32 hosts, not 33" {
 		t.Error(err)
 	}
@@ -285,7 +285,7 @@ func line(t *testing.T, r *bufio.Reader) string {
 
 func TestFrameLossPreservesOrder(t *testing.T) {
 	n := start(t, 2)
-	way := network.Way{From: 0, To: 1}
+	direction := network.Way{From: 0, To: 1}
 	listener, out := launch(t, n.Hosts[1], "datagrams")
 	line(t, out)
 	c, err := n.Hosts[0].Dial(t.Context(), "udp", n.Hosts[1].Address.String()+":7")
@@ -294,16 +294,16 @@ func TestFrameLossPreservesOrder(t *testing.T) {
 	}
 	defer c.Close()
 	const sent = 400
-	must(t, n.Shape(t.Context(), network.Shape{Delay: 2 * time.Millisecond, Jitter: 2 * time.Millisecond, Loss: 0.5}, way))
+	must(t, n.Shape(t.Context(), network.Shape{Delay: 2 * time.Millisecond, Jitter: 2 * time.Millisecond, Loss: 0.5}, direction))
 	for i := range sent {
 		say(t, c, fmt.Sprintf("%03d", i))
 	}
-	done := traffic(t, n, way, func(now network.Traffic) bool { return now.Sent.Frames == sent && now.Underway.Frames == 0 })
+	done := traffic(t, n, direction, func(now network.Traffic) bool { return now.Sent.Frames == sent && now.Underway.Frames == 0 })
 	t.Logf("%+v", done)
 	if lost := done.Lost().Frames; lost < sent/4 || lost > sent*3/4 { // 10 standard deviations
 		t.Errorf("%d of %d frames were lost, want about a half", lost, sent)
 	}
-	must(t, n.Shape(t.Context(), network.Shape{}, way))
+	must(t, n.Shape(t.Context(), network.Shape{}, direction))
 	say(t, c, "last")
 	<-listener.Ended()
 	arrived, err := io.ReadAll(out)

@@ -36,7 +36,7 @@ type shaper struct {
 
 // pipe is the queue of a shaped link direction.
 type pipe struct {
-	way       Way
+	direction Way
 	port      *unix.SockaddrLinklayer
 	shape     Shape
 	free      time.Time // when the rate limit allows the next frame
@@ -52,13 +52,13 @@ type held struct {
 }
 
 const (
-	virtual    = 10                     // size of a virtio_net_hdr
-	header     = virtual + 14           // plus the Ethernet header; like the bridge, count only the payload
-	large      = 68 << 10               // maximum size of a GSO frame
-	mostHeld   = 32 << 20               // maximum queued bytes per direction
-	patience   = 100 * time.Millisecond // maximum queueing delay under a rate limit
-	atOnce     = 64                     // frames to read before delivering those that are due
-	socketRoom = 16 << 20               // socket buffer size
+	virtual       = 10                     // size of a virtio_net_hdr
+	header        = virtual + 14           // plus the Ethernet header; like the bridge, count only the payload
+	large         = 68 << 10               // maximum size of a GSO frame
+	mostHeld      = 32 << 20               // maximum queued bytes per direction
+	maxQueueDelay = 100 * time.Millisecond // maximum queueing delay under a rate limit
+	atOnce        = 64                     // frames to read before delivering those that are due
+	socketRoom    = 16 << 20               // socket buffer size
 )
 
 func newShaper(ports []int) (s *shaper, err error) {
@@ -80,7 +80,7 @@ func (s *shaper) take(w Way, shape Shape) error {
 	defer s.mu.Unlock()
 	p := s.pipes[w]
 	if p == nil {
-		p = &pipe{way: w, port: &unix.SockaddrLinklayer{Ifindex: s.ports[w.To]}}
+		p = &pipe{direction: w, port: &unix.SockaddrLinklayer{Ifindex: s.ports[w.To]}}
 		s.pipes[w] = p
 	}
 	p.shape = shape
@@ -210,7 +210,7 @@ func (s *shaper) read(t *tap) bool {
 		}
 		sent := sentAt(s.control[:of])
 		for _, p := range t.pipes {
-			if to := s.frame[virtual:]; to[0]&1 == 1 || to[5] == hardware(p.way.To)[5] {
+			if to := s.frame[virtual:]; to[0]&1 == 1 || to[5] == hardware(p.direction.To)[5] {
 				s.hold(p, s.frame[:n], sent)
 			}
 		}
@@ -231,7 +231,7 @@ func (s *shaper) hold(p *pipe, frame []byte, sent time.Time) {
 	if p.shape.Rate > 0 && p.free.After(begin) {
 		begin = p.free
 	}
-	if rand.Float64() < p.shape.Loss || begin.Sub(sent) > patience || p.underway.Bytes+size.Bytes > mostHeld {
+	if rand.Float64() < p.shape.Loss || begin.Sub(sent) > maxQueueDelay || p.underway.Bytes+size.Bytes > mostHeld {
 		return
 	}
 	if p.shape.Rate > 0 {

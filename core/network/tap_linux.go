@@ -48,7 +48,7 @@ func (t *tap) choose() error {
 		bpf.LoadAbsolute{Off: 5, Size: 1},
 	}
 	for i, p := range t.pipes {
-		program = append(program, bpf.JumpIf{Cond: bpf.JumpEqual, Val: uint32(hardware(p.way.To)[5]), SkipTrue: uint8(len(t.pipes) - i)})
+		program = append(program, bpf.JumpIf{Cond: bpf.JumpEqual, Val: uint32(hardware(p.direction.To)[5]), SkipTrue: uint8(len(t.pipes) - i)})
 	}
 	program = append(program, bpf.RetConstant{Val: 0}, bpf.RetConstant{Val: large})
 	raw, err := bpf.Assemble(program)

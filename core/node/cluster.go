@@ -51,12 +51,12 @@ const (
 
 // Cluster is the set of nodes of one deployed store.
 type Cluster struct {
-	inside Controller // controls nodes that run in the plugin's process
-	report func(Event)
-	secret string // see driver.Setup; may be empty
-	nodes  []*member
-	ground *ground
-	disks  map[host.Host]*disk.Server // serve the nodes' directories; empty without disk faults
+	inside     Controller // controls nodes that run in the plugin's process
+	report     func(Event)
+	secret     string // see driver.Setup; may be empty
+	nodes      []*member
+	allocation *allocation
+	disks      map[host.Host]*disk.Server // serve the nodes' directories; empty without disk faults
 
 	closing sync.Once
 	logs    map[string]string
@@ -76,11 +76,11 @@ func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside C
 	return newCluster(here(dir, places), nodes, inside, report)
 }
 
-func newCluster(g *ground, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
+func newCluster(g *allocation, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
 	if len(nodes) != len(g.places) {
 		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(g.places))
 	}
-	c := &Cluster{inside: inside, report: report, ground: g}
+	c := &Cluster{inside: inside, report: report, allocation: g}
 	for i, n := range nodes {
 		m := &member{Node: n, place: g.places[i], host: g.hosts[i]}
 		if err := c.add(m); err != nil {
@@ -357,7 +357,7 @@ func (c *Cluster) Close(keep bool) error {
 		kill(all)
 		err = c.closeDisks()
 		c.logs = c.readLogs()
-		err = errors.Join(err, c.ground.leave(keep))
+		err = errors.Join(err, c.allocation.leave(keep))
 	})
 	return err
 }

@@ -75,7 +75,7 @@ func Describe(ctx context.Context, d Deployment) (nodes []driver.Node, err error
 	for _, m := range c.nodes {
 		nodes = append(nodes, m.Node)
 	}
-	return nodes, errors.Join(c.closeDisks(), c.ground.leave(false))
+	return nodes, errors.Join(c.closeDisks(), c.allocation.leave(false))
 }
 
 // describe allocates directories and ports for the nodes, and asks Provision how to start
@@ -111,7 +111,7 @@ func (d Deployment) initiate(ctx context.Context, c *Cluster) error {
 	return err
 }
 
-func (d Deployment) provision(ctx context.Context, g *ground) (*Cluster, error) {
+func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, error) {
 	nodes, err := d.Provision(ctx, d.Setup, g.places)
 	if err != nil {
 		return nil, err

@@ -74,12 +74,12 @@ func serveDisks(ctx context.Context, on host.Host, disks []disk.Options) (*disk.
 	if on == host.This {
 		return disk.Start("", disks...)
 	}
-	folder := filepath.Dir(disks[0].Folder) // the cluster's directory
-	program, address := filepath.Join(folder, disk.ProcessName), "@"+disk.ProcessName+"-"+rand.Text()
+	hostDir := filepath.Dir(disks[0].Folder) // the cluster's directory
+	program, address := filepath.Join(hostDir, disk.ProcessName), "@"+disk.ProcessName+"-"+rand.Text()
 	if err := on.PlaceProgram(ctx, &host.Program{Name: disk.ProcessName, Path: "/proc/self/exe"}, program); err != nil {
 		return nil, err
 	}
-	p, err := on.Start(ctx, host.Command{Args: disk.Command(program, address), Dir: folder, Log: program + ".log"})
+	p, err := on.Start(ctx, host.Command{Args: disk.Command(program, address), Dir: hostDir, Log: program + ".log"})
 	if err != nil {
 		return nil, err
 	}
@@ -192,9 +192,9 @@ func (c *Cluster) HealDisk(ctx context.Context, name string) error {
 	processes, running := m.state()
 	if running {
 		p := processes[len(processes)-1]
-		patience, cancel := context.WithTimeout(ctx, unaided)
+		timeoutCtx, cancel := context.WithTimeout(ctx, unaided)
 		defer cancel()
-		if err := c.awaitReady(patience, m, p, m.Ready); err == nil || ctx.Err() != nil {
+		if err := c.awaitReady(timeoutCtx, m, p, m.Ready); err == nil || ctx.Err() != nil {
 			return err
 		}
 		select {

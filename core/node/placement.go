@@ -21,30 +21,30 @@ import (
 // Host is the address on which local nodes listen.
 const Host = "127.0.0.1"
 
-// ground holds the directories and ports allocated to a cluster's nodes before they are
+// allocation holds the directories and ports allocated to a cluster's nodes before they are
 // provisioned.
-type ground struct {
-	places  []driver.Place
-	hosts   []host.Host // parallel to places
-	folders []folder
+type allocation struct {
+	places   []driver.Place
+	hosts    []host.Host // parallel to places
+	hostDirs []hostDir
 }
 
-// folder is a cluster's directory on one host.
-type folder struct {
+// hostDir is a cluster's directory on one host.
+type hostDir struct {
 	on   host.Host
 	path string
 }
 
 // take assigns nodes to hosts round-robin. On each host it creates a directory with one
 // subdirectory per node, and reserves the nodes' ports.
-func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (*ground, error) {
+func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (*allocation, error) {
 	if err := checkAddresses(hosts); err != nil {
 		return nil, err
 	}
-	g := &ground{places: make([]driver.Place, n), hosts: make([]host.Host, n)}
+	g := &allocation{places: make([]driver.Place, n), hosts: make([]host.Host, n)}
 	group, ctx := errgroup.WithContext(ctx)
-	folders := make([]folder, min(len(hosts), max(n, 1)))
-	for first, on := range hosts[:len(folders)] {
+	hostDirs := make([]hostDir, min(len(hosts), max(n, 1)))
+	for first, on := range hosts[:len(hostDirs)] {
 		group.Go(func() error {
 			var mine []int
 			f := f
@@ -56,7 +56,7 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 			if err != nil {
 				return hint.With(hint.OtherDataDir, errkind.Errorf(machine.ErrDataFolder, "create a data directory for the nodes: %w", err))
 			}
-			folders[first] = folder{on, path}
+			hostDirs[first] = hostDir{on, path}
 			free, err := on.TakePorts(ctx, len(mine)*ports)
 			if err != nil {
 				return err
@@ -69,9 +69,9 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 		})
 	}
 	err := group.Wait()
-	for _, f := range folders {
+	for _, f := range hostDirs {
 		if f.on != nil {
-			g.folders = append(g.folders, f)
+			g.hostDirs = append(g.hostDirs, f)
 		}
 	}
 	if err != nil {
@@ -98,7 +98,7 @@ func checkAddresses(hosts []host.Host) error {
 }
 
 // leave releases the ports, and removes the directories unless keep is set.
-func (g *ground) leave(keep bool) error {
+func (g *allocation) leave(keep bool) error {
 	for i, on := range g.hosts {
 		if on != nil {
 			on.ReleasePorts(g.places[i].Ports...)
@@ -108,7 +108,7 @@ func (g *ground) leave(keep bool) error {
 		return nil
 	}
 	var errs []error
-	for _, f := range g.folders {
+	for _, f := range g.hostDirs {
 		// A lost host removes the directory itself.
 		if err := f.on.RemoveFolder(context.Background(), f.path); err != nil && !errors.Is(err, host.ErrLost) {
 			errs = append(errs, fmt.Errorf("remove the nodes' directory: %w: remove it by hand", err))
@@ -118,8 +118,8 @@ func (g *ground) leave(keep bool) error {
 }
 
 // here returns the ground of a local cluster in dir.
-func here(dir string, places []driver.Place) *ground {
-	return &ground{places: places, hosts: slices.Repeat([]host.Host{host.This}, len(places)), folders: []folder{{host.This, dir}}}
+func here(dir string, places []driver.Place) *allocation {
+	return &allocation{places: places, hosts: slices.Repeat([]host.Host{host.This}, len(places)), hostDirs: []hostDir{{host.This, dir}}}
 }
 
 // Places creates a local directory under dir for each of n nodes and reserves their ports.

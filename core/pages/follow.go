@@ -25,10 +25,10 @@ type view struct {
 	Last   int64  `json:"last,omitempty"`
 	Failed string `json:"failed,omitempty"` // the error that prevented the snapshot
 
-	course            // Load has one entry, for all operations together
-	Heat   heat       `json:"heat"`
-	Table  [][]string `json:"table"`          // the latest columns as text
-	Ends   *ends      `json:"ends,omitempty"` // nil unless the current phase has a fixed duration
+	timelineData            // Load has one entry, for all operations together
+	Heat         heat       `json:"heat"`
+	Table        [][]string `json:"table"`          // the latest columns as text
+	Ends         *ends      `json:"ends,omitempty"` // nil unless the current phase has a fixed duration
 }
 
 // ends is the progress of a phase with a fixed duration.
@@ -115,7 +115,7 @@ func (f *follower) next(ctx context.Context) (view, error) {
 	}
 	f.now = time.Now()
 	v := f.view(phases)
-	v.Events, v.Faults = happened(events, mostListed), suffered(faults, phases)
+	v.Events, v.Faults = happened(events, mostListed), faultMarks(faults, phases)
 	return v, nil
 }
 
@@ -261,7 +261,7 @@ func (f *follower) view(phases []record.Phase) view {
 	}
 	columns := whole / f.width
 	all := done{Ops: unknown(columns), P50: unknown(columns), P99: unknown(columns)}
-	v.course = course{Width: float64(f.width), Load: []done{all}, Errors: unknown(columns), Phases: begun(phases), Faults: []mark{}, Events: []mark{}}
+	v.timelineData = timelineData{Width: float64(f.width), Load: []done{all}, Errors: unknown(columns), Phases: begun(phases), Faults: []mark{}, Events: []mark{}}
 	for i := range columns {
 		ops, errors := int64(0), int64(0)
 		for second := i * f.width; second < (i+1)*f.width; second++ {

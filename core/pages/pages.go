@@ -56,9 +56,9 @@ type Server struct {
 
 // Request limits.
 const (
-	atOnce    = 4               // pages computed concurrently
-	patience  = time.Minute     // the timeout for computing a page
-	writeTime = 2 * time.Minute // the timeout for sending a page
+	atOnce      = 4               // pages computed concurrently
+	pageTimeout = time.Minute     // the timeout for computing a page
+	writeTime   = 2 * time.Minute // the timeout for sending a page
 )
 
 //go:embed pages.html
@@ -100,7 +100,7 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 // limited applies the concurrency limit and the timeouts to a handler, and renders its errors.
 func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		ctx, cancel := context.WithTimeout(r.Context(), patience)
+		ctx, cancel := context.WithTimeout(r.Context(), pageTimeout)
 		defer cancel()
 		select {
 		case s.busy <- struct{}{}:
@@ -178,7 +178,7 @@ func (s *Server) fail(w *answering, r *http.Request, err error) {
 	case errors.As(err, &wrong):
 		status, title = http.StatusBadRequest, "Invalid request"
 	case errors.Is(err, context.DeadlineExceeded):
-		err = fmt.Errorf("the request took longer than %s: select fewer runs", format.ExactDuration(patience))
+		err = fmt.Errorf("the request took longer than %s: select fewer runs", format.ExactDuration(pageTimeout))
 	}
 	if !w.begun {
 		w.Header().Del("Content-Disposition")

@@ -47,7 +47,7 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 	if err := execute(w, "sections", page.Sections[:first]); err != nil {
 		return err
 	}
-	if err := s.courses(w, r, account); err != nil {
+	if err := s.streamCharts(w, r, account); err != nil {
 		return err
 	}
 	if err := execute(w, "sections", page.Sections[first:]); err != nil {
@@ -73,8 +73,8 @@ func alike(a record.Account) []report.Link {
 // ofRun lists the chart kinds on a run's page.
 var ofRun = []string{"heatmap", "timeline", "cdf", "fairness"}
 
-// courses streams a run's charts as they are drawn.
-func (s *Server) courses(w http.ResponseWriter, r *http.Request, a record.Account) error {
+// streamCharts streams a run's charts as they are drawn.
+func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.Account) error {
 	if a.State == record.Running || a.Origin != nil {
 		return nil
 	}
@@ -127,7 +127,7 @@ func (s *Server) drawn(r *http.Request, a record.Account, name string) (drawing,
 		if name != "timeline" || l.Details.Courses == nil { // Courses is nil if the samples were pruned
 			return drawn, nil
 		}
-		drawn.Course, err = json.Marshal(courseOf(l.Details.Courses[l.Series[0]], a.Faults))
+		drawn.Course, err = json.Marshal(timelineOf(l.Details.Courses[l.Series[0]], a.Faults))
 		return drawn, err
 	})
 }

@@ -129,9 +129,9 @@ func (s *Server) newest(ctx context.Context, e *selection.Expression) ([]int64, 
 // listed returns the terminal's run list with links, timestamps and throughput sparklines.
 func listed(lines []record.Line) report.Named {
 	t := report.Named{Table: report.Runs(lines), Folds: true}
-	const course = "over time"
+	const timelineData = "over time"
 	at := slices.IndexFunc(t.Columns, func(c report.Column) bool { return c.Name == "ops" }) + 1
-	t.Columns = slices.Insert(t.Columns, at, report.Column{Name: course})
+	t.Columns = slices.Insert(t.Columns, at, report.Column{Name: timelineData})
 	for i := range t.Rows {
 		t.Rows[i] = slices.Insert(t.Rows[i], at, "")
 	}
@@ -146,7 +146,7 @@ func listed(lines []record.Line) report.Named {
 			return timeOf(l.StartedAt)
 		case "state":
 			return state(l.State)
-		case course:
+		case timelineData:
 			if l.State == record.Running || l.Ops == 0 || l.Origin != "" {
 				return ""
 			}

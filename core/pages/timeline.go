@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// course is a run's timeline in the form that course.js draws: a limited number of time columns,
+// timelineData is a run's timeline in the form that course.js draws: a limited number of time columns,
 // without raw samples.
-type course struct {
+type timelineData struct {
 	Width  float64 `json:"width"` // column width in seconds
 	Load   []done  `json:"load"`
 	Errors curve   `json:"errors"` // failed operations per second
@@ -89,8 +89,8 @@ func begun(phases []record.Phase) []mark {
 	return marks
 }
 
-// suffered returns marks for faults. A fault that was not undone ends with its phase.
-func suffered(faults []record.Fault, phases []record.Phase) []mark {
+// faultMarks returns marks for faults. A fault that was not undone ends with its phase.
+func faultMarks(faults []record.Fault, phases []record.Phase) []mark {
 	marks := []mark{}
 	for _, f := range faults {
 		m := mark{comparison.FaultName(f), f.Injected.Seconds(), f.Undone.Seconds(), f.Lifted.Seconds()}
@@ -169,11 +169,11 @@ func cmpNames(a, b string) int {
 // mostEvents is the maximum number of event lines that a chart can show legibly.
 const mostEvents = 100
 
-// courseOf returns the timeline of a finished run.
-func courseOf(c *comparison.Course, faults []record.Fault) course {
-	of := course{
+// timelineOf returns the timeline of a finished run.
+func timelineOf(c *comparison.Course, faults []record.Fault) timelineData {
+	of := timelineData{
 		Width: c.Width.Seconds(), Load: []done{},
-		Phases: begun(c.Phases), Faults: suffered(faults, c.Phases), Events: happened(c.Events, mostEvents),
+		Phases: begun(c.Phases), Faults: faultMarks(faults, c.Phases), Events: happened(c.Events, mostEvents),
 	}
 	var ops []string
 	for _, p := range c.Parts {

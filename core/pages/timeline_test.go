@@ -31,7 +31,7 @@ func TestRunTimeline(t *testing.T) {
 		Events: []record.Event{{At: -time.Second, Kind: "node-ready", Node: "node-1"}, {At: time.Second, Kind: "node-killed", Node: "node-1"}},
 	}
 	faults := []record.Fault{{Phase: "load", Action: "kill", Target: "leader", Injected: time.Second, Lifted: 1125 * time.Millisecond, Undone: 1250 * time.Millisecond}, {Phase: "load", Action: "pause", Injected: time.Second}}
-	got, err := json.Marshal(courseOf(c, faults))
+	got, err := json.Marshal(timelineOf(c, faults))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -39,7 +39,7 @@ func (s *server) Ready(ctx context.Context, request *driverpb.ReadyRequest) (*dr
 	}
 	r := protocol.ReadReadiness(request)
 	memory, err := lead.Ready(ctx, r.Phase, r.Memories)
-	return &driverpb.ReadyReply{Memory: memory}, misled(err)
+	return &driverpb.ReadyReply{Memory: memory}, coordinationStatus(err)
 }
 
 // Begin sets the start time of a phase, and replies when the phase is over.
@@ -50,7 +50,7 @@ func (s *server) Begin(ctx context.Context, request *driverpb.BeginRequest) (*dr
 	}
 	b := protocol.ReadBeginning(request)
 	over, err := lead.Begin(ctx, b.Phase, engine.Start{Zero: clock.At(b.Zero), At: b.At})
-	return over.Message(), misled(err)
+	return over.Message(), coordinationStatus(err)
 }
 
 // End ends a phase early.
@@ -59,7 +59,7 @@ func (s *server) End(ctx context.Context, request *driverpb.EndRequest) (*driver
 	if err != nil {
 		return nil, err
 	}
-	return &driverpb.EndReply{}, misled(lead.End(int(request.Phase)))
+	return &driverpb.EndReply{}, coordinationStatus(lead.End(int(request.Phase)))
 }
 
 // Acknowledged exchanges the acknowledgement times of writes, which watchers need.
@@ -69,11 +69,11 @@ func (s *server) Acknowledged(ctx context.Context, request *driverpb.Acknowledge
 		return nil, err
 	}
 	memory, err := lead.Acknowledged(ctx, protocol.ReadAcknowledgements(request))
-	return &driverpb.AcknowledgedReply{Memory: memory}, misled(err)
+	return &driverpb.AcknowledgedReply{Memory: memory}, coordinationStatus(err)
 }
 
-// misled converts the error of a coordination call into a gRPC status.
-func misled(err error) error {
+// coordinationStatus converts the error of a coordination call into a gRPC status.
+func coordinationStatus(err error) error {
 	switch {
 	case err == nil:
 		return nil

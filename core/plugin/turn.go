@@ -19,7 +19,7 @@ func (s *server) Turn(ctx context.Context, request *driverpb.TurnRequest) (*driv
 	case turns := <-s.paired:
 		s.paired <- turns
 		result, err := turns.Take(ctx, protocol.ReadTurn(request))
-		return result.Message(), misled(err)
+		return result.Message(), coordinationStatus(err)
 	case <-ctx.Done():
 		return nil, status.FromContextError(ctx.Err()).Err()
 	}

@@ -15,19 +15,19 @@ const noneDue = math.MaxInt64
 // write accounts for a thread's next write in an open loop. An outage starts when a write
 // is due. It continues through failed writes, and ends with an acknowledgement; the idle
 // time before the successful write does not count.
-func (t *thread) write(s *sample.Sample, stretches []*stretch) {
+func (t *thread) write(s *sample.Sample, windows []*window) {
 	switch {
 	case !t.failing:
 		t.since = max(t.since, s.Intended)
 	case s.Status != sample.OK || s.Intended <= t.failed:
-	case t.failed < stretches[t.in].from: // the failures belong to an earlier fault
+	case t.failed < windows[t.in].from: // the failures belong to an earlier fault
 		t.since = s.Intended
 	default:
 		t.since += s.Intended - t.failed
 	}
 	end := s.End()
 	for i := t.in; i >= 0; i-- {
-		in := stretches[i]
+		in := windows[i]
 		t.outages[i] = max(t.outages[i], min(end, in.to)-max(t.since, in.from))
 		if in.from <= t.since {
 			break
@@ -42,7 +42,7 @@ func (t *thread) write(s *sample.Sample, stretches []*stretch) {
 
 // noteDue records the intended start of a write, successful or not, in the step in which
 // it ended.
-func (s *stretch) noteDue(write *sample.Sample) {
+func (s *window) noteDue(write *sample.Sample) {
 	i := int(max(write.End()-s.from, 0) / step)
 	for len(s.due) <= i {
 		s.due = append(s.due, noneDue)
@@ -52,10 +52,10 @@ func (s *stretch) noteDue(write *sample.Sample) {
 
 // spreadDue turns the due time of each step into the earliest intended start of the writes
 // that ended in that step or later. An extra last step represents later windows.
-func spreadDue(stretches []*stretch) {
+func spreadDue(windows []*window) {
 	earliest := int64(noneDue)
-	for n := len(stretches) - 1; n >= 0; n-- {
-		s := stretches[n]
+	for n := len(windows) - 1; n >= 0; n-- {
+		s := windows[n]
 		s.due = append(s.due, noneDue)
 		for i := len(s.due) - 1; i >= 0; i-- {
 			earliest = min(earliest, s.due[i])
@@ -66,7 +66,7 @@ func spreadDue(stretches []*stretch) {
 
 // dueFrom returns when the first of the writes that ended in step i or later was due. In a
 // closed loop a write is always due.
-func (s *stretch) dueFrom(i int) int64 {
+func (s *window) dueFrom(i int) int64 {
 	if s.due == nil {
 		return math.MinInt64
 	}

@@ -55,7 +55,7 @@ func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Sa
 	if len(faults) == 0 {
 		return costs, nil
 	}
-	c := newCourse(phase, faults)
+	c := newTimeline(phase, faults)
 	if err := all(c.count); err != nil {
 		return nil, err
 	}
@@ -72,15 +72,15 @@ func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Sa
 	return costs, nil
 }
 
-// course is the timeline of a phase, divided into windows at the injection times.
-type course struct {
-	stretches []*stretch
-	threads   map[int]*thread
-	last      int64 // when the last operation ended
-	written   bool  // some thread attempted a write
-	over      bool  // a window exceeds mostSteps
-	watched   bool  // there were watchers
-	open      bool  // the phase is an open loop
+// timeline is a phase, divided into windows at the injection times.
+type timeline struct {
+	windows []*window
+	threads map[int]*thread
+	last    int64 // when the last operation ended
+	written bool  // some thread attempted a write
+	over    bool  // a window exceeds mostSteps
+	watched bool  // there were watchers
+	open    bool  // the phase is an open loop
 }
 
 // thread is the scan state of one thread's samples.
@@ -96,20 +96,20 @@ type thread struct {
 	failed  int64
 }
 
-func newCourse(phase record.Phase, faults []record.Fault) *course {
+func newTimeline(phase record.Phase, faults []record.Fault) *timeline {
 	begins := []int64{int64(phase.Started)}
 	for _, f := range faults {
 		begins = append(begins, int64(f.Injected))
 	}
 	slices.Sort(begins[1:])
 	begins = append(begins[:1], slices.Compact(begins[1:])...)
-	c := &course{threads: map[int]*thread{}, last: math.MinInt64, open: phase.Offered != nil}
+	c := &timeline{threads: map[int]*thread{}, last: math.MinInt64, open: phase.Offered != nil}
 	for i, begin := range begins {
-		s := &stretch{from: begin, to: math.MaxInt64, firstAck: math.MaxInt64}
+		s := &window{from: begin, to: math.MaxInt64, firstAck: math.MaxInt64}
 		if i+1 < len(begins) {
 			s.to = begins[i+1]
 		}
-		c.stretches = append(c.stretches, s)
+		c.windows = append(c.windows, s)
 	}
 	return c
 }
@@ -124,10 +124,10 @@ var writes, watches = func() (writes, watches [math.MaxUint8 + 1]bool) {
 
 // count is the first pass over a chunk. It collects everything that does not depend on the
 // recovery time.
-func (c *course) count(number int, chunk []sample.Sample) {
+func (c *timeline) count(number int, chunk []sample.Sample) {
 	t := c.threads[number]
 	if t == nil {
-		t = &thread{since: c.stretches[0].from, last: math.MinInt64, outages: make([]int64, len(c.stretches))}
+		t = &thread{since: c.windows[0].from, last: math.MinInt64, outages: make([]int64, len(c.windows))}
 		c.threads[number] = t
 	}
 	for i := range chunk {
@@ -136,16 +136,16 @@ func (c *course) count(number int, chunk []sample.Sample) {
 			continue
 		}
 		end, write := s.End(), writes[s.Op]
-		t.reach(end, c.stretches, c.open)
+		t.reach(end, c.windows, c.open)
 		t.last, t.written = end, t.written || write
-		in := c.stretches[t.in]
+		in := c.windows[t.in]
 		if end-in.from >= mostSteps*step {
 			c.over = true
 			return
 		}
 		if c.open && write {
 			in.noteDue(s)
-			t.write(s, c.stretches)
+			t.write(s, c.windows)
 		}
 		if s.Status != sample.OK {
 			in.fail(s.Status, write)
@@ -169,9 +169,9 @@ func (c *course) count(number int, chunk []sample.Sample) {
 }
 
 // reach advances a thread to the window that contains the given time.
-func (t *thread) reach(moment int64, stretches []*stretch, open bool) {
-	for ; moment >= stretches[t.in].to; t.in++ {
-		if to := stretches[t.in].to; !open {
+func (t *thread) reach(moment int64, windows []*window, open bool) {
+	for ; moment >= windows[t.in].to; t.in++ {
+		if to := windows[t.in].to; !open {
 			t.silent(to)
 			t.since = to
 		}
@@ -182,8 +182,8 @@ func (t *thread) reach(moment int64, stretches []*stretch, open bool) {
 func (t *thread) silent(until int64) { t.outages[t.in] = max(t.outages[t.in], until-t.since) }
 
 // end derives each window's outage, baseline and recovery time from the first pass.
-func (c *course) end() {
-	final := c.stretches[len(c.stretches)-1]
+func (c *timeline) end() {
+	final := c.windows[len(c.windows)-1]
 	final.to = max(c.last, final.from)
 	for _, t := range c.threads {
 		if !t.written {
@@ -193,16 +193,16 @@ func (c *course) end() {
 			t.silent(t.last)
 		}
 		for i, outage := range t.outages {
-			c.stretches[i].threadOutage = max(c.stretches[i].threadOutage, outage)
+			c.windows[i].threadOutage = max(c.windows[i].threadOutage, outage)
 		}
 	}
 	if c.open {
-		spreadDue(c.stretches)
+		spreadDue(c.windows)
 	}
-	first := c.stretches[0]
+	first := c.windows[0]
 	first.calm(0)
 	before := first
-	for _, s := range c.stretches[1:] {
+	for _, s := range c.windows[1:] {
 		s.before = before
 		s.outage = s.longest(0)
 		if s.back = s.whenBack(before.rate); s.back >= 0 {
@@ -214,7 +214,7 @@ func (c *course) end() {
 
 // time is the second pass over a chunk. It collects the metrics that depend on the
 // recovery time.
-func (c *course) time(_ int, chunk []sample.Sample) {
+func (c *timeline) time(_ int, chunk []sample.Sample) {
 	at := 0
 	for i := range chunk {
 		s := &chunk[i]
@@ -226,10 +226,10 @@ func (c *course) time(_ int, chunk []sample.Sample) {
 			continue
 		}
 		end := s.End()
-		for at+1 < len(c.stretches) && end >= c.stretches[at].to {
+		for at+1 < len(c.windows) && end >= c.windows[at].to {
 			at++
 		}
-		in := c.stretches[at]
+		in := c.windows[at]
 		if end > in.outage.from && end < in.outage.to && !writes[s.Op] {
 			in.reads++
 		}
@@ -242,9 +242,9 @@ func (c *course) time(_ int, chunk []sample.Sample) {
 }
 
 // tell records a watch sample in the window in which its change was acknowledged.
-func (c *course) tell(s *sample.Sample) {
+func (c *timeline) tell(s *sample.Sample) {
 	c.watched = true
-	in := c.stretches[c.later(s.Start+1)]
+	in := c.windows[c.later(s.Start+1)]
 	if s.Status != sample.OK {
 		in.missed++
 		return
@@ -256,14 +256,14 @@ func (c *course) tell(s *sample.Sample) {
 }
 
 // later returns the number of injections before the given time.
-func (c *course) later(moment int64) int {
-	i, _ := slices.BinarySearchFunc(c.stretches[1:], moment, func(s *stretch, at int64) int { return cmp.Compare(s.from, at) })
+func (c *timeline) later(moment int64) int {
+	i, _ := slices.BinarySearchFunc(c.windows[1:], moment, func(s *window, at int64) int { return cmp.Compare(s.from, at) })
 	return i
 }
 
 // cost returns the impact of the fault injected at the given time.
-func (c *course) cost(injected int64, events []record.Event) *record.Recovery {
-	s := c.stretches[c.later(injected)+1]
+func (c *timeline) cost(injected int64, events []record.Event) *record.Recovery {
+	s := c.windows[c.later(injected)+1]
 	if c.last < s.from {
 		return nil
 	}

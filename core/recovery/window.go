@@ -25,9 +25,9 @@ const (
 	least  = 0.75 // fraction of the baseline rate that the running average must not fall below
 )
 
-// stretch is the window from an injection, or from the phase start, to the next injection.
+// window is the period from an injection, or from the phase start, to the next injection.
 // Its calm part is the time after recovery, or all of the first window.
-type stretch struct {
+type window struct {
 	from, to int64
 	steps    []counts
 	due      []int64 // by step, see spreadDue; nil in a closed loop
@@ -36,7 +36,7 @@ type stretch struct {
 	threadOutage    int64
 	failed, unknown int64
 
-	before *stretch // the baseline: the latest earlier window with a calm part
+	before *window // the baseline: the latest earlier window with a calm part
 	outage gap
 	back   int     // step at which throughput recovered; negative if it did not
 	rate   float64 // successful operations per second in the calm part
@@ -72,7 +72,7 @@ func (c *counts) acknowledge(at uint32) {
 
 // step returns the counts of the step that contains a time. Times before the window map to
 // the first step.
-func (s *stretch) step(at int64) *counts {
+func (s *window) step(at int64) *counts {
 	i := int(max(at-s.from, 0) / step)
 	if more := i + 1 - len(s.steps); more > 0 {
 		s.steps = append(s.steps, make([]counts, more)...)
@@ -81,7 +81,7 @@ func (s *stretch) step(at int64) *counts {
 }
 
 // fail counts a failed operation. Only a write can have an unknown outcome.
-func (s *stretch) fail(of sample.Status, write bool) {
+func (s *window) fail(of sample.Status, write bool) {
 	switch of {
 	case sample.Timeout, sample.Unavailable, sample.Other:
 		if write {
@@ -93,7 +93,7 @@ func (s *stretch) fail(of sample.Status, write bool) {
 }
 
 // longest returns the longest time without an acknowledged write, starting at step from.
-func (s *stretch) longest(from int) gap {
+func (s *window) longest(from int) gap {
 	last := s.from + int64(from)*step
 	longest := gap{last, last}
 	last = max(last, s.dueFrom(from))
@@ -114,10 +114,10 @@ func (s *stretch) longest(from int) gap {
 }
 
 // whole returns the number of complete steps in the window.
-func (s *stretch) whole() int { return int(min((s.to-s.from)/step, mostSteps)) }
+func (s *window) whole() int { return int(min((s.to-s.from)/step, mostSteps)) }
 
 // ops returns the number of successful operations in step i.
-func (s *stretch) ops(i int) int64 {
+func (s *window) ops(i int) int64 {
 	if i < len(s.steps) {
 		return int64(s.steps[i].ops)
 	}
@@ -125,7 +125,7 @@ func (s *stretch) ops(i int) int64 {
 }
 
 // succeeded returns the number of successful operations in steps [from, to).
-func (s *stretch) succeeded(from, to int) (ops int64) {
+func (s *window) succeeded(from, to int) (ops int64) {
 	for i := from; i < to; i++ {
 		ops += s.ops(i)
 	}
@@ -133,7 +133,7 @@ func (s *stretch) succeeded(from, to int) (ops int64) {
 }
 
 // calm computes the baseline rate and write gap, starting at step from.
-func (s *stretch) calm(from int) {
+func (s *window) calm(from int) {
 	s.quiet = s.longest(from)
 	width := min(lasting, s.whole()-from)
 	if width < int(int64(Before)/step) {
@@ -153,7 +153,7 @@ func (s *stretch) calm(from int) {
 func seconds(steps int) float64 { return float64(steps) / float64(aSecond) }
 
 // whenBack returns the step at which throughput recovered to the baseline rate, or -1.
-func (s *stretch) whenBack(before float64) int {
+func (s *window) whenBack(before float64) int {
 	if before == 0 || s.whole() < lasting {
 		return -1
 	}
@@ -172,7 +172,7 @@ func (s *stretch) whenBack(before float64) int {
 
 // behind reports whether the running average from step from ever falls below each
 // operations per step.
-func (s *stretch) behind(from int, each float64) bool {
+func (s *window) behind(from int, each float64) bool {
 	ops := int64(0)
 	for n := range lasting {
 		ops += s.ops(from + n)
@@ -185,12 +185,12 @@ func (s *stretch) behind(from int, each float64) bool {
 
 // isBack reports whether throughput had recovered by the given time. It is always true in
 // the first window.
-func (s *stretch) isBack(at int64) bool {
+func (s *window) isBack(at int64) bool {
 	return s.before == nil || s.back >= 0 && at >= s.from+int64(s.back)*step
 }
 
 // late returns the number of watch events delivered more slowly than any in the baseline.
-func (s *stretch) late() (late int64) {
+func (s *window) late() (late int64) {
 	usual := stats.Counted(s.before.usual)
 	s.told.Each(func(low, _, n int64) {
 		if low > usual {
@@ -202,7 +202,7 @@ func (s *stretch) late() (late int64) {
 
 // lost returns the shortfall in successful operations, relative to the baseline rate,
 // until recovery.
-func (s *stretch) lost() float64 {
+func (s *window) lost() float64 {
 	until, lasted := s.back, seconds(s.back)
 	if s.back < 0 {
 		until, lasted = len(s.steps), time.Duration(s.to-s.from).Seconds()

@@ -131,8 +131,8 @@ func (d *Decisions) wouldDecide() string {
 	for _, pair := range d.Pairs {
 		for _, look := range pair.Parts {
 			if of := look.Difference; look.Decision == comparison.Undecided && of != nil && of.Known() {
-				away := math.Abs(of.Effect)
-				narrower := (of.High - of.Low) / 2 / max(away, d.Margin-away)
+				absEffect := math.Abs(of.Effect)
+				narrower := (of.High - of.Low) / 2 / max(absEffect, d.Margin-absEffect)
 				blocks = max(blocks, int(math.Ceil(float64(of.A)*narrower*narrower)))
 			}
 		}

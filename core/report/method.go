@@ -116,7 +116,7 @@ const mostListed = 8
 
 // where describes where the load generator and the stores ran.
 func (r Review) where() string {
-	external, elsewhere := map[string]bool{}, map[string]bool{}
+	external, remoteHosts := map[string]bool{}, map[string]bool{}
 	deployed := false
 	for _, l := range r.Workloads {
 		for _, run := range l.Runs {
@@ -127,7 +127,7 @@ func (r Review) where() string {
 			case run.Setup.External:
 				external[strings.Join(run.Setup.Endpoints, ", ")] = true
 			case len(run.Setup.NodeHosts) > 0 && run.Setup.NodeHosts[0] != selection.OnNetwork:
-				elsewhere[strings.Join(run.Setup.NodeHosts, ", ")] = true
+				remoteHosts[strings.Join(run.Setup.NodeHosts, ", ")] = true
 			default:
 				deployed = true
 			}
@@ -137,8 +137,8 @@ func (r Review) where() string {
 	if deployed {
 		text += ", on the same machine as the nodes, sharing its CPUs"
 	}
-	if len(elsewhere) > 0 {
-		text += "; against nodes on remote hosts: " + strings.Join(slices.Sorted(maps.Keys(elsewhere)), "; ")
+	if len(remoteHosts) > 0 {
+		text += "; against nodes on remote hosts: " + strings.Join(slices.Sorted(maps.Keys(remoteHosts)), "; ")
 	}
 	if len(external) > 0 {
 		text += "; against an external cluster at " + strings.Join(slices.Sorted(maps.Keys(external)), "; ")

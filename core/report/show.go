@@ -152,7 +152,7 @@ func partsOf(r record.Account) []accountPart {
 		{"failures", "Failures", "Failed operations by cause. They are excluded from throughput and latency.", failures(r)},
 		{"faults", "Faults", "Injected faults and their impact.", faults(r)},
 		{"verified", "Verified", "Checks of the store's guarantees.", verdicts(r)},
-		{"machine", "Host interference", "Background load on the machine during each phase.", surroundings(r)},
+		{"machine", "Host interference", "Background load on the machine during each phase.", interferenceTable(r)},
 		{"hosts", "Hosts", "", hosts(r)},
 		{"processes", "Processes", "", processes(r)},
 		{"events", "Events", "Times are relative to the start of the load.", events(r)},
@@ -319,9 +319,9 @@ func verdicts(r record.Account) Table {
 	return t
 }
 
-// surroundings returns the table of host interference by phase. It is empty if none was
+// interferenceTable returns the table of host interference by phase. It is empty if none was
 // recorded.
-func surroundings(r record.Account) Table {
+func interferenceTable(r record.Account) Table {
 	others := slices.ContainsFunc(r.Phases, func(p record.Phase) bool { return len(p.Hosts) > 0 })
 	if !others && !slices.ContainsFunc(r.Phases, func(p record.Phase) bool { return p.Surroundings != nil }) {
 		return Table{}

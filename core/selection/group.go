@@ -155,7 +155,7 @@ func Series[R Row](rows []R) []string {
 		switch {
 		case key.Role == Always:
 			keys = append(keys, name)
-		case key.Role == Choice && Differs(rows, name), name == Origin && slices.ContainsFunc(rows, fromElsewhere[R]): // imported results always show their origin
+		case key.Role == Choice && Differs(rows, name), name == Origin && slices.ContainsFunc(rows, isImported[R]): // imported results always show their origin
 			keys = append(keys, name)
 		case key.Role == Property:
 			if stores == nil {
@@ -182,7 +182,7 @@ func Differs[R Row](rows []R, key string) bool {
 	first, seen := "", false
 	for _, row := range rows {
 		value := row.Value(key)
-		if value == "" && fromElsewhere(row) {
+		if value == "" && isImported(row) {
 			continue
 		}
 		if seen && value != first {
@@ -193,7 +193,7 @@ func Differs[R Row](rows []R, key string) bool {
 	return false
 }
 
-func fromElsewhere[R Row](row R) bool {
+func isImported[R Row](row R) bool {
 	of := row.Value(Origin)
 	return of != "" && of != Measured
 }

@@ -298,26 +298,26 @@ func TestAShiftIsFoundInAShortHistory(t *testing.T) {
 // A regression that was fixed a few runs later.
 func TestFindsTemporaryShift(t *testing.T) {
 	const trials = 200
-	for _, away := range []int{4, 6, 10} {
+	for _, distance := range []int{4, 6, 10} {
 		n, found := newNoise(58), 0
 		n.spread = 0.04
 		for range trials {
 			start := 20 + n.IntN(40)
 			series := n.values(90, 1)
-			for i := start; i < start+away; i++ {
+			for i := start; i < start+distance; i++ {
 				series[i] *= 1.2
 			}
 			changes := Changes(series)
 			near := func(at int) bool {
 				return slices.ContainsFunc(changes, func(c Change) bool { return c.At >= at-2 && c.At <= at+2 })
 			}
-			if near(start) && near(start+away) {
+			if near(start) && near(start+distance) {
 				found++
 			}
 		}
-		t.Logf("%d runs of 90 are 20 %% off: both changes are found in %.1f %%", away, 100*float64(found)/trials)
+		t.Logf("%d runs of 90 are 20 %% off: both changes are found in %.1f %%", distance, 100*float64(found)/trials)
 		if found < trials*9/10 {
-			t.Errorf("%d runs: found in %d of %d", away, found, trials)
+			t.Errorf("%d runs: found in %d of %d", distance, found, trials)
 		}
 	}
 }

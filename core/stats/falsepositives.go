@@ -63,15 +63,15 @@ func interleaved(values []Value, splits int) Rate {
 }
 
 func apart(values []Value) Rate {
-	const stretch = FewestBlocks
-	count, of := 0, max(0, len(values)-2*stretch+1)
+	const windowSize = FewestBlocks
+	count, of := 0, max(0, len(values)-2*windowSize+1)
 	for from := range of {
-		middle := from + stretch
-		if rankSum(numbers(values[from:middle]), numbers(values[middle:middle+stretch])) <= 1-Confidence {
+		middle := from + windowSize
+		if rankSum(numbers(values[from:middle]), numbers(values[middle:middle+windowSize])) <= 1-Confidence {
 			count++
 		}
 	}
-	return rate(count, of, float64(len(values)/(2*stretch)))
+	return rate(count, of, float64(len(values)/(2*windowSize)))
 }
 
 // rate returns a proportion with the confidence interval for the given number of

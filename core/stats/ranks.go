@@ -157,15 +157,15 @@ func tiedRankSum(a, b []float64) float64 {
 		twice[all[first]] = first + 1 + next
 		total += (next - first) * (first + 1 + next)
 	}
-	ways := make([][]float64, len(a)+1) // indexed by number of values drawn and their rank sum
-	for drawn := range ways {
-		ways[drawn] = make([]float64, total+1)
+	combinations := make([][]float64, len(a)+1) // indexed by number of values drawn and their rank sum
+	for drawn := range combinations {
+		combinations[drawn] = make([]float64, total+1)
 	}
-	ways[0][0] = 1
+	combinations[0][0] = 1
 	for _, v := range all {
 		for drawn := len(a); drawn > 0; drawn-- {
 			for sum := total; sum >= twice[v]; sum-- {
-				ways[drawn][sum] += ways[drawn-1][sum-twice[v]]
+				combinations[drawn][sum] += combinations[drawn-1][sum-twice[v]]
 			}
 		}
 	}
@@ -173,7 +173,7 @@ func tiedRankSum(a, b []float64) float64 {
 	for _, v := range a {
 		sum += twice[v]
 	}
-	for s, n := range ways[len(a)] {
+	for s, n := range combinations[len(a)] {
 		of += n
 		if s <= sum {
 			below += n

@@ -100,8 +100,8 @@ func (d *Definition) Answers() Answers {
 	if phases := having(given("watchers")); len(phases) > 0 {
 		return Answers{Figures: []Figure{FigureP50, FigureP99, FigureMax}, Phases: phases, Ops: []sample.Op{sample.OpWatch}}
 	}
-	suffers := func(p phaseDefinition) bool { return len(p.faults) > 0 }
-	if phases := having(suffers); len(phases) > 0 {
+	hasFaults := func(p phaseDefinition) bool { return len(p.faults) > 0 }
+	if phases := having(hasFaults); len(phases) > 0 {
 		return Answers{Figures: []Figure{FigureOutage, FigureRecovery, FigureThroughput, FigureP99}, Phases: phases}
 	}
 	if phases := having(given("rate")); len(phases) == len(measured) {
@@ -149,8 +149,8 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 	if p.answers.Has(FigureRate) && !slices.ContainsFunc(p.phases, searched) {
 		p.Fail(e.At, "answers: metric rate needs a phase with a rate search (`until`)")
 	}
-	suffers := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
-	if i := slices.IndexFunc(p.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(p.phases, suffers) {
+	hasFaults := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
+	if i := slices.IndexFunc(p.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(p.phases, hasFaults) {
 		p.Fail(e.At, "answers: metric %s needs a phase with faults", p.answers.Figures[i])
 	}
 }

@@ -241,9 +241,9 @@ func (f faultDefinition) word() string {
 	if by := f.fields.text("by", ""); by != "" {
 		word += "=" + by
 	}
-	for _, whom := range []string{f.fields.text("to", ""), f.fields.used("from", string(load.FromAll)), f.fields.used("way", string(load.Both))} {
-		if whom != "" {
-			word += ":" + whom
+	for _, target := range []string{f.fields.text("to", ""), f.fields.used("from", string(load.FromAll)), f.fields.used("way", string(load.Both))} {
+		if target != "" {
+			word += ":" + target
 		}
 	}
 	if at := f.fields.text("at", ""); at != "" {

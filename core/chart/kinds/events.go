@@ -34,10 +34,10 @@ func (t timed) events() (rules chart.Rules, said []string, more int) {
 			more += len(at)
 			continue
 		}
-		suffered := slices.ContainsFunc(at, func(e measured.Event) bool { return e.Kind == injected })
+		hasFaults := slices.ContainsFunc(at, func(e measured.Event) bool { return e.Kind == injected })
 		for i, h := range happenings(at) {
 			said = append(said, h.label+" at "+format.Moment(h.at))
-			if i > 0 && suffered {
+			if i > 0 && hasFaults {
 				continue // a consequence of the fault
 			}
 			at := float64(h.at)
@@ -52,8 +52,8 @@ func (t timed) events() (rules chart.Rules, said []string, more int) {
 
 // moments returns the events during the load, with nearly simultaneous ones grouped.
 func (t timed) moments() [][]measured.Event {
-	end := t.course.Width * time.Duration(t.course.Columns)
-	during := slices.Clone(t.course.Events)
+	end := t.runTimeline.Width * time.Duration(t.runTimeline.Columns)
+	during := slices.Clone(t.runTimeline.Events)
 	for _, f := range t.faults {
 		during = append(during, measured.Event{At: f.Injected, Kind: injected, Detail: comparison.FaultName(f)})
 	}

@@ -15,13 +15,13 @@ func TestSimultaneousEventsAreMerged(t *testing.T) {
 	event := func(ms int, kind, node string) measured.Event {
 		return measured.Event{At: time.Duration(ms) * time.Millisecond, Kind: kind, Node: node}
 	}
-	course := &comparison.Course{Width: time.Second, Columns: 10, Events: []measured.Event{
+	runTimeline := &comparison.Course{Width: time.Second, Columns: 10, Events: []measured.Event{
 		event(-5, "node-ready", "node-3"),
 		event(2905, "session-lost", "127.0.0.1:30996"), event(2906, "session-lost", "127.0.0.1:30996"),
 		event(2909, "node-exited", "node-3"), event(2910, "session-resumed", "127.0.0.1:23427"),
 		event(7000, "session-lost", "127.0.0.1:23427"),
 	}}
-	rules, said, more := timed{course: course}.events()
+	rules, said, more := timed{runTimeline: runTimeline}.events()
 	if got, want := fmt.Sprint(rules.X), "[{2.909e+09 node-3 exited} {2.909e+09 2 sessions lost, 1 resumed} {7e+09 1 session lost}]"; got != want {
 		t.Errorf("marked are %s, want %s", got, want)
 	}

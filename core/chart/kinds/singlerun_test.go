@@ -39,8 +39,8 @@ func (d load) only() load {
 	return d
 }
 
-// suffering returns a run with faults on two nodes, one of which lasts until the phase ends.
-func suffering() load {
+// faultyRun returns a run with faults on two nodes, one of which lasts until the phase ends.
+func faultyRun() load {
 	d := ofTwo.only()
 	d.faults = []measured.Fault{
 		{Phase: "create", Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Injected: 2900 * time.Millisecond, Lifted: 3200 * time.Millisecond, Undone: 3500 * time.Millisecond},
@@ -142,7 +142,7 @@ func (d load) drawn(t *testing.T, kind string) chart.Figure {
 func singles(t *testing.T) map[string]chart.Figure {
 	t.Helper()
 	return map[string]chart.Figure{
-		"timeline-faults": suffering().drawn(t, "timeline"),
+		"timeline-faults": faultyRun().drawn(t, "timeline"),
 		"cdf":             ofTwo.drawn(t, "cdf"), "fairness": ofTwo.drawn(t, "fairness"), "heatmap": ofTwo.drawn(t, "heatmap"), "timeline": ofTwo.only().drawn(t, "timeline"),
 	}
 }

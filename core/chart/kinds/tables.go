@@ -16,8 +16,8 @@ import (
 // merges several of the chart's columns.
 const mostRowsOfTable = 60
 
-// stretch returns the number of columns to merge into each row to stay within the row limit.
-func stretch(columns, rows int) int { return max((columns+rows-1)/max(rows, 1), 1) }
+// columnsPerRow returns the number of columns to merge into each row to stay within the row limit.
+func columnsPerRow(columns, rows int) int { return max((columns+rows-1)/max(rows, 1), 1) }
 
 // tables returns a timeline's data tables: load and resource usage.
 func (t timed) tables() []chart.Values {
@@ -34,15 +34,15 @@ func (t timed) tables() []chart.Values {
 func (t timed) loadTable() chart.Values {
 	table := chart.Values{Title: "load", Words: 1, Columns: []string{"phase", "operation", "from", "successful ops/s", "p50", "p99", "failed ops/s"}}
 	columns := 0
-	for _, p := range t.course.Parts {
-		phase := t.course.Phase(p.Phase)
-		columns += int((phase.Ended-phase.Started)/t.course.Width) + 1
+	for _, p := range t.runTimeline.Parts {
+		phase := t.runTimeline.Phase(p.Phase)
+		columns += int((phase.Ended-phase.Started)/t.runTimeline.Width) + 1
 	}
-	each := stretch(columns, mostRowsOfTable)
-	for _, p := range t.course.Parts {
-		phase := t.course.Phase(p.Phase)
+	each := columnsPerRow(columns, mostRowsOfTable)
+	for _, p := range t.runTimeline.Parts {
+		phase := t.runTimeline.Phase(p.Phase)
 		for first := 0; first < len(p.Columns); first += each {
-			from, seconds := t.course.Within(phase, first, each)
+			from, seconds := t.runTimeline.Within(phase, first, each)
 			if seconds == 0 {
 				continue
 			}
@@ -78,11 +78,11 @@ func latencyAt(of *comparison.Tally, percent float64) string {
 // usedTable returns a table with a row for each process and time window.
 func (t timed) usedTable() chart.Values {
 	table := chart.Values{Title: "processes", Columns: []string{"process", "from", "CPU cores used", "memory, MiB", "disk writes, MiB/s"}}
-	each := stretch(len(t.course.Nodes), mostRowsOfTable)
+	each := columnsPerRow(len(t.runTimeline.Nodes), mostRowsOfTable)
 	for _, node := range t.nodes {
 		var seconds []measured.NodeSecond
-		for _, n := range t.course.Nodes {
-			if n.Node == node && n.Second >= 0 && n.Seconds >= comparison.Covered && time.Duration(n.Second)*time.Second < t.course.Width*time.Duration(t.course.Columns) {
+		for _, n := range t.runTimeline.Nodes {
+			if n.Node == node && n.Second >= 0 && n.Seconds >= comparison.Covered && time.Duration(n.Second)*time.Second < t.runTimeline.Width*time.Duration(t.runTimeline.Columns) {
 				seconds = append(seconds, n)
 			}
 		}
@@ -104,7 +104,7 @@ func (t timed) usedTable() chart.Values {
 // latencies returns a series' rows for a heat map's data table.
 func latencies(c *comparison.Course, name string, most int) [][]string {
 	var rows [][]string
-	each := stretch(c.Columns, max(most, 4))
+	each := columnsPerRow(c.Columns, max(most, 4))
 	for first := 0; first < c.Columns; first += each {
 		var sum comparison.Tally
 		for _, p := range c.Parts {

@@ -38,7 +38,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	f := figure("Timeline", fmt.Sprintf("run %d, %s: one point every %s, latency %s", run.ID, l.Series[0].Name, width, measuredFrom(l, l.Parts)), l)
 	f.XLabel = "time since load start"
-	t := timed{course: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
+	t := timed{runTimeline: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
 	for i, op := range t.ops {
 		f.Series = append(f.Series, chart.Series{Words: []string{op}, Hue: i + 1})
 	}
@@ -73,7 +73,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	perSecond := func(of func(measured.NodeSecond) float64) chart.Curves {
 		return t.used(func(n measured.NodeSecond) float64 { return of(n) / n.Seconds })
 	}
-	spans, bands := t.phases(), t.suffering()
+	spans, bands := t.phases(), t.faultBands()
 	events, happened, more := t.events()
 	for _, p := range []chart.Panel{
 		{YLabel: "successful ops/s", Marks: []chart.Mark{throughput}},
@@ -87,11 +87,11 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			continue
 		}
 		p.X = axis
-		ground := []chart.Mark{spans}
+		backgroundMarks := []chart.Mark{spans}
 		if len(bands) > 0 {
-			ground = append(ground, bands)
+			backgroundMarks = append(backgroundMarks, bands)
 		}
-		p.Marks = slices.Concat(ground, p.Marks, []chart.Mark{events})
+		p.Marks = slices.Concat(backgroundMarks, p.Marks, []chart.Mark{events})
 		f.Panels = append(f.Panels, p)
 		spans, events = unnamed(spans, events)
 	}
@@ -134,9 +134,9 @@ func unnamed(spans chart.Spans, rules chart.Rules) (chart.Spans, chart.Rules) {
 
 // timed builds the curves of a timeline. The series are the operations followed by the nodes.
 type timed struct {
-	course     *comparison.Course
-	ops, nodes []string
-	faults     []measured.Fault
+	runTimeline *comparison.Course
+	ops, nodes  []string
+	faults      []measured.Fault
 }
 
 // operationsOf returns the operations of the measured phases in order of first appearance.
@@ -186,15 +186,15 @@ func percentile(percent float64) func(*comparison.Tally, float64) float64 {
 // seconds for which the phase overlapped the column.
 func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
 	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
-	for _, p := range t.course.Parts {
+	for _, p := range t.runTimeline.Parts {
 		i := slices.Index(t.ops, p.Op)
-		phase := t.course.Phase(p.Phase)
+		phase := t.runTimeline.Phase(p.Phase)
 		line := curves.Series[i]
 		if len(line) > 0 {
 			line = append(line, chart.Point{X: float64(phase.Started), Y: math.NaN()})
 		}
 		for column := range p.Columns {
-			from, seconds := t.course.Within(phase, column, 1)
+			from, seconds := t.runTimeline.Within(phase, column, 1)
 			if seconds == 0 {
 				continue
 			}
@@ -209,13 +209,13 @@ func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
 func (t timed) used(of func(measured.NodeSecond) float64) chart.Curves {
 	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
 	last := map[string]int{} // the previous second seen for each node
-	for _, n := range t.course.Nodes {
+	for _, n := range t.runTimeline.Nodes {
 		if n.Seconds < comparison.Covered {
 			continue
 		}
 		i := len(t.ops) + slices.Index(t.nodes, n.Node)
 		from := time.Duration(n.Second) * time.Second
-		to := min(from+time.Second, t.course.Width*time.Duration(t.course.Columns))
+		to := min(from+time.Second, t.runTimeline.Width*time.Duration(t.runTimeline.Columns))
 		if before, seen := last[n.Node]; seen && float64(n.Second-before)-n.Seconds > 0.5 {
 			curves.Series[i] = append(curves.Series[i], chart.Point{X: float64(from), Y: math.NaN()})
 		}
@@ -240,7 +240,7 @@ func written(n measured.NodeSecond) float64 {
 // phases returns a span for each phase that started.
 func (t timed) phases() chart.Spans {
 	var spans chart.Spans
-	for _, p := range t.course.Phases {
+	for _, p := range t.runTimeline.Phases {
 		if p.Begun {
 			spans = append(spans, chart.Span{From: float64(p.Started), To: float64(max(p.Started, p.Ended)), Label: p.Name})
 		}
@@ -248,13 +248,13 @@ func (t timed) phases() chart.Spans {
 	return spans
 }
 
-// suffering returns a band for each period in which a fault was active.
-func (t timed) suffering() chart.Bands {
+// faultBands returns a band for each period in which a fault was active.
+func (t timed) faultBands() chart.Bands {
 	var bands chart.Bands
 	for _, f := range t.faults {
 		over := f.Undone
 		if over == 0 {
-			over = t.course.Phase(f.Phase).Ended
+			over = t.runTimeline.Phase(f.Phase).Ended
 		}
 		to := cmp.Or(f.Lifted, over)
 		bands = append(bands, chart.Band{From: float64(f.Injected), To: float64(max(to, f.Injected)), Over: float64(max(over, f.Injected))})
@@ -264,7 +264,7 @@ func (t timed) suffering() chart.Bands {
 
 // failed reports whether any operation failed.
 func (t timed) failed() bool {
-	return slices.ContainsFunc(t.course.Parts, func(p comparison.CoursePart) bool {
+	return slices.ContainsFunc(t.runTimeline.Parts, func(p comparison.CoursePart) bool {
 		return slices.ContainsFunc(p.Columns, func(c comparison.Tally) bool { return c.Errors > 0 })
 	})
 }

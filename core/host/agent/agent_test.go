@@ -90,7 +90,7 @@ func script(dir, text string) host.Command {
 	return host.Command{Args: []string{"/bin/sh", "-c", text}, Dir: dir, Log: filepath.Join(dir, "log")}
 }
 
-func folder(t *testing.T, h host.Host) string {
+func directory(t *testing.T, h host.Host) string {
 	t.Helper()
 	dir, err := h.MakeFolder(t.Context(), host.Folder{In: t.TempDir(), Name: "test", Below: []string{"a", "b"}})
 	if err != nil {
@@ -105,7 +105,7 @@ func TestHostOverPipe(t *testing.T) {
 	if about := h.About(); about.Name != "n1" || about.Address != "127.0.0.1" {
 		t.Errorf("it is %+v", about)
 	}
-	dir := folder(t, h)
+	dir := directory(t, h)
 	if err := h.WriteFile(ctx, dir+"/a/conf/x", []byte("content")); err != nil {
 		t.Error(err)
 	}
@@ -168,7 +168,7 @@ func TestHostOverPipe(t *testing.T) {
 func TestHostProcesses(t *testing.T) {
 	h, _, _ := served(t, 1<<30)
 	ctx := t.Context()
-	dir := folder(t, h)
+	dir := directory(t, h)
 	for range 2 { // the second start appends to the log
 		p, err := h.Start(ctx, script(dir, "echo here; exec sleep 60"))
 		if err != nil {
@@ -208,7 +208,7 @@ func TestHostProcesses(t *testing.T) {
 
 func TestProgramIsUploadedOnce(t *testing.T) {
 	h, programs, _ := served(t, 1<<30)
-	dir := folder(t, h)
+	dir := directory(t, h)
 	content := []byte("#!/bin/sh\necho " + strings.Repeat("x", 1<<20) + "\n")
 	file := filepath.Join(t.TempDir(), "program")
 	if err := os.WriteFile(file, content, 0o700); err != nil {

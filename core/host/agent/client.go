@@ -127,12 +127,12 @@ func (r *remote) Machine(ctx context.Context, dir string) (m host.Machine, err e
 }
 
 func (r *remote) MakeFolder(ctx context.Context, f host.Folder) (path string, err error) {
-	err = r.ask(ctx, callMakeFolder, f, &path)
+	err = r.ask(ctx, callMakeDir, f, &path)
 	return path, err
 }
 
 func (r *remote) RemoveFolder(ctx context.Context, path string) error {
-	return r.ask(ctx, callRemoveFolder, path, nil)
+	return r.ask(ctx, callRemoveDir, path, nil)
 }
 
 func (r *remote) WriteFile(ctx context.Context, path string, content []byte) error {

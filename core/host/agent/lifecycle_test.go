@@ -216,7 +216,7 @@ func TestStreamClosedDuringUpload(t *testing.T) {
 		t.Fatal(err)
 	}
 	h, programs, _ := served(t, 1<<19)
-	err := h.PlaceProgram(t.Context(), &host.Program{Name: "program", Path: large}, filepath.Join(folder(t, h), "program"))
+	err := h.PlaceProgram(t.Context(), &host.Program{Name: "program", Path: large}, filepath.Join(directory(t, h), "program"))
 	if !errors.Is(err, host.ErrLost) {
 		t.Errorf("half of a program: %v", err)
 	}
@@ -243,7 +243,7 @@ func TestHostWithFullDisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir := folder(t, h)
+	dir := directory(t, h)
 	large := filepath.Join(t.TempDir(), "program")
 	if err := os.WriteFile(large, make([]byte, 1<<20), 0o700); err != nil {
 		t.Fatal(err)

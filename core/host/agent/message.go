@@ -22,8 +22,8 @@ import (
 const (
 	callAbout        = "about"
 	callMachine      = "machine"
-	callMakeFolder   = "make-folder"
-	callRemoveFolder = "remove-folder"
+	callMakeDir      = "make-folder"
+	callRemoveDir    = "remove-folder"
 	callWriteFile    = "write-file"
 	callReadFile     = "read-file"
 	callProgram      = "program"

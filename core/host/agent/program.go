@@ -22,9 +22,9 @@ import (
 
 // cache is a directory of uploaded programs, each stored as <SHA-256>/<name>.
 type cache struct {
-	folder string
-	mu     sync.Mutex        // held during an upload, so that a program is uploaded only once
-	whole  map[string]string // paths of the programs verified since the agent started, by hash
+	directory string
+	mu        sync.Mutex        // held during an upload, so that a program is uploaded only once
+	whole     map[string]string // paths of the programs verified since the agent started, by hash
 }
 
 // program links a path to a cached program, receiving the program first on a cache miss.
@@ -59,12 +59,12 @@ func (c *cache) has(sum string) bool {
 	if c.whole[sum] != "" {
 		return true
 	}
-	entries, err := os.ReadDir(filepath.Join(c.folder, sum))
+	entries, err := os.ReadDir(filepath.Join(c.directory, sum))
 	if err != nil {
 		return false
 	}
 	for _, entry := range entries {
-		path := filepath.Join(c.folder, sum, entry.Name())
+		path := filepath.Join(c.directory, sum, entry.Name())
 		if is, err := sumOf(path); err == nil && is == sum {
 			c.whole[sum] = path
 			return true
@@ -87,16 +87,16 @@ func sumOf(path string) (string, error) {
 // take stores a program in the cache. The file gets its final name only after it is
 // verified.
 func (c *cache) take(p program, from io.Reader) error {
-	if err := os.MkdirAll(c.folder, 0o700); err != nil {
+	if err := os.MkdirAll(c.directory, 0o700); err != nil {
 		return err
 	}
-	owned.Sweep(c.folder)
-	folder, err := owned.MakeWithoutNote(c.folder, "program")
+	owned.Sweep(c.directory)
+	directory, err := owned.MakeWithoutNote(c.directory, "program")
 	if err != nil {
 		return err
 	}
-	defer folder.Remove() //nolint:errcheck // what is left is removed by the next
-	beginning := filepath.Join(folder.Path, "program")
+	defer directory.Remove() //nolint:errcheck // what is left is removed by the next
+	beginning := filepath.Join(directory.Path, "program")
 	file, err := os.OpenFile(beginning, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o700)
 	if err != nil {
 		return err
@@ -110,7 +110,7 @@ func (c *cache) take(p program, from io.Reader) error {
 		return fmt.Errorf("incomplete or corrupt upload: received %d of %d bytes with SHA-256 %s", n, p.Size, sum)
 	}
 	awaitWritten(beginning)
-	path := filepath.Join(c.folder, p.SHA256, filepath.Base(p.Name))
+	path := filepath.Join(c.directory, p.SHA256, filepath.Base(p.Name))
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}

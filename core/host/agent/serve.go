@@ -44,7 +44,7 @@ func Serve(ctx context.Context, stream io.ReadWriteCloser, me host.About, progra
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { session.Close() })()
-	s := &server{Host: host.NewLocal(me), programs: &cache{folder: programs, whole: map[string]string{}}}
+	s := &server{Host: host.NewLocal(me), programs: &cache{directory: programs, whole: map[string]string{}}}
 	var calls sync.WaitGroup
 	for {
 		call, err := session.AcceptStream()
@@ -72,8 +72,8 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	does := map[string]func(context.Context, *yamux.Stream, json.RawMessage) error{
 		callAbout:        asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine()}, nil }),
 		callMachine:      asked(s.Machine),
-		callMakeFolder:   asked(s.MakeFolder),
-		callRemoveFolder: told(s.RemoveFolder),
+		callMakeDir:      asked(s.MakeFolder),
+		callRemoveDir:    told(s.RemoveFolder),
 		callWriteFile:    told(func(ctx context.Context, f written) error { return s.WriteFile(ctx, f.Path, f.Content) }),
 		callReadFile:     asked(func(ctx context.Context, f read) ([]byte, error) { return s.ReadFile(ctx, f.Path, f.From, f.Most) }),
 		callProgram:      s.program,

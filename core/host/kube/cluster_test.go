@@ -23,8 +23,8 @@ const image = "benchctl-agent:test"
 // TestMain runs all tests with only the RBAC permissions listed in docs/hosts.md. It also
 // lets the test binary act as a controller to be killed.
 func TestMain(m *testing.M) {
-	if folder := os.Getenv("BENCHCTL_TEST_CLUSTER"); folder != "" {
-		os.Setenv("KUBECONFIG", filepath.Join(folder, "user.conf"))
+	if directory := os.Getenv("BENCHCTL_TEST_CLUSTER"); directory != "" {
+		os.Setenv("KUBECONFIG", filepath.Join(directory, "user.conf"))
 	}
 	if namespace := os.Getenv("KUBE_TEST_CONTROLLER"); namespace != "" {
 		if _, err := kube.Start(context.Background(), kube.Options{Namespace: namespace, Image: image}, 1); err != nil {

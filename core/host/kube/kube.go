@@ -85,8 +85,8 @@ func Start(ctx context.Context, o Options, pods int) ([]host.Host, error) {
 }
 
 // reach waits until all pods of the Job run, and returns them as hosts.
-func (j *job) reach(ctx context.Context, deadline any, patience time.Duration, pods int) ([]host.Host, error) {
-	found, err := j.await(ctx, pods, patience)
+func (j *job) reach(ctx context.Context, deadline any, timeout time.Duration, pods int) ([]host.Host, error) {
+	found, err := j.await(ctx, pods, timeout)
 	if err != nil {
 		return nil, err
 	}

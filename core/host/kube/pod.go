@@ -98,9 +98,9 @@ func (s *state) String() string {
 }
 
 // await waits until all pods of the Job run, and returns their names in index order.
-func (j *job) await(ctx context.Context, pods int, patience time.Duration) ([]string, error) {
-	late := fmt.Errorf("timed out after %v", patience)
-	waiting, cancel := context.WithTimeoutCause(ctx, patience, late)
+func (j *job) await(ctx context.Context, pods int, timeout time.Duration) ([]string, error) {
+	late := fmt.Errorf("timed out after %v", timeout)
+	waiting, cancel := context.WithTimeoutCause(ctx, timeout, late)
 	defer cancel()
 	running, waits := make([]string, pods), map[string]string{}
 	err := j.watch(waiting, func(p *pod) (done bool, err error) {
@@ -119,10 +119,10 @@ func (j *job) await(ctx context.Context, pods int, patience time.Duration) ([]st
 	}
 	for name, why := range waits {
 		if why != "" {
-			return nil, fmt.Errorf("pod %s did not start within %v: %s", name, patience, why)
+			return nil, fmt.Errorf("pod %s did not start within %v: %s", name, timeout, why)
 		}
 	}
-	return nil, fmt.Errorf("the Job %s did not get its %d pods within %v: %s", j.name, pods, patience, j.complaint(ctx))
+	return nil, fmt.Errorf("the Job %s did not get its %d pods within %v: %s", j.name, pods, timeout, j.complaint(ctx))
 }
 
 // watch calls changed with each pod's current state and every update, until changed

@@ -19,11 +19,11 @@ import (
 )
 
 const (
-	prefix     = "benchctl-"     // prefix of all directory names
-	mark       = ".owner"        // the locked marker file
-	unfinished = ".owner.new"    // the marker's name until it is locked
-	elsewhere  = ".elsewhere"    // file in a note that holds the path of the real directory
-	making     = 1 * time.Minute // upper bound on the time to create a directory
+	prefix       = "benchctl-"     // prefix of all directory names
+	mark         = ".owner"        // the locked marker file
+	unfinished   = ".owner.new"    // the marker's name until it is locked
+	realPathFile = ".elsewhere"    // file in a note that holds the path of the real directory
+	making       = 1 * time.Minute // upper bound on the time to create a directory
 )
 
 // Folder is a directory owned by this process.
@@ -84,7 +84,7 @@ func (f *Folder) Make() error {
 		f.note = nil
 		return nil
 	}
-	if err := os.WriteFile(filepath.Join(f.note.Path, elsewhere), []byte(f.Path), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(f.note.Path, realPathFile), []byte(f.Path), 0o600); err != nil {
 		return errors.Join(err, f.Remove())
 	}
 	return nil
@@ -161,12 +161,12 @@ func Sweep(dir string) {
 }
 
 // sweep removes a directory if its owner has exited.
-func sweep(folder string) {
+func sweep(directory string) {
 	// Do not follow symbolic links or block, because other users may write to the parent
 	// directory.
-	fd, err := unix.Open(filepath.Join(folder, mark), unix.O_RDONLY|unix.O_NOFOLLOW|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
+	fd, err := unix.Open(filepath.Join(directory, mark), unix.O_RDONLY|unix.O_NOFOLLOW|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
 	if errors.Is(err, unix.ENOENT) {
-		removeUnfinished(folder)
+		removeUnfinished(directory)
 		return
 	}
 	if err != nil {
@@ -177,27 +177,27 @@ func sweep(folder string) {
 		return // the owner is alive
 	}
 	var locked, there unix.Stat_t
-	if unix.Fstat(fd, &locked) != nil || unix.Lstat(filepath.Join(folder, mark), &there) != nil ||
+	if unix.Fstat(fd, &locked) != nil || unix.Lstat(filepath.Join(directory, mark), &there) != nil ||
 		locked.Ino != there.Ino || locked.Dev != there.Dev || locked.Mode&unix.S_IFMT != unix.S_IFREG {
 		return // removed in the meantime
 	}
-	if about, err := os.ReadFile(filepath.Join(folder, elsewhere)); err == nil && strings.HasPrefix(filepath.Base(string(about)), prefix) {
+	if about, err := os.ReadFile(filepath.Join(directory, realPathFile)); err == nil && strings.HasPrefix(filepath.Base(string(about)), prefix) {
 		sweep(string(about))
 	}
-	_ = os.RemoveAll(folder)
+	_ = os.RemoveAll(directory)
 }
 
 // removeUnfinished removes a directory whose owner died while creating it. Such a
 // directory is old and contains at most the unfinished marker.
-func removeUnfinished(folder string) {
-	info, err := os.Lstat(folder)
+func removeUnfinished(directory string) {
+	info, err := os.Lstat(directory)
 	if err != nil || !info.IsDir() || time.Since(info.ModTime()) < making {
 		return
 	}
-	entries, err := os.ReadDir(folder)
+	entries, err := os.ReadDir(directory)
 	if err != nil || len(entries) > 1 || len(entries) == 1 && entries[0].Name() != unfinished {
 		return
 	}
-	_ = os.Remove(filepath.Join(folder, unfinished)) // may not exist
-	_ = os.Remove(folder)
+	_ = os.Remove(filepath.Join(directory, unfinished)) // may not exist
+	_ = os.Remove(directory)
 }

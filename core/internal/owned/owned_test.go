@@ -116,7 +116,7 @@ func TestRemovesOnlyOrphanedDirectories(t *testing.T) {
 	}
 	want := map[string]bool{alive[0]: true, mine.Path: true, young: true}
 	for _, left := range names(t, temporary) {
-		if _, err := os.Stat(filepath.Join(left, elsewhere)); err == nil {
+		if _, err := os.Stat(filepath.Join(left, realPathFile)); err == nil {
 			continue // the live owner's note
 		}
 		if !want[left] {
@@ -153,7 +153,7 @@ func TestIgnoresEntriesPlantedByOthers(t *testing.T) {
 			if err := os.WriteFile(filepath.Join(path, mark), nil, 0o600); err != nil {
 				return err
 			}
-			return os.WriteFile(filepath.Join(path, elsewhere), []byte(theirs), 0o600)
+			return os.WriteFile(filepath.Join(path, realPathFile), []byte(theirs), 0o600)
 		},
 	} {
 		path := filepath.Join(dir, name)

@@ -49,17 +49,17 @@ func absolute(name, value string) string {
 	if !slices.Contains(paths, name) && !strings.HasSuffix(name, "_HOME") {
 		return value
 	}
-	var folders []string
-	for _, folder := range filepath.SplitList(value) {
-		if folder == "" {
+	var dirs []string
+	for _, dir := range filepath.SplitList(value) {
+		if dir == "" {
 			continue // an empty entry would mean the child's working directory
 		}
-		if abs, err := filepath.Abs(folder); err == nil {
-			folder = abs
+		if abs, err := filepath.Abs(dir); err == nil {
+			dir = abs
 		}
-		folders = append(folders, folder)
+		dirs = append(dirs, dir)
 	}
-	return strings.Join(folders, string(os.PathListSeparator))
+	return strings.Join(dirs, string(os.PathListSeparator))
 }
 
 var name = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)

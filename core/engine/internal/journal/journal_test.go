@@ -221,16 +221,16 @@ func TestConcurrentWritesOfASharedKeyMayEachBeLast(t *testing.T) {
 }
 
 func TestAnUncertainWriteExcusesOnlyItself(t *testing.T) {
-	const ack, doubt = Acknowledged, Uncertain
+	const ack, uncertain = Acknowledged, Uncertain
 	for name, c := range map[string]struct {
 		outcomes []Outcome // outcomes of create, set and delete
 		values   []int64
 		absent   bool
 	}{
-		"set after an uncertain create": {[]Outcome{doubt, ack}, []int64{1}, false},
-		"uncertain set":                 {[]Outcome{ack, doubt}, []int64{0, 1}, false},
-		"delete after an uncertain set": {[]Outcome{ack, doubt, ack}, nil, true},
-		"uncertain delete":              {[]Outcome{ack, ack, doubt}, []int64{1}, true},
+		"set after an uncertain create": {[]Outcome{uncertain, ack}, []int64{1}, false},
+		"uncertain set":                 {[]Outcome{ack, uncertain}, []int64{0, 1}, false},
+		"delete after an uncertain set": {[]Outcome{ack, uncertain, ack}, nil, true},
+		"uncertain delete":              {[]Outcome{ack, ack, uncertain}, []int64{1}, true},
 		"rejected delete":               {[]Outcome{ack, ack, Rejected}, []int64{1}, false},
 	} {
 		r := newRun(1, ownKeys, phase(sample.OpCreate), phase(sample.OpSet), phase(sample.OpDelete))

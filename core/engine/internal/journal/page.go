@@ -35,8 +35,8 @@ const (
 	overflowed         // a possible value of the key did not fit into the page
 )
 
-// doubt is an uncertain write.
-type doubt struct {
+// uncertainWrite is a write whose outcome is unknown.
+type uncertainWrite struct {
 	Write
 	create bool
 }
@@ -47,10 +47,10 @@ type page struct {
 	space
 	offset int64 // index of the first cell within the space
 
-	cells  []cell
-	rivals map[int][]cell // acknowledged writes of other threads that may also have been last
-	doubts map[int][]doubt
-	extras int // total entries in rivals and doubts
+	cells           []cell
+	rivals          map[int][]cell // acknowledged writes of other threads that may also have been last
+	uncertainWrites map[int][]uncertainWrite
+	extras          int // total entries in rivals and doubts
 
 	own     []cell // the changes of one thread, before they are merged into cells
 	touched []int  // indexes of the cells of own that are in use
@@ -61,7 +61,7 @@ func (p *page) number(i int) int64 { return p.first + (p.offset+int64(i))*p.stri
 // load fills the page with the keys from offset onwards, by replaying the threads of a
 // space. It reports whether the space has keys beyond the page.
 func (p *page) load(w *walk, s space, offset int64) (more bool) {
-	*p = page{walk: w, space: s, offset: offset, cells: p.cells[:0], own: p.own, touched: p.touched, rivals: map[int][]cell{}, doubts: map[int][]doubt{}}
+	*p = page{walk: w, space: s, offset: offset, cells: p.cells[:0], own: p.own, touched: p.touched, rivals: map[int][]cell{}, uncertainWrites: map[int][]uncertainWrite{}}
 	cells := &p.cells
 	if s.threads > 1 {
 		cells = &p.own
@@ -124,7 +124,7 @@ func (p *page) apply(at *cell, i, thread int, c change) {
 		at.flags |= overflowed
 	default:
 		p.extras++
-		p.doubts[i] = append(p.doubts[i], doubt{Write{thread, c.write}, c.op.Effect() == sample.EffectCreate})
+		p.uncertainWrites[i] = append(p.uncertainWrites[i], uncertainWrite{Write{thread, c.write}, c.op.Effect() == sample.EffectCreate})
 	}
 }
 
@@ -196,7 +196,7 @@ func (p *page) key(i int) Key {
 	// unless the key received a put. An uncertain create cannot, because an acknowledged
 	// change found the key already present. No write can after a deletion, because it
 	// would fail.
-	for _, d := range p.doubts[i] {
+	for _, d := range p.uncertainWrites[i] {
 		if c.flags&put != 0 || !d.create && c.flags&deleted == 0 {
 			k.Values = append(k.Values, d.Write)
 		}

@@ -37,7 +37,7 @@ type rig struct {
 }
 
 // deploy starts a cluster.
-func deploy(t testing.TB, nodes int, way string, change ...func(*Config)) *rig {
+func deploy(t testing.TB, nodes int, transportName string, change ...func(*Config)) *rig {
 	t.Helper()
 	r := &rig{t: t, services: map[string]*service{}}
 	r.client = Client{Nodes: &r.nodes, Timeout: time.Minute, SessionTimeout: 6 * time.Second}
@@ -49,7 +49,7 @@ func deploy(t testing.TB, nodes int, way string, change ...func(*Config)) *rig {
 	for i, place := range places {
 		address := func(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
 		p := Peer{Name: fmt.Sprint("node-", i+1), Raft: address(place.Ports[0])}
-		if way == served {
+		if transportName == served {
 			p.Client = address(place.Ports[1])
 			r.client.Endpoints = append(r.client.Endpoints, p.Client)
 		}
@@ -150,11 +150,11 @@ func (r *rig) leader() (n *node) {
 
 // each runs a test with direct calls and over TCP, on one and on three nodes.
 func each(t *testing.T, test func(t *testing.T, r *rig)) {
-	for _, way := range []string{called, served} {
+	for _, transportName := range []string{called, served} {
 		for _, nodes := range []int{1, 3} {
-			t.Run(fmt.Sprintf("%s/%d", way, nodes), func(t *testing.T) {
+			t.Run(fmt.Sprintf("%s/%d", transportName, nodes), func(t *testing.T) {
 				t.Parallel()
-				test(t, deploy(t, nodes, way))
+				test(t, deploy(t, nodes, transportName))
 			})
 		}
 	}
