@@ -59,7 +59,7 @@ func (f *Figure) setX(log bool) error {
 	return nil
 }
 
-// setY sets the y range of every panel whose unit matches the range's.
+// setY parses a range and applies it to the y axis of every panel that has the same unit.
 func (f *Figure) setY(text string) error {
 	from, to, ranged := strings.Cut(text, "..")
 	if !ranged || from == "" && to == "" {

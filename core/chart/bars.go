@@ -9,9 +9,10 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Bars draws a group of bars at each x position. Bars must start at zero, so they are drawn as
-// points if the axis is logarithmic or starts elsewhere. Either all bars have value labels or
-// none does. An Endless estimate is a dashed line that leaves the panel.
+// Bars draws a group of bars at each x position. A bar must start at zero, so if the y
+// axis is logarithmic or does not start at zero, points are drawn instead. Either all bars
+// have value labels or none does. An [Endless] estimate is drawn as a dashed line that
+// leaves the panel.
 type Bars struct {
 	Estimates
 	Flags Flags
@@ -80,7 +81,8 @@ func (b Bars) ringed(series, place int, width vg.Length) vg.Length {
 	return min(max(width*0.4, 3), 7)
 }
 
-// barred returns the width of a bar, and the offset of a group's first bar from its centre.
+// barred returns the width of a bar, and the offset of a group's first bar from the centre
+// of the group.
 func (a area) barred() (width, begin vg.Length) {
 	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), 90)
 	return width, -width * vg.Length(len(a.looks)) / 2
@@ -123,8 +125,8 @@ func (a area) clearance(e stats.Estimate) vg.Length {
 	return 3
 }
 
-// values returns the largest text style in which every value label fits its bar, and whether
-// there is one.
+// values returns the largest text style in which every value label fits its bar, and
+// whether such a style exists.
 func (b Bars) values(a area, width vg.Length) (style draw.TextStyle, valued bool) {
 	for _, scale := range []vg.Length{1, 0.9, 0.8} {
 		style = sized(a.theme.Value, scale)

@@ -85,7 +85,7 @@ func (a area) box(look look, box Box, x, half vg.Length) {
 	a.whisker(line, stats.Estimate{Low: box.Low, High: box.High}, x, half/2)
 	fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: x - half, Y: bottom}, Max: vg.Point{X: x + half, Y: top}}, look.color)
 	median := draw.LineStyle{Color: a.theme.Background, Width: 2}
-	if top-bottom < 3*median.Width { // a background-coloured line would hide so thin a box
+	if top-bottom < 3*median.Width { // a background-coloured median line would hide a box this thin
 		median.Color = look.color
 	}
 	if _, outside := a.off(box.Median); !outside {

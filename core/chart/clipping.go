@@ -95,8 +95,8 @@ func fewer(line []vg.Point) []vg.Point {
 	return append(kept, line[len(line)-1])
 }
 
-// leaving collects points above and below the frame, from left to right, so that nearby ones
-// share one arrow.
+// leaving collects the points that lie above or below the frame, from left to right, so
+// that nearby points share one arrow.
 type leaving struct {
 	area
 	style        draw.LineStyle

@@ -119,8 +119,8 @@ func TestColourDifference(t *testing.T) {
 	}
 }
 
-// apartFor returns the smallest difference between two colours over all types of vision, and the
-// name of that type.
+// apartFor returns the smallest difference between two colours across all types of vision,
+// and the name of the type that sees the smallest difference.
 func apartFor(a, b color.Color) (least float64, of string) {
 	least = math.Inf(1)
 	for name, v := range visions {
@@ -142,7 +142,7 @@ const (
 	leastContrast = 3 // for series colours, as WCAG requires for graphics
 	leastOfText   = 4.5
 	leastShades   = 13 // between consecutive shades of one store
-	leastStores   = 12 // between stores with dedicated hues, at one series per store
+	leastStores   = 12 // between stores with dedicated hues, when each store has one series
 	leastHues     = 10 // between all hues
 
 	leastNeighbours = 10 // between consecutive series

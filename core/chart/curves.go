@@ -7,9 +7,10 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Curves draws a line without markers for each series over a numeric x axis, such as a metric
-// over the time of a run. A NaN Y leaves a gap. With Stepped, each value holds until the next,
-// as in a CDF. Thin is for secondary curves of the same series.
+// Curves draws a line without markers for each series on a numeric x axis, such as a
+// metric over the course of a run. A Y value of NaN leaves a gap. If Stepped is set, each
+// value holds until the next, as in a CDF. Set Thin for secondary curves of the same
+// series.
 type Curves struct {
 	Series  [][]Point
 	Stepped bool

@@ -9,14 +9,16 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Differences draws each series' difference and its confidence interval around a no-difference
-// line. Markers are filled where Shown is set, and otherwise hollow.
+// Differences draws each series' difference and its confidence interval around a line that
+// marks no difference. A marker is filled if its entry in the Shown field is set, and
+// hollow otherwise.
 type Differences struct {
 	Estimates
 	Zero  float64 // the value that means no difference
 	Shown Flags
 	Worse Flags // drawn with a ring
-	// Margin is the distance from Zero of two dashed lines that bound equivalence; 0 draws none.
+	// Margin is the equivalence margin. It is drawn as two dashed lines at this distance
+	// from Zero, unless it is 0.
 	Margin float64
 }
 
@@ -73,8 +75,9 @@ func (d Differences) draw(a area) {
 	a.end()
 }
 
-// said draws a difference's label above its error bar, or below it if below is set. If there is
-// no space below, the label covers the error bar next to the marker.
+// said draws a difference's label above its error bar, or under the error bar if `below`
+// is set. If there is no space underneath, the label is drawn over the error bar, next to
+// the marker.
 func (a area) said(style draw.TextStyle, e stats.Estimate, x, radius vg.Length, below bool) {
 	marker, text := a.height(e.Value), a.unit.brief(e.Value)
 	top, bottom := marker+radius, marker-radius
@@ -93,8 +96,8 @@ func (a area) said(style draw.TextStyle, e stats.Estimate, x, radius vg.Length, 
 	a.theme.text(a.Canvas, style, x, y, draw.XCenter, draw.YBottom, text)
 }
 
-// values returns the largest text style in which every label fits above its marker, and whether
-// there is one.
+// values returns the largest text style in which every label fits above its marker, and
+// whether such a style exists.
 func (d Differences) values(a area, width vg.Length) (style draw.TextStyle, valued bool) {
 	for _, scale := range []vg.Length{1, 0.9, 0.8} {
 		style = sized(a.theme.Value, scale)

@@ -155,7 +155,8 @@ type boxes struct {
 	all []box
 }
 
-// FillString records a box that spans from capitals to descenders.
+// FillString records a box that spans from the top of the capitals to the bottom of the
+// descenders.
 func (c *boxes) FillString(face font.Face, at vg.Point, text string) {
 	size := face.Font.Size
 	c.all = append(c.all, box{text, vg.Rectangle{Min: vg.Point{X: at.X, Y: at.Y - 0.21*size}, Max: vg.Point{X: at.X + face.Width(text), Y: at.Y + 0.73*size}}})
@@ -206,7 +207,7 @@ func TestLayoutEdgeCases(t *testing.T) {
 			least := vg.Length(leastData)
 			switch {
 			case size == "small":
-				least = 0 // it only has to be legible
+				least = 0 // this chart only has to be legible
 			case len(data) >= 5 || name == "seventy-warnings":
 				least /= 2
 			case len(data) >= 3:

@@ -1,13 +1,14 @@
-// Package chart renders figures as SVG, PNG or PDF. A figure has panels, a panel has axes and
-// marks, and a mark holds estimates. A "place" is a position on the x axis. The package knows
-// nothing of archives, and uses store names only to choose colours. Package chart/kinds builds
-// figures from results. Each file embeds its provenance, which can be read back.
+// Package chart renders figures as SVG, PNG or PDF. A figure has panels, a panel has axes
+// and marks, and a mark holds estimates. A "place" is a position on the x axis. The
+// package knows nothing of archives, and uses store names only to choose colours. Package
+// chart/kinds builds figures from results. Each file embeds its provenance, which can be
+// read back.
 //
-// gonum/plot provides the canvases, fonts and marker shapes. Its plots, bar charts and error
-// bars are not used, because they have one legend per plot, rotated y labels, ticks at values
-// other than 1, 2 and 5 times a power of ten, and single-colour whiskers that vanish on dark
-// bars. Panels here share a legend and ranges, put the y label above the axis, and drop x labels
-// that do not fit.
+// gonum/plot provides the canvases, fonts and marker shapes. Its plots, bar charts and
+// error bars are not used, because they have one legend per plot, rotated y labels, ticks
+// at values other than 1, 2 and 5 times a power of ten, and single-colour whiskers that
+// vanish on dark bars. In this package, panels share a legend and axis ranges, put the y
+// label above the axis, and drop x labels that do not fit.
 package chart
 
 import (
@@ -52,7 +53,7 @@ type Series struct {
 	// once, and a word with few values may split the figure into small multiples.
 	Words []string
 	Store string // determines the colour
-	Hue   int    // overrides the store's colour: an index from 1, or Grey; 0 does not
+	Hue   int    // a hue index (from 1) or [Grey] overrides the store's colour; 0 keeps it
 }
 
 // Grey is the Hue for a series that is shown only for context.
@@ -85,7 +86,7 @@ func ParseFormat(file string) (Format, error) {
 	return "", fmt.Errorf("%s: the chart file name must end in .svg, .png or .pdf", file)
 }
 
-// ErrEmpty is returned for a figure without a single value.
+// ErrEmpty is returned for a figure that has no values.
 var ErrEmpty = errors.New("nothing to draw")
 
 // Render draws the figure. The same figure gives the same SVG and PNG.
@@ -130,7 +131,7 @@ var ErrSmall = errors.New("too small")
 func (f Figure) paint(c vg.CanvasSizer, theme Theme) error {
 	canvas := draw.New(c)
 	a := f.arranged(canvas, theme)
-	// Drawing hundreds of panels takes long, so reject tiles that are too small first.
+	// Drawing hundreds of panels is slow, so check the size of the tiles before drawing.
 	tiles := make([]vg.Rectangle, len(a.tiles))
 	for i, tile := range a.tiles {
 		tiles[i] = tile.Rectangle
@@ -184,7 +185,7 @@ func (f Figure) Single() bool {
 	return f.estimated(some) && !f.estimated(func(e stats.Estimate) bool { return e.N > 1 })
 }
 
-// estimated reports whether any drawn estimate satisfies is.
+// estimated reports whether any drawn estimate satisfies the predicate `is`.
 func (f Figure) estimated(is func(stats.Estimate) bool) bool {
 	return slices.ContainsFunc(f.Panels, func(p Panel) bool {
 		return slices.ContainsFunc(p.Marks, func(m Mark) bool {
@@ -194,8 +195,8 @@ func (f Figure) estimated(is func(stats.Estimate) bool) bool {
 	})
 }
 
-// WithoutEmpty returns a copy of the figure without the series that have no values, and the
-// removed series.
+// WithoutEmpty returns a copy of the figure without the series that have no values. It
+// also returns the removed series.
 func (f Figure) WithoutEmpty() (Figure, []Series) {
 	var kept []int
 	var empty []Series

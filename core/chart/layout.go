@@ -55,8 +55,8 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 // lineHigh is the line height as a multiple of the font size.
 const lineHigh = 1.3
 
-// place tiles the space between the legend and the x label with panels. It reserves the same
-// label height in each, so that their axes line up.
+// place tiles the space between the legend and the x label with panels. It reserves the
+// same label height in each panel, so that the axes line up.
 func (a *arrangement) place() {
 	left := a.area
 	left.Max.Y = a.keyTop() - a.key.height() - 8*a.theme.scale
@@ -100,9 +100,9 @@ func (a *arrangement) draw() []vg.Rectangle {
 	return data
 }
 
-// grown returns the theme with enough height for the figure's panels, unless the size was set
-// explicitly. A theme with Grows set always grows to a comfortable height. Others grow only if
-// the panels would be illegible.
+// grown returns the theme with enough height for the figure's panels, unless the size was
+// set explicitly. If [Theme.Grows] is set, the theme always grows to a comfortable height.
+// Other themes grow only if the panels would be illegible.
 func (f Figure) grown(theme Theme) Theme {
 	for range 3 { // iterate, because the layout around the panels depends on the height
 		if theme.sized {
@@ -248,9 +248,9 @@ func (f Figure) tiles(area draw.Canvas, theme Theme) []draw.Canvas {
 // scale.
 const leastColumn = 120
 
-// columns chooses the number of panels per row. It maximizes the shorter side of the plot areas
-// or, if the chart can grow, fits as many as are wide enough. It never adds a column that would
-// break a word in an x label.
+// columns chooses the number of panels per row. It maximizes the shorter side of the plot
+// areas. If the chart can grow, it instead fills the row with as many panels as remain
+// wide enough. It never adds a column that would break a word in an x label.
 func (f Figure) columns(size vg.Point, theme Theme) int {
 	if f.Columns > 0 {
 		return f.Columns

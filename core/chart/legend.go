@@ -20,7 +20,8 @@ type key interface {
 	draw(area draw.Canvas, y vg.Length, theme Theme, looks []look, mark Mark)
 }
 
-// key returns a list legend or, if there are many series, a grid if that is no taller.
+// key returns the legend as a list. If there are many series, it returns a grid instead,
+// unless the grid would be taller.
 func (f Figure) key(theme Theme, width vg.Length) key {
 	list := f.legend(theme, width)
 	if len(f.Series) <= fewSeries {
@@ -35,7 +36,8 @@ func (f Figure) key(theme Theme, width vg.Length) key {
 // fewSeries is the number of series up to which the legend is always a list.
 const fewSeries = 6
 
-// legend lists the series in columns, after the words that they have in common.
+// legend lists the series in columns. Words that all series share are shown once, before
+// the list.
 type legend struct {
 	common  string
 	names   []string
@@ -56,8 +58,8 @@ const (
 // centre is the upward shift that centres text optically, as a fraction of the font size.
 const centre = 0.09
 
-// legend lays out the series names. If they are too tall, it first reduces the font size and
-// then shortens them.
+// legend lays out the series names. If the legend is too tall, it first reduces the font
+// size and then shortens the names.
 func (f Figure) legend(theme Theme, width vg.Length) legend {
 	common, names := apart(f.Series)
 	l := legend{common: common, names: names, style: theme.Label, columns: 1, width: width}
@@ -82,10 +84,11 @@ func (f Figure) legend(theme Theme, width vg.Length) legend {
 	return l
 }
 
-// longestShown is the number of characters above which a shortened name cannot fit the
-// width. Starting there keeps the search independent of how long the names are.
+// longestShown returns an upper bound on the number of characters of a shortened name that
+// fit the width. The search starts at this bound, so its cost does not depend on the
+// length of the names.
 func longestShown(style draw.TextStyle, names []string, width vg.Length) int {
-	const narrowest = 0.15 // no letter is narrower, as a fraction of the font size
+	const narrowest = 0.15 // the width of the narrowest letter, as a fraction of the font size
 	longest := slices.MaxFunc(names, func(a, b string) int { return utf8.RuneCountInString(a) - utf8.RuneCountInString(b) })
 	limit := min(utf8.RuneCountInString(longest), int(width/(narrowest*style.Font.Size)))
 	return mostThatFit(limit, func(n int) bool { return style.Width(shortened(style, []string{longest}, n)[0]) <= width })
@@ -108,8 +111,8 @@ func (l *legend) fit(theme Theme, width vg.Length, most int) bool {
 	return l.rows() <= min(int(height/l.line()), most) && l.column-columnGap <= width
 }
 
-// group gives each store its own column, if all stores have equally many series and that adds
-// only one row.
+// group gives each store its own column, provided that all stores have the same number of
+// series and that the legend grows by at most one row.
 func (l *legend) group(series []Series) {
 	each := 1
 	for each < len(series) && series[each].Store == series[0].Store {
@@ -129,8 +132,9 @@ func (l legend) line() vg.Length { return l.style.Font.Size * keyLine }
 
 func (l legend) rows() int { return (len(l.names) + l.columns - 1) / l.columns }
 
-// lead returns the text common to all names, and either the indent that it needs or that it goes
-// on a line above them.
+// lead returns the text common to all names. If the text fits in front of the names,
+// `indent` is the space that it needs. Otherwise `above` is set, and the text goes on its
+// own line.
 func (l legend) lead(width vg.Length) (text string, indent vg.Length, above bool) {
 	if l.common == "" {
 		return "", 0, false
@@ -196,7 +200,7 @@ func distinguishing(series []Series) []string {
 	cut := make([]Series, len(series))
 	for i, s := range series {
 		for _, word := range s.Words {
-			cut[i].Words = append(cut[i].Words, format.Plain(word)) // alike and reversed need valid UTF-8
+			cut[i].Words = append(cut[i].Words, format.Plain(word)) // [alike] and [reversed] need valid UTF-8
 		}
 	}
 	for word := range cut[0].Words {
@@ -226,7 +230,7 @@ func distinguishing(series []Series) []string {
 
 const (
 	numerals  = "0123456789"
-	longAlike = 8 // a common prefix or suffix of more bytes is elided
+	longAlike = 8 // a common prefix or suffix is elided if it has more bytes than this
 )
 
 // alike returns the length in bytes of the common prefix of a and b.
@@ -247,8 +251,8 @@ func reversed(text string) string {
 	return string(runes)
 }
 
-// shortened elides the middle of names that are longer than most characters. Names that become
-// identical are numbered.
+// shortened elides the middle of names that have more than `most` characters. Names that
+// become identical are numbered.
 func shortened(style draw.TextStyle, names []string, most int) []string {
 	short := make([]string, len(names))
 	seen := map[string]int{}

@@ -15,7 +15,7 @@ type crossed struct {
 	common string
 	style  draw.TextStyle
 	rows   []string
-	heads  [][]string  // column headings by line; empty repeats the previous column's
+	heads  [][]string  // column headings by line; an empty heading continues the previous column's heading
 	series [][]int     // series index by row and column; negative if there is none
 	left   vg.Length   // the width of the row labels
 	widths []vg.Length // column widths

@@ -35,8 +35,8 @@ func TestManySeriesGetGridLegend(t *testing.T) {
 	}
 }
 
-// TestSameSettingHasSameStyleInAllStores checks that one word determines the shade and the other
-// the pattern, in every store.
+// TestSameSettingHasSameStyleInAllStores checks that, in every store, one word of the
+// series name determines the shade and the other word determines the pattern.
 func TestSameSettingHasSameStyleInAllStores(t *testing.T) {
 	series := seriesOf(three, []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads", "50 threads"})
 	for i, l := range onLight.looks(series) {

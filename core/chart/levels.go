@@ -7,8 +7,8 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Levels draws each series' levels between change points as thin horizontal lines. A labelled
-// level starts with a change, which is ringed if it is a regression.
+// Levels draws each series' levels between change points as thin horizontal lines. A level
+// with a label starts at a change point, which gets a ring if it is a regression.
 type Levels [][]Level
 
 // Level is a range of x positions over which a series is stable.
@@ -48,8 +48,8 @@ func (l Levels) draw(a area) {
 	}
 }
 
-// above draws a label above a point, or preferably below it if the line falls, avoiding other
-// labels. It returns the areas of all labels so far.
+// above draws a label near a point, avoiding other labels. It prefers the space above the
+// point, or below the point if the line falls. It returns the areas of all labels so far.
 func (a area) above(at vg.Point, label string, falls bool, names []vg.Rectangle) []vg.Rectangle {
 	style := a.theme.Value
 	width, size, labelGap := style.Width(written(style, label)), style.Font.Size, 9*a.theme.scale

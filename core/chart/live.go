@@ -22,7 +22,8 @@ type live interface {
 	value(at vg.Point, text string)
 }
 
-// live returns the underlying canvas, or nil if it does not implement live.
+// live returns the underlying canvas, or nil if the canvas does not implement the [live]
+// interface.
 func (a area) live() live {
 	var c vg.Canvas = a.Canvas
 	for {
@@ -36,7 +37,7 @@ func (a area) live() live {
 	return of
 }
 
-// begin attributes subsequent drawing to a series, until the next begin or end.
+// begin attributes subsequent drawing to a series, until the next call to begin or end.
 func (a area) begin(of look) {
 	if c := a.live(); c != nil {
 		c.begin(of.entry, of.name)
@@ -49,7 +50,8 @@ func (a area) end() {
 	}
 }
 
-// value adds a tooltip for a series at an x position. A negative place omits the position.
+// value adds a tooltip for a series at an x position. If `place` is negative, the tooltip
+// omits the position.
 func (a area) value(at vg.Point, of look, place int, text string) {
 	c := a.live()
 	if c == nil {

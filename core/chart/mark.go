@@ -54,8 +54,8 @@ func (a area) height(value float64) vg.Length { return a.y.at(value, a.Min.Y, a.
 // missing value.
 type Estimates [][]stats.Estimate
 
-// Endless returns the estimate for a duration that had not ended when observation stopped, in n
-// repeats.
+// Endless returns the estimate, from n repeats, of a duration that had not ended when
+// observation stopped.
 func Endless(n int) stats.Estimate {
 	return stats.Estimate{Value: math.Inf(1), Low: math.Inf(1), High: math.Inf(1), N: n}
 }
@@ -105,7 +105,8 @@ func (s span) with(low, value, high float64) span {
 	return s.reaching(low).reaching(value).reaching(high)
 }
 
-// reaching extends only the span's interval range to include x.
+// reaching extends the span's interval range to include x, and leaves its value range
+// unchanged.
 func (s span) reaching(x float64) span {
 	s.least, s.most = min(s.least, x), max(s.most, x)
 	if x > 0 {
@@ -118,7 +119,7 @@ func (s span) reaching(x float64) span {
 // squash the data.
 const (
 	beyond    = 1.5 // linear axis: a multiple of the largest absolute value
-	beyondLog = 10  // logarithmic axis: a factor beyond the largest and smallest value
+	beyondLog = 10  // logarithmic axis: this factor above the largest value and below the smallest
 )
 
 // within returns the axis range that the span needs.

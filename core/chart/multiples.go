@@ -13,8 +13,8 @@ const (
 	mostKeys   = 4 // including the line of common words
 )
 
-// The minimum size of a readable plot area, in points at Slide scale, and the fraction of a
-// figure's height that its panels get.
+// The minimum size of a readable plot area, in points at [Slide] scale, and the fraction
+// of a figure's height that is given to its panels.
 const (
 	leastWidth  = 90
 	leastHeight = 45
@@ -44,9 +44,10 @@ func (f Figure) roomy(multiples int, theme Theme, width vg.Length) bool {
 	return width >= leastWidth*theme.scale && height >= leastHeight*theme.scale
 }
 
-// multiplied splits a figure with too many series into small multiples, one for each value of
-// one or two words of the series names. The store is never used, because colour shows it. These
-// words move to the panel labels, and the rest stay in the legend.
+// multiplied splits a figure that has too many series into small multiples. It chooses one
+// or two words of the series names, and makes one multiple for each of their values. It
+// never splits by store, because colour already shows the store. The chosen words move to
+// the panel labels, and the other words stay in the legend.
 func (f Figure) multiplied(theme Theme, width vg.Length) Figure {
 	if len(f.Series) <= mostSeries && f.key(theme, width).height() <= mostKeys*theme.Label.Font.Size*keyLine {
 		return f
@@ -58,7 +59,7 @@ func (f Figure) multiplied(theme Theme, width vg.Length) Figure {
 	var titles []string       // one per multiple
 	var members [][]int       // the series of each multiple
 	var left []Series         // the remaining legend entries
-	entry := map[string]int{} // index into left, by name
+	entry := map[string]int{} // index into `left`, by name
 	at := make([]int, len(f.Series))
 	for i, s := range f.Series {
 		title, rest := s.split(by)
@@ -125,9 +126,9 @@ func dividing(series []Series) []int {
 	return words
 }
 
-// divided chooses the words to split by. It prefers the fewest panels that leave at most
-// mostSeries series in each, and otherwise the fewest series per panel. It returns nil if no
-// split works.
+// divided chooses the words to split by. It prefers the split with the fewest panels that
+// has at most [mostSeries] series per panel. Failing that, it takes the split with the
+// fewest series per panel. It returns nil if no split works.
 func (f Figure) divided(theme Theme, width vg.Length) []int {
 	words := dividing(f.Series)
 	var best []int

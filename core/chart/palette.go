@@ -11,12 +11,13 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// palette holds the series colours for one background: a hue for each store, in three shades.
-// Each has a contrast ratio of at least 3 with the background. A test checks that they are
-// distinguishable, including with common colour-vision deficiencies.
+// palette holds the series colours for one background: a hue for each store, in three
+// shades. Each colour has a contrast ratio of at least 3 with the background. A test
+// checks that the colours are distinguishable, including with common colour-vision
+// deficiencies.
 type palette struct {
 	stores map[string]shades // stores with a dedicated hue
-	others []shades          // for the stores in named, unknown stores, and Series.Hue
+	others []shades          // for the stores in [named], unknown stores, and Series.Hue
 	heat   []color.RGBA      // from low to high counts
 	shade  color.RGBA        // the background of Spans
 	band   color.RGBA        // the background while a fault is active
@@ -26,9 +27,10 @@ type palette struct {
 // shades are the shades of one hue, the highest contrast first.
 type shades [3]color.RGBA
 
-// The hues are based on Okabe and Ito ("Color Universal Design", 2008), without yellow. They
-// were adjusted by a search until each was distinct from the background, its own shades and the
-// other hues for every type of colour vision. They therefore differ in lightness too.
+// The hues are based on Okabe and Ito ("Color Universal Design", 2008), without yellow. A
+// search adjusted each hue until, for every type of colour vision, it was distinct from
+// the background, from its own shades and from the other hues. The hues therefore differ
+// in lightness too.
 var (
 	onLight = palette{
 		stores: map[string]shades{
@@ -73,8 +75,9 @@ func rgb(hex uint32) color.RGBA {
 // named maps further stores to a fixed index in palette.others.
 var named = map[string]int{"nats": 0, "consul": 1, "redis": 2}
 
-// hues returns each series' hue. A known store has the same hue in every chart. An unknown store
-// gets an unused hue while any remain, independent of the series order.
+// hues returns each series' hue. A known store has the same hue in every chart. An unknown
+// store gets an unused hue as long as one is left. The result does not depend on the order
+// of the series.
 func (p palette) hues(series []Series) []shades {
 	found := map[string]shades{}
 	var unknown []string
@@ -164,8 +167,8 @@ func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.
 	}
 }
 
-// looks assigns styles to series. The hue identifies the store, shade and pattern distinguish a
-// store's series, and markers vary across all series.
+// looks assigns styles to series. The hue identifies the store. Shade and pattern
+// distinguish the series of one store, and markers vary across all series.
 func (p palette) looks(series []Series) []look {
 	in := map[shades][]int{} // series by hue, which several stores may share
 	for i, hue := range p.hues(series) {
@@ -206,9 +209,10 @@ func ranked(of int) []grade {
 	return grades
 }
 
-// gradesOf maps the first varying word and the remaining words to shade and pattern,
-// consistently across stores. It returns nil if fewer than two words vary or they have too many
-// values.
+// gradesOf chooses a shade and a pattern for each series, consistently across stores. The
+// first varying word of the series name determines one of the two, and the remaining words
+// determine the other. It returns nil if fewer than two words vary or if the words have
+// too many values.
 func gradesOf(series []Series) []grade {
 	words := dividing(series)
 	if len(words) < 2 {

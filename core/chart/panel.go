@@ -27,9 +27,11 @@ type Panel struct {
 type Scale struct {
 	Unit Unit
 	Log  bool
-	// Low and High are the minimum range. If they are 0, the marks determine it.
+	// Low and High give a range that the axis must cover. If both are 0, the marks
+	// determine the range.
 	Low, High float64
-	// From and To fix the ends of the axis. If one is nil, the marks determine it.
+	// From and To fix the ends of the axis. If either is nil, the marks determine that
+	// end.
 	From, To *float64
 }
 
@@ -70,8 +72,8 @@ func (p Panel) valued() bool {
 	})
 }
 
-// frame returns the bottom and top of the plot area, and its y scale. It leaves space above for
-// the given number of label lines, and below for x labels.
+// frame returns the bottom and top of the plot area, and its y scale. It leaves space
+// above the area for the given number of label lines, and below the area for the x labels.
 func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Length, y scale) {
 	bottom, top = c.Min.Y+theme.Label.Font.Size*1.5, c.Max.Y
 	top -= theme.Panel.Font.Size * lineHigh * vg.Length(len(p.title(c, theme)))
@@ -101,8 +103,8 @@ func (p Panel) ticksWidth(c draw.Canvas, theme Theme, labels int) vg.Length {
 	return min(width, c.Size().X/2)
 }
 
-// draw draws the panel and returns its plot area. It reserves labels lines for the y label, and
-// the width ticks for tick labels.
+// draw draws the panel and returns its plot area. `labels` is the number of lines to
+// reserve for the y label, and `ticks` is the width to reserve for tick labels.
 func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks vg.Length) vg.Rectangle {
 	bottom, top, y := p.frame(c, theme, labels)
 	above := c.Max.Y
@@ -166,8 +168,8 @@ func Align(panels []Panel) {
 	}
 }
 
-// Match is like Align, but switches to logarithmic axes if one panel's values would be flattened
-// or all values span a wide range.
+// Match is like [Align], but switches to logarithmic axes if a linear axis would flatten
+// one panel's values, or if the values span a wide range.
 func Match(panels []Panel) {
 	const flat, far = 10, 100
 	least, greatest, above := math.Inf(1), 0.0, math.Inf(1)
@@ -182,8 +184,8 @@ func Match(panels []Panel) {
 	Align(panels)
 }
 
-// scale returns a y scale that covers every value, and every interval that is not far wider than
-// the values' range.
+// scale returns a y scale that covers every value. It also covers the intervals, except
+// those that are much wider than the range of the values.
 func (p Panel) scale(ticks int) scale {
 	ticks = max(ticks, 2)
 	low, high := p.span().within(p.Y.Log)

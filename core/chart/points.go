@@ -144,7 +144,7 @@ func between(joined []vg.Point) []vg.Point {
 }
 
 // beside draws a label next to a point, on a side that is free of lines, points and other
-// labels. It omits the label if there is no such side. It returns the areas of all labels so
+// labels. It omits the label if no side is free. It returns the areas of all labels so
 // far.
 func (a area) beside(at vg.Point, label string, names []vg.Rectangle, taken []vg.Point) []vg.Rectangle {
 	style := a.theme.Value

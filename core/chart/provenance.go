@@ -20,7 +20,7 @@ type Provenance struct {
 	Program   string            `json:"program"`           // including its version
 	Kind      string            `json:"kind"`              // the chart kind
 	Options   map[string]string `json:"options,omitempty"` // kind and appearance options
-	Selection string            `json:"selection"`         // needed in addition to Runs, because it can filter operations
+	Selection string            `json:"selection"`         // needed in addition to Runs, because a selection can filter operations
 	Workload  string            `json:"workload"`          // name@version
 	SHA256    string            `json:"workload_sha256"`   // the hash of the workload definition
 	Runs      []string          `json:"runs"`              // the UIDs of the compared runs

@@ -68,8 +68,9 @@ func (r References) taken(a area) []vg.Rectangle {
 	return all
 }
 
-// along places a line's label at the leftmost free position above or below the line. If none is
-// free, it stacks the label above the line's left end and any labels there.
+// along places a line's label at the leftmost free position above or below the line. If no
+// position is free, the label goes above the line's left end, stacked on any labels that
+// are already there.
 func (a area) along(style draw.TextStyle, label string, middle, half, line vg.Length, taken, names []vg.Rectangle) vg.Rectangle {
 	const step = 4
 	size := vg.Point{X: style.Width(written(style, label)), Y: style.Font.Size}

@@ -8,9 +8,10 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Rules are labelled lines across a panel. Horizontal ones show published results, targets or
-// lower bounds. Vertical ones show events and need a numeric x axis. They belong to no series. A
-// rule far from all values becomes an arrow at the edge.
+// Rules are labelled lines across a panel, and belong to no series. Horizontal rules show
+// published results, targets or lower bounds. Vertical rules show events and need a
+// numeric x axis. A rule that is far from all values becomes an arrow at the edge of the
+// panel.
 type Rules struct {
 	Y []Rule // horizontal lines
 	X []Rule // vertical lines
@@ -79,8 +80,8 @@ func ordered(rules []Rule) []Rule {
 
 func (Rules) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 
-// Spans are ranges of a numeric x axis, such as the phases of a run. Every other span is shaded.
-// They belong to no series.
+// Spans are ranges of a numeric x axis, such as the phases of a run. Alternate spans are
+// shaded. Spans belong to no series.
 type Spans []Span
 
 // Span is a labelled range of the x axis.
@@ -109,7 +110,8 @@ func (Spans) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 // active. They belong to no series.
 type Bands []Band
 
-// Band is tinted from From to To, and in a paler tint from To to Over.
+// Band is a range that is tinted between the positions `From` and `To`, and in a paler
+// tint between `To` and `Over`.
 type Band struct{ From, To, Over float64 }
 
 func (Bands) span() span { return nothing }

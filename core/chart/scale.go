@@ -14,8 +14,9 @@ type scale struct {
 	ticks     []float64
 }
 
-// newScale returns a scale that covers low to high, with about the given number of ticks at 1, 2
-// or 5 times a power of ten. A linear scale always includes zero.
+// newScale returns a scale that covers the range from `low` to `high`. It has about the
+// given number of ticks, at 1, 2 or 5 times a power of ten. A linear scale always includes
+// zero.
 func newScale(low, high float64, log bool, ticks int) scale {
 	if log {
 		return logScale(low, high, ticks)
@@ -36,7 +37,8 @@ func newScale(low, high float64, log bool, ticks int) scale {
 	}
 }
 
-// fixedScale returns a scale from exactly low to high, with ticks at round values.
+// fixedScale returns a scale that starts exactly at `low` and ends exactly at `high`, with
+// ticks at round values.
 func fixedScale(low, high float64, log bool, ticks int) scale {
 	s := scale{low: low, high: high, log: log}
 	s.ticks = s.round(max(ticks, 2))
@@ -57,8 +59,8 @@ func niceStep(x float64) float64 {
 	return 10 * power
 }
 
-// logScale returns a logarithmic scale with ticks at 1, 2 and 5 times powers of ten. If those
-// are too many, it uses only powers of ten, or every nth of them.
+// logScale returns a logarithmic scale with ticks at 1, 2 and 5 times powers of ten. If
+// that gives too many ticks, it uses only powers of ten, or only every nth power.
 func logScale(low, high float64, ticks int) scale {
 	first := math.Pow(10, math.Floor(math.Log10(low)+1e-9))
 	last := math.Pow(10, math.Ceil(math.Log10(high)-1e-9))
@@ -96,7 +98,7 @@ func logScale(low, high float64, ticks int) scale {
 	return s
 }
 
-// round returns up to about n round values within the scale.
+// round returns round values within the scale. It aims for at most n values.
 func (s scale) round(n int) []float64 {
 	var values []float64
 	if s.log {
@@ -108,7 +110,7 @@ func (s scale) round(n int) []float64 {
 		}
 		if len(values) > 1 {
 			return values
-		} // so short a logarithmic scale is nearly linear
+		} // a logarithmic scale this short is nearly linear
 		values = nil
 	}
 	step := niceStep((s.high - s.low) / float64(n))
@@ -118,7 +120,8 @@ func (s scale) round(n int) []float64 {
 	return values
 }
 
-// spaced returns the ticks, or only the first and last if any two are closer than room.
+// spaced returns the ticks. If any two would be less than `room` apart, it returns only
+// the first and the last.
 func (s scale) spaced(height, room vg.Length) []float64 {
 	for i := range len(s.ticks) - 1 {
 		if s.at(s.ticks[i+1], 0, height)-s.at(s.ticks[i], 0, height) < room {

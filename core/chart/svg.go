@@ -21,9 +21,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// svgCanvas draws paths with vgsvg, and collects text to write at the end as outlines. Each
-// glyph is defined once, in font units, and then referenced. An invisible copy of the text lies
-// on top, so that it can be searched and copied.
+// svgCanvas draws paths with vgsvg. It collects text, and writes it as glyph outlines at
+// the end. Each glyph is defined once, in font units, and then referenced. An invisible
+// copy of the text lies on top, so that the text can be searched and copied.
 type svgCanvas struct {
 	*vgsvg.Canvas
 	theme  Theme
@@ -97,7 +97,8 @@ func (c *svgCanvas) write(w io.Writer, f Figure) error {
 	return err
 }
 
-// define writes the definitions of the used glyphs, except those that the page already has.
+// define writes the definitions of the glyphs in use, except those that the page already
+// defines.
 func (c *svgCanvas) define(b *bytes.Buffer) {
 	if len(c.order) == 0 {
 		return

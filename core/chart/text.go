@@ -76,8 +76,9 @@ func elided(style draw.TextStyle, text string, width vg.Length) string {
 	return ellipsis
 }
 
-// mostThatFit returns the greatest number of characters up to limit that fit, or 0. It
-// doubles and then bisects, so that it never measures much more text than fits.
+// mostThatFit returns the largest number of characters that fit, at most `limit`, or 0 if
+// none fits. It doubles the number and then bisects, so it never measures much more text
+// than fits.
 func mostThatFit(limit int, fit func(n int) bool) int {
 	bound := 1
 	for bound < limit && fit(bound) {
@@ -86,8 +87,8 @@ func mostThatFit(limit int, fit func(n int) bool) int {
 	return sort.Search(min(bound, limit), func(n int) bool { return !fit(n + 1) })
 }
 
-// wrapped breaks text into lines that fit a width. If it needs more than most lines, the last
-// one ends in an ellipsis.
+// wrapped breaks text into lines that fit a width. If the text needs more than `most`
+// lines, the last line ends in an ellipsis.
 func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []string {
 	if strings.TrimSpace(text) == "" || most < 1 {
 		return nil

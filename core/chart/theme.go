@@ -25,10 +25,10 @@ type Theme struct {
 	// bold). Otherwise glyphs are drawn as outlines, which look the same everywhere.
 	Text bool
 
-	// Live produces an interactive SVG for embedding in a page: its elements are tagged with their
-	// series and values. It has no provenance, and no inline styles, which a page may forbid.
-	// Glyphs, if not nil, tracks the glyphs that the page already defines, so that they are not
-	// repeated.
+	// Live selects an interactive SVG for embedding in a page. The SVG's elements are
+	// tagged with their series and values. It has no provenance, and it has no inline
+	// styles because a page may forbid them. Glyphs, if not nil, tracks the glyphs that
+	// the page already defines, so that they are not defined again.
 	Live   bool
 	Glyphs map[string]bool
 

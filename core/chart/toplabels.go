@@ -7,8 +7,8 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// head is a label above a panel's frame. It names either a span, such as a phase, or an event,
-// whose vertical line extends up to the label.
+// head is a label above a panel's frame. It names either a span, such as a phase, or an
+// event. An event's vertical line extends up to its label.
 type head struct {
 	label       string
 	left, right vg.Length
@@ -17,8 +17,8 @@ type head struct {
 	ruled       bool
 }
 
-// mostHeads is the maximum number of label rows. An event whose label does not fit keeps its
-// line.
+// mostHeads is the maximum number of label rows. If an event's label does not fit, the
+// event's line is still drawn.
 const mostHeads = 4
 
 // leastHead is the length in characters that a shortened label must exceed to be useful.
@@ -40,7 +40,7 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 			}
 		}
 	}
-	var early, late []head // labels to the right of their lines, and those that fit only to the left
+	var early, late []head // early labels go to the right of their lines; late labels fit only to the left
 	for _, m := range p.Marks {
 		rules, _ := m.(Rules)
 		for _, moment := range ordered(rules.X) {

@@ -14,7 +14,8 @@ type Axis struct {
 	Log    bool      // requires positive values
 	Places []float64 // the marks' x positions, each with a tick; if empty, ticks are at round values
 	Names  []string  // optional labels for the positions, in ascending order
-	// Low and High are the minimum range. If they are 0, Places determines it.
+	// Low and High give a range that the axis must cover. If both are 0, Places determines
+	// the range.
 	Low, High float64
 }
 
@@ -114,8 +115,9 @@ func (a Axis) name(x float64) string {
 	return a.Names[slices.Index(a.distinct(), x)]
 }
 
-// named chooses the ticks to label: all positions, or every nth if that keeps the first and
-// last, or else as many as fit. If the axis has Places, only those are labelled.
+// named chooses the ticks to label. It labels all positions if they fit. Otherwise it
+// labels every nth position, provided that this keeps the first and the last, or else as
+// many as fit. If [Axis.Places] is set, no other positions are labelled.
 func (a Axis) named(s scale, place func(float64) vg.Length, width func(string) vg.Length) []tick {
 	room := func(a, b tick) bool {
 		return place(b.at)-place(a.at) >= (width(a.name)+width(b.name))/2+betweenX
@@ -156,7 +158,8 @@ func (a Axis) candidates(s scale) [][]tick {
 	return append(lists, all)
 }
 
-// thin drops ticks whose labels would overlap. It keeps the last unless that overlaps the first.
+// thin drops ticks whose labels would overlap. It keeps the last tick unless its label
+// overlaps the first tick's label.
 func thin(ticks []tick, room func(a, b tick) bool) []tick {
 	if len(ticks) < 2 {
 		return ticks

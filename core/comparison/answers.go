@@ -15,8 +15,9 @@ import (
 // perThread is the default primary metric.
 var perThread = workload.Answers{Figures: []workload.Figure{workload.FigurePerThread}}
 
-// answers returns a workload's primary metrics. It falls back to throughput per thread if none
-// of them was measured or selected. Fault metrics are dropped if no fault was injected.
+// answers returns a workload's primary metrics. It falls back to throughput per thread if
+// no primary metric was measured or selected. Fault metrics are dropped if no fault was
+// injected.
 func (m Measured) answers(l *Workload) workload.Answers {
 	d := m.Definitions[l.SHA256]
 	if d == nil {
@@ -48,7 +49,7 @@ func (m Measured) bound(l *Workload) string {
 		known[set] = true
 		load, _, err := d.Bind(run.Params)
 		if err != nil {
-			return "" // written for another version of the workload language
+			return "" // the definition is for another version of the workload language
 		}
 		for _, phase := range load.Phases {
 			if phase.Until != nil {
@@ -167,7 +168,8 @@ func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 	return stats.Summarize(m.Values(o.Rows))
 }
 
-// notFound warns of searches that found no rate. They count as 0 in the median.
+// notFound warns of rate searches that found no rate. Such a search counts as a rate of 0
+// in the median.
 func notFound(l *Workload) (caveats []Caveat) {
 	for _, s := range l.Series {
 		for _, p := range s.Phases {

@@ -17,16 +17,18 @@ type Archived struct {
 	Name string
 }
 
-// apartBy is added to the baseline archive's IDs so that they cannot collide with the other's.
+// apartBy is added to the baseline archive's IDs so that they cannot collide with the IDs
+// of the other archive.
 const apartBy = int64(1) << 40
 
-// Against compares the runs that an expression selects in one archive with those
-// that it selects in another, the baseline.
+// Against applies an expression to two archives, and compares the runs selected in `from`
+// with the runs selected in `baseline`.
 func Against(ctx context.Context, baseline, from Archived, e *selection.Expression) ([]*Differences, *Comparison, error) {
 	return Criteria{}.Against(ctx, baseline, from, e)
 }
 
-// Against is like the function Against, but includes the metrics that the criteria name.
+// Against is like the function [Against], but also compares the metrics named in the
+// criteria.
 func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selection.Expression) ([]*Differences, *Comparison, error) {
 	var both [2]Measured
 	var missing []selection.Missing
@@ -79,7 +81,7 @@ func builds(c *Comparison) []string {
 	})
 }
 
-// sideOf returns 0 for runs of the baseline, and otherwise 1.
+// sideOf returns 0 for runs of the baseline, and 1 for all other runs.
 func sideOf(run int64) int {
 	if run >= apartBy {
 		return 0

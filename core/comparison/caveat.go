@@ -7,12 +7,13 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Caveat is a warning about a comparison. It is either computed from the results or groups
-// similar warnings of individual runs. A group has the severity and values of its worst member.
+// Caveat is a warning about a comparison. A caveat is either computed from the results, or
+// is a group of similar warnings from individual runs. A group has the severity and values
+// of its worst member.
 type Caveat struct {
 	record.Warning
 	Workload string     `json:"workload,omitempty"` // name@version; empty if it is not about one workload
-	Runs     int        `json:"runs,omitempty"`     // the number of runs in a group; 0 if it was computed
+	Runs     int        `json:"runs,omitempty"`     // the number of runs in a group; 0 for a computed caveat
 	Affects  []Affected `json:"affects,omitempty"`  // empty if it is about no particular result
 }
 
@@ -22,14 +23,15 @@ type Affected struct {
 	Series   string          `json:"series,omitempty"` // see Series.Name
 	Phase    string          `json:"phase,omitempty"`
 	Op       string          `json:"op,omitempty"`
-	Severity record.Severity `json:"severity"` // for these results; it may be below the caveat's
+	Severity record.Severity `json:"severity"` // the severity for these results, which may be lower than the caveat's severity
 }
 
 // String returns the caveat as it is printed, with its severity and code.
 func (c Caveat) String() string { return warning.Line(c.Warning) }
 
-// SeverityFor returns the caveat's severity for one result, or "" if it does not affect it.
-// An empty Op in the part stands for all operations of the phase together.
+// SeverityFor returns the caveat's severity for one result, or "" if the caveat does not
+// affect that result. An empty Op in the part stands for all operations of the phase
+// together.
 func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity {
 	matches := func(field, value string) bool { return field == "" || value == "" || field == value }
 	var worst record.Severity
@@ -42,7 +44,8 @@ func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity 
 	return worst
 }
 
-// caveat wraps a computed warning. Affected results without a severity inherit the warning's.
+// caveat wraps a computed warning. An affected result that has no severity inherits the
+// severity of the warning.
 func caveat(w record.Warning, affects ...Affected) []Caveat {
 	for i := range affects {
 		if affects[i].Severity == "" {
@@ -52,7 +55,7 @@ func caveat(w record.Warning, affects ...Affected) []Caveat {
 	return []Caveat{{Warning: w, Affects: affects}}
 }
 
-// everything matches all results of a workload.
+// everything is the [Affected] value that matches all results of a workload.
 var everything = Affected{}
 
 // own attributes computed caveats to the workload.
@@ -66,7 +69,8 @@ func (l *Workload) own(caveats []Caveat) []Caveat {
 	return caveats
 }
 
-// ranked joins lists of caveats, the most severe first. Equally severe ones keep their order.
+// ranked joins lists of caveats and sorts them, the most severe first. Caveats of equal
+// severity keep their order.
 func ranked(lists ...[]Caveat) []Caveat {
 	all := slices.Concat(lists...)
 	slices.SortStableFunc(all, func(a, b Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
@@ -96,7 +100,8 @@ func (c *Comparison) noteSkipped(warnings ...record.Warning) {
 	}
 }
 
-// addCaveats fills in the warnings of the comparison and its workloads, whose names are final by now.
+// addCaveats fills in the warnings of the comparison and its workloads. The workloads'
+// names must be final.
 func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
 	all := runCaveats(runs, c.Workloads...)
 	for _, l := range c.Workloads {

@@ -45,13 +45,14 @@ func (u usages) of(op string) usage {
 	return u[op]
 }
 
-// usedGuarantees describes the guarantees of a run that its workload uses, and reports
-// whether all of them are known.
+// usedGuarantees describes those guarantees of a run that the run's workload depends on,
+// and reports whether all of them are known.
 func (r *Run) usedGuarantees(used usage) (words string, known bool) {
 	g := *r.Guarantees
 	g.Reads = r.reads()
 	writes, reads := g.PromiseParts()
-	// The unused half is replaced by a known value, so that Known judges only the other half.
+	// If only the read or only the write guarantees are used, replace the others with
+	// known values, so that g.Known checks only the used ones.
 	switch used {
 	case usesWrites:
 		g.Reads = driver.Linearizable
@@ -63,7 +64,8 @@ func (r *Run) usedGuarantees(used usage) (words string, known bool) {
 	return g.Promise(), g.Known()
 }
 
-// narrowGuarantees makes the runs of a workload compare by the guarantees that it uses.
+// narrowGuarantees restricts each run's guarantees to those that the workload depends on,
+// so that unused guarantees do not affect the comparison.
 func narrowGuarantees(runs []*Run, used usage) {
 	first := map[declaration]*Run{}
 	for _, r := range runs {
@@ -82,7 +84,8 @@ func (r *Run) inProcess() bool {
 	return r.Guarantees.Connections == 0 && r.Guarantees.SharedConnections == 0
 }
 
-// conditions are the used guarantees and the transports of some runs.
+// conditions holds, for a set of runs, the guarantees that their workload depends on and
+// their transports.
 type conditions struct {
 	promises           []string // sorted
 	unknown, unsettled bool
@@ -97,7 +100,8 @@ func (c *conditions) add(r *Run) {
 	c.inProcess, c.sockets = c.inProcess || r.inProcess(), c.sockets || !r.inProcess()
 }
 
-// differ reports whether two sides differ in their guarantees and in their transports.
+// differ reports whether two sides differ in their guarantees, and whether they differ in
+// their transports.
 func (c conditions) differ(other conditions) (guarantees, transports bool) {
 	return c.unknown || other.unknown || !slices.Equal(c.promises, other.promises),
 		c.inProcess != other.inProcess || c.sockets != other.sockets

@@ -43,9 +43,10 @@ type Comparison struct {
 	Guarantees  []string            `json:"guarantees"`
 	Verified    []string            `json:"verified,omitempty"`
 	Machines    []string            `json:"machines"`
-	RunWarnings []string            `json:"run_warnings,omitempty"` // deduplicated; from the compared runs, or all if none is compared
-	// Caveats holds all warnings in structured form, the most severe first: Absent, each workload's
-	// Warnings, and the untruncated RunWarnings. Differences have additional caveats.
+	RunWarnings []string            `json:"run_warnings,omitempty"` // deduplicated; from the compared runs, or from all selected runs if none is compared
+	// Caveats holds all warnings in structured form, the most severe first. It covers the
+	// Absent field, each workload's Warnings, and RunWarnings before truncation. Each
+	// [Differences] has additional caveats.
 	Caveats []Caveat `json:"caveats,omitempty"`
 }
 
@@ -77,7 +78,7 @@ type Workload struct {
 	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
 	Runs        []*Run           `json:"-"`                      // the compared runs
 	Rows        []*Row           `json:"-"`
-	Params      map[string]Param `json:"params,omitempty"` // set only if Needs.Params is
+	Params      map[string]Param `json:"params,omitempty"` // set only if Needs.Params is set
 	Details     Details          `json:"-"`                // filled in by Detail
 
 	computed  []Caveat // Warnings in structured form
@@ -99,7 +100,8 @@ func (l *Workload) Answering() []Part {
 	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.Answers.Of(p.Phase, p.Op) })
 }
 
-// AnsweringOf returns the parts that a primary metric applies to: fault kinds or operations.
+// AnsweringOf returns the parts (fault kinds or operations) to which a primary metric
+// applies.
 func (l *Workload) AnsweringOf(f workload.Figure) []Part {
 	if !f.OfFaults() {
 		return l.Answering()
@@ -114,8 +116,8 @@ func (l *Workload) Executed() []Part {
 	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return watched(p.Op) })
 }
 
-// Ref returns name@version, plus the hash if another workload in the comparison has the same
-// name and version.
+// Ref returns name@version. It appends the hash if another workload in the comparison has
+// the same name and version.
 func (l *Workload) Ref() string {
 	if l.united != "" {
 		return l.united
@@ -161,7 +163,7 @@ type Measured struct {
 	Summaries    []record.Summary          // not necessarily grouped by run
 	Failures     []record.Failure
 	Environments map[int64]record.Environment    // all environments in the archive
-	Definitions  map[string]*workload.Definition // by SHA-256; omits those that cannot be parsed
+	Definitions  map[string]*workload.Definition // by SHA-256; omits definitions that cannot be parsed
 	Offered      map[int64]map[string]record.Offered
 	Faults       []record.Fault                   // in order of injection
 	Costs        map[int64]map[string]record.Cost // by run and phase, if requested
@@ -171,7 +173,7 @@ type Measured struct {
 	Lost         bool                             // also compare runs that lost nodes
 	Whatever     bool                             // compare runs in any state
 	Alike        bool                             // merge workloads that differ only in their faults
-	Damaged      []string                         // further warnings about selected runs that are not among Runs
+	Damaged      []string                         // further warnings, about selected runs that are missing from the Runs field
 
 	corrupt []corruptRun
 }
@@ -261,8 +263,8 @@ func Of(m Measured) (*Comparison, error) {
 	c.Compared, c.Interval = len(compared), intervals.name()
 	shown := compared
 	if len(compared) == 0 {
-		c.Absent, c.Caveats = nil, lost // the Nothing method explains this for all workloads
-		shown = runs                    // their warnings explain why there is nothing to compare
+		c.Absent, c.Caveats = nil, lost // [Comparison.Nothing] explains this for all workloads
+		shown = runs                    // the runs' warnings explain why there is nothing to compare
 	}
 	c.Setups, c.Machines = setups(shown), machineNotes(shown, m.Environments)
 	c.addCaveats(shown, m.corruptCaveats())
@@ -301,8 +303,8 @@ func (l *Workload) unite(several []selection.Group[*Run]) {
 		names, refs = append(names, g.Values[0]), append(refs, g.Values[0]+"@"+g.Values[1])
 	}
 	l.Name, l.SHA256, l.Question, l.united = strings.Join(names, ", "), "", "", strings.Join(refs, ", ")
-	// A parameter that only some of the workloads have, such as a fault's duration, splits series
-	// only if it varies within one workload.
+	// Some parameters, such as a fault's duration, exist in only some of the merged
+	// workloads. Such a parameter splits series only if it varies within one workload.
 	l.Keys = slices.DeleteFunc(l.Keys, func(key string) bool {
 		varies := func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }
 		return strings.HasPrefix(key, selection.ParamPrefix) && slices.Contains(selection.ValuesOf(l.Runs, key), "") && !slices.ContainsFunc(several, varies)
@@ -317,7 +319,8 @@ func (c *Comparison) lacks(workload string, left []string) {
 	}
 }
 
-// loadsOf computes the workloads that have rows. They share no runs, so it does so concurrently.
+// loadsOf aggregates each workload that has rows. Workloads share no runs, so they are
+// aggregated concurrently.
 func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
 	loads, counted, failures := make([]*Workload, len(rows)), make([]repeats, len(rows)), reasonsOf(m.Failures)
 	var computing sync.WaitGroup

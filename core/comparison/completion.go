@@ -13,7 +13,7 @@ type Keyed interface {
 }
 
 // Known supplies an archive's keys and values for completion. It ignores read errors, and
-// returns nothing if From is nil.
+// returns nothing if the From field is nil.
 type Known struct {
 	Context context.Context
 	From    Keyed

@@ -8,8 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// Contrast returns the default key to compare by. It is the first key that varies, in the order
-// store, nodes, other setup keys, parameters, threads. It is empty if nothing varies.
+// Contrast returns the default key to compare by. This is the first key that varies, in
+// this order: store, nodes, other setup keys, parameters, threads. It returns "" if
+// nothing varies.
 func (l *Workload) Contrast() string {
 	of := l.varying()
 	if all := slices.Concat(of[:]...); len(all) > 0 {
@@ -49,9 +50,9 @@ func (l *Workload) varying() (of [byThreads + 1][]string) {
 	return of
 }
 
-// BetweenSetups compares the stores of each workload or, if there is only one, its setups, and
-// judges the differences. Nodes, threads and parameters become rows, never sides. Runs that
-// lost a node get no verdict.
+// BetweenSetups compares the stores of each workload and judges the differences. If a
+// workload ran on only one store, it compares that store's setups. Nodes, threads and
+// parameters become rows, never sides. Runs that lost a node get no verdict.
 func (c *Comparison) BetweenSetups() []*Differences {
 	var all []*Differences
 	for _, l := range c.Workloads {
@@ -70,9 +71,9 @@ func (c *Comparison) BetweenSetups() []*Differences {
 	return all
 }
 
-// Contrasts splits each workload into sides by its Contrast key and judges their differences
-// from the side named base, or from the first side if base is empty. It skips workloads in which
-// nothing varies.
+// Contrasts splits each workload into sides by its [Workload.Contrast] key. It judges the
+// difference of each side from the side named `base`, or from the first side if `base` is
+// empty. It skips workloads in which nothing varies.
 func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 	var all []*Differences
 	var names []string

@@ -29,8 +29,8 @@ type Decided struct {
 	Both    string `json:"both,omitempty"`
 	Decided bool   `json:"decided"` // all parts are decided
 	Parts   []Look `json:"parts,omitempty"`
-	// Incomparable is UnequalGuarantees or DifferentTransports if a decision does not make
-	// either side the better one.
+	// Incomparable is [UnequalGuarantees] or [DifferentTransports] if neither side can be
+	// called better, whatever the decision.
 	Incomparable string `json:"incomparable,omitempty"`
 	Unsettled    bool   `json:"unsettled,omitempty"` // a run of either side was not at steady state
 }
@@ -43,8 +43,8 @@ type Look struct {
 	Name       string            `json:"-"`      // the name of the operation or phase
 	Blocks     int               `json:"blocks"` // number of blocks that both sides completed
 	Decision   Decision          `json:"decision"`
-	Difference *stats.Difference `json:"difference,omitempty"` // from the deciding analysis, or else the latest; nil before the first
-	NoData     string            `json:"no_data,omitempty"`    // why a side that has runs has no value
+	Difference *stats.Difference `json:"difference,omitempty"` // from the analysis that reached a decision, or else the latest analysis; nil before the first
+	NoData     string            `json:"no_data,omitempty"`    // the reason why a side has runs but no value
 }
 
 // Decision is the outcome of an interim analysis.
@@ -64,9 +64,10 @@ type inBlock struct {
 	value  float64
 }
 
-// Of replays, for every pair, all interim analyses that its completed blocks allow, so the
-// result does not depend on how often Of is called. A block is complete when both of its runs
-// are. Blocks count in order of completion.
+// Of returns the state of the sequential test for every pair. It replays all interim
+// analyses that the pair's completed blocks allow, so the result does not depend on how
+// often Of is called. A block is complete when both of its runs are complete. Blocks are
+// taken in order of completion.
 func (d Deciding) Of(c *Comparison) []Decided {
 	decided := make([]Decided, len(d.Pairs))
 	for i, p := range d.Pairs {
@@ -105,8 +106,8 @@ func (d Deciding) Of(c *Comparison) []Decided {
 	return decided
 }
 
-// noteIncomparable marks the pairs whose runs of a workload differ in the guarantees that
-// it uses, or in their transport.
+// noteIncomparable marks the pairs whose two sides differ in their transport, or in the
+// guarantees that the workload depends on.
 func (d Deciding) noteIncomparable(l *Workload, decided []Decided) {
 	sides := map[int]*conditions{}
 	for _, r := range l.Runs {
@@ -126,8 +127,9 @@ func (d Deciding) noteIncomparable(l *Workload, decided []Decided) {
 	}
 }
 
-// valuesOf returns each side's values for one part of a workload, and the sides in which some
-// run has no value. Such sides must not be compared: see Metric.repeats.
+// valuesOf returns each side's values for one part of a workload. It also returns the
+// sides in which some run has no value. Such sides must not be compared: see
+// [Metric.repeats].
 func (d Deciding) valuesOf(l *Workload, m Metric, part Part) (map[int][]inBlock, map[int]bool) {
 	values, seen, lacking := map[int][]inBlock{}, map[*Run]bool{}, map[int]bool{}
 	rows := l.Rows
@@ -172,7 +174,8 @@ func (k *Look) at(a, b []inBlock, d Deciding) {
 	}
 }
 
-// common returns the blocks that both sides have, ordered by the later run of each.
+// common returns the blocks that both sides have, ordered by the position of each block's
+// later run.
 func common(a, b []inBlock) [][2]inBlock {
 	byRepeat := map[int]inBlock{}
 	for _, value := range a {

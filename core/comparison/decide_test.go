@@ -84,7 +84,8 @@ func TestPairsAreDecided(t *testing.T) {
 	}
 }
 
-// A run that is retried later does not change a decision that was made without it.
+// If a decision was made without a run, retrying that run later does not change the
+// decision.
 func TestBlocksCountInCompletionOrder(t *testing.T) {
 	all := blocks(9, 2)
 	lacking := without(slices.Clone(all), "etcd", 3)
@@ -92,7 +93,7 @@ func TestBlocksCountInCompletionOrder(t *testing.T) {
 	for _, r := range all {
 		if r.Store == "etcd" && r.Repeat == 3 {
 			lastRun++
-			r.Run, r.Throughput = lastRun, 1e6 // it would change every sum
+			r.Run, r.Throughput = lastRun, 1e6 // this value would change every sum
 			lacking = append(lacking, r)
 		}
 	}

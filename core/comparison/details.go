@@ -13,11 +13,12 @@ import (
 
 // Detailed gives access to the archive's per-run data.
 type Detailed interface {
-	// Quantiles calls take with each measured-phase summary that has latencies, and with its
-	// latencies at the given ascending percentiles.
+	// Quantiles calls `take` for each measured-phase summary that has latencies. It passes
+	// the summary and its latencies at the given percentiles, which must be ascending.
 	Quantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error
-	// Scan distributes a run's samples among the takers, one chunk of a thread and phase at a time
-	// and in any order. The takers run concurrently.
+	// Scan distributes a run's samples among the `takers` callbacks, which run
+	// concurrently. Each call passes one chunk of one thread and phase. Chunks arrive in
+	// any order.
 	Scan(ctx context.Context, run int64, takers []func(sample.Header, []sample.Sample)) error
 	Phases(ctx context.Context, ids ...int64) ([]record.Phase, error)
 	NodeSeconds(ctx context.Context, run int64) ([]record.NodeSecond, error)
@@ -55,8 +56,8 @@ func (c *Course) Phase(name string) record.Phase {
 	return c.Phases[slices.IndexFunc(c.Phases, func(p record.Phase) bool { return p.Name == name })]
 }
 
-// Covered is the minimum overlap of a phase and a column, as a fraction of the shorter of the
-// two. A rate computed from less would be unreliable.
+// Covered is the minimum overlap of a phase and a column, as a fraction of the shorter of
+// the two. A rate computed from a smaller overlap would be unreliable.
 const Covered = 0.2
 
 // Within returns the start and length of a phase's overlap with a range of columns. The length
@@ -92,8 +93,9 @@ type ThreadTotal struct {
 	P99NS int64 // 0 if there are too few samples
 }
 
-// Percentiles are the points at which latency distributions are read: every half percent up to
-// p90, then ten per decade of the tail, up to p99.9999.
+// Percentiles are the points at which latency distributions are read: every half percent
+// up to p90, then ten points for each additional nine (p90 to p99, p99 to p99.9), up to
+// p99.9999.
 var Percentiles = percentiles()
 
 func percentiles() []float64 {
@@ -104,8 +106,8 @@ func percentiles() []float64 {
 	return append(all, tail...)
 }
 
-// tail holds the percentiles from p90 up. Their distance from 100 shrinks by about a tenth of a
-// decade per step, and they include p99, p99.9 and so on exactly.
+// tail holds the percentiles from p90 up, including exactly p99, p99.9 and so on. Their
+// distance from 100 shrinks by a factor of ten every ten steps.
 var tail = func() []float64 {
 	var all []float64
 	left := []float64{10, 7.9, 6.3, 5, 4, 3.2, 2.5, 2, 1.6, 1.3}
@@ -221,8 +223,8 @@ const (
 	mostMoments = 160 // for a single series; fewer if several share a chart
 )
 
-// seconds returns the timeline of the first compared run. In warm-ups it includes only the
-// operations that are compared.
+// seconds returns the timeline of the first compared run. For warm-up phases, the timeline
+// includes only the operations that are compared.
 func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Course, error) {
 	run, series := l.Runs[0], l.Series[l.Rows[0].group]
 	phases, err := from.Phases(ctx, run.ID)
@@ -253,9 +255,9 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 // widths are the allowed sub-second column widths.
 var widths = []time.Duration{10 * time.Millisecond, 20 * time.Millisecond, 50 * time.Millisecond, 100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond}
 
-// widthOf returns the column width of a run's timeline: whole seconds, or less for a short run.
-// Columns should hold enough operations for a p99. If that would leave too few columns, enough
-// for a rate will do.
+// widthOf returns the column width of a run's timeline: whole seconds, or less for a short
+// run. A column should hold enough operations to estimate a p99. If that would leave too
+// few columns, a column only has to hold enough operations to estimate a rate.
 func (l *Workload) widthOf(run *Run, end time.Duration) time.Duration {
 	const most, few, forP99, forRate = 50, 15, 150, 10
 	least := end / most
@@ -302,7 +304,7 @@ func (l *Workload) moments(ctx context.Context, from Detailed) (map[*Series]*Cou
 	return timelines, nil
 }
 
-// momentsFor returns the number of columns that the busiest series has enough operations to
+// momentsFor returns the number of columns that the operations of the busiest series can
 // fill.
 func (l *Workload) momentsFor() int {
 	const each, fewest = 6, 24

@@ -19,13 +19,14 @@ import (
 type Differences struct {
 	Workload *Workload `json:"-"`
 	Ref      string    `json:"workload"`
-	By       []string  `json:"-"`     // the keys that define the sides, or that the two selections name
+	By       []string  `json:"-"`     // the keys that define the sides, or the keys used in the two selections
 	Sides    []*Side   `json:"sides"` // the first is the baseline
 	Keys     []string  `json:"keys"`  // the keys that distinguish the rows
 	Tables   []Table   `json:"tables"`
 	Gaps     []Gap     `json:"not_compared,omitempty"`
 	Warnings []string  `json:"warnings,omitempty"`
-	// Caveats has Warnings and the workload's caveats that apply to these sides, the most severe first.
+	// Caveats holds the Warnings field in structured form, plus the workload's caveats
+	// that apply to these sides. The most severe caveat is first.
 	Caveats []Caveat `json:"caveats,omitempty"`
 	Primary string   `json:"primary_metric"` // see Workload.Primary
 	Margin  float64  `json:"margin"`         // for equivalence, as a fraction; set by Judge
@@ -44,7 +45,8 @@ type Side struct {
 	label     string // see Differences.Label
 }
 
-// Label names a side in a sentence: "3 nodes" where its Name is "3".
+// Label returns a side's name for use in a sentence, such as "3 nodes" for a side whose
+// Name is "3".
 func (d *Differences) Label(side int) string { return cmp.Or(d.Sides[side].label, d.Sides[side].Name) }
 
 // Table compares all sides in one metric.
@@ -68,8 +70,9 @@ type Cells struct {
 type Cell struct {
 	Estimate   stats.Estimate    `json:"estimate"`
 	Difference *stats.Difference `json:"difference,omitempty"` // nil for the baseline, or if either side has no value
-	// Absolute is the same difference in the metric's own unit. Only fractions have it: their
-	// baseline is often zero, which makes the relative Difference infinite.
+	// Absolute is the same difference in the metric's own unit. It is set only for metrics
+	// that are fractions, because their baseline is often zero, which makes the relative
+	// difference infinite.
 	Absolute *stats.Difference `json:"absolute_difference,omitempty"`
 	Adjusted float64           `json:"-"` // the p-value, corrected for multiple comparisons
 	Unequal  bool              `json:"unequal_guarantees,omitempty"`
@@ -77,17 +80,17 @@ type Cell struct {
 	// OtherTransport is set if one of the two sides is called in-process and the other over sockets.
 	OtherTransport bool `json:"different_transports,omitempty"`
 
-	Primary       bool    `json:"primary,omitempty"` // it belongs to the workload's primary metric
+	Primary       bool    `json:"primary,omitempty"` // the cell belongs to the workload's primary metric
 	Outcome       Outcome `json:"outcome,omitempty"`
 	Test          string  `json:"test,omitempty"`           // see stats.Difference.Test
 	Confidence    float64 `json:"confidence,omitempty"`     // the level of the difference's interval
-	RepeatsNeeded int     `json:"repeats_needed,omitempty"` // if Inconclusive; see stats.Difference.RepeatsToDecide
+	RepeatsNeeded int     `json:"repeats_needed,omitempty"` // set if the outcome is [Inconclusive]; see stats.Difference.RepeatsToDecide
 	// Unsettled is set if a run of this side or of the baseline was not at steady state.
 	Unsettled bool `json:"unsettled,omitempty"`
 
 	values    *[2][]stats.Value // the values of the baseline and of this side
 	fixed     bool              // the workload's request rate determines the value on both sides
-	ran, some bool              // the side has runs in this row; some of them have a value
+	ran, some bool              // ran: the side has runs in this row; some: at least one of those runs has a value
 }
 
 // MarshalJSON adds the adjusted p-value if it is known.
@@ -110,7 +113,7 @@ type Verdict string
 const (
 	Better    Verdict = "better"
 	Worse     Verdict = "worse"
-	Different Verdict = "different"           // but neither side is better: see Cell.Incomparable
+	Different Verdict = "different"           // the sides differ, but neither is better: see Cell.Incomparable
 	Same      Verdict = "no difference shown" // Outcome says whether the sides are equivalent
 	TooFew    Verdict = "too few repeats"
 )
@@ -124,20 +127,21 @@ type sided struct {
 	side int
 }
 
-// differ compares the sides of a workload. asked lists the keys that are meant to differ between
-// them.
+// differ compares the sides of a workload. `asked` lists the keys that are meant to differ
+// between the sides.
 func differ(l *Workload, sides []*Side, asked []string) *Differences {
 	d := tabulate(l, sides, asked)
 	own := l.own(ranked(d.oneSided(), d.partly(), besides(sides, d.Keys, asked), apart(sides), costless(sides)))
 	d.Warnings, d.Caveats = lines(own), ranked(own, l.Caveats)
 	if !slices.ContainsFunc(d.Compared(), func(c Compared) bool { return c.Unequal }) {
-		// Only setups that are not compared with each other differ in their guarantees.
+		// The guarantees differ only between setups that are not compared with each other.
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
 	}
 	return d
 }
 
-// tabulate computes the tables and the gaps. Only the first side must have runs.
+// tabulate computes the tables and the gaps. The first side must have runs; the other
+// sides may be empty.
 func tabulate(l *Workload, sides []*Side, asked []string) *Differences {
 	d := &Differences{Workload: l, Ref: l.Ref(), By: asked, Sides: sides, Primary: l.Primary().Name}
 	at := map[*Run]int{}

@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// blocks returns repeats of one experiment with two stores, on a machine that slows down with
-// each repeat. The second store's throughput is factor times the first's.
+// blocks returns repeats of one experiment with two stores, on a machine that slows down
+// with each repeat. The second store has `factor` times the throughput of the first.
 func blocks(repeats int, factor float64, change ...func(*made)) []made {
 	var records []made
 	for repeat := range repeats {

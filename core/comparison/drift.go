@@ -10,9 +10,9 @@ import (
 )
 
 const (
-	driftSeries  = 4   // the minimum number of series: this many slowing down together implies a common cause
+	driftSeries  = 4   // the minimum number of series; if this many slow down together, they have a common cause
 	driftRepeats = 3   // the minimum number of repeats per series
-	driftFactor  = 1.2 // the minimum ratio of the fastest repeat to the slowest that is reported
+	driftFactor  = 1.2 // drift is reported if the fastest repeat is at least this many times as fast as the slowest
 )
 
 // drift warns of performance drift: all series were faster in one repeat of an experiment than

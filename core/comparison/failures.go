@@ -9,8 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// failed warns of failed operations: one warning per series and operation, or a single one if
-// there would be too many. The worst case includes its most frequent error.
+// failed warns of failed operations. It returns one warning per series and operation, or a
+// single warning if there would be too many. The warning for the worst case includes the
+// most frequent error.
 func failed(l *Workload, why reasons) []Caveat {
 	const few = 6
 	type of struct {

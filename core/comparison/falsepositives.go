@@ -56,7 +56,8 @@ func (l *Workload) alarms(s *Series, m Metric) (all []Alarms) {
 	return all
 }
 
-// FewestForSelf is the minimum number of runs whose two halves can differ significantly.
+// FewestForSelf is the minimum number of runs for an A/A test. With fewer, the two halves
+// can never differ significantly.
 const FewestForSelf = 2 * stats.FewestBlocks
 
 // inTime returns the rows' values of a metric, ordered by run start time.

@@ -12,9 +12,10 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Fault is the impact of one kind of fault in one phase of a series. Each estimate is the median
-// over runs of the per-run medians. An outage that never ended, or a recovery that never
-// happened, counts as longer than any other. If that is the median, there is no estimate.
+// Fault is the impact of one kind of fault in one phase of a series. Each estimate is
+// computed by taking the median within each run, and then the median across runs. An
+// outage that never ended, or a recovery that never happened, counts as longer than any
+// measured time. If the median is such a value, there is no estimate.
 type Fault struct {
 	Phase     string         `json:"phase"`
 	Fault     string         `json:"fault"` // ACTION:TARGET, such as kill:leader
@@ -33,7 +34,8 @@ type Fault struct {
 	All       []record.Fault `json:"-"`
 
 	FailureDetection string `json:"failure_detection,omitempty"` // the store's setting, if it is known
-	// Whether Outage and OfThread measure the operation timeout: see OutageSettings.IsTimeout.
+	// These report whether Outage and OfThread reflect the operation timeout rather than
+	// the store: see [OutageSettings.IsTimeout].
 	OutageIsTimeout   bool `json:"outage_is_timeout,omitempty"`
 	OfThreadIsTimeout bool `json:"thread_outage_is_timeout,omitempty"`
 }
@@ -46,11 +48,11 @@ func FaultName(f record.Fault) string {
 	return f.Action + ":" + f.Target
 }
 
-// endless stands for a duration that had not ended when observation stopped. It is more
-// nanoseconds than any run lasts, but finite so that medians can be computed.
+// endless is the value, in nanoseconds, of a duration that had not ended when observation
+// stopped. It is longer than any run, but finite so that medians can be computed.
 const endless = 1e18
 
-// ended reports whether a median is unaffected by endless values.
+// ended reports whether a median is unaffected by [endless] values.
 func ended(median float64) bool { return median < endless/4 }
 
 // OutageOf returns the longest time without an acknowledged write after a fault, and whether the
@@ -130,8 +132,9 @@ func (l *Workload) Suffered() []Part {
 	return against(l.Faults, l.Phases, series)
 }
 
-// against returns the fault parts by which groups of runs are compared. If a phase has several
-// kinds of faults but each group has at most one, they become a single AnyFault part.
+// against returns the fault parts by which groups of runs are compared. If a phase has
+// several kinds of faults but each group has at most one kind, the kinds are merged into a
+// single [AnyFault] part.
 func against(kinds []Part, phases []string, sides [][]*Run) []Part {
 	var parts []Part
 	for _, phase := range phases {
@@ -200,7 +203,7 @@ func doneAfter(f record.Fault) (ns float64, known bool) {
 	return float64(f.Undone - f.Injected), f.Undone > 0 && f.Lifted == 0
 }
 
-// estimated summarizes durations. The estimate is empty if their median is endless.
+// estimated summarizes durations. The estimate is empty if the median is [endless].
 func estimated(times []float64) stats.Estimate {
 	e := stats.Summarize(times)
 	switch {
@@ -256,8 +259,8 @@ func ofFaults(l *Workload, sides []*Side) (parts []Part, rows []sided) {
 	return parts, rows
 }
 
-// costOfFault turns a per-fault measurement into a metric of fault rows. An endless median gives
-// no value.
+// costOfFault turns a per-fault measurement into a metric of fault rows. The metric has no
+// value if the median is [endless].
 func costOfFault(figure func(record.Fault) (float64, bool)) func(*Row) (float64, bool) {
 	return func(r *Row) (float64, bool) {
 		found := r.ofFault(r.Phase, r.Op)

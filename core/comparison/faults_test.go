@@ -14,15 +14,15 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// outages returns runs of two stores in which the leader is killed three times and a follower
-// once. A negative outage never ends.
+// outages returns runs of two stores in which the leader is killed three times and a
+// follower once. A negative duration stands for an outage that never ends.
 func outages(of map[string][]time.Duration) []comparisontest.Record {
 	var records []comparisontest.Record
 	for i, store := range []string{"a", "b"} {
 		for repeat, outage := range of[store] {
 			r := comparisontest.Record{Run: int64(100*i + repeat + 1), Experiment: 1, Repeat: repeat, Store: store, Nodes: 3, Threads: 1, Phase: "mix", Op: "set", Ops: 1000, Throughput: 1000}
 			for n, target := range []string{"leader", "leader", "leader", "follower"} {
-				one := time.Duration(n+1) * outage / 2 // the median of the first three is outage
+				one := time.Duration(n+1) * outage / 2 // the median of the first three values equals `outage`
 				cost := &record.Recovery{Outage: one, FirstAck: new(one), Recovered: new(2 * one), RateBefore: 1000}
 				if outage < 0 {
 					cost = &record.Recovery{Outage: time.Minute, RateBefore: 1000}

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Gap is a result that the baseline measured and that could not be compared with another
-// side. It must never be read as "no change".
+// Gap is a result that was measured for the baseline but could not be compared with
+// another side. It must never be read as "no change".
 type Gap struct {
 	Metric string   `json:"metric"`
 	Values []string `json:"values"` // one for each of Differences.Keys
@@ -25,8 +25,9 @@ type Gap struct {
 // noteGaps records the sides of a row that could not be compared with the baseline.
 func (d *Differences) noteGaps(m Metric, row *Cells) {
 	baseline := row.Cells[0]
-	// Most phases have no search, and some stores no server process: a baseline without
-	// any value of a per-phase metric did not measure it.
+	// Most phases have no rate search, and some stores have no server process. If the
+	// baseline has no value at all for a per-phase metric, the metric was not measured and
+	// there is no gap.
 	if !baseline.ran || m.phase && !baseline.some {
 		return
 	}
@@ -68,10 +69,10 @@ func (d *Differences) rowName(row *Cells) string {
 	return row.Name
 }
 
-// noteAbsent finds the workloads that the baseline ran and another side did not. They have no
-// tables, so their gaps are attached to all[0]. sidesOf returns the sides that have complete
-// runs of a workload. The keys in by, if any, name the sides, so that a side is noticed even if
-// all of its runs failed.
+// noteAbsent finds the workloads that the baseline ran and another side did not. These
+// workloads have no tables, so their gaps are attached to all[0]. `sidesOf` returns the
+// sides that have complete runs of a workload. If `by` has keys, they name the sides, so
+// that a side is found even if all of its runs failed.
 func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*Side, by sideNames) {
 	first := all[0]
 	var others []string

@@ -23,8 +23,8 @@ type lenient struct {
 func (lenient) Costs(context.Context, ...int64) ([]record.Cost, error) { return nil, nil }
 func (l lenient) LeftOut() []int64                                     { return l.corrupt }
 
-// release returns eight repeats on one node and on three. change edits the three-node runs, and
-// drops those for which it returns false.
+// release returns eight repeats on one node and eight on three nodes. `change` edits each
+// three-node run, and returns false to drop the run.
 func release(change func(*made) bool) []made {
 	var records []made
 	for repeat := range 8 {
@@ -58,7 +58,8 @@ func against(t *testing.T, baseline, next []made, corrupt ...int64) ([]*comparis
 	return all, c
 }
 
-// unjudged returns why a threshold does not pass although it is not exceeded.
+// unjudged returns the reason why a threshold check fails even though the threshold is not
+// exceeded.
 func unjudged(t *testing.T, all []*comparison.Differences, text string) string {
 	t.Helper()
 	threshold, err := comparison.ParseThreshold(text)

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// grid aggregates a run's samples by phase, operation and column, without retaining them.
-// Columns are end-time bins, or thread numbers if width is 0.
+// grid aggregates a run's samples by phase, operation and column, without retaining the
+// samples. A column is a bin of end times, or a thread number if the width is 0.
 type grid struct {
 	begin, width time.Duration
 	columns      int
@@ -63,8 +63,8 @@ func (g *grid) counter() *counter {
 	return c
 }
 
-// take counts a chunk. A thread's samples are ordered by end time, so the column is recomputed
-// only when a sample passes its end.
+// take counts a chunk. A thread's samples are ordered by end time, so the column is
+// recomputed only when a sample ends after the current column.
 func (c *counter) take(h sample.Header, samples []sample.Sample) {
 	if h.Phase >= len(c.counts) || c.width == 0 && h.Thread >= c.columns {
 		return
@@ -115,7 +115,8 @@ func (c *counter) add(other *counter) {
 	}
 }
 
-// together merges more into tallies. They must have equal lengths unless one is nil.
+// together merges `more` into `tallies`. The slices must have equal lengths unless one is
+// nil.
 func together(tallies, more []Tally) []Tally {
 	if tallies == nil {
 		return more
@@ -141,7 +142,7 @@ func (c *counter) parts(phases []record.Phase) []CoursePart {
 	return parts
 }
 
-// merged merges more into parts. Both must have the same number of columns.
+// merged merges `more` into `parts`. Both must have the same number of columns.
 func merged(parts, more []CoursePart) []CoursePart {
 	for _, p := range more {
 		i := slices.IndexFunc(parts, func(other CoursePart) bool { return other.Part == p.Part })

@@ -77,8 +77,8 @@ func unequal(runs []*Run, series int) []Caveat {
 	return caveat(warning.UnequalGuarantees.New(warning.String("guarantees", strings.Join(kinds, "; "))), everything)
 }
 
-// mixedTransports warns of in-process stores that are compared with stores reached over
-// sockets, which takes longer whatever the store does.
+// mixedTransports warns if in-process stores are compared with stores reached over
+// sockets. A socket round trip adds latency regardless of the store.
 func mixedTransports(runs []*Run) []Caveat {
 	called := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.inProcess() })
 	if len(called) == 0 || len(called) == len(runs) {
@@ -87,9 +87,9 @@ func mixedTransports(runs []*Run) []Caveat {
 	return caveat(warning.DifferentTransports.New(warning.String("stores", strings.Join(selection.ValuesOf(called, "store"), ", "))), everything)
 }
 
-// distinction names the setting that separates some from the store's runs with other guarantees:
-// the origin, the node count, an option or a label. It returns "" if all runs have the same
-// guarantees.
+// distinction names the setting that separates the runs in `some` from the store's runs
+// that have other guarantees. The setting is the origin, the node count, an option or a
+// label. It returns "" if all runs have the same guarantees.
 func distinction(some, all []*Run, promise func(*Run) string) string {
 	var others []*Run
 	for _, r := range all {

@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// ColumnSource is a Source that can read any columns of summaries. With other sources, metrics
-// that need more than Source.Figures returns have no value.
+// ColumnSource is a [Source] that can read arbitrary columns of summaries. With any other
+// source, a metric has no value if it needs a column that Source.Figures does not return.
 type ColumnSource interface {
 	FiguresWith(ctx context.Context, columns []string, ids ...int64) ([]record.Summary, error)
 }
@@ -49,7 +49,8 @@ func (in *inputs) add(name string) {
 	}
 }
 
-// summaries reads the summaries of the runs with these ids, or of all.
+// summaries reads the summaries of the runs with these ids, or of all runs if ids is
+// empty.
 func (in inputs) summaries(ctx context.Context, from Source, ids []int64) ([]record.Summary, error) {
 	s, ok := from.(ColumnSource)
 	switch {

@@ -40,29 +40,31 @@ func (c Cell) TooFew() string {
 }
 
 // Outcome is the conclusion that follows from the confidence interval of a difference.
-// Verdict adds which side is better, but does not tell Equivalent from Inconclusive.
+// [Verdict] also says which side is better, but does not distinguish [Equivalent] from
+// [Inconclusive].
 type Outcome string
 
 // The outcomes.
 const (
 	Differs      Outcome = "different"    // the interval excludes zero
-	Equivalent   Outcome = "equivalent"   // it includes zero and lies within the margin
-	Inconclusive Outcome = "inconclusive" // neither, or there are too few repeats for an interval
+	Equivalent   Outcome = "equivalent"   // the interval includes zero and lies within the margin
+	Inconclusive Outcome = "inconclusive" // neither of the above, or there are too few repeats for an interval
 	NotTested    Outcome = "not tested"   // the workload fixes the metric, so there is no interval
 )
 
 // Criteria configure how differences are judged.
 type Criteria struct {
 	Margin float64 // for equivalence, as a fraction; 0 means stats.DefaultMargin
-	// Thresholds are those that will be passed to Check. The tables then show the same
-	// intervals and verdicts as Check uses.
+	// Thresholds are the thresholds that will be passed to [Check]. Setting them makes the
+	// tables show the same intervals and verdicts that [Check] uses.
 	Thresholds []Threshold
-	// Metrics are compared in addition to the default ones and those that the thresholds name.
+	// Metrics lists metrics to compare in addition to the default metrics and those named
+	// in the thresholds.
 	Metrics []string
 }
 
-// Needs returns the data required to judge sides by the criteria. keys, if any, define the
-// sides.
+// Needs returns the data required to judge sides by the criteria. `keys`, if given, are
+// the keys that define the sides.
 func (k Criteria) Needs(keys ...string) Needs {
 	names := slices.Clone(k.Metrics)
 	for _, t := range k.Thresholds {
@@ -73,7 +75,8 @@ func (k Criteria) Needs(keys ...string) Needs {
 	return needs
 }
 
-// WithMargin returns the criteria for a margin such as "5%". An empty one is the default.
+// WithMargin returns the criteria for a margin such as "5%". Empty text selects the
+// default margin.
 func WithMargin(text string) (Criteria, error) {
 	if text == "" {
 		return Criteria{}, nil
@@ -102,8 +105,9 @@ func (k Criteria) names(c Compared) bool {
 	return slices.ContainsFunc(k.Thresholds, func(t Threshold) bool { return t.names(c) })
 }
 
-// judge splits cells into families and corrects each family for its own size. Secondary
-// metrics therefore cannot dilute the primary one, nor can other results dilute a threshold.
+// judge splits cells into families and applies the multiple-comparison correction to each
+// family separately. Secondary metrics therefore cannot make the test of the primary
+// metric less sensitive, and unrelated results cannot make a threshold less sensitive.
 func (k Criteria) judge(cells []Compared) (tests int) {
 	type family struct {
 		of             *Differences
@@ -125,14 +129,15 @@ func (k Criteria) judge(cells []Compared) (tests int) {
 	return tests
 }
 
-// leaveUntested keeps the measured effect and drops the inference.
+// leaveUntested keeps the measured effect and drops the result of the statistical test.
 func (c *Cell) leaveUntested() {
 	c.Difference.Low, c.Difference.High = math.Inf(-1), math.Inf(1)
 	c.Outcome, c.Verdict, c.Adjusted, c.Confidence, c.RepeatsNeeded = NotTested, Same, math.NaN(), 0, 0
 }
 
-// judgeFamily gives all cells an interval at one level, and reads their verdicts from it.
-// Cells with too few repeats even for a single test do not count towards the correction.
+// judgeFamily computes the intervals of all cells at one significance level, and derives
+// each verdict from the cell's interval. Cells with too few repeats even for a single test
+// do not count towards the correction.
 func judgeFamily(cells []Compared) (tests int) {
 	ps := make([]float64, len(cells))
 	for i, c := range cells {
@@ -146,7 +151,7 @@ func judgeFamily(cells []Compared) (tests int) {
 	for i, p := range stats.Adjust(ps) {
 		level := shared
 		if math.IsNaN(p) {
-			level = Significance / float64(len(cells)) // the strictest level, so that Needed does not depend on the other results
+			level = Significance / float64(len(cells)) // the strictest level, so that Difference.Needed does not depend on the other results
 		}
 		cells[i].Adjusted = p
 		cells[i].conclude(level)

@@ -18,9 +18,9 @@ type Metric struct {
 	Unit   Unit   `json:"unit"`
 	Better string `json:"better"` // higher or lower
 	Help   string `json:"-"`
-	phase  bool   // it covers all operations of a phase together
-	fault  bool   // it measures faults; its rows have the fault name in Op
-	always bool   // it is compared without being requested
+	phase  bool   // the metric covers all operations of a phase together
+	fault  bool   // the metric measures faults; its rows have the fault name in Op
+	always bool   // the metric is compared without being requested
 	of     func(*Row) (float64, bool)
 }
 
@@ -99,16 +99,17 @@ func unknownMetric(name string) string {
 	return fmt.Sprintf("unknown metric %.40q%s; the metrics are %s", name, spelling.Meant(name, MetricNames()), strings.Join(MetricNames(), ", "))
 }
 
-// Values returns one value per row, or per run and phase for a per-phase metric. The result is
-// empty if any value is missing: see repeats.
+// Values returns one value per row or, for a per-phase metric, one value per run and
+// phase. The result is empty if any value is missing: see [Metric.repeats].
 func (m Metric) Values(rows []*Row) []float64 {
 	values, _ := m.repeats(rows, func(*Run) int { return 0 })
 	return numbers(values)
 }
 
-// repeats returns the metric's values with their blocks, and whether any row has a value. It
-// returns no values unless all rows have one. Slow runs have too few samples for a percentile
-// and short runs have no resource usage, so using only the others would bias the result.
+// repeats returns the metric's values with their blocks, and whether any row has a value.
+// It returns no values unless every row has a value. Slow runs have too few samples for a
+// percentile and short runs have no resource usage, so using only the remaining runs would
+// bias the result.
 func (m Metric) repeats(rows []*Row, block func(*Run) int) (values []stats.Value, some bool) {
 	type measured struct {
 		run   *Run

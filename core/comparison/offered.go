@@ -14,9 +14,9 @@ type eventSource interface {
 	Events(ctx context.Context, run int64) ([]record.Event, error)
 }
 
-// deriveOffered reconstructs the offered rates of runs from schema 1 to 4, which did not store
-// them. A fixed rate follows from the workload and its parameters, and the result of a search is
-// in the run's events.
+// deriveOffered reconstructs the offered rates of runs that were archived with schema
+// versions 1 to 4, which did not store these rates. A fixed rate follows from the workload
+// and its parameters. The result of a rate search is in the run's events.
 func (m *Measured) deriveOffered(ctx context.Context, from Source) error {
 	closedLoop := map[string]bool{} // by workload
 	for i := range m.Runs {
@@ -30,7 +30,7 @@ func (m *Measured) deriveOffered(ctx context.Context, from Source) error {
 		}
 		bound, _, err := definition.Bind(run.Params)
 		if err != nil {
-			continue // like a workload that cannot be parsed, it has no primary metrics
+			continue // treat it like a workload that cannot be parsed, which has no primary metrics
 		}
 		open, searches, offered := false, 0, map[string]record.Offered{}
 		for _, phase := range bound.Phases {
@@ -56,8 +56,8 @@ func (m *Measured) deriveOffered(ctx context.Context, from Source) error {
 	return nil
 }
 
-// oldSearchResult matches the detail of a search-ended event of schema 3 and 4. That wording
-// is fixed in the archives, whatever later releases write.
+// oldSearchResult matches the detail text of a search-ended event in schema versions 3 and
+// 4. Existing archives keep that wording, even if later releases change it.
 var oldSearchResult = regexp.MustCompile(`(?:^(no rate keeps) .*:| is kept at) ([0-9][0-9.e+-]*) arrivals a second`)
 
 // searchResult returns the result of a run's nth search, counted from 0. The rate is in the

@@ -45,9 +45,10 @@ func (r *Run) outageSettings() OutageSettings {
 	return OutageSettings{r.Guarantees.FailureDetection, r.Setup.Timeout, r.timedOut}
 }
 
-// IsTimeout reports whether an outage measures the operation timeout rather than the store:
-// operations of the phase timed out, and the outage is about as long as one timeout or two
-// in a row. It can be a little shorter, because the operation may start before the fault.
+// IsTimeout reports whether an outage reflects the operation timeout rather than the
+// store. This is the case if operations of the phase timed out, and the outage lasted
+// about one or two timeouts. The outage can be a little shorter than that, because the
+// operation may start before the fault.
 func (s OutageSettings) IsTimeout(phase string, outage time.Duration) bool {
 	near := func(timeouts time.Duration) bool {
 		return outage >= timeouts-s.timeout/50 && outage <= timeouts+s.timeout/10
@@ -77,7 +78,7 @@ func failureDetection(runs []*Run) string {
 }
 
 // FailureDetection returns a note with each store's failure-detection setting, for display
-// next to outages. There is none if no fault was injected or no setting is known.
+// next to outages. It returns no note if no fault was injected or no setting is known.
 func (l *Workload) FailureDetection() []string {
 	if len(l.Faults) == 0 {
 		return nil
@@ -94,7 +95,8 @@ func (l *Workload) FailureDetection() []string {
 	return []string{"failure detection of " + strings.Join(stores, "; ")}
 }
 
-// timeoutOutages warns of outages that measure the operation timeout.
+// timeoutOutages warns of outages that reflect the operation timeout rather than the
+// store.
 func timeoutOutages(l *Workload) []Caveat {
 	var affects []Affected
 	var cases []string

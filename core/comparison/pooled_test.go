@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Any setting that affects a result splits the series, so no median pools runs that differ in
-// it.
+// Any setting that affects a result splits the series, so a median never pools runs with
+// different values of that setting.
 func TestDifferentSetupsGetSeparateRows(t *testing.T) {
 	cases := map[string]struct {
 		change func(*made)

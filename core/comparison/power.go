@@ -13,11 +13,12 @@ type Foresight struct {
 	Share  float64 `json:"shows"`  // the minimum detectable throughput difference at 80 % power, for the median spread
 	Worst  float64 `json:"worst"`  // the same for the operation with the largest spread
 	Of     string  `json:"of"`     // the name of that operation
-	Double float64 `json:"double"` // Share with twice as many repeats
+	Double float64 `json:"double"` // the Share field, recomputed for twice as many repeats
 }
 
-// Foresee estimates the minimum detectable effect for the planned number of repeats from the
-// series that match like. It reports whether there is enough data for an estimate.
+// Foresee estimates the minimum detectable effect for the planned number of repeats. It
+// uses the series whose runs satisfy the predicate `like`, and reports whether there is
+// enough data for an estimate.
 func (c *Comparison) Foresee(like func(*Run) bool, repeats int) (Foresight, bool) {
 	var f Foresight
 	var spreads []float64

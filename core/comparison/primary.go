@@ -8,8 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Primary returns the workload's primary metric, which is the first of its `answers`. If the
-// workload fixes the request rate, that determines throughput, so the first latency is used.
+// Primary returns the workload's primary metric, which is the first of its `answers`. If
+// the workload fixes the request rate, throughput is predetermined, so the first latency
+// metric is used instead.
 func (l *Workload) Primary() Metric {
 	figures := l.Answers.Figures
 	if len(figures) == 0 {
@@ -55,8 +56,8 @@ func (l *Workload) askedAbout(m Metric) func(Part) bool {
 	return func(p Part) bool { return asked[key(p)] }
 }
 
-// fixedRate returns the request rate that the workload prescribes for a phase, or 0.
-// The result of a rate search is a measurement, and does not count.
+// fixedRate returns the request rate that the workload prescribes for a phase, or 0. A
+// rate found by a search is measured, not prescribed, so it gives 0.
 func (r *Run) fixedRate(phase string) float64 {
 	if o := r.offered[phase]; o.Bound == "" {
 		return o.Rate
@@ -75,8 +76,8 @@ func (r *Run) noteThroughput(s *record.Summary) {
 	r.achieved[s.Phase] += s.Throughput
 }
 
-// keptUp reports whether the rows ran at a fixed rate, and their median run achieved it.
-// The throughput of a store that falls behind is a result, and must be tested.
+// keptUp reports whether the rows ran at a fixed rate and the median run achieved that
+// rate. If a store falls behind, its throughput is a real result and must be tested.
 func keptUp(rows []*Row) bool {
 	const enough = 0.95 // random arrivals vary by a few percent
 	fractions := make([]float64, len(rows))

@@ -15,12 +15,13 @@ import (
 
 // Source is the part of the archive that comparisons read.
 type Source interface {
-	// Values calls take with the values of the keys for every run. If a key applies to operations,
-	// it calls take once per operation, and once for a run without operations. take must not retain
-	// the slice.
+	// Values calls `take` with the values of the keys for every run. If a key applies to
+	// operations, it calls `take` once per operation, or once in total for a run without
+	// operations. `take` must not retain the slice.
 	Values(ctx context.Context, keys []string, take func(run int64, values []string)) error
-	// Compared, Verified and Figures return data for the runs with these ids, or for all runs if
-	// none is given. Compared fills in only the fields that comparisons use.
+	// The methods Compared, Verified and Figures return data for the runs with these ids,
+	// or for all runs if no id is given. Compared fills in only the fields that
+	// comparisons use.
 	Compared(ctx context.Context, ids ...int64) ([]record.Run, error)
 	Verified(ctx context.Context, ids ...int64) (map[int64]record.Result, error)
 	// Figures returns summaries of measured phases with counts and throughput and, if latency is
@@ -73,9 +74,9 @@ func (e *NoRuns) Error() string {
 	return fmt.Sprintf("no run of %d matches %q", e.Of, e.Selection)
 }
 
-// Find returns the ascending ids of the runs that an expression selects, or nil if it selects
-// all. It also returns the terms whose values no run has. A run is selected if any of its
-// operations is.
+// Find returns the ids of the runs that an expression selects, in ascending order, or nil
+// if it selects all runs. It also returns the terms whose values occur in no run. A run is
+// selected if any of its operations is selected.
 func Find(ctx context.Context, from Source, e *selection.Expression) ([]int64, []selection.Missing, error) {
 	if len(e.Keys()) == 0 && e.Last() == 0 {
 		return nil, nil, nil
@@ -121,8 +122,8 @@ func newestOf(ctx context.Context, from Source, ids []int64, n int) ([]int64, er
 	return newest, err
 }
 
-// matching returns the ids of the runs that an expression matches, and the total number of runs.
-// It records all values in seen.
+// matching returns the ids of the runs that an expression matches, and the total number of
+// runs. It records all values in `seen`.
 func matching(ctx context.Context, from Source, e *selection.Expression, seen *selection.Seen) (ids []int64, runs int, err error) {
 	last := int64(0)
 	match := e.Matcher()
@@ -183,7 +184,7 @@ func rowsOf(e *selection.Expression) func(*Row) bool {
 	}
 }
 
-// read reads the runs with these ids, or all.
+// read reads the runs with these ids, or all runs if ids is empty.
 func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int64) error {
 	if err := m.request(needs); err != nil {
 		return err

@@ -137,8 +137,8 @@ func TestSelectionFiltersRunsAndOperations(t *testing.T) {
 	}
 }
 
-// Reading latency also reads the offered rate, whatever the primary metrics are, because it
-// shows whether latency is measured from the intended start.
+// Reading latency also reads the offered rate, regardless of the primary metrics, because
+// the offered rate shows whether latency is measured from the intended start.
 func TestReadsOfferedRateWithLatency(t *testing.T) {
 	r := of("a", 1, 1, "set", 1)
 	r.Phase, r.Offered = "load", record.Offered{Rate: 50}

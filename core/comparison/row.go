@@ -36,7 +36,7 @@ type Run struct {
 	costs      map[string]record.Cost // by phase
 	offered    map[string]record.Offered
 	achieved   map[string]float64 // throughput of all operations, by fixed-rate phase
-	unsettled  bool               // it was not measured at steady state
+	unsettled  bool               // the run was not measured at steady state
 	phases     map[string]bool    // the measured phases; nil unless the run has warnings
 	timedOut   []string           // the phases in which operations timed out
 }
@@ -50,14 +50,16 @@ type Row struct {
 // workloadHash is an internal key that identifies a workload definition exactly.
 const workloadHash = "workload-sha256"
 
-// Occasion is the key of a point in a history: the experiment of a measured run, and the
-// start time of an imported run, because one import can hold the results of many dates.
+// Occasion is the key that identifies a point in a history. Its value is the experiment
+// for a measured run. For an imported run it is the start time, because one import can
+// hold results from many dates.
 const Occasion = "occasion"
 
 // loadKey is an internal key that identifies a workload without its faults.
 const loadKey = "load"
 
-// promiseWords is the key of the guarantees that a run's workload uses, in words.
+// promiseWords is the key whose value describes the guarantees that a run's workload
+// depends on.
 const promiseWords = "promise"
 
 // Value returns the run's value of a key.
@@ -141,7 +143,8 @@ func (r *Run) Value(key string) string {
 	return r.Given().Value(key)
 }
 
-// reads returns the read consistency that the driver declared, or else the requested one.
+// reads returns the read consistency that the driver declared, or else the requested
+// consistency.
 func (r *Run) reads() driver.Consistency { return cmp.Or(r.Guarantees.Reads, r.Setup.Reads) }
 
 // Given returns the run's parameters, options, environment variables and labels.

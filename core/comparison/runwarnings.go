@@ -14,8 +14,9 @@ import (
 // groupsShown is the number of groups of run warnings that are printed.
 const groupsShown = 12
 
-// runCaveats groups the warnings of runs. The most severe group comes first, and among equally
-// severe ones the one with the most runs. of are the workloads that the runs belong to, if any.
+// runCaveats groups the warnings of runs. Groups are sorted by severity and then by their
+// number of runs, both descending. `of` lists the workloads that the runs belong to, if
+// any.
 func runCaveats(runs []*Run, of ...*Workload) []Caveat {
 	var groups []*warningGroup
 	known := map[string]*warningGroup{}
@@ -46,7 +47,8 @@ func runCaveats(runs []*Run, of ...*Workload) []Caveat {
 	return caveats
 }
 
-// runWarningLines prints the first groups of run warnings, and counts the others.
+// runWarningLines formats the first groups of run warnings, followed by the number of
+// omitted groups.
 func runWarningLines(caveats []Caveat) []string {
 	all := lines(caveats)
 	if more := len(all) - groupsShown; more > 1 {
@@ -55,8 +57,9 @@ func runWarningLines(caveats []Caveat) []string {
 	return all
 }
 
-// seriesKeys returns the runs' workload name and the keys that distinguish its series. Computing
-// the keys is expensive, so it reuses those of a known workload if it can.
+// seriesKeys returns the runs' workload name and the keys that distinguish the workload's
+// series. Computing the keys is expensive, so it reuses the keys of a workload in `known`
+// if possible.
 func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
 	for _, l := range known {
 		if slices.Contains(l.Runs, runs[0]) {
@@ -76,8 +79,9 @@ func (r *Run) notePhase(name string) {
 	r.phases[name] = true
 }
 
-// measuredPhase returns the name if the run has results for that phase. Otherwise it returns "",
-// because a problem in a warm-up may affect all results of the run.
+// measuredPhase returns `name` if the run has results for that phase. Otherwise it returns
+// "", which stands for all phases, because a problem in a warm-up may affect all results
+// of the run.
 func (r *Run) measuredPhase(name string) string {
 	if r.phases[name] {
 		return name
@@ -93,7 +97,7 @@ type warningGroup struct {
 	places     []string // in the order of their first warning
 	seen       map[string]bool
 	affected   []Affected
-	affects    map[Affected]int // indexes into affected; the keys have no Severity
+	affects    map[Affected]int // indexes into `affected`; the map keys have no Severity
 	runs       map[*Run]bool
 }
 
@@ -129,7 +133,7 @@ func (g *warningGroup) affect(at Affected, severity record.Severity) {
 	}
 }
 
-// caveat describes the group. all is the number of runs that are compared.
+// caveat describes the group. `all` is the number of runs that are compared.
 func (g *warningGroup) caveat(all int) Caveat {
 	c := Caveat{Warning: g.worst, Runs: len(g.runs), Affects: g.affected}
 	if first := g.affected[0].Workload; !slices.ContainsFunc(g.affected, func(a Affected) bool { return a.Workload != first }) {

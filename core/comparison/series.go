@@ -144,9 +144,9 @@ func Totals(rows []*Row) []*Row {
 	return totals
 }
 
-// seriesIndex finds the parts of a series without a search: imported benchmarks can have
-// thousands. The fields of a Series are exported, so its methods fall back to a search
-// if a caller has built or changed it.
+// seriesIndex finds the parts of a series without a linear search, because imported
+// benchmarks can have thousands of parts. The fields of [Series] are exported, so the
+// methods of Series fall back to a search if a caller has built or changed the series.
 type seriesIndex struct {
 	operations map[[2]string]int // by phase and operation
 	phases     map[string]int

@@ -18,8 +18,8 @@ var ErrSides = errors.New("no sides to compare")
 // Sided selects the data needed to compare sides.
 var Sided = Needs{Latency: true, Costs: true}
 
-// SidedBy is like Sided for sides defined by the given keys. To compare by fault or by workload,
-// it merges workloads that differ only in their faults.
+// SidedBy is like [Sided], for sides that are defined by the given keys. If the sides are
+// defined by fault or by workload, workloads that differ only in their faults are merged.
 func SidedBy(keys ...string) Needs {
 	needs := Sided
 	needs.Alike = slices.Contains(keys, selection.Fault) || slices.Contains(keys, "workload")
@@ -31,7 +31,8 @@ func Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Di
 	return Criteria{}.Versus(ctx, from, a, b)
 }
 
-// Versus compares the runs of two selections, including the metrics that the criteria name.
+// Versus compares the runs of two selections. It also compares the metrics named in the
+// criteria.
 func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Differences, *Comparison, error) {
 	var both []int64
 	missing := []selection.Missing{}
@@ -82,8 +83,8 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	return all, c, err
 }
 
-// between compares the runs of two sides. asked lists the keys that are meant to differ between
-// them.
+// between compares the runs of two sides. `asked` lists the keys that are meant to differ
+// between the sides.
 func (c *Comparison) between(a, b string, asked []string, side func(run int64) int) ([]*Differences, error) {
 	sidesOf := func(l *Workload) []*Side {
 		sides := []*Side{{Name: a}, {Name: b}}
@@ -131,8 +132,8 @@ func (c *Comparison) workloadsOf(side func(run int64) int) string {
 	return fmt.Sprintf("the first has %s, the second %s", strings.Join(has[0], ", "), strings.Join(has[1], ", "))
 }
 
-// By groups the runs by the values of keys and compares each group with the one named base, or
-// with the first group if base is empty.
+// By groups the runs by the values of the keys. It compares each group with the group
+// named `base`, or with the first group if `base` is empty.
 func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 	var all []*Differences
 	known, naming := map[string]bool{}, namesBy(keys, c.Workloads...)
@@ -184,7 +185,7 @@ func lead(sides []*Side, name string) bool {
 // sideNames names sides by their values of some keys.
 type sideNames struct {
 	keys      []string
-	ambiguous map[string]bool // names that different values would share without quotes
+	ambiguous map[string]bool // names that would stand for several different values if the values were not quoted
 }
 
 // namesBy prepares a unique name for every side of the workloads.
@@ -215,8 +216,8 @@ func (n sideNames) words(values []string) []string {
 	return named(values, n.ambiguous[strings.Join(named(values, false), ",")])
 }
 
-// named writes a missing value as the word none. If quoted is set, values that could be
-// mistaken for a missing one, or for several, are put in quotes.
+// named replaces each missing value with the word "none". If `quoted` is set, it quotes
+// values that could be mistaken for a missing value or for a list of values.
 func named(values []string, quoted bool) []string {
 	words := slices.Clone(values)
 	for i, v := range words {

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// oneSided removes series that only one side has, and warns of them. If the sides have no series
-// in common, nothing is removed.
+// oneSided removes the series that exist on only one side, and warns of them. If the sides
+// have no series in common, nothing is removed.
 func (d *Differences) oneSided() []Caveat {
 	place := func(row *Cells) string {
 		if name := selection.Name(d.Keys, row.Values); name != "" || len(d.Keys) == 0 {
@@ -45,8 +45,8 @@ func (d *Differences) oneSided() []Caveat {
 	return caveat(warning.OneSided.New(warning.String("series", few(alone, "; "))))
 }
 
-// partly warns of metrics that only some runs of a side have, and removes rows in which no side
-// has a value.
+// partly warns of metrics that are missing from some of a side's runs, and removes rows in
+// which no side has a value.
 func (d *Differences) partly() []Caveat {
 	var of []string
 	seen := map[string]bool{}

@@ -18,7 +18,7 @@ type Threshold struct {
 	metric string
 	op     string // an operation or phase; empty matches all
 	share  float64
-	points bool // share is an absolute difference of fractions, not one relative to the baseline
+	points bool // the `share` field is an absolute difference of fractions, not a change relative to the baseline
 }
 
 // ErrThreshold is the error for a threshold that cannot be parsed or judged.
@@ -84,10 +84,10 @@ func (t Threshold) covers(phase, op string) bool { return t.op == "" || t.op == 
 type Checked struct {
 	Threshold  Threshold
 	Exceeded   []string // results significantly beyond the threshold
-	Unsure     []string // results beyond it, but not significantly
+	Unsure     []string // results beyond the threshold, but not significantly
 	Judged     int      // the number of differences that were judged
 	Unjudged   string   // the results that could not be judged, and why; empty if all were
-	Detectable float64  // the largest minimum detectable effect (80 % power) among results without a difference; 0 if none
+	Detectable float64  // the largest minimum detectable effect (80 % power) among results with no significant difference; 0 if none
 }
 
 // Blind reports whether the check had too little power to detect a difference as small as the
@@ -96,7 +96,8 @@ func (c Checked) Blind() bool {
 	return len(c.Exceeded) == 0 && c.Unjudged == "" && c.Judged > 0 && c.Detectable > math.Abs(c.Threshold.share)
 }
 
-// Hidden describes the minimum detectable effect of a Blind check.
+// Hidden describes the minimum detectable effect of a check for which [Checked.Blind] is
+// true.
 func (c Checked) Hidden() string {
 	switch {
 	case c.Threshold.points:
@@ -107,9 +108,9 @@ func (c Checked) Hidden() string {
 	return fmt.Sprintf("these repeats detect a difference of %s or more in 80 %% of comparisons", format.Share(c.Detectable))
 }
 
-// Check judges the differences that the thresholds apply to. Only those count towards the
-// correction for multiple comparisons. Check fails unless each threshold could be judged for
-// every matching result of the baseline.
+// Check judges the differences to which the thresholds apply. Only these differences count
+// towards the correction for multiple comparisons. Check returns an error unless each
+// threshold could be judged for every matching result of the baseline.
 func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err error) {
 	var named []Compared
 	criteria := Criteria{Thresholds: thresholds}
@@ -188,7 +189,7 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 	return checked, fmt.Errorf("%w %s cannot be judged: %s", ErrThreshold, t, checked.Unjudged)
 }
 
-// gaps describes the results that the threshold applies to but that could not be compared.
+// gaps describes the results that match the threshold but could not be compared.
 func (t Threshold) gaps(d *Differences) []string {
 	var gaps []string
 	for _, g := range d.Gaps {
@@ -209,7 +210,7 @@ func (t Threshold) gaps(d *Differences) []string {
 	return gaps
 }
 
-// unjudged explains why a difference cannot be compared with a threshold, or is empty.
+// unjudged returns the reason why a difference cannot be compared with a threshold, or "".
 func (c Compared) unjudged() string {
 	switch {
 	case c.Verdict == TooFew:

@@ -13,7 +13,8 @@ type SampleSource interface {
 	Sampled(ctx context.Context, ids ...int64) (map[int64]record.Coverage, error)
 }
 
-// readVerified reads the verification results of the runs with these ids, or of all.
+// readVerified reads the verification results of the runs with these ids, or of all runs
+// if ids is empty.
 func (m *Measured) readVerified(ctx context.Context, from Source, ids []int64) (err error) {
 	if m.Verified, err = from.Verified(ctx, ids...); err != nil {
 		return err

@@ -32,7 +32,7 @@ func countUnsettled(runs []*Run) (n int) {
 	return n
 }
 
-// unsettled warns of the series of a workload that have runs which had not reached steady state.
+// unsettled warns of each series in which some runs had not reached steady state.
 func unsettled(l *Workload) []Caveat {
 	if countUnsettled(l.Runs) == 0 {
 		return nil

@@ -101,8 +101,9 @@ func brief(l *Workload) []Caveat {
 	return caveat(warning.ShortPhase.New(warning.String("phases", noun+few(phases, ", "))), affects...)
 }
 
-// machineNumbers maps each environment to a machine number. Environments that differ only in
-// their filesystem are the same machine. known must hold all environments of the archive.
+// machineNumbers maps each environment to a machine number. Environments that differ only
+// in their filesystem are the same machine. `known` must hold all environments of the
+// archive.
 func machineNumbers(known map[int64]record.Environment) map[int64]int64 {
 	first, numbers := map[record.Environment]int64{}, map[int64]int64{}
 	for _, id := range slices.Sorted(maps.Keys(known)) {

@@ -45,6 +45,6 @@ func Probability(p float64) string {
 // Confidence formats a confidence level: 95 %, 98.3 %, 99.67 %. It never rounds up to 100 %.
 func Confidence(level float64) string {
 	missing := 100 * (1 - level)
-	unit := math.Pow10(1 - int(math.Floor(math.Log10(missing)))) // keep two significant digits of missing
+	unit := math.Pow10(1 - int(math.Floor(math.Log10(missing)))) // keep two significant digits of `missing`
 	return Exact(100-math.Round(missing*unit)/unit) + " %"
 }

@@ -27,7 +27,7 @@ func Number(x float64) string {
 	return text
 }
 
-// rounded formats x to three significant digits or as an integer. whole reports whether
+// rounded formats x to three significant digits or as an integer. `whole` reports whether
 // the result has no decimal places.
 func rounded(x float64) (text string, whole bool) {
 	switch {
@@ -134,7 +134,7 @@ var (
 	sizes = []unit{{1, "B"}, {1 << 10, "KiB"}, {1 << 20, "MiB"}, {1 << 30, "GiB"}, {1 << 40, "TiB"}}
 )
 
-// fitting returns the largest unit in which x is at least 1 after rounding. each is the
+// fitting returns the largest unit in which x is at least 1 after rounding. `each` is the
 // factor between consecutive units.
 func fitting(x float64, units []unit, each float64) unit {
 	fit := units[0]

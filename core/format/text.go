@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// Printable returns the length of text's leading printable ASCII. Each such byte takes one
-// terminal column and needs no escaping.
+// Printable returns the number of printable ASCII bytes at the start of the text. Each
+// such byte takes one terminal column and needs no escaping.
 func Printable[T string | []byte](text T) int {
 	for i := range len(text) {
 		if text[i] < ' ' || text[i] > '~' {

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// many is the sample count from which a run's charts are worth caching.
+// many is the minimum number of samples for which a run's charts are cached.
 const many = 2_000_000
 
 // kept returns a run's chart, using the cache if the run has many samples. The cache is per user

@@ -40,7 +40,8 @@ func (s *Server) definitions(r *http.Request) ([]definition, error) {
 		if by[w.SHA256] != nil {
 			continue
 		}
-		// List a workload that this version cannot parse by its name and version only.
+		// If this version of benchctl cannot parse a workload, list only its name and
+		// version.
 		d, err := workload.Parse(w.Name, []byte(w.Source))
 		if err != nil {
 			d = &workload.Definition{Name: w.Name, Version: w.Version, Summary: "unreadable by this version"}

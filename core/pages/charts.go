@@ -59,7 +59,8 @@ func kindOf(name string) (kinds.Kind, error) {
 // labels are the form labels of the chart options.
 var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "show published results", "floor": "show fsync time"}
 
-// metricField offers all metrics, and the list that the request gave.
+// metricField returns a drop-down list of all metrics. It adds the requested value if that
+// is not a single metric name.
 func metricField(chosen string) field {
 	f := field{Name: "metric", Label: labels["metric"], Value: chosen, Values: append([]string{""}, comparison.MetricNames()...)}
 	if !slices.Contains(f.Values, chosen) {
@@ -137,7 +138,7 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 		return &notFound{"There is nothing to draw: " + c.Nothing() + "."}
 	}
 	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: text, Inline: true}
-	const few = 6 // workloads
+	const few = 6 // number of workloads
 	for _, l := range c.Workloads[:min(len(c.Workloads), few)] {
 		selected := compared{Comparison: c, selected: text}.ofWorkload(l)
 		section := series(l, selected)

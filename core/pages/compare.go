@@ -139,7 +139,8 @@ func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Pa
 	}, d)
 }
 
-// withCriteria adds a margin and metrics to a command line. Valid ones need no quotes.
+// withCriteria adds a margin and metrics to a command line. Valid values need no shell
+// quoting.
 func (s *Server) withCriteria(command, margin, metrics string) string {
 	for _, flag := range []struct{ name, value string }{{s.MarginFlag, margin}, {s.MetricFlag, metrics}} {
 		if flag.name != "" && flag.value != "" {
@@ -154,7 +155,7 @@ func (c compared) ofWorkload(l *comparison.Workload) string {
 	if len(c.Workloads) == 1 {
 		return c.selected
 	}
-	if strings.Contains(c.selected, selection.Last+":") { // another term would change which runs last: selects
+	if strings.Contains(c.selected, selection.Last+":") { // adding a term would change the runs that `last:N` selects
 		ids := make([]string, len(l.Runs))
 		for i, run := range l.Runs {
 			ids[i] = strconv.FormatInt(run.ID, 10)

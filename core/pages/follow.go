@@ -25,7 +25,7 @@ type view struct {
 	Last   int64  `json:"last,omitempty"`
 	Failed string `json:"failed,omitempty"` // the error that prevented the snapshot
 
-	timelineData            // Load has one entry, for all operations together
+	timelineData            // its Load field has one entry, for all operations together
 	Heat         heat       `json:"heat"`
 	Table        [][]string `json:"table"`          // the latest columns as text
 	Ends         *ends      `json:"ends,omitempty"` // nil unless the current phase has a fixed duration
@@ -41,7 +41,7 @@ type ends struct {
 // heat is a latency heat map. Each column is a string with one character per latency bucket,
 // from a space (no operations) to F (the most).
 type heat struct {
-	Low     float64  `json:"low"` // the first bucket's lower bound in ms; each bucket doubles it
+	Low     float64  `json:"low"` // the first bucket's lower bound in ms; the bound doubles with each bucket
 	Columns []string `json:"columns"`
 }
 
@@ -49,7 +49,7 @@ type heat struct {
 // the samples estimates latency well enough.
 const (
 	mostColumns  = 240
-	mostListed   = 12 // events
+	mostListed   = 12 // number of events
 	mostSamples  = 80_000
 	firstSamples = 400_000 // for the first poll, which has to catch up
 )
@@ -162,8 +162,9 @@ func durations(run record.Run, archived []record.Workload) map[string]time.Durat
 	return lasts
 }
 
-// ends returns the progress of phases[0] and the time remaining for it and for all phases. It
-// returns nil unless phases[0] is timed and in progress.
+// ends returns the progress of phases[0], with the time remaining in that phase and in all
+// phases together. It returns nil unless phases[0] has a fixed duration and is in
+// progress.
 func (f *follower) ends(phases []record.Phase) *ends {
 	p := phases[0]
 	lasts := f.lasts[p.Name]

@@ -59,9 +59,11 @@ func (s *Server) named(host string) bool {
 // foreign reports whether a request is cross-site. Top-level navigation from a link on another
 // site is allowed.
 func foreign(r *http.Request) bool {
-	// Behind a proxy, the Origin of benchctl's own pages differs from Host. No page can forge
-	// Sec-Fetch-Site, but browsers omit it over plain HTTP. They then send Origin only for the
-	// module scripts, which hold no data and, without CORS headers, load on no other site.
+	// Behind a proxy, the Origin header of benchctl's own pages differs from the Host
+	// header. No page can forge Sec-Fetch-Site, but browsers omit that header over plain
+	// HTTP. In that case browsers send Origin only when they request module scripts. These
+	// scripts hold no data, and no other site can load them because they have no CORS
+	// headers.
 	site := r.Header.Get("Sec-Fetch-Site")
 	if site == "same-origin" || site == "" && strings.HasPrefix(r.URL.Path, "/static/") {
 		return false
@@ -86,8 +88,9 @@ const (
 	tokenLife = 30 * 24 * time.Hour
 )
 
-// known reports whether a request has a valid cookie. If not, it writes the response: a redirect
-// that sets the cookie if the URL has the token, and otherwise an error.
+// known reports whether a request has a valid cookie. If not, it writes the response
+// itself. If the URL has the token, the response is a redirect that sets the cookie.
+// Otherwise it is an error.
 func (s *Server) known(w http.ResponseWriter, r *http.Request) bool {
 	_, port, _ := net.SplitHostPort(r.Host)
 	name := "benchctl" + port // cookies are not scoped by port
@@ -108,7 +111,7 @@ func (s *Server) known(w http.ResponseWriter, r *http.Request) bool {
 	return false
 }
 
-// digest returns the hash of the token that the cookie stores.
+// digest returns the value stored in the cookie, which is a hash of the token.
 func (s *Server) digest() string {
 	sum := sha256.Sum256([]byte("cookie of " + s.Token))
 	return hex.EncodeToString(sum[:])

@@ -22,12 +22,13 @@ import (
 const (
 	every   = time.Second
 	seldom  = 10 * time.Second // the longest poll interval, used on a busy machine
-	share   = 100              // polling may take 1/share of the time
+	share   = 100              // polling may take at most one part in this many of the elapsed time
 	viewers = 200
 	give    = 10 * time.Second // the write timeout for one view
 )
 
-// hub polls the run in progress on behalf of all viewers, for as long as there are any.
+// hub polls the run in progress on behalf of all viewers, for as long as at least one
+// viewer is connected.
 type hub struct {
 	ctx     context.Context
 	archive *archive.Archive
@@ -45,7 +46,8 @@ func newHub(ctx context.Context, from *archive.Archive) *hub {
 // errCrowded is returned when the viewer limit is reached.
 var errCrowded = errors.New("too many live viewers")
 
-// join returns a channel of views. A view that was not received is replaced by the next.
+// join returns a channel of views. If the viewer has not yet received a view, the next
+// view replaces it.
 func (h *hub) join() (chan []byte, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -89,7 +91,7 @@ func (h *hub) follow() {
 	}
 }
 
-// hand sends a view to all viewers, and reports whether there are any.
+// hand sends a view to all viewers, and reports whether there are any viewers.
 func (h *hub) hand(document []byte) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -42,9 +42,10 @@ type Server struct {
 	Archive  *archive.Archive
 	Program  string // the program name and version recorded in charts
 	Commands Commands
-	// MarginFlag is the flag that gives the equivalence margin to these commands.
+	// MarginFlag is the flag that passes the equivalence margin in the command lines from
+	// Commands.
 	MarginFlag string
-	// MetricFlag is the flag that adds metrics to them.
+	// MetricFlag is the flag that adds metrics in those command lines.
 	MetricFlag string
 	Names      []string // accepted host names, in addition to IP addresses
 	Token      string   // the required access token; empty if there is none
@@ -131,7 +132,7 @@ func rootFrom(r *http.Request) string {
 }
 
 // relative makes the links in some HTML relative, so that they work under any path prefix
-// of a proxy. Text never matches, because its quotes are escaped.
+// of a proxy. Text content is never mistaken for a link, because its quotes are escaped.
 func (a *answering) relative(html string) string {
 	for _, attribute := range []string{` href="`, ` src="`, ` action="`} {
 		html = strings.ReplaceAll(html, attribute+"/", attribute+a.root)

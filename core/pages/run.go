@@ -56,7 +56,7 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 	return s.end(w)
 }
 
-// alike returns links to related runs: the run's experiment and its history.
+// alike returns links to related runs: the run's experiment and the run's history.
 func alike(a record.Account) []report.Link {
 	of := fmt.Sprintf("experiment:%d", a.Experiment)
 	series := fmt.Sprintf("%s threads:%d %s", term("store", a.Store), a.Threads, term("workload", a.Workload))

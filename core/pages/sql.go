@@ -38,8 +38,8 @@ var examples = []struct{ name, query string }{
 	{"The slowest operations of the last run", "select phase, thread, op, status, start_ns / 1e9 as at_s, latency_ns / 1e6 as latency_ms\nfrom samples where run_id = (select max(id) from runs)\norder by latency_ns desc limit 20"},
 }
 
-// asked returns a request's query and whether to run it. A link from another site may fill in
-// the form but not run the query, because that could keep the machine busy.
+// asked returns a request's query and whether to run it. A link from another site may fill
+// in the form but may not run the query, because a query could keep the machine busy.
 func asked(r *http.Request) (query string, ask bool) {
 	query = strings.TrimSpace(r.FormValue("query"))
 	return query, query != "" && !linked(r)

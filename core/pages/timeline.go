@@ -115,8 +115,8 @@ func happened(events []record.Event, most int) []mark {
 	return marks[max(0, len(marks)-most):]
 }
 
-// usedBy bins a process's per-second usage into columns. If columns are shorter than a second,
-// each second fills several.
+// usedBy bins a process's per-second usage into columns. If columns are shorter than a
+// second, each second fills several columns.
 func usedBy(name string, seconds []record.NodeSecond, width time.Duration, columns int) used {
 	u := used{name, unknown(columns), unknown(columns), unknown(columns)}
 	long, processors, written := make([]float64, columns), make([]float64, columns), make([]float64, columns)
@@ -195,7 +195,8 @@ func timelineOf(c *comparison.Course, faults []record.Fault) timelineData {
 	return of
 }
 
-// doneOf sums the matching parts of a timeline. errors holds the failed operations per second.
+// doneOf sums the matching parts of a timeline. The `errors` result holds the failed
+// operations per second.
 func doneOf(c *comparison.Course, some func(comparison.CoursePart) bool) (d done, errors curve) {
 	d, errors = done{Ops: unknown(c.Columns), P50: unknown(c.Columns), P99: unknown(c.Columns)}, unknown(c.Columns)
 	for i := range c.Columns {

@@ -10,8 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// A finished run's timeline computes rates over the time that phases covered, repeats per-second
-// resource usage in sub-second columns, and has null for unknown values.
+// In a finished run's timeline, rates are computed over the time that phases covered.
+// Per-second resource usage is repeated in sub-second columns, and unknown values are
+// null.
 func TestRunTimeline(t *testing.T) {
 	columns := func(ops ...int) []comparison.Tally {
 		tallies := make([]comparison.Tally, len(ops))

@@ -9,7 +9,7 @@ import (
 // In an open loop the time between two acknowledgements includes the wait for the next
 // write to arrive. That wait says nothing about the store, so it is not an outage.
 
-// noneDue is the due time of a step if no write ended in it or later.
+// noneDue is the due time of a step if no write ended in that step or a later one.
 const noneDue = math.MaxInt64
 
 // write accounts for a thread's next write in an open loop. An outage starts when a write
@@ -50,8 +50,8 @@ func (s *window) noteDue(write *sample.Sample) {
 	s.due[i] = min(s.due[i], write.Intended)
 }
 
-// spreadDue turns the due time of each step into the earliest intended start of the writes
-// that ended in that step or later. An extra last step represents later windows.
+// spreadDue sets the due time of each step to the earliest intended start among the writes
+// that ended in that step or later. An extra step at the end stands for all later windows.
 func spreadDue(windows []*window) {
 	earliest := int64(noneDue)
 	for n := len(windows) - 1; n >= 0; n-- {
@@ -64,8 +64,8 @@ func spreadDue(windows []*window) {
 	}
 }
 
-// dueFrom returns when the first of the writes that ended in step i or later was due. In a
-// closed loop a write is always due.
+// dueFrom returns the earliest intended start among the writes that ended in step i or
+// later. In a closed loop a write is always due.
 func (s *window) dueFrom(i int) int64 {
 	if s.due == nil {
 		return math.MinInt64

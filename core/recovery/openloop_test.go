@@ -9,8 +9,9 @@ import (
 )
 
 func TestOpenLoopIdleTimeIsNotAnOutage(t *testing.T) {
-	// arrivals is a thread that writes at a fixed interval for 20 s. Each write takes 2 ms.
-	// Between from and to the store blocks writes, or rejects them with a status.
+	// arrivals simulates a thread that writes at a fixed interval for 20 s. Each write
+	// takes 2 ms. Between the times `from` and `to`, the store blocks writes or rejects
+	// them with the given status.
 	arrivals := func(first, every, from, to time.Duration, status sample.Status) (samples []sample.Sample) {
 		free := time.Duration(0)
 		for at := first; at < 20*s; at += every {

@@ -46,10 +46,11 @@ import (
 // arrive in order, but threads may be interleaved.
 type Samples func(take func(thread int, chunk []sample.Sample)) error
 
-// Of returns the impact of each fault injected in a phase. events are the run's events. It
-// reads the samples twice. Memory grows with their duration, not their number: 4 MB per
-// hour, or 7 MB in an open loop. A fault's result is nil if the phase has no writes, no
-// operation ended after the injection, or the phase lasted more than 23 hours.
+// Of returns the impact of each fault injected in a phase. `events` holds the run's
+// events. Of reads the samples twice. Its memory use grows with the duration of the phase,
+// not the number of samples: 4 MB per hour, or 7 MB in an open loop. A fault's result is
+// nil if the phase has no writes, no operation ended after the injection, or the phase
+// lasted more than 23 hours.
 func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
 	costs := make([]*record.Recovery, len(faults))
 	if len(faults) == 0 {
@@ -91,7 +92,7 @@ type thread struct {
 	written bool    // the thread attempted a write
 	outages []int64 // longest outage in each window
 
-	// In an open loop: whether its last write failed, and when.
+	// In an open loop, these record whether the thread's last write failed, and when.
 	failing bool
 	failed  int64
 }

@@ -43,7 +43,7 @@ func lengths(l load) []int {
 }
 
 // steady simulates one thread that executes op in a closed loop, with a response every 10
-// ms. There are no responses during the outages in out.
+// ms. There are no responses during the outages listed in `out`.
 func steady(op sample.Op, until time.Duration, out ...[2]time.Duration) []sample.Sample {
 	var samples []sample.Sample
 	for at := time.Duration(0); at < until; {

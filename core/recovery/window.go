@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// The time that a phase needs before a fault and after recovery for the recovery to be
-// measured.
+// Recovery can be measured only if the phase lasts this long before the fault and after
+// the recovery.
 const (
 	Before = time.Second     // minimum length of the baseline period
 	After  = 3 * time.Second // how long throughput must stay recovered
@@ -19,14 +19,15 @@ const (
 	step      = int64(10 * time.Millisecond) // resolution at which operations are counted
 	mostSteps = 1 << 23                      // 23 hours
 	aSecond   = int(int64(time.Second) / step)
-	lasting   = int(int64(After) / step) // After, in steps
+	lasting   = int(int64(After) / step) // the constant [After], in steps
 
 	enough = 0.95 // fraction of the baseline rate that counts as recovered
 	least  = 0.75 // fraction of the baseline rate that the running average must not fall below
 )
 
 // window is the period from an injection, or from the phase start, to the next injection.
-// Its calm part is the time after recovery, or all of the first window.
+// The "calm part" of a window is the time after recovery. The first window has no fault,
+// so all of it is calm.
 type window struct {
 	from, to int64
 	steps    []counts
@@ -92,7 +93,8 @@ func (s *window) fail(of sample.Status, write bool) {
 	s.failed++
 }
 
-// longest returns the longest time without an acknowledged write, starting at step from.
+// longest returns the longest time without an acknowledged write, starting at the step
+// `from`.
 func (s *window) longest(from int) gap {
 	last := s.from + int64(from)*step
 	longest := gap{last, last}
@@ -132,7 +134,8 @@ func (s *window) succeeded(from, to int) (ops int64) {
 	return ops
 }
 
-// calm computes the baseline rate and write gap, starting at step from.
+// calm computes the baseline rate and the longest gap between writes, starting at the step
+// `from`.
 func (s *window) calm(from int) {
 	s.quiet = s.longest(from)
 	width := min(lasting, s.whole()-from)
@@ -170,8 +173,8 @@ func (s *window) whenBack(before float64) int {
 	}
 }
 
-// behind reports whether the running average from step from ever falls below each
-// operations per step.
+// behind reports whether the running average, starting at the step `from`, ever falls
+// below a rate of `each` operations per step.
 func (s *window) behind(from int, each float64) bool {
 	ops := int64(0)
 	for n := range lasting {

@@ -24,8 +24,8 @@ func (r Review) questions() []string {
 	return asked
 }
 
-// answers returns one sentence per side, which compares its primary metric with the baseline's
-// and states the significance.
+// answers returns one sentence per side. The sentence compares the side with the baseline
+// in the primary metric, and states whether the difference is significant.
 func (r Review) answers() []string {
 	var all []string
 	for _, l := range r.Workloads {

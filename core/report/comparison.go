@@ -80,8 +80,9 @@ func perThread(l *comparison.Workload) Table {
 	return t
 }
 
-// byOperation returns a table with a row for each series and each operation that the primary
-// metrics cover. Per-phase and per-series values appear only in their first row.
+// byOperation returns a table with a row for each combination of a series and an operation
+// that the primary metrics cover. A value that applies to a whole phase or series appears
+// only in the first row of that phase or series.
 func byOperation(l *comparison.Workload) Table {
 	t := keyed(l)
 	parts := l.Answering()
@@ -141,8 +142,8 @@ func keyed(l *comparison.Workload) (t Table) {
 	return t
 }
 
-// headed returns the columns for a metric: its value and, if it is measured rather than
-// configured, its interval.
+// headed returns the columns for a metric: a value column and, if the metric is measured
+// rather than configured, an interval column.
 func headed(l *comparison.Workload, f workload.Figure, op string) []Column {
 	switch {
 	case f == workload.FigureOffered:
@@ -153,7 +154,7 @@ func headed(l *comparison.Workload, f workload.Figure, op string) []Column {
 	return []Column{{op + metric.Of(f).Heading, true}, {"", false}}
 }
 
-// written formats the cells for the columns that headed returns.
+// written formats the cells for the columns returned by [headed].
 func written(f workload.Figure, e stats.Estimate) []string {
 	switch {
 	case f == workload.FigureOffered && e.N == 0:

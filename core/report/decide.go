@@ -29,8 +29,8 @@ func NewDecisions(d comparison.Deciding, pairs []comparison.Decided) *Decisions 
 // Margin formats an equivalence margin as a percentage.
 func Margin(share float64) string { return format.Exact(100*share) + " %" }
 
-// NamesOf returns a name for each pair. If all pairs share the same settings, it omits them from
-// the names and returns them as both.
+// NamesOf returns a name for each pair. If all pairs share the same settings, it omits the
+// settings from the names and returns them in `both`.
 func NamesOf(pairs []comparison.Decided) (names []string, both string) {
 	same := !slices.ContainsFunc(pairs, func(pair comparison.Decided) bool { return pair.Both != pairs[0].Both })
 	for _, pair := range pairs {
@@ -124,8 +124,8 @@ func (d *Decisions) caveats(names []string) []string {
 }
 
 // wouldDecide estimates how many blocks the undecided results need for their intervals to
-// exclude zero or fit within the margin. It assumes that the effects stay the same and that four
-// times as many blocks halve an interval.
+// exclude zero or fit within the margin. It assumes that the effects stay the same, and
+// that quadrupling the number of blocks halves the width of an interval.
 func (d *Decisions) wouldDecide() string {
 	blocks := 0
 	for _, pair := range d.Pairs {

@@ -15,8 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// Difference returns the table of one metric: each side's result and its difference from the
-// baseline. Two sides share a row. More sides get a row each, to limit the width.
+// Difference returns the table of one metric, with each side's result and its difference
+// from the baseline. If there are two sides, they share a row. If there are more, each
+// side gets its own row, to limit the table's width.
 func Difference(d *comparison.Differences, t comparison.Table) Table {
 	var table Table
 	for i, key := range d.Keys {

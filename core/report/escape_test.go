@@ -37,8 +37,8 @@ func rendered(markdown string) string {
 		blackfriday.WithRenderer(blackfriday.NewHTMLRenderer(blackfriday.HTMLRendererParameters{}))))
 }
 
-// documentsOf returns, as HTML, the comparison and the report of a store and an operation
-// with the given name, which is the report's title too.
+// documentsOf returns the comparison and the report as HTML. It uses `name` for a store,
+// an operation and the report's title.
 func documentsOf(t *testing.T, name, command string) map[string]string {
 	t.Helper()
 	c := comparisontest.Compare(t, []comparisontest.Record{

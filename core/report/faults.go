@@ -58,7 +58,8 @@ func Faults(l *comparison.Workload) Table {
 	return t
 }
 
-// timeoutMark follows an outage that measures the operation timeout.
+// timeoutMark is appended to an outage that reflects the operation timeout rather than the
+// store.
 const timeoutMark = " (timeout)"
 
 // markTimeout adds timeoutMark to the cells of an estimate.
@@ -69,7 +70,8 @@ func markTimeout(cells []string, isTimeout bool) []string {
 	return cells
 }
 
-// ended formats a duration, or returns the text otherwise if it did not end in most runs.
+// ended formats a duration. If the measured period did not end in most runs, it returns
+// the text in `otherwise` instead.
 func ended(e stats.Estimate, open bool, otherwise string) []string {
 	if e.N == 0 && open {
 		return []string{otherwise, ""}
@@ -158,7 +160,7 @@ func cost(f record.Fault, settings comparison.OutageSettings) []string {
 	}
 }
 
-// after formats a duration that is nil if its end was not observed.
+// after formats a duration. A nil duration means that its end was not observed.
 func after(d *time.Duration) string {
 	if d == nil {
 		return "not seen"

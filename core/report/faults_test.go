@@ -111,7 +111,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 		for _, f := range r.Faults {
 			f.Recovery.ThreadOutage = 5030 * time.Millisecond
 		}
-		if r.Store == "etcd" { // ZooKeeper's threads wait as long, but none times out
+		if r.Store == "etcd" { // ZooKeeper's threads wait just as long, but no operation times out
 			r.Errors, r.Failures = 2, []record.Failure{{Status: "timeout", Count: 2}}
 			if r.Repeat > 0 { // the first run is from a release that did not record the setting
 				r.FailureDetection = "election timeout 1s"

@@ -78,7 +78,7 @@ func lasting(l *comparison.Workload) string {
 	return text + ". Warm-up is archived but excluded from the results."
 }
 
-// measured returns the experiments that have a run which was measured rather than imported.
+// measured returns the experiments that have at least one measured (not imported) run.
 func (r Review) measured() map[int64]bool {
 	experiments := map[int64]bool{}
 	for _, l := range r.Workloads {

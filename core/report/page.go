@@ -27,7 +27,7 @@ type Page struct {
 type Section struct {
 	ID     string // the link anchor
 	Title  string
-	Under  bool // it is a subsection of the preceding section
+	Under  bool // the section is a subsection of the preceding section
 	Text   []string
 	Figure *Figure
 	Tables []Named

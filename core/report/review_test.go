@@ -153,7 +153,8 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	}
 }
 
-// Files that the commands refer to are included, in code fences that their content cannot close.
+// The report includes the files that its commands refer to. Each file is in a code fence
+// that the file's content cannot close.
 func TestReportIncludesInputFiles(t *testing.T) {
 	page := Page{}
 	page.add(Section{Title: "How to reproduce", Code: []string{"benchctl run a.yaml"}, Files: []File{{"The experiment file a", "name: a\n# ```\nstores: <b>\n"}}})

@@ -47,7 +47,7 @@ func WriteRows(w io.Writer, rows Rows, format string) error {
 	return fmt.Errorf("unknown format %q: want one of %s", format, strings.Join(Formats, ", "))
 }
 
-// each calls visit with every row; the values are valid until it returns.
+// each calls `visit` with every row. The values are valid only until `visit` returns.
 func each(rows Rows, columns int, visit func([]any) error) error {
 	values := make([]any, columns)
 	pointers := make([]any, columns)
@@ -71,8 +71,8 @@ const mostOfCell = 4 << 10
 // errEnough stops the iteration once enough rows have been read.
 var errEnough = errors.New("enough")
 
-// Collect reads rows into a table until it reaches the row limit most or the size limit bytes.
-// It reports whether more rows remain.
+// Collect reads rows into a table until the table has `most` rows or its size reaches
+// `bytes`. It reports whether more rows remain.
 func Collect(rows Rows, most, bytes int) (t Table, more bool, err error) {
 	names, err := rows.Columns()
 	if err != nil {
@@ -122,7 +122,7 @@ func writeCSV(w io.Writer, rows Rows, names []string) error {
 			}
 		}
 		if len(line) == 0 {
-			line = append(line, `""`...) // readers skip an empty line
+			line = append(line, `""`...) // CSV readers would skip an empty line
 		}
 		line = append(line, '\n')
 		_, err := out.Write(line)
@@ -142,8 +142,8 @@ func writeCSV(w io.Writer, rows Rows, names []string) error {
 	return err
 }
 
-// writeJSON writes an array with an object for each row, whose members are in
-// the order of the columns.
+// writeJSON writes an array with one object per row. Each object's members are in column
+// order.
 func writeJSON(w io.Writer, rows Rows, names []string) error {
 	out := bufio.NewWriter(w)
 	var keys [][]byte

@@ -51,7 +51,8 @@ func Runs(lines []record.Line) Table {
 	return t
 }
 
-// known formats a number, or a dash for a 0 that an imported run's source did not provide.
+// known formats a number. For an imported run, 0 means that the source gave no value, and
+// is shown as a dash.
 func known[T ~int | ~int64](n T, of record.OriginKind) string {
 	if n == 0 && of != "" {
 		return "–"
@@ -59,7 +60,7 @@ func known[T ~int | ~int64](n T, of record.OriginKind) string {
 	return format.Integer(n)
 }
 
-// given is a column for a named setting. Its value for a line is of(line)[key].
+// given is a column for a named setting. The cell for a run is `of(line)[key]`.
 type given struct {
 	name, key string
 	of        func(record.Line) map[string]string
@@ -375,7 +376,7 @@ func processes(r record.Account) Table {
 	return t
 }
 
-// size formats a size that is nil if unknown.
+// size formats a number of bytes. Nil means that the size is unknown.
 func size(bytes *int64) string {
 	if bytes == nil {
 		return "–"

@@ -39,11 +39,12 @@ func (t Table) Write(w io.Writer) error {
 	return out.Flush()
 }
 
-// widest is the maximum column width. A longer cell, such as a log, shifts only the rest of its
-// own row.
+// widest is the maximum column width. A longer cell, such as a log, overflows its column
+// and shifts only the remaining cells of its own row.
 const widest = 300
 
-// widths returns the column widths that the rows need, but no less than before.
+// widths returns the column widths that the rows need. No column is narrower than its
+// width in `before`.
 func (t Table) widths(before []int) []int {
 	widths := make([]int, len(t.Columns))
 	copy(widths, before)
@@ -119,7 +120,7 @@ func plainCell(cell string) string {
 	return format.Plain(strings.ReplaceAll(strings.ReplaceAll(cell, "\t", "    "), "\r\n", "\n"))
 }
 
-// Notes prints notes below a table, each prefixed with sign.
+// Notes prints notes below a table, each prefixed with `sign`.
 func Notes(w io.Writer, sign string, notes []string) {
 	for _, note := range notes {
 		fmt.Fprintln(w, sign, strings.ReplaceAll(note, "\n", "\n  "))

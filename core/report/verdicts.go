@@ -70,8 +70,8 @@ func (f finding) different(ratio, interval string) string {
 	return text + ", which is worse"
 }
 
-// ratios formats the effect and its interval as ratios, with enough decimals for the rounded
-// interval to give the same verdict, and for a small ratio not to read as zero.
+// ratios formats the effect and its interval as ratios. It uses enough decimals that
+// rounding neither changes the verdict nor turns a small ratio into zero.
 func (f finding) ratios() (ratio, low, high string) {
 	const fewest, most = 2, 9
 	d, decimals := f.difference, fewest
@@ -129,8 +129,9 @@ func PrintVerdicts(w io.Writer, all []*comparison.Differences, c *comparison.Com
 	return printSentences(w, sentences)
 }
 
-// PrintVerdicts prints one sentence for each part that has an interval. The intervals are
-// those of the interim analyses, because fixed-sample ones do not hold after early stopping.
+// PrintVerdicts prints one sentence for each part that has an interval. It uses the
+// intervals of the interim analyses, because fixed-sample intervals are not valid after
+// early stopping.
 func (d *Decisions) PrintVerdicts(w io.Writer) error {
 	var sentences []string
 	_, common := NamesOf(d.Pairs)

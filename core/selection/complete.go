@@ -9,15 +9,16 @@ import (
 // Known provides the keys and values that occur in an archive, on a best-effort basis.
 type Known interface {
 	Given() []string            // keys such as param.size
-	Values(key string) []string // key is one that Lookup accepts
+	Values(key string) []string // the key must be valid for [Lookup]
 }
 
 // Completion is a shell completion candidate, which may be a partial word.
 type Completion struct{ Word, Help string }
 
-// Complete returns the completions of begun, a partial word of an expression: keys, or
-// values that occur in some run. before holds the preceding words. Candidates for which
-// plain returns false would need quoting and are omitted.
+// Complete returns the completions of `begun`, a partial word of an expression. A
+// completion is a key, or a value that occurs in some run. `before` holds the preceding
+// words. A candidate is omitted if `plain` returns false for it, because it would need
+// quoting.
 func Complete(before []string, begun string, known Known, plain func(string) bool) []Completion {
 	key, values, named := strings.Cut(begun, ":")
 	if !named {
@@ -51,7 +52,7 @@ func inList(value string) bool {
 	return value != "" && !strings.Contains(value, ",") && !strings.HasPrefix(value, "/")
 }
 
-// completeKey returns the keys and keywords that start with begun, including the
+// completeKey returns the keys and keywords that start with `begun`, including the
 // parameters, options, variables and labels that occur in runs.
 func completeKey(before []string, begun string, known Known, plain func(string) bool) []Completion {
 	var found []Completion

@@ -30,7 +30,7 @@ type Expression struct {
 }
 
 // spanOf is a range condition on a key. benchproc has no ranges, so the filter tests a
-// synthetic key that Match sets if the condition holds.
+// synthetic key instead. [Expression.Match] sets that key if the condition holds.
 type spanOf struct {
 	key  int // index into Expression.keys
 	name string
@@ -63,7 +63,7 @@ func Parse(text string) (*Expression, error) {
 // String returns the expression as it was written.
 func (e *Expression) String() string { return e.text }
 
-// Keys returns the keys that the expression names, each once.
+// Keys returns the distinct keys that the expression uses.
 func (e *Expression) Keys() []string { return slices.Clone(e.keys) }
 
 // Last returns N from last:N, the number of newest matching runs to keep. 0 means all.
@@ -89,8 +89,8 @@ func (e *Expression) OfOperations() bool {
 	})
 }
 
-// Match reports whether the expression selects an item. values holds the item's value for
-// each of e.Keys(), in order.
+// Match reports whether the expression selects an item. `values` holds the item's value
+// for each of e.Keys(), in order.
 func (e *Expression) Match(values []string) bool {
 	result := benchfmt.Result{Iters: 1, Values: []benchfmt.Value{{Value: 1, Unit: "x"}}}
 	for i, key := range e.keys {

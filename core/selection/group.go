@@ -145,8 +145,9 @@ func KeysOf[R Row](rows []R) []string {
 }
 
 // Series returns the keys that distinguish the series among the rows: store, nodes and
-// threads, plus any other key that varies and does not have the role Single. A key with
-// the role Decides is included only if a series would otherwise mix its values.
+// threads, plus any other key that varies and does not have the role [Single]. A key with
+// the role [Decides] is included only if a series would otherwise contain several values
+// of that key.
 func Series[R Row](rows []R) []string {
 	var keys []string
 	var stores []Group[R]
@@ -176,8 +177,8 @@ func Series[R Row](rows []R) []string {
 	return keys
 }
 
-// Differs is like Varies, but ignores empty values in imported rows, whose source may
-// simply not state them.
+// Differs is like [Varies], but ignores empty values in imported rows, because the source
+// of an import may omit a value.
 func Differs[R Row](rows []R, key string) bool {
 	first, seen := "", false
 	for _, row := range rows {

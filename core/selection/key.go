@@ -36,7 +36,7 @@ const (
 	Always   Role = iota // part of every series name
 	Choice               // separates series whenever it varies
 	Property             // store-specific: separates series only if it varies within one store
-	Decides              // execution condition: separates series that would otherwise mix its values
+	Decides              // execution condition: separates series only if a series would otherwise contain several of its values
 	Single               // per run, per operation or derived: never separates series
 )
 
@@ -99,8 +99,8 @@ const (
 // Distance is the key for the emulated round-trip time between nodes.
 const Distance = "distance"
 
-// Paired is the key for whether a run was paired. Slices lower throughput, so paired and
-// unpaired runs never share a series.
+// Paired is the key for whether a run was paired. A paired run executes in time slices,
+// which lowers throughput, so paired and unpaired runs never share a series.
 const Paired = "paired"
 
 // Started is the key for a run's start time.
@@ -132,8 +132,8 @@ func Lookup(name string) (Key, bool) {
 	return Key{}, false
 }
 
-// Names returns an English list of the keys that satisfy of, followed by the prefixed
-// keys.
+// Names returns an English list of the keys that satisfy the predicate `of`, followed by
+// the prefixed keys.
 func Names(of func(Key) bool) string {
 	names := append(named(of), ParamPrefix+"NAME", OptionPrefix+"NAME", EnvPrefix+"NAME")
 	return strings.Join(names, ", ") + " and " + LabelPrefix + "NAME"

@@ -294,7 +294,7 @@ func (t *translation) value() (value, error) {
 }
 
 // word reads a quoted word, or a bare word up to a space or one of the characters in
-// signs.
+// `signs`.
 func (t *translation) word(signs string) (word string, plain bool, err error) {
 	if strings.HasPrefix(t.rest, `"`) {
 		quoted, err := strconv.QuotedPrefix(t.rest)

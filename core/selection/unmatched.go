@@ -9,10 +9,11 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
-// choice is one value of a term, with the information needed to check whether it occurs.
+// choice is one value of a term, with the information needed to check whether any item has
+// that value.
 type choice struct {
 	text   string // such as store:etcd
-	keys   []int  // indexes of the expression's keys whose joined values must equal value
+	keys   []int  // indexes of the expression's keys; their values, joined, must equal the `value` field
 	value  string
 	listed bool // already validated against ValuesOfKey, so it cannot be a typo
 	exact  bool // a literal, not a range or regular expression
@@ -45,7 +46,8 @@ func (e *Expression) Seen() *Seen {
 	return s
 }
 
-// Add records an item. values holds its value for each of the expression's keys, in order.
+// Add records an item. `values` holds the item's value for each of the expression's keys,
+// in order.
 func (s *Seen) Add(values []string) {
 	for i, c := range s.choices {
 		value := values[c.keys[0]]
@@ -96,8 +98,9 @@ func (e *UnknownKey) Error() string {
 	return fmt.Sprintf("there is no key %q%s; the keys are %s", e.Key, meant, Names(func(Key) bool { return true }))
 }
 
-// Meant sets Near from prefixed keys such as param.rate: all whose name after the prefix
-// matches, or else the closest one.
+// Meant fills e.Near with suggestions from prefixed keys such as param.rate. It suggests
+// every key whose name after the prefix matches the unknown key, or else the key with the
+// closest spelling.
 func (e *UnknownKey) Meant(keys []string) {
 	e.Near = slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return Short(key) != e.Key })
 	if len(e.Near) > 0 || spelling.Nearest(e.Key, words()) != "" {

@@ -60,8 +60,8 @@ func (v value) term(key string) string {
 	return key + ":" + strconv.Quote(v.text)
 }
 
-// meaning parses the value as a range. ranged is false for a literal. It rejects values
-// that are invalid for the key.
+// meaning parses the value as a range. `ranged` is false if the value is a literal.
+// meaning rejects values that are invalid for the key.
 func (v value) meaning(key string) (s span, ranged bool, err error) {
 	if _, op, compares := cutComparison(v.text); v.plain && compares && strings.HasPrefix(v.text, op) {
 		return s, false, fmt.Errorf("%s:%s: operator %s is not supported: write a range, such as %s:10..50, %s:10.. or %s:..50, or use NOT to exclude a term", key, v.text, op, key, key, key)
@@ -173,7 +173,7 @@ func dates(key, text string) (s span, err error) {
 }
 
 // dateOf parses a year, month, day or time in the local time zone. It returns the start of
-// that period and of the next.
+// that period and the start of the next period.
 func dateOf(text string) (first, next time.Time, ok bool) {
 	for _, form := range []struct {
 		layout string

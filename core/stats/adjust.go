@@ -7,9 +7,10 @@ import (
 )
 
 // Adjust applies the Benjamini-Hochberg (1995) correction for multiple comparisons and
-// returns the adjusted p-values in the same order. Among those at or below 0.05, the
-// expected false discovery rate is at most 5%. NaN stays NaN and is not counted: pass it
-// for comparisons with too few repeats to reach significance.
+// returns the adjusted p-values in the same order. Among the results with an adjusted
+// p-value of at most 0.05, the expected false discovery rate is at most 5%. A NaN is
+// returned unchanged and does not count as a comparison. Pass NaN for comparisons with too
+// few repeats to reach significance.
 func Adjust(p []float64) []float64 {
 	adjusted, order := slices.Clone(p), ascending(p)
 	least := 1.0

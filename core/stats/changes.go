@@ -45,8 +45,8 @@ const (
 //
 // It splits the series recursively where the energy distance between the leading values
 // and a following segment is largest (E-divisive; Matteson and James 2014). Each candidate
-// is tested with a t-test between the adjacent segments instead of a permutation test
-// (Fleming et al. 2023), which is deterministic and works on short segments. As in that
+// is tested with a t-test between the adjacent segments (Fleming et al. 2023). Unlike a
+// permutation test, the t-test is deterministic and works on short segments. As in that
 // paper, weak splits are kept at first and merged at the end, weakest first.
 //
 // In addition, the test uses logarithms, outliers are winsorized, p-values are multiplied
@@ -58,15 +58,15 @@ func Changes(series []float64) []Change { return newLevels(series).find(sureChan
 // levels is a series divided into segments at candidate change points.
 type levels struct {
 	scale      scale
-	values     []float64 // transformed by scale
+	values     []float64 // transformed by the [scale]
 	index      []int     // position of each value in the original series
 	cuts       []int     // start of each segment after the first, ascending
 	step       float64   // median absolute difference between consecutive values
 	dependence float64   // number of correlated values that count as one independent value
 }
 
-// great is the outlier threshold in median steps. For normal noise it is nearly four
-// standard deviations.
+// great is the outlier threshold, as a multiple of the median difference between
+// consecutive values. For normal noise it is nearly four standard deviations.
 const great = 4
 
 func newLevels(series []float64) *levels {
@@ -86,10 +86,10 @@ func newLevels(series []float64) *levels {
 
 // look estimates the noise and the autocorrelation of the series. With autocorrelation,
 // squared differences at lag 2 exceed those at lag 1. Large differences are capped, so
-// that change points, trends and outliers are not mistaken for autocorrelation. They are
-// dropped instead if that gives a lower estimate: a change point appears in two lag-2
-// differences but only one lag-1 difference, which biases a short series even after
-// capping.
+// that change points, trends and outliers are not mistaken for autocorrelation. If
+// dropping the large differences gives a lower estimate than capping them, they are
+// dropped. The reason is that a change point appears in two lag-2 differences but only one
+// lag-1 difference, which biases a short series even after capping.
 func (l *levels) look() {
 	overOne, overTwo := l.steps(1), l.steps(2)
 	slices.Sort(overOne)
@@ -133,7 +133,7 @@ func (l *levels) steps(over int) []float64 {
 	return steps
 }
 
-// find returns the change points whose p-value is at most sure.
+// find returns the change points whose p-value is at most `sure`.
 func (l *levels) find(sure float64) []Change {
 	if len(l.values) < 2*shortestLevel {
 		return nil
@@ -271,8 +271,9 @@ func (l *levels) test(from, at, to int) tested {
 }
 
 // level returns the mean and the sum of squared deviations of sorted values, after
-// clamping outliers around the median. For an even count it takes the median closest to
-// the other segment, so that two outliers among four values do not form a new level.
+// clamping outliers around the median. If the count is even, the median is taken as the
+// point between the two middle values that is closest to the other segment, so that two
+// outliers among four values do not form a new level.
 func (l *levels) level(sorted []float64, other float64) (mean, squares float64) {
 	lower, upper := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
 	middle, most := min(max(other, lower), upper), great*l.step

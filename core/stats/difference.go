@@ -21,39 +21,41 @@ type Difference struct {
 	Effect     float64 // relative change from A to B: 0.1 is 10% more; NaN if a group is empty
 	Low, High  float64 // confidence interval, which contains Effect (95% unless set by CompareAt); infinite with too few repeats
 	P          float64 // two-sided p-value; NaN if a group is empty
-	Enough     bool    // there are enough repeats to reach the significance level
-	Needed     int     // minimum number of blocks, or of values per group, for Enough
-	Spread     float64 // spread of the blocks' log-ratios, or of each group's logarithms; NaN with fewer than two
+	Enough     bool    // whether there are enough repeats to reach the significance level
+	Needed     int     // minimum number of blocks, or of values per group, for the Enough field to be true
+	Spread     float64 // spread of the blocks' log-ratios, or of each group's logarithms; NaN with fewer than two values
 	Detectable float64 // minimum detectable effect at 80% power; NaN if unknown
 
 	level   float64 // significance level
-	noise   float64 // Spread, or more if the interval implies more
+	noise   float64 // the Spread field, raised if the interval implies a larger spread
 	student bool    // the test is the paired t-test
 	linear  bool    // the spread is a fraction of A's median, not a logarithm
 }
 
 // Compare compares group b with the baseline a.
 //
-// If the groups share most blocks of the smaller one, and at least four, it compares
-// within these blocks, so that drift between blocks cancels. Each block gives the
-// logarithm of B over A; several values of one group count as their mean logarithm. Other
-// blocks are ignored. Up to 11 blocks get the paired t-test, and the effect is the
-// geometric mean of the ratios. More get the signed-rank test (Wilcoxon 1945), which
-// resists outliers, and the effect is the Hodges-Lehmann (1963) estimate with its exact
-// confidence interval.
+// If the groups share at least four blocks, and these are most of the smaller group's
+// blocks, Compare compares within the shared blocks, so that drift between blocks cancels.
+// Other blocks are ignored. Each shared block gives the logarithm of the ratio B/A. If a
+// group has several values in a block, the mean of their logarithms is used. With up to 11
+// blocks, Compare uses the paired t-test, and the effect is the geometric mean of the
+// ratios. With more blocks, it uses the signed-rank test (Wilcoxon 1945), which resists
+// outliers, and the effect is the Hodges-Lehmann (1963) estimate with its exact confidence
+// interval.
 //
-// Otherwise the groups are independent. As in benchstat, P comes from the Mann-Whitney
-// (1947) test and the effect is the ratio of the medians. The interval is the
-// Hodges-Lehmann interval on logarithms, widened if necessary to contain the effect.
+// Otherwise the groups are treated as independent. As in benchstat, the p-value comes from
+// the Mann-Whitney (1947) test and the effect is the ratio of the medians. The interval is
+// the Hodges-Lehmann interval on logarithms, widened if necessary to contain the effect.
 //
 // If any value is zero or negative, absolute differences replace logarithms, and the
-// effect and interval are fractions of A's median. No difference then gives 0, and any
-// change from a median of zero is infinite.
+// effect and interval are fractions of A's median. If that median is zero, the effect is 0
+// when the groups do not differ, and infinite otherwise.
 func Compare(a, b []Value) Difference { return CompareAt(a, b, alpha) }
 
 const alpha = 1 - Confidence // default significance level
 
-// CompareAt is Compare at another significance level. The interval is at one minus the level.
+// CompareAt is like [Compare], at the given significance level. The confidence level of
+// the interval is 1-level.
 func CompareAt(a, b []Value, level float64) Difference {
 	a, b = measured(a), measured(b)
 	s := scaleOf(a, b)
@@ -68,10 +70,10 @@ func CompareAt(a, b []Value, level float64) Difference {
 	return s.apart(numbers(a), numbers(b), level)
 }
 
-// CompareAbsolute compares values that are often zero, such as error rates. The effect and its
-// interval are B minus A, in the unit of the values. It always uses the rank-sum test and
-// ignores blocks: such values are too skewed for the paired t-test, in which one very bad run
-// would hide that all the others are bad too.
+// CompareAbsolute compares values that are often zero, such as error rates. The effect and
+// its interval are B minus A, in the unit of the values. It always uses the rank-sum test
+// and ignores blocks, because such values are too skewed for the paired t-test. In that
+// test, one very bad run would hide the fact that all the other runs are bad too.
 func CompareAbsolute(a, b []Value, level float64) Difference {
 	return scale{base: 1}.apart(numbers(measured(a)), numbers(measured(b)), level)
 }
@@ -96,9 +98,9 @@ func compareRanks(a, b []Value, level float64) Difference {
 	return s.apart(numbers(a), numbers(b), level)
 }
 
-// At re-evaluates Enough, Needed and Detectable at another significance level, such as one
-// corrected for multiple comparisons. The interval is unchanged; use CompareAt to
-// recompute it.
+// At recomputes the fields Enough, Needed and Detectable at another significance level,
+// such as a level corrected for multiple comparisons. The interval is unchanged; use
+// [CompareAt] to recompute it.
 func (d Difference) At(level float64) Difference {
 	d.level = level
 	m := d.model(d.A, d.B)
@@ -123,9 +125,9 @@ func (d Difference) leastP(n int) float64 {
 }
 
 // DetectableWith returns the minimum detectable effect at 80% power with n blocks, or n
-// values per group, assuming the observed spread. The smaller it is, the less a
-// non-significant result can hide. It is NaN if n is too small for a verdict or the spread
-// is unknown.
+// values per group, assuming the observed spread. A non-significant result may hide a real
+// effect up to about this size. DetectableWith returns NaN if n is too small for a verdict
+// or the spread is unknown.
 func (d Difference) DetectableWith(n int) float64 { return d.detectable(d.model(n, n)) }
 
 // Known reports whether the confidence interval is finite.
@@ -191,9 +193,9 @@ func (s scale) apart(a, b []float64, level float64) Difference {
 	return s.spreading(d, m, a, b).At(level)
 }
 
-// spreading sets the spread from sorted values. The rank-based interval reacts to outliers
-// more than the spread does, so the noise is raised until the detectable effect is at
-// least half the interval's width.
+// spreading computes the spread from sorted values. The rank-based interval reacts to
+// outliers more than the spread does, so the noise estimate is raised until the detectable
+// effect is at least half the interval's width.
 func (s scale) spreading(d Difference, m model, groups ...[]float64) Difference {
 	d.linear = !s.logarithmic
 	d.Spread = rawSpread(groups...) / m.spread

@@ -13,16 +13,18 @@ import (
 // Confidence is the default confidence level.
 const Confidence = 0.95
 
-// Enough is the number of repeats needed for a confidence interval at that level. With
-// Fewest repeats the interval is their range, whose lower confidence (RangeConfidence) is
-// shown with a warning. With fewer there is no interval.
+// Enough is the number of repeats needed for a confidence interval at the level
+// [Confidence]. With exactly [Fewest] repeats, the interval is the range of the values.
+// That interval has a lower confidence level, [RangeConfidence], and is shown with a
+// warning. With fewer repeats there is no interval.
 const (
 	Enough = 6
 	Fewest = 5
 )
 
-// RangeConfidence is the probability that the range of Fewest values contains the median,
-// that is, that they do not all fall on one side of it.
+// RangeConfidence is the probability that the range of a sample of size [Fewest] contains
+// the true median. This is the probability that the values do not all fall on one side of
+// the median.
 var RangeConfidence = 1 - math.Pow(2, 1-Fewest)
 
 // Estimate is the median of repeats with its confidence interval.

@@ -26,16 +26,16 @@ type Rate struct {
 }
 
 // FalseAlarms runs an A/A test. It orders the repeats of one configuration by block,
-// splits them into two groups in many ways, and counts the splits that differ at the 0.05
-// level.
+// splits them into two groups in many ways, and counts the splits whose groups differ at
+// the 0.05 level.
 //
-// Interleaved uses the given number of splits, each of which assigns neighbouring repeats
-// randomly to opposite groups. It should stay at 5% even if the machine drifts. Apart
-// compares every six consecutive repeats with the next six, which shows how often drift is
-// mistaken for a difference. These windows overlap, so the confidence interval counts only
-// the non-overlapping ones.
+// [Alarms.Interleaved] is computed from the given number of splits, each of which assigns
+// neighbouring repeats randomly to opposite groups. This rate should stay at 5% even if
+// the machine drifts. [Alarms.Apart] compares every six consecutive repeats with the next
+// six, which shows how often drift is mistaken for a difference. These windows overlap, so
+// the confidence interval counts only the non-overlapping windows.
 //
-// With fewer than 12 repeats, both rates have no trials.
+// With fewer than 12 repeats, neither rate has any trials.
 func FalseAlarms(repeats []Value, splits int) Alarms {
 	values := measured(repeats)
 	slices.SortStableFunc(values, func(a, b Value) int { return cmp.Compare(a.Block, b.Block) })

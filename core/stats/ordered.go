@@ -2,9 +2,9 @@ package stats
 
 import "math"
 
-// ordered is an implicit set of numbers, defined by a function that counts those at or
-// below a threshold. It finds order statistics without listing the set: a thousand values
-// have half a million pairwise averages.
+// ordered is an implicit set of numbers, defined by a function that counts the numbers at
+// or below a threshold. It finds order statistics without listing the set, which can be
+// large: a thousand values have half a million pairwise averages.
 type ordered struct {
 	n         int
 	low, high float64 // bounds of the set
@@ -34,7 +34,8 @@ func (o ordered) median() float64 {
 	return lower/2 + o.at(o.n/2+1)/2
 }
 
-// position maps a float64 to a uint64 with the same ordering. number is its inverse.
+// position maps a float64 to a uint64 with the same ordering. The function [number] is its
+// inverse.
 func position(v float64) uint64 {
 	bits := math.Float64bits(v)
 	if v < 0 {

@@ -132,13 +132,13 @@ func (d design) model(computed func() model) model {
 
 const (
 	mostSimulated = 20   // larger samples use an approximation
-	simulations   = 2000 // per sample size, which gives the shift to within 2%
+	simulations   = 2000 // number of simulations per sample size; enough to estimate the shift to within 2%
 )
 
-// many fills in the model for large samples. variance is that of the estimated shift. The
-// detectable shift is the t-test's, adjusted by the efficiency of rank tests under normal
-// noise, 3/π (Hodges and Lehmann 1956). The median distance has a small-sample correction
-// that matches the simulations.
+// many fills in the model for large samples. `variance` is the variance of the estimated
+// shift. The detectable shift is that of the t-test, adjusted by the efficiency of rank
+// tests under normal noise, 3/π (Hodges and Lehmann 1956). The median distance has a
+// small-sample correction that matches the simulations.
 func (m model) many(values, groups int, level, variance float64) model {
 	freedom := float64(values - groups)
 	m.shift = (student(freedom, 1-level/2) + student(freedom, Power)) * math.Sqrt(math.Pi/3*variance)
@@ -148,7 +148,7 @@ func (m model) many(values, groups int, level, variance float64) model {
 
 // simulated fills in the model by simulation. A shift is detected if the lower bound of
 // its interval is above zero. The minimum detectable shift is therefore the 80th
-// percentile of how far that bound lies below the true value, and needs no search.
+// percentile of the distance from that bound up to the true value, so no search is needed.
 func (m model) simulated(a, b int, shifts func(groups [][]float64) ordered) model {
 	noise := rand.New(rand.NewPCG(uint64(a), uint64(b)))
 	groups, ends := [][]float64{make([]float64, a), make([]float64, b)}, make([]float64, simulations)

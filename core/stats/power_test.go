@@ -7,8 +7,8 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// With six blocks a shift is significant only if all six log-ratios have its sign, so the
-// power has a closed form.
+// With six blocks, a shift is significant only if all six log-ratios have the same sign as
+// the shift, so the power has a closed form.
 func TestSixBlocksHaveAClosedForm(t *testing.T) {
 	want := moremath.StdNormal.InvCDF(math.Pow(0.8, 1./6))
 	if got := blocksModel(6, alpha).shift; !near(got, want, 0.015) {

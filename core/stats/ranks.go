@@ -54,8 +54,8 @@ func exactP(ranks []int) []float64 {
 	return p
 }
 
-// normalP returns the two-sided p-value of a normal statistic at distance off from its
-// mean.
+// normalP returns the two-sided p-value of a normal statistic that lies at the distance
+// `off` from its mean.
 func normalP(off, deviation float64) float64 {
 	return math.Erfc(max(0, off) / deviation / math.Sqrt2)
 }
@@ -144,8 +144,9 @@ func tied(a, b []float64) bool {
 	return len(slices.Compact(all)) < len(a)+len(b)
 }
 
-// tiedRankSum returns the exact two-sided p-value by counting the ways to draw group a
-// from all values that give a rank sum at least as extreme. Ties get their mean rank.
+// tiedRankSum returns the exact two-sided p-value. Of all the ways to draw group a from
+// the pooled values, it counts those whose rank sum is at least as extreme as the observed
+// sum. Ties get their mean rank.
 func tiedRankSum(a, b []float64) float64 {
 	all := slices.Concat(a, b)
 	slices.Sort(all)
@@ -213,7 +214,7 @@ func rankSumCut(a, b int, tail float64) int {
 }
 
 // normalCut returns the largest integer whose lower tail probability under a normal
-// distribution is at most tail, with a continuity correction.
+// distribution is at most `tail`, with a continuity correction.
 func normalCut(mean, deviation, tail float64) int {
 	return max(-1, int(math.Floor(mean+deviation*moremath.StdNormal.InvCDF(tail)-0.5)))
 }

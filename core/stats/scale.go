@@ -56,8 +56,8 @@ func (s scale) share(shift float64) float64 {
 	}
 }
 
-// interval returns the range of the shifts, as relative changes, after dropping cut of
-// them at each end.
+// interval returns the range of the shifts, as relative changes, after dropping `cut`
+// shifts at each end.
 func (s scale) interval(shifts ordered, cut int) (low, high float64) {
 	if cut < 0 {
 		return math.Inf(-1), math.Inf(1)

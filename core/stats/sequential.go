@@ -69,7 +69,7 @@ func levelOf(at []int) float64 {
 	slices.Sort(least)
 	within := int((alpha - 3*math.Sqrt(alpha*(1-alpha)/paths)) * paths)
 	for within > 0 && least[within-1] == least[within] {
-		within-- // a level includes either all equal p-values or none
+		within-- // equal p-values must fall on the same side of the level
 	}
 	if within == 0 {
 		return 0
@@ -77,8 +77,8 @@ func levelOf(at []int) float64 {
 	return least[within-1]
 }
 
-// leastPs simulates many comparisons with no true difference, and returns the smallest
-// p-value over all looks for each.
+// leastPs simulates many comparisons with no true difference. For each comparison, it
+// returns the smallest p-value of any look.
 func leastPs(at []int) []float64 {
 	noise := rand.New(rand.NewPCG(1977, 1984))
 	ps := make([]func(sum int) float64, len(at))

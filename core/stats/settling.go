@@ -16,13 +16,13 @@ type Settling struct {
 	Mean  float64 // mean of the whole series
 }
 
-// Settle finds where a series reaches steady state: at the start of the trailing segments
-// that are all within 5% of the last one. A series without change points is steady from
-// the start.
+// Settle finds where a series reaches steady state. This is the earliest segment boundary
+// after which every segment is within 5% of the last segment. A series without change
+// points is steady from the start.
 func Settle(series []float64) Settling {
 	s := Settling{Mean: moremath.Mean(series)}
 	levels := newLevels(series)
-	levels.dependence = 1 // do not discount autocorrelation: the trend to detect looks like it
+	levels.dependence = 1 // do not correct for autocorrelation, because a warm-up trend looks like autocorrelation
 	changes := levels.find(1 - Confidence)
 	for i := len(changes) - 1; i >= 0; i-- {
 		if last := changes[len(changes)-1].After; math.Abs(changes[i].Before-last) > alike*math.Abs(last) {

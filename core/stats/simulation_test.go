@@ -10,8 +10,8 @@ import (
 // longForm reports whether simulations run at the full size used for docs/statistics.md.
 func longForm() bool { return os.Getenv("STATS_TEST_LONG") != "" }
 
-// trialsOf returns the number of trials of a seeded simulation: long if STATS_TEST_LONG is
-// set, as by `make endure`, and a quarter of that otherwise.
+// trialsOf returns the number of trials for a seeded simulation. It returns `long` if
+// STATS_TEST_LONG is set, as `make endure` does, and a quarter of `long` otherwise.
 func trialsOf(long int) int {
 	if longForm() {
 		return long

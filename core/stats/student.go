@@ -7,7 +7,7 @@ import (
 )
 
 // The minimum numbers of blocks for the paired t-test and for the signed-rank test. Below
-// fewestRanked the signed-rank test is too coarse: with six blocks its interval is the
+// [fewestRanked], the signed-rank test is too coarse: with six blocks its interval is the
 // whole range of the ratios, and its p-value is never below 0.031.
 const (
 	fewestPaired = 4
@@ -31,9 +31,10 @@ func (s scale) pairedT(shifts []float64, level float64) Difference {
 	return s.spreading(d, m, shifts).At(level)
 }
 
-// pairedFreedom returns the degrees of freedom of n blocks: one fewer than in the textbook.
-// On a drifting machine the ratio depends on which side ran first, so the log-ratios have two
-// modes. With n-1 degrees of freedom, six such blocks give about 6 % false differences.
+// pairedFreedom returns the degrees of freedom for n blocks: n-2 rather than the textbook
+// n-1. On a drifting machine the ratio depends on which side ran first, so the log-ratios
+// have two modes. With n-1 degrees of freedom, six such blocks give a false positive rate
+// of about 6 %.
 func pairedFreedom(n int) int { return max(1, n-2) }
 
 // studentP returns the two-sided p of a t statistic.

@@ -23,8 +23,9 @@ func ParseMargin(text string) (float64, error) {
 	return 0, fmt.Errorf("%q is not a percentage above 0 and below 100, such as 5%%", text)
 }
 
-// Decide reads the verdict from the interval alone, so that the two cannot disagree:
-// Different if it excludes zero, otherwise Equal if it lies within the margin.
+// Decide derives the decision from the interval alone, so that the decision and the
+// interval cannot disagree. It returns [Different] if the interval excludes zero, and
+// otherwise [Equal] if the interval lies within the margin.
 func (d Difference) Decide(margin float64) Decision {
 	switch {
 	case d.Low > 0 || d.High < 0:
@@ -50,8 +51,9 @@ func (d Difference) Test() string {
 const MostRepeats = 1000
 
 // RepeatsToDecide estimates the total number of repeats with which an undecided interval
-// would exclude zero or fit within the margin, if the effect and the noise stay as measured.
-// It returns MostRepeats+1 if that takes more than MostRepeats, and 0 if there is no estimate.
+// would exclude zero or fit within the margin, if the effect and the noise stay as
+// measured. It returns MostRepeats+1 if more than [MostRepeats] repeats are needed, and 0
+// if there is no estimate.
 func (d Difference) RepeatsToDecide(margin float64) int {
 	have := min(d.A, d.B)
 	if !d.Enough {
@@ -80,9 +82,10 @@ func (d Difference) RepeatsToDecide(margin float64) int {
 	})
 }
 
-// FamilyLevel returns the significance level for a family of tests: exactly those that Adjust
-// finds significant have a p at or below it. Intervals at one minus this level therefore
-// exclude zero for the same tests (Benjamini and Yekutieli 2005). NaN is not counted.
+// FamilyLevel returns the significance level for a family of tests. A test's p-value is at
+// or below this level exactly when [Adjust] finds the test significant. Intervals with a
+// confidence of one minus this level therefore exclude zero for the same tests (Benjamini
+// and Yekutieli 2005). NaN values are ignored.
 func FamilyLevel(p []float64) float64 {
 	tests, significant := 0, 0
 	for _, adjusted := range Adjust(p) {

@@ -142,8 +142,8 @@ func (m simulatedMachine) rate(trials, ops int, factor float64, decision Decisio
 	return float64(count) / float64(trials)
 }
 
-// An experiment has a false verdict if identical sides differ in any operation, or if sides
-// that differ by the margin are equivalent in any.
+// An experiment has a false verdict if identical sides are judged different in any
+// operation, or if sides that differ by the margin are judged equivalent in any operation.
 func TestFalseVerdictsWithSixBlocks(t *testing.T) {
 	trials := 1500
 	if longForm() {

@@ -9,7 +9,8 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// TestASaturatedOpenLoopIsMarked has one store fall behind at the highest offered rate.
+// TestASaturatedOpenLoopIsMarked simulates one store that falls behind at the highest
+// offered rate.
 func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 	saturating := func(records []record) []record {
 		for i, r := range records {

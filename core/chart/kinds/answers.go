@@ -90,7 +90,7 @@ func withMetrics(l *comparison.Workload, list string) (*comparison.Workload, err
 	return &chosen, nil
 }
 
-// scaleOf returns the y axis for a metric. Durations get a logarithmic one.
+// scaleOf returns the y axis for a metric. Durations get a logarithmic axis.
 func scaleOf(f workload.Figure) chart.Scale {
 	switch metric.Of(f).Unit {
 	case metric.Nanoseconds:
@@ -133,8 +133,8 @@ func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.E
 	return e
 }
 
-// label returns a metric's axis label. It names a rate search's latency target, and calls
-// open-loop throughput "achieved".
+// label returns a metric's axis label. For a rate search, the label includes the latency
+// target. In an open loop, throughput is labelled "achieved".
 func label(l *comparison.Workload, of workload.Figure) string {
 	switch {
 	case of == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):

@@ -30,8 +30,8 @@ var loads = map[string]string{
 	"per thread": defined("{name: load, mix: {set: 1}, rate: 100, for: 1s, watchers: 5}], answers: {figures: [throughput-per-thread, max]}"),
 }
 
-// recordsOf returns six runs of a workload for each of two stores and three rates. ops is the
-// operation count of each run.
+// recordsOf returns six runs of a workload for each of two stores and three rates. `ops`
+// is the operation count of each run.
 func recordsOf(load string, rate float64, ops int64, of ...string) []record {
 	var out []record
 	for s, store := range []string{"etcd", "zookeeper"} {

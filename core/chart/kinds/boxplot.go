@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// boxplot shows the spread of each series' repeats in the workload's primary metrics. If the
-// only one is throughput per thread, it adds p99.
+// boxplot shows the spread of each series' repeats in the workload's primary metrics. If
+// the only primary metric is throughput per thread, it also shows p99 latency.
 func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("Spread of the repeats", "each repeat is a point", l)
 	f.Series = legend(l)

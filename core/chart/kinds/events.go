@@ -16,13 +16,13 @@ import (
 // mostEvents is the maximum number of event lines that a chart can show legibly.
 const mostEvents = 24
 
-// nearlyOne is the fraction of a run's duration within which events count as simultaneous,
-// because their lines would merge.
+// nearlyOne is a fraction of a run's duration. Events that are closer together than this
+// count as simultaneous, because their lines would merge.
 const nearlyOne = 0.01
 
 // happening is a group of similar, nearly simultaneous events.
 type happening struct {
-	at    time.Duration // the time of the first
+	at    time.Duration // the time of the first event
 	label string
 }
 
@@ -74,8 +74,8 @@ func (t timed) moments() [][]measured.Event {
 // injected is the event kind that represents a fault.
 const injected = "fault"
 
-// happenings merges simultaneous events of the same kind. Faults and node events come first
-// because they cause the others, and session events come last.
+// happenings merges simultaneous events of the same kind. Faults and node events come
+// first because they cause the other events. Session events come last.
 func happenings(events []measured.Event) []happening {
 	var faults, nodes, others, sessions []happening
 	names, met := map[string][]string{}, map[string]int{} // node names and event counts, by kind

@@ -9,8 +9,8 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
-// TestSimultaneousEventsAreMerged simulates a leader's death. Session events are listed after it
-// as consequences, even though they were recorded first.
+// TestSimultaneousEventsAreMerged simulates a leader's death. Session events are
+// consequences of the death and are listed after it, even though they were recorded first.
 func TestSimultaneousEventsAreMerged(t *testing.T) {
 	event := func(ms int, kind, node string) measured.Event {
 		return measured.Event{At: time.Duration(ms) * time.Millisecond, Kind: kind, Node: node}

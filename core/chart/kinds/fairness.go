@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// fairness shows, for each operation, each thread's successful operations relative to an equal
-// share, and each thread's p99 latency.
+// fairness shows two things for each operation: each thread's successful operations
+// relative to an equal share, and each thread's p99 latency.
 func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	l, alone := sharing(l)
 	axis := &chart.Axis{Low: -0.5}
@@ -94,8 +94,8 @@ const mostPlaces = 50
 // byThread holds a series' per-thread results, as medians over its runs.
 type byThread struct{ share, p99 []chart.Point }
 
-// threadsOf computes a series' per-thread points. shift offsets them horizontally, so that equal
-// values of different series do not hide each other.
+// threadsOf computes a series' per-thread points. `shift` offsets the points horizontally,
+// so that equal values of different series do not hide each other.
 func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part, shift float64) byThread {
 	var shares, p99s [][]float64 // by thread, and then by run
 	for _, totals := range totalsOf(l, s, of) {

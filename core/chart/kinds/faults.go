@@ -29,8 +29,8 @@ func withFaults(l *comparison.Workload) error {
 
 const withoutWrites = "outage: the longest time without an acknowledged write"
 
-// costsOfFaults are the durations that the outage chart shows. Each function also returns the
-// number of faults for which the duration never ended.
+// costsOfFaults lists the durations that the outage chart shows. Each entry's function
+// also returns the number of faults for which the duration never ended.
 var costsOfFaults = []struct {
 	name string
 	of   func(*comparison.Fault) (e stats.Estimate, endless int)
@@ -174,8 +174,8 @@ const shortest = 10e6
 
 func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 
-// ofOthers cites the sources of the published election times. They apply only to runs that kill
-// the leader.
+// ofOthers cites the sources of the published election times. These times apply only to
+// runs that kill the leader.
 func ofOthers(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(l.Faults, killsLeaders) {
 		return f, errkind.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")

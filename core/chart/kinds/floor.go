@@ -19,10 +19,10 @@ import (
 // ErrFloor marks errors for runs that have no measured fsync time.
 var ErrFloor = errors.New("floor")
 
-// withFloor adds the machine's fsync time to latency panels, and reports each durable series'
-// median latency as a multiple of it. A write that is on a majority's disks when acknowledged
-// takes at least one fsync. With several nodes it also takes a round trip, which is not
-// measured.
+// withFloor adds the machine's fsync time to latency panels, and reports each durable
+// series' median latency as a multiple of that time. If a store acknowledges a write only
+// once a majority of nodes have it on disk, the write takes at least one fsync. With
+// several nodes the write also takes a round trip, which is not measured.
 func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) (chart.Figure, error) {
 	fsync := fsyncOf(l.Runs)
 	if fsync == 0 {

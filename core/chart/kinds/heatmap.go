@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// heatmap shows latency over time. Each series has a panel that counts the operations of all its
-// runs by end time and latency.
+// heatmap shows latency over time. Each series has one panel, which counts the operations
+// of all the series' runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Latency over time", "successful operations by end time, latency "+measuredFrom(l, l.Parts), l)
 	f.XLabel = "time since load start"

@@ -21,10 +21,10 @@ import (
 // ErrHistory marks errors for a key that a history cannot be drawn over.
 var ErrHistory = errors.New("history over")
 
-// history shows a workload's primary metrics over time, with change points. It has one point per
-// experiment or date of imported results, or one per run if there is only one of those.
-// Options.Over may name a label or another key to use instead of time. Its values are ordered by
-// when they were first measured.
+// history shows a workload's primary metrics over time, with change points. It draws one
+// point per experiment, or per date for imported results. If that gives only one point, it
+// draws one point per run. [Options.Over] may name a label or another key to use instead
+// of time. That key's values are ordered by when they were first measured.
 func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	key, err := recalled(l.Runs, o.Over)
 	if err != nil {
@@ -103,14 +103,16 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// coverage tracks where a history has too few values to show a change. A series that became too
-// slow for a percentile, or whose runs all fail, must not read as unchanged.
+// coverage tracks where a history has too few values to show a change. A series must not
+// appear unchanged if it became too slow to estimate a percentile, or if all its runs
+// failed.
 type coverage struct {
 	searched int // lines with enough points to find a change
 	gaps     []string
 }
 
-// add checks one line. rows holds its series' rows at each x position.
+// add checks one line of the chart. `rows` holds the rows of the line's series at each x
+// position.
 func (c *coverage) add(line string, values []stats.Estimate, rows [][]*comparison.Row, moments []moment) {
 	points, lacking, last := 0, 0, -1
 	for j, e := range values {
@@ -143,7 +145,7 @@ func (c *coverage) lines() []string {
 	return c.gaps
 }
 
-// isTime reports whether the points of a history over a key are named by their time.
+// isTime reports whether a history over this key labels its points with their time.
 func isTime(key string) bool {
 	return key == comparison.Occasion || key == "experiment" || key == "run"
 }
@@ -168,8 +170,9 @@ func recalled(runs []*comparison.Run, over string) (string, error) {
 	return "", hint.With(hint.LabelRuns, errkind.Errorf(ErrHistory, "cannot plot over %s: no selected run has such a label or key", over))
 }
 
-// recurring stops splitting lines by labels and versions that change only along the x axis, such
-// as a nightly build number. They would make each point a separate series.
+// recurring keeps a line from being split by labels and versions that change only along
+// the x axis, such as a nightly build number. Splitting by such a key would make each
+// point a separate series.
 func recurring(over lines, runs []*comparison.Run) lines {
 	if over.key == "run" {
 		return over
@@ -192,7 +195,7 @@ type moment struct {
 	first time.Time
 }
 
-// momentsOf returns the values of a key, ordered by the first run of each.
+// momentsOf returns the values of a key, ordered by the first run that has each value.
 func momentsOf(runs []*comparison.Run, key string) []moment {
 	var moments []moment
 	unset := false

@@ -29,7 +29,7 @@ type Kind struct {
 	fits  func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
 	make  func(*comparison.Workload, Options) (chart.Figure, error)
 
-	ofAnswers bool // it shows the workload's `answers`, which Options.Metric replaces
+	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 }
 
 // Make builds the figure for a workload. It fills in the provenance except for Program and
@@ -65,7 +65,7 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Provenance = chart.Provenance{Kind: k.Name, Options: o.given(), Workload: l.Ref(), SHA256: l.SHA256}
 	for _, run := range l.Runs {
-		if run.UID != "" { // every archived run has one
+		if run.UID != "" { // every archived run has a UID
 			f.Provenance.Runs = append(f.Provenance.Runs, run.UID)
 		}
 	}
@@ -87,7 +87,7 @@ func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *comparison.
 	return l.Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
 }
 
-// Input is a type of data that a kind needs. Inputs that it does not list are not read.
+// Input is a type of data that a kind needs. Only the inputs that a kind lists are read.
 type Input string
 
 // The inputs. Counts and throughput are read for all kinds.
@@ -113,8 +113,9 @@ type Options struct {
 	Margin    string // a verdict's equivalence margin, such as 5%; empty means the default
 	Published bool   // add published results
 	Floor     bool   // add the machine's fsync time
-	// Metric is a comma-separated list of metrics. They replace the workload's `answers`, or are
-	// added to a verdict. The comparison must have been read with the same list in Needs.Metrics.
+	// Metric is a comma-separated list of metrics. In a verdict chart they are shown in
+	// addition to the default metrics. In other charts they replace the workload's
+	// `answers`. The comparison must have been read with the same list in Needs.Metrics.
 	Metric string
 }
 
@@ -191,8 +192,8 @@ func Find(name string) (Kind, bool) {
 	return Kind{}, false
 }
 
-// NeedsOf returns the data that a comparison must read for the given kinds. Workloads are merged
-// only if every kind asks for it.
+// NeedsOf returns the data that a comparison must read for the given kinds. Workloads are
+// merged only if every kind lists the input [Alike].
 func NeedsOf(some ...Kind) comparison.Needs {
 	ofAll := func(input Input) bool {
 		return !slices.ContainsFunc(some, func(k Kind) bool { return !slices.Contains(k.Needs, input) })
@@ -206,9 +207,9 @@ func NeedsOf(some ...Kind) comparison.Needs {
 	return needs
 }
 
-// Fitting returns the default chart for a workload, with its options. In order of preference it
-// shows fault impact, the one swept parameter, the thread count if that varies, or bars of the
-// primary metrics.
+// Fitting returns the default chart for a workload, with its options. It picks the first
+// of these that applies: fault impact, a sweep of the only parameter that varies, scaling
+// with the thread count, or bars of the primary metrics.
 func Fitting(l *comparison.Workload) (Kind, Options) {
 	var swept []string
 	for _, key := range l.Keys {
@@ -246,8 +247,8 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// threads shows how each operation's throughput scales with the thread count: per thread above,
-// and in total below.
+// threads shows how each operation's throughput scales with the thread count. The upper
+// panels show throughput per thread, and the lower panels show total throughput.
 func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("Throughput over threads", "per thread (top) and in total (bottom)", l)
 	over := along(l, "threads")

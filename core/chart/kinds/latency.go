@@ -14,7 +14,7 @@ import (
 // percentiles are the x positions of a latency chart.
 var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 
-// latency shows the percentiles of successful operations, a panel for each
+// latency shows the latency percentiles of successful operations, with a panel for each
 // operation.
 func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 	var places []string
@@ -55,8 +55,8 @@ func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// measuredFrom describes the start and end points of the parts' latencies. They depend on the
-// operation and on whether the load is an open or a closed loop.
+// measuredFrom describes when the latency measurement of the parts starts and ends. This
+// depends on the operation, and on whether the load is an open or a closed loop.
 func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 	const answered, due = "from request to reply", "from intended start to reply"
 	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
@@ -76,7 +76,7 @@ func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 			kinds = append(kinds, k)
 		}
 	}
-	if slices.Contains(kinds, kind{from: due}) { // in a closed loop the intended start is the request, so one phrase covers both
+	if slices.Contains(kinds, kind{from: due}) { // in a closed loop the intended start is when the request is sent, so one phrase covers both loops
 		kinds = slices.DeleteFunc(kinds, func(k kind) bool { return k.from == answered })
 	}
 	slices.SortStableFunc(kinds, func(a, b kind) int { return strings.Compare(a.op, b.op) })

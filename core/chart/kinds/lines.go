@@ -33,8 +33,8 @@ func (ls lines) legend() []chart.Series {
 	return names
 }
 
-// each applies of to every series of the workload, and arranges the results by line and then by
-// x position.
+// each calls the function `of` for every series of the workload, and arranges the results
+// by line and then by x position.
 func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T) [][]T {
 	placed := make([][]T, len(ls.series))
 	for i := range placed {

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// missing lists the results that no series has, grouped by reason.
+// missing lists the results that are absent from every series, grouped by reason.
 type missing struct {
 	few       []string // too few samples for a percentile
 	failed    []string // no operation succeeded
@@ -20,8 +20,8 @@ type missing struct {
 	absent    []string // for any other reason
 }
 
-// add records that no series has a metric for a part. It skips searches that found no rate,
-// which have their own warning.
+// add records that a metric is absent from every series for one part. It skips searches
+// that found no rate, which have their own warning.
 func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.Part) {
 	name, group := called(f)+" of "+of.Name, metric.Of(f).Group
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
@@ -92,7 +92,7 @@ func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 		}
 	}
 	var lines []string
-	if len(failed) > 0 && len(failed) < len(all) { // if all failed, the warnings already report it
+	if len(failed) > 0 && len(failed) < len(all) { // if all series failed, the warnings already say so
 		lines = append(lines, "no operation succeeded in any run of "+strings.Join(failed, "; "))
 	}
 	if len(others) > 0 {
@@ -101,7 +101,8 @@ func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 	return lines
 }
 
-// wordIndex lists the names of series under each of their words. The empty word lists all.
+// wordIndex maps each word to the series names that contain it. The empty word maps to all
+// names.
 type wordIndex map[string][][]string
 
 // succeededSeries indexes the series in which any operation succeeded.

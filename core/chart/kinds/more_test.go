@@ -35,7 +35,7 @@ func mustMake(t *testing.T, kind string, records []record, o Options) chart.Figu
 	return f
 }
 
-// only returns the records that satisfy keep.
+// only returns the records that satisfy the predicate `keep`.
 func only(records []record, keep func(record) bool) []record {
 	return slices.DeleteFunc(slices.Clone(records), func(r record) bool { return !keep(r) })
 }
@@ -59,8 +59,9 @@ func costed() []record {
 	return all
 }
 
-// nightly returns daily experiments of six repeats. etcd's sets slow down from day slower, and
-// all of zookeeper's operations speed up from day faster.
+// nightly returns daily experiments of six repeats. etcd's set operations slow down on the
+// day given by `slower`. All of ZooKeeper's operations speed up on the day given by
+// `faster`.
 func nightly(days, slower, faster int) []record {
 	var all []record
 	random := rand.New(rand.NewPCG(1, 2))
@@ -307,7 +308,7 @@ func TestVerdictChartMatchesComparison(t *testing.T) {
 		t.Fatalf("%q: %v", f.Title, f.Series)
 	}
 	d := f.Panels[0].Marks[0].(chart.Differences) // throughput
-	// etcd's latency is 1 and 3 times 200 µs, zookeeper's 2 and 4 times.
+	// etcd's latencies are 200 µs and 600 µs; ZooKeeper's are 400 µs and 800 µs.
 	for i, want := range []float64{1. / 3, 1. / 2} {
 		got := d.Estimates[i][0].Value
 		if f.Panels[0].Y.Unit == chart.Percent {

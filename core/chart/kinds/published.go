@@ -17,8 +17,9 @@ import (
 // ErrPublished marks errors for runs that are not comparable with any published result.
 var ErrPublished = errors.New("published figures")
 
-// withPublished adds published results to the throughput-per-thread panel, whose categories are
-// operations. Only results whose load matches a shipped workload are comparable.
+// withPublished adds published results to the throughput-per-thread panel, whose
+// categories are operations. A published result is comparable only if its load matches a
+// shipped workload.
 func withPublished(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
 	var known []string
 	drawn := false

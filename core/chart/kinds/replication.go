@@ -16,8 +16,8 @@ import (
 // ErrOneNumber marks errors for runs that all have the same value on the chart's x axis.
 var ErrOneNumber = errors.New("one number")
 
-// replication shows throughput and latency over the number of nodes, with a column for each
-// operation and a line for each setup.
+// replication plots throughput and latency against the number of nodes, with a column for
+// each operation and a line for each setup.
 func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
 		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))

@@ -6,7 +6,7 @@ import (
 )
 
 // level gives a common y range to the panels of each metric, treating all latencies as one
-// metric. of[i] is the metric of panels[i].
+// metric. `of[i]` is the metric of `panels[i]`.
 func level(panels []chart.Panel, of []workload.Figure) {
 	alike := map[workload.Figure][]int{}
 	for i, f := range of {

@@ -39,7 +39,8 @@ func (d load) only() load {
 	return d
 }
 
-// faultyRun returns a run with faults on two nodes, one of which lasts until the phase ends.
+// faultyRun returns a run with faults on two nodes. One of the faults lasts until the
+// phase ends.
 func faultyRun() load {
 	d := ofTwo.only()
 	d.faults = []measured.Fault{

@@ -17,12 +17,13 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// sweep shows a workload's primary metrics over a swept key: a workload parameter, the
-// round-trip time between nodes, threads or nodes. A per-phase metric gets a panel for each
-// phase. Percentiles get a panel for each operation, because they cannot be combined.
+// sweep plots a workload's primary metrics against a swept key: a workload parameter, the
+// round-trip time between nodes, the thread count or the node count. A per-phase metric
+// gets a panel for each phase. Percentiles get a panel for each operation, because the
+// percentiles of different operations cannot be combined.
 //
-// Options.Over names the key. Without it, exactly one of the other keys must vary, or else only
-// the node count.
+// [Options.Over] names the key. If it is empty, exactly one of these keys other than the
+// node count must vary. The node count is used only if none of the others varies.
 func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	key, err := swept(l.Runs, o.Over)
 	if err != nil {
@@ -78,9 +79,9 @@ type answering struct {
 	part comparison.Part
 }
 
-// shownOf chooses the metrics to show, which are normally the primary metrics. If the only one
-// is throughput per thread, total throughput and p99 latency are more informative and replace
-// it.
+// shownOf chooses the metrics to show, which are normally the primary metrics. If the only
+// primary metric is throughput per thread, it shows total throughput and p99 latency
+// instead, which are more informative.
 func shownOf(l *comparison.Workload, o Options) shown {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		s := shown{title: "Throughput", subtitle: "total of all threads, and p99 latency of each operation"}
@@ -134,7 +135,8 @@ func shownOf(l *comparison.Workload, o Options) shown {
 // mostPanels is the maximum number of panels in a row.
 const mostPanels = 4
 
-// foremost picks the most informative latencies: p50 and p99, or else the first.
+// foremost picks the most informative latency metrics: p50 and p99, or else the first in
+// the list.
 func foremost(latencies []workload.Figure) []workload.Figure {
 	chosen := slices.DeleteFunc(slices.Clone(latencies), func(f workload.Figure) bool { return f != workload.FigureP50 && f != workload.FigureP99 })
 	if len(chosen) == 0 {
@@ -185,8 +187,8 @@ var (
 	ErrOver         = errors.New("sweep over") // the requested key is unknown or does not vary
 )
 
-// nameOf returns a key's display name. A parameter drops its prefix unless it would then be
-// mistaken for another key.
+// nameOf returns a key's display name. A parameter's prefix is dropped, unless the name
+// could then be mistaken for another key.
 func nameOf(key string) string {
 	name := strings.TrimPrefix(key, selection.ParamPrefix)
 	if name == "threads" || name == "nodes" {
@@ -234,8 +236,9 @@ func axisOf(values []string, unit workload.Unit) *chart.Axis {
 	return &axis
 }
 
-// closer reports whether ascending positions would be much more crowded on a linear axis than on
-// a logarithmic one, judged by the smallest gap relative to the whole range.
+// closer reports whether ascending positions would be much more crowded on a linear axis
+// than on a logarithmic one. Crowding is measured as the smallest gap relative to the
+// whole range.
 func closer(places []float64) bool {
 	const much = 1.4
 	if len(places) < 2 || places[0] <= 0 {

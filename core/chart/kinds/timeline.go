@@ -20,8 +20,9 @@ import (
 // ErrSeveralRuns marks errors for a timeline of more than one run.
 var ErrSeveralRuns = errors.New("timeline of several runs")
 
-// oneRun rejects several runs. Their events and nodes could not be distinguished in one chart,
-// and a median would smooth away the interesting events.
+// oneRun returns an error if the workload has more than one run. The events and nodes of
+// several runs could not be distinguished in one chart, and a median would smooth away the
+// interesting events.
 func oneRun(l *comparison.Workload) error {
 	if l.Compared == 1 {
 		return nil
@@ -29,7 +30,8 @@ func oneRun(l *comparison.Workload) error {
 	return errkind.Errorf(ErrSeveralRuns, "a timeline shows one run, but %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
 }
 
-// timeline shows one run over time: the load above, and the processes' resource usage below.
+// timeline shows one run over time. The upper panels show the load, and the lower panels
+// show the processes' resource usage.
 func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	run, c := l.Runs[0], l.Details.Courses[l.Series[0]]
 	width := "second"
@@ -182,8 +184,9 @@ func percentile(percent float64) func(*comparison.Tally, float64) float64 {
 	}
 }
 
-// load returns a curve for each operation, with a gap between phases. of receives the number of
-// seconds for which the phase overlapped the column.
+// load returns a curve for each operation, with a gap between phases. The function `of`
+// computes each value, and receives the number of seconds for which the phase overlapped
+// the column.
 func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
 	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
 	for _, p := range t.runTimeline.Parts {
@@ -205,7 +208,7 @@ func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
 	return curves
 }
 
-// used returns a curve for each process, with gaps where it was not running.
+// used returns a curve for each process, with gaps where the process was not running.
 func (t timed) used(of func(measured.NodeSecond) float64) chart.Curves {
 	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
 	last := map[string]int{} // the previous second seen for each node

@@ -87,7 +87,8 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// verdictNames are the results of verdictName, in the order in which a chart counts them.
+// verdictNames lists the possible results of [verdictName], in the order in which a chart
+// lists their counts.
 var verdictNames = []string{
 	string(comparison.Better), string(comparison.Worse), string(comparison.Different), string(comparison.Equivalent),
 	string(comparison.Inconclusive), string(comparison.TooFew), string(comparison.NotTested),
@@ -140,7 +141,7 @@ type sides struct {
 	margin float64
 
 	verdicts     map[string]int
-	incomparable map[string]bool // the reasons for the verdict Different
+	incomparable map[string]bool // the reasons for the verdict comparison.Different
 	nothing      int             // the number of differences that cannot be plotted because a median is zero
 }
 
@@ -169,8 +170,8 @@ func newSides(l *comparison.Workload, d *comparison.Differences, keys []string) 
 	return s
 }
 
-// steep is the spread of ratios from which the axis becomes logarithmic, so that halving and
-// doubling are equally far from the baseline.
+// steep is the spread of ratios at which the axis becomes logarithmic. On a logarithmic
+// axis, halving and doubling are equally far from the baseline.
 const steep = 4
 
 // panel shows the differences in a metric, and counts the verdicts.
@@ -178,7 +179,7 @@ func (s *sides) panel(table comparison.Table) (panel chart.Panel, some bool) {
 	name, margin, absolute := table.Name, s.margin, table.Unit == comparison.Fraction
 	switch m := metric.Of(name); {
 	case absolute:
-		name, margin = m.Label+" in percentage points", 0 // the margin is relative
+		name, margin = m.Label+" in percentage points", 0 // the margin is relative, so it does not apply to absolute differences
 	case m.Group == metric.Resources:
 		name = m.Label
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// Record is one operation in one phase of a run. The first record with a given Run supplies the
-// run's attributes.
+// Record is one operation in one phase of a run. If several records have the same Run
+// field, the first supplies the run's attributes.
 type Record struct {
 	Run                      int64
 	Started                  time.Time
@@ -106,7 +106,8 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 	return m
 }
 
-// environment returns the ID of a record's environment, adding it to known if it is new.
+// environment returns the ID of a record's environment. A new environment is added to
+// `known`.
 func environment(known map[int64]record.Environment, r Record) int64 {
 	e := record.Environment{CPU: r.Machine, Cores: 2, Filesystem: r.Folder}
 	for id, one := range known {

@@ -50,7 +50,7 @@ func (d *Detailed) Scan(_ context.Context, run int64, takers []func(sample.Heade
 	return nil
 }
 
-// Quantiles calls take with the nearest-rank percentiles of each operation's samples.
+// Quantiles calls `take` with the nearest-rank percentiles of each operation's samples.
 func (d *Detailed) Quantiles(_ context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error {
 	for _, p := range d.InPhases {
 		if p.Warmup || !slices.Contains(ids, p.RunID) {

@@ -1,5 +1,5 @@
 // Package errkind builds errors that have a readable message and also match a sentinel
-// error, their kind, with errors.Is.
+// error in [errors.Is]. The sentinel is called the error's kind.
 package errkind
 
 import "fmt"

@@ -27,20 +27,21 @@ type Metric struct {
 	Better  string // Higher or Lower; empty if neither is better
 	Scope   Scope
 
-	Additive   bool // the values of a phase's operations add up, and `answers` show their sum
+	Additive   bool // the values of a phase's operations can be summed, and a workload's `answers` show the sum
 	Default    bool // compared by default
 	AnswerOnly bool // can be a workload's primary metric (`answers`), but is not compared on its own
 
-	Benchfmt string // its unit in Go's benchmark format; defaults to Name-Unit
+	Benchfmt string // the metric's unit in Go's benchmark format; defaults to Name-Unit
 	Exported bool   // exported in that format by default
 
-	// Columns are the columns of the archive's summaries table that Value needs. Only Counts
-	// are read unconditionally. Metrics of the group Resources get Input.Costs as well.
+	// Columns lists the columns of the archive's summaries table that Value needs. Only
+	// the columns in [Counts] are always read. Metrics in the group [Resources] also get
+	// Input.Costs.
 	Columns []string
 	// Value computes the metric for one run, and reports whether the run has a value.
 	Value func(Input) (float64, bool)
-	// OfFault replaces Value if the scope is Fault. It also reports whether the measured
-	// period, such as an outage, ended.
+	// OfFault is used instead of Value if the metric's scope is [Fault]. It also reports
+	// whether the measured period, such as an outage, ended.
 	OfFault func(record.Fault) (float64, bool)
 }
 

@@ -67,8 +67,9 @@ var registry = []Metric{
 // columnOf returns the column of summaries that holds a duration: service_p99_ns for service-p99.
 func columnOf(name string) string { return strings.ReplaceAll(name, "-", "_") + "_ns" }
 
-// latency fills in a latency metric for successful operations. percent is 0 unless the
-// statistic is a percentile, which needs at least one sample above it.
+// latency fills in a latency metric for successful operations. `percent` is 0 unless the
+// statistic is a percentile. A percentile has a value only if at least one sample lies
+// above it.
 func latency(m Metric, statistic string, percent float64, ns func(Input) int64) Metric {
 	if m.Label == "" {
 		m.Label = m.Name + " latency"

@@ -22,7 +22,7 @@ const (
 	prefix       = "benchctl-"     // prefix of all directory names
 	mark         = ".owner"        // the locked marker file
 	unfinished   = ".owner.new"    // the marker's name until it is locked
-	realPathFile = ".elsewhere"    // file in a note that holds the path of the real directory
+	realPathFile = ".elsewhere"    // in a note (see Folder.note), the file that holds the path of the real directory
 	making       = 1 * time.Minute // upper bound on the time to create a directory
 )
 
@@ -30,11 +30,12 @@ const (
 type Folder struct {
 	Path string
 	lock int     // descriptor of the marker, or 0; not an os.File, whose finalizer would release the lock
-	note *Folder // pointer in the temporary directory, if Path is outside it
+	note *Folder // a directory in the temporary directory that points to Path; nil if Path is already there
 }
 
-// Plan chooses a path in dir that starts with "benchctl-" and name, without creating it.
-// This lets the caller arrange cleanup before calling Make.
+// Plan chooses a path in `dir` without creating it, so that the caller can arrange cleanup
+// before calling [Folder.Make]. The last element of the path starts with "benchctl-"
+// followed by `name`.
 func Plan(dir, name string) (*Folder, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
@@ -56,7 +57,8 @@ func unused(dir, name string) string {
 	return filepath.Join(dir, prefix+name+"-"+rand.Text()[:10])
 }
 
-// Make creates an owned directory in dir whose name starts with "benchctl-" and name.
+// Make creates an owned directory in `dir`. The directory's name starts with "benchctl-"
+// followed by `name`.
 func Make(dir, name string) (*Folder, error) {
 	f, err := Plan(dir, name)
 	if err != nil {
@@ -65,8 +67,8 @@ func Make(dir, name string) (*Folder, error) {
 	return f, f.Make()
 }
 
-// MakeWithoutNote is Make for a directory that its users sweep themselves, such as a cache.
-// It leaves nothing in the temporary directory if the process is killed.
+// MakeWithoutNote is like [Make], for a parent directory that the caller sweeps itself,
+// such as a cache. It leaves nothing in the temporary directory if the process is killed.
 func MakeWithoutNote(dir, name string) (*Folder, error) {
 	f := &Folder{Path: unused(dir, name)}
 	return f, f.Make()
@@ -102,8 +104,8 @@ func same(a, b string) bool {
 	return errX == nil && errY == nil && os.SameFile(x, y)
 }
 
-// own creates the directory. The marker gets its final name only after it is locked, so
-// that a sweep never sees it unlocked.
+// own creates the directory. The marker file gets its final name only after it is locked,
+// so that a sweep never sees an unlocked marker.
 func (f *Folder) own() error {
 	if err := os.Mkdir(f.Path, 0o700); err != nil {
 		return err

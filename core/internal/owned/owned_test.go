@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// TestMain lets the test binary also act as an owner to be killed. It creates a directory
-// in each argument, prints the paths and waits.
+// TestMain lets the test binary also act as an owner process that tests can kill. In that
+// mode, it creates a directory under each path argument, prints the new paths and waits.
 func TestMain(m *testing.M) {
 	if os.Getenv("OWNED_TEST_OWNER") == "" {
 		os.Exit(m.Run())

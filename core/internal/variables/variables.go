@@ -1,6 +1,6 @@
-// Package variables builds the environment of plugins and servers from a few inherited
-// variables and those added explicitly. Any other variable in benchctl's environment could
-// silently change the results.
+// Package variables builds the environment of plugins and servers. The environment has
+// only a few inherited variables and any explicitly added ones, because other variables in
+// benchctl's environment could silently change the results.
 package variables
 
 import (
@@ -24,8 +24,8 @@ const locale = "LC_ALL=C.UTF-8"
 // directory. Variables that end in _HOME are treated the same way.
 var paths = []string{"HOME", "PATH", "TMPDIR"}
 
-// Make returns an environment with the Inherited variables and those named in more,
-// followed by added. Inherited paths are made absolute.
+// Make returns an environment with the variables in [Inherited] and those named in `more`,
+// followed by the variables in `added`. Inherited paths are made absolute.
 func Make(added map[string]string, more ...string) []string {
 	made := []string{locale}
 	for _, name := range slices.Concat(Inherited, more) {

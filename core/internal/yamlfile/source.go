@@ -23,8 +23,8 @@ func (f *File) decode(source []byte) {
 }
 
 // tokens returns the tokens of the file if they are within the limits. The scanner cannot
-// be stopped, so it is given growing prefixes: a file that exceeds a limit early is
-// rejected without the cost of scanning all of it.
+// be interrupted, so it is run on longer and longer prefixes of the file. A file that
+// exceeds a limit early is thus rejected without being scanned in full.
 func (f *File) tokens() token.Tokens {
 	for n := 16 << 10; ; n *= 4 {
 		tokens := scan(f.Text[:min(n, len(f.Text))])
@@ -70,7 +70,7 @@ func (f *File) checkTokens(tokens token.Tokens) {
 			items++
 		case token.SequenceEntryType, token.MappingKeyType:
 			items++
-			depth.enter(2*at.Column + 1) // a list may have the indentation of its field
+			depth.enter(2*at.Column + 1) // a list may have the same indentation as its field name
 		case token.MappingValueType:
 			fields++
 			if t.Prev == nil {

@@ -29,7 +29,7 @@ func (f *File) failSyntax(err error, tokens token.Tokens) {
 	if match := duplicate.FindStringSubmatch(reason); match != nil {
 		f.Fail(at, "field %s is already set on line %s", input.Quote(value), match[1])
 	}
-	// The parser often notices a wrong space one line before or after it.
+	// The parser often reports invalid white space one line too early or too late.
 	for _, n := range []int{at.Line, at.Line - 1, at.Line + 1} {
 		if n >= 1 && n <= len(lines) {
 			f.checkSpaces(n, lines[n-1])
@@ -120,8 +120,8 @@ func (f *File) checkBrackets(tokens token.Tokens) {
 	}
 }
 
-// invisible reports whether a character looks like a space, or like nothing, but is
-// ordinary text to YAML.
+// invisible reports whether a character looks like a space or is not displayed at all,
+// although YAML treats it as ordinary text.
 func invisible(r rune) bool { return r >= utf8.RuneSelf && unicode.In(r, unicode.Z, unicode.Cf) }
 
 func describeInvisible(r rune) string {
@@ -134,8 +134,9 @@ func describeInvisible(r rune) string {
 	return fmt.Sprintf("found an invisible character (%U): delete it", r)
 }
 
-// blameInvisible rewrites an error that quotes an invisible character of its line, because
-// the quoted name or value looks correct in an editor.
+// blameInvisible rewrites an error whose message quotes an invisible character from the
+// offending line. The original message would confuse, because the quoted name or value
+// looks correct in an editor.
 func (e *Error) blameInvisible(line string) {
 	for i, r := range []rune(line) {
 		if invisible(r) && strings.Contains(e.Msg, strings.Trim(strconv.QuoteRune(r), "'")) {

@@ -42,7 +42,7 @@ func (f *File) Boolean(e Entry) bool {
 	return node.Value
 }
 
-// Whole reads an integer between least and most.
+// Whole reads an integer between `least` and `most`.
 func (f *File) Whole(e Entry, least, most uint64) uint64 {
 	text, at := f.Scalar(e)
 	n, err := strconv.ParseUint(WithoutZeroFraction(text), 10, 64)
@@ -55,8 +55,8 @@ func (f *File) Whole(e Entry, least, most uint64) uint64 {
 	return n
 }
 
-// WithoutZeroFraction turns "10.0" into "10". It leaves "10.000" alone, which is ten
-// thousand in many countries.
+// WithoutZeroFraction turns "10.0" into "10". It leaves "10.000" unchanged, because that
+// means ten thousand in many countries.
 func WithoutZeroFraction(text string) string {
 	if whole, fraction, _ := strings.Cut(text, "."); fraction == "0" || fraction == "00" {
 		return whole

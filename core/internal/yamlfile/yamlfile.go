@@ -58,8 +58,8 @@ func oneLine(message string) string {
 	return strings.Join(strings.FieldsFunc(message, func(r rune) bool { return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' }), " ")
 }
 
-// File is a file being read. Its methods panic with an *Error at the first error, and Read
-// recovers and returns it.
+// File is a file that is being read. Its methods panic with an *Error at the first error.
+// [File.Read] recovers from the panic and returns the error.
 type File struct {
 	Path   string // shown in errors
 	Holds  string // what the file contains, such as "a definition"
@@ -67,8 +67,9 @@ type File struct {
 	Text   string // set by Read: the source as UTF-8, with LF and no byte order mark
 }
 
-// Read parses source and calls read with the root node. read may call Fail and the other
-// methods of File. The returned error is always an *Error.
+// Read parses the source and calls the `read` callback with the root node. The callback
+// may call [File.Fail] and the other methods of File. The returned error is always an
+// *Error.
 func (f *File) Read(source []byte, read func(root ast.Node)) (err error) {
 	defer func() {
 		switch problem := recover().(type) {
@@ -141,7 +142,8 @@ type Entry struct {
 	Value ast.Node
 }
 
-// Entries returns a mapping's fields in order. what names the mapping in errors.
+// Entries returns a mapping's fields in order. `what` is the name of the mapping in error
+// messages.
 func (f *File) Entries(node ast.Node, what string) []Entry {
 	mapping, ok := node.(ast.MapNode)
 	if !ok {
