@@ -36,9 +36,10 @@ type Client struct {
 	turns     protocol.Stopwatch                   // advances while a paired run has a turn
 }
 
-// New returns a client for a store's plugin. ended returns an error that explains why the
-// plugin's process has exited, or nil if it is still running. Its argument is a phrase
-// such as "during the run". ended may be nil if the process is not known.
+// New returns a client for a store's plugin. The function `ended` returns an error that
+// explains why the plugin's process has exited, or nil if the process is still running.
+// Its argument is a phrase such as "during the run". Pass nil for `ended` if the process
+// is not known.
 func New(store string, conn grpc.ClientConnInterface, ended func(when string) error) *Client {
 	return &Client{store: store, rpc: driverpb.NewDriverClient(conn), pairing: driverpb.NewPairingClient(conn), ended: ended, grace: Grace}
 }
@@ -212,9 +213,9 @@ func (c *Client) controlNode(ctx context.Context, verb string, action driverpb.C
 	return err
 }
 
-// problem converts the error of a call that was not cancelled into one sentence. The
-// status codes that the protocol reserves for errors of the store do not count as
-// ErrPlugin.
+// problem converts the error of a failed call into one sentence. It is not meant for
+// cancelled calls. The protocol reserves some status codes for errors of the store, and
+// those errors do not match ErrPlugin.
 func (c *Client) problem(what string, err error) error {
 	if err == nil {
 		return nil

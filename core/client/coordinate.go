@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// The calls in this file coordinate a load generator that is one of several. They have no
-// timeouts of their own, because the run's time limits cover them.
+// The calls in this file coordinate a load generator with the others in its run. They have
+// no timeouts of their own, because the run's time limits cover them.
 
 // Clock reads the plugin's monotonic clock, to estimate its offset.
 func (c *Client) Clock(ctx context.Context) (clock.Probe, error) {
@@ -60,8 +60,8 @@ func (c *Client) End(ctx context.Context, phase int) error {
 	return nil
 }
 
-// Acknowledged sends the acknowledgement times of the other load generators' writes, and
-// returns those of this load generator.
+// Acknowledged sends this load generator the times at which the other generators' writes
+// were acknowledged. It returns the corresponding times for this generator's own writes.
 func (c *Client) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([]byte, error) {
 	reply, err := c.rpc.Acknowledged(ctx, a.Message())
 	if status.Code(err) == codes.Unimplemented {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// ErrPlugin matches every failure of a plugin: it cannot be launched, exits or violates
-// the protocol. An error from the store does not match.
+// ErrPlugin matches every failure of a plugin: a failed launch, an unexpected exit or a
+// protocol violation. An error from the store does not match.
 var ErrPlugin = errors.New("plugin failed")
 
 // failure is an ErrPlugin whose message omits the cause.

@@ -19,7 +19,7 @@ const (
 	mostWarnings  = 5000
 	mostVerdicts  = 16     // per phase
 	mostIncidents = 1000   // session incidents
-	mostNotes     = 10_000 // events other than samples, before the allowances per phase and per second
+	mostNotes     = 10_000 // base limit for non-sample events; each phase and each second adds to it
 	notesOfPhase  = 10
 	notesASecond  = 1000
 	mostCores     = 1_000_000 // highest plausible CPU usage of a plugin
@@ -34,7 +34,7 @@ type inspector struct {
 	stages  []load.Stage
 	threads int                  // threads of all load generators
 	own     protocol.Part        // threads of this load generator
-	watcher int                  // index of its first watcher; watchers are numbered after all threads
+	watcher int                  // index of this load generator's first watcher; watchers are numbered after all threads
 	timeout time.Duration        // operation timeout
 	opening time.Duration        // timeout for opening the store and its sessions
 	now     func() time.Duration // upper bound of the current run time
@@ -43,10 +43,10 @@ type inspector struct {
 	paired  bool
 
 	started, finished bool
-	next              int   // the current phase, or the next one between phases
+	next              int   // index of the current phase or, between phases, of the upcoming phase
 	since             int64 // end time of the previous phase
-	on                bool  // phase next has started
-	offered           bool  // its Offered event has arrived
+	on                bool  // the phase with index `next` has started
+	offered           bool  // that phase's Offered event has arrived
 	samples           int64
 	owed              error // a violation in the previous phase, reported unless the run is being stopped
 	notes, incidents  int64 // counts of non-sample events and of incidents
@@ -112,7 +112,7 @@ func (i *inspector) take(event *driverpb.RunEvent) error {
 		return err
 	}
 	if p := event.GetProgress(); p != nil && !i.on {
-		return nil // it arrived after the end of its phase
+		return nil // the event arrived after the end of its phase
 	}
 	return protocol.Hand(event, i.sink)
 }
@@ -226,9 +226,9 @@ func (i *inspector) begin(e *driverpb.PhaseStarted) error {
 	return nil
 }
 
-// executed returns the operations that may appear in a phase's samples. Those are the
-// operations of its mix, the steps of its recipes, and create if the mix adds keys,
-// because a thread that runs out of keys creates one.
+// executed returns the operations that may appear in a phase's samples: the operations of
+// its mix and the steps of its recipes. If the mix adds keys, create is allowed too,
+// because a thread that runs out of keys creates a new key.
 func executed(stage load.Stage) (ops [256]bool) {
 	ops[sample.OpDelete] = stage.Auto != nil // see load.Generator
 	for _, share := range stage.Mix {
@@ -262,7 +262,7 @@ func (i *inspector) failure(e *driverpb.Failure) error {
 }
 
 func (i *inspector) end(e *driverpb.PhaseEnded) error {
-	if !i.on { // a skipped trial of a search ends without having started
+	if !i.on { // a skipped trial of a rate search reports its end but no start
 		if err := i.comes("PhaseEnded", e.Phase); err != nil {
 			return err
 		}
@@ -395,8 +395,8 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 	return nil
 }
 
-// moment rejects a run time that is earlier than least or lies in the future. The run
-// cannot have started before benchctl requested it.
+// moment rejects a timestamp that is earlier than `least` or lies in the future. The upper
+// bound assumes that the run cannot have started before benchctl requested it.
 func (i *inspector) moment(what string, at, least int64) error {
 	switch {
 	case at < least:

@@ -36,7 +36,7 @@ func (t *taken) Verdict(int, record.Verdict) error                 { return t.no
 func (t *taken) Failure(int, record.Failure) error                 { return t.note("failure") }
 func (t *taken) Finished(protocol.Finished) error                  { return t.note("finished") }
 
-// lasted is how long ago a test's run was requested.
+// lasted is the time that has passed since the run in these tests was requested.
 const lasted = time.Minute
 
 // asked returns a run with two threads and a watcher. Each thread does two writes (create
@@ -123,7 +123,7 @@ func TestStoppedRunMayEndAtAnyEvent(t *testing.T) {
 	}
 }
 
-// Each case replaces an event of a valid run, or inserts one before it.
+// Each case replaces one event of a valid run, or inserts an extra event before it.
 func TestReportsProtocolViolations(t *testing.T) {
 	const year = 365 * 24 * time.Hour
 	ok := at(0, sample.OpCreate, sample.OK)
@@ -269,7 +269,7 @@ func TestReportsProtocolViolations(t *testing.T) {
 	})
 }
 
-// detailed gives Finished one structured warning.
+// detailed adds one structured warning to a Finished event.
 func detailed(w *driverpb.Warning) func(*driverpb.Finished) {
 	return func(f *driverpb.Finished) { f.Warnings, f.WarningDetails = []string{"text"}, []*driverpb.Warning{w} }
 }

@@ -14,13 +14,15 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// errNoClean replaces the answer of a legacy plugin to the verb CLEAN, which it does not know.
+// errNoClean replaces the error that a legacy plugin returns for the verb CLEAN, which
+// such plugins do not know.
 var errNoClean = errors.New("the plugin was built with an older SDK and cannot remove keys")
 
-// unsupported probes which features the plugin does not implement. Clock has no side
-// effects, and neither does a probe of Turn, the newest call. Proceed has a side effect
-// during a run, so it is tried only on a plugin without Clock, which was added later.
-// Other errors are left to the call that needs the feature.
+// unsupported finds out which features the plugin does not implement, by trying their
+// calls. The calls were added in the order Proceed, Clock, Turn. Clock and a probe of Turn
+// have no side effects. Proceed has a side effect during a run, so it is tried only if the
+// plugin does not implement Clock. Errors other than Unimplemented are ignored here; the
+// call that needs the feature reports them.
 func (c *Client) unsupported(ctx context.Context) []protocol.Feature {
 	ctx, cancel := context.WithTimeout(ctx, c.grace)
 	defer cancel()
@@ -44,8 +46,9 @@ func (c *Client) description() protocol.Description {
 	return protocol.Description{}
 }
 
-// deriveFailures makes the Failure events of the current phase from its samples,
-// for a legacy plugin, which sends none. The samples have no error texts.
+// deriveFailures builds the Failure events of the current phase from the phase's samples,
+// because a legacy plugin does not send these events. The events have no error texts,
+// since samples carry none.
 func (i *inspector) deriveFailures() error {
 	p := &i.phase
 	byOpAndStatus := func(a, b failureKind) int { return cmp.Or(cmp.Compare(a.op, b.op), cmp.Compare(a.status, b.status)) }

@@ -11,7 +11,7 @@ import (
 
 // Operation is a session's request with its result, or an event from one of its watches.
 type Operation struct {
-	Session  int      // in the order of opening, from 0
+	Session  int      // sessions are numbered from 0 in the order of opening
 	Name     string   // create, get-version, await-absent, close-session; "saw deleted" for an event
 	Keys     []string // one key, or the keys of a transaction; a prefix ends in a slash
 	Values   [][]byte // the values to write, one per key
@@ -26,8 +26,8 @@ func (o Operation) Event() bool { return strings.HasPrefix(o.Name, saw) }
 
 const saw = "saw "
 
-// Observe registers tell to be called, from any goroutine, after every operation of the
-// sessions that are opened from now on.
+// Observe registers the callback `tell`. It is called, from any goroutine, after every
+// operation of each session that is opened from now on.
 func (s *Store) Observe(tell func(Operation)) { s.tell = tell }
 
 // observed reports a finished instruction to the observer.

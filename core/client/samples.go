@@ -54,8 +54,9 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	return nil
 }
 
-// place returns a thread's index among the load generator's threads, which are followed by
-// its watchers. It is negative if the thread does not belong to this load generator.
+// place returns a thread's index within this load generator, counting the generator's
+// threads first and then its watchers. The index is negative if the thread belongs to
+// another load generator.
 func (i *inspector) place(thread int) int {
 	if thread < i.threads {
 		if own := thread - i.own.First; own < i.own.Threads {
@@ -69,8 +70,8 @@ func (i *inspector) place(thread int) int {
 	return -1
 }
 
-// disorder returns the index of the first impossible sample, and the reason. end is the
-// end time of the thread's previous sample.
+// disorder returns the index of the first impossible sample, and the reason why it is
+// impossible. The argument `end` is the end time of the thread's previous sample.
 func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bool) (at int, why string) {
 	for at := range samples {
 		s := &samples[at]

@@ -19,8 +19,9 @@ import (
 // openWithin bounds the opening of a store or session.
 const openWithin = 30 * time.Second
 
-// Store is a store that a plugin has opened for this client. Its sessions have methods for
-// every optional operation, which fail if the plugin does not support them.
+// Store is a store that a plugin has opened for this client. Its sessions have a method
+// for every optional operation. A method fails if the plugin does not support the
+// operation.
 type Store struct {
 	grace  time.Duration
 	legacy bool // see protocol.Description.Legacy
@@ -34,7 +35,7 @@ type Store struct {
 	mu      sync.Mutex
 	waiting map[int64]chan *driverpb.Outcome
 	ended   chan struct{}
-	why     error // set before ended is closed
+	why     error // set before the channel `ended` is closed
 }
 
 // Open asks the plugin to open a store.

@@ -17,9 +17,9 @@ const Grace = 30 * time.Second
 var checking = 30 * time.Second // tests shorten it
 
 const (
-	// requests is the number of request timeouts allowed for an operation that is not a
-	// recipe. The longest is read-modify-write, which retries for one timeout and then
-	// still makes two requests.
+	// requests is the time allowed for an operation that is not a recipe, as a multiple of
+	// the request timeout. The slowest such operation is read-modify-write, which retries
+	// for one timeout and may then make two more requests.
 	requests = 3
 	// gaps is the longest expected gap between two arrivals, as a multiple of the mean.
 	gaps = 30
@@ -53,9 +53,9 @@ func (i *inspector) when() string {
 }
 
 // overdue returns a message if a timed phase should have ended, or if any other phase has
-// stopped making progress. Otherwise it returns "". waited is the time spent waiting for
-// the latest event. Only that time counts, so that a busy benchctl is not blamed on the
-// plugin.
+// stopped making progress. Otherwise it returns "". The argument `waited` is the time
+// spent waiting for the latest event. Only waiting time counts, so that the plugin is not
+// blamed when benchctl itself is busy.
 func (i *inspector) overdue(waited time.Duration) string {
 	if !i.on {
 		return ""

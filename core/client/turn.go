@@ -9,8 +9,9 @@ import (
 )
 
 // Turn lets a paired run take its next step, and waits for the step to finish. The time
-// limits of Run cover the call, and count only the time spent in turns. After an error or
-// the last turn they count all time again, so that Run ends even if the plugin hangs.
+// limits of Run cover this call, and count only the time spent in turns. After an error or
+// the last turn, the limits count real time again, so that Run ends even if the plugin
+// hangs.
 func (c *Client) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	c.turns.Start()
 	reply, err := c.pairing.Turn(ctx, turn.Message())

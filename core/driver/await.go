@@ -19,11 +19,11 @@ const (
 	diagnoseWithin = 500 * time.Millisecond
 )
 
-// Await is a helper for Open. It calls knock until knock succeeds or returns an error
-// marked by Refused. When ctx ends, it gives up and reports knock's last error. For an
-// external store it gives up after at most ten seconds, and immediately on an unknown host
-// name or a failed TLS handshake. The servers argument names the expected server in
-// errors, such as "etcd server".
+// Await is a helper for Open. It calls the function `knock` until that succeeds or returns
+// an error marked by [Refused]. When ctx ends, Await gives up and reports the last error
+// from `knock`. For an external store it gives up after at most ten seconds, or
+// immediately if the host name is unknown or the TLS handshake fails. The argument
+// `servers` names the expected server in errors, such as "etcd server".
 func (s Setup) Await(ctx context.Context, store, servers string, knock func(context.Context) error) error {
 	if s.External {
 		var cancel context.CancelFunc
@@ -31,7 +31,7 @@ func (s Setup) Await(ctx context.Context, store, servers string, knock func(cont
 		defer cancel()
 	}
 	at := strings.Join(s.Endpoints, ", ")
-	var telling error // the last error that is more informative than the context's
+	var telling error // the last error that says more than ctx.Err()
 	unusable := 0     // consecutive errors that retrying does not fix
 	for {
 		err := knock(ctx)

@@ -49,9 +49,9 @@ func is[Optional any](s Session) bool {
 	return ok
 }
 
-// limited is a session that has the methods of every capability and reports which of them
-// work. It stands for a driver in another process, whose capabilities are known only at
-// run time.
+// limited is a session that has the methods of every capability and reports which of those
+// methods work. It represents a driver in another process, whose capabilities are known
+// only at run time.
 type limited interface{ Has(Capability) bool }
 
 // CapabilitiesOf returns the optional capabilities of a session. A nil pointer of the

@@ -20,7 +20,7 @@ type Provisioner interface {
 }
 
 // A NodeController is a Provisioner that runs some nodes inside the plugin's own process.
-// The Node of such a node has no Command.
+// For those nodes, [Node.Command] is empty.
 type NodeController interface {
 	Provisioner
 	StartNode(ctx context.Context, node string) error // returns once the node runs, ready or not
@@ -70,7 +70,7 @@ func (p Place) Address(port int) string {
 }
 
 // Node describes how to start a node and how to check that it is ready. Most stores need
-// none of the fields after Leads.
+// only the fields up to [Node.Leads].
 type Node struct {
 	Name     string `json:"name"`     // unique among the nodes: see NodeName
 	Endpoint string `json:"endpoint"` // where clients reach it
@@ -78,7 +78,7 @@ type Node struct {
 	// empty for a node inside the plugin's process.
 	Command []string          `json:"command,omitempty"`
 	Env     []string          `json:"env,omitempty"`   // added to the environment, KEY=value
-	Files   map[string]string `json:"files,omitempty"` // written before the first start, by path relative to the node's directory; readable only by the user
+	Files   map[string]string `json:"files,omitempty"` // file contents by path relative to the node's directory; written before the first start, readable only by the user
 	Ready   Probe             `json:"ready"`           // passes once the node is ready
 	Leads   Probe             `json:"leads,omitzero"`  // passes while the node is the leader
 
@@ -88,18 +88,19 @@ type Node struct {
 	// are monitored, stopped and killed together with it. If one of them exits
 	// unexpectedly, the node counts as exited.
 	Helpers []Process `json:"helpers,omitempty"`
-	// Finally is a cleanup command for anything that outlives a killed Command, such as a
-	// container: docker rm --force NAME. It runs whenever Command has exited, for any
-	// reason. It should not depend on files in the node's directory, which may be gone if
-	// benchctl was killed.
+	// Finally is a cleanup command, such as `docker rm --force NAME`. It removes anything
+	// that would survive when Command is killed, such as a container. It runs whenever
+	// Command has exited, for any reason. It should not depend on files in the node's
+	// directory, which may be gone if benchctl was killed.
 	Finally []string `json:"finally,omitempty"`
 	// Cgroup is the cgroup, relative to /sys/fs/cgroup, of processes that another service
 	// starts on behalf of Command. Their resource usage is sampled together with that of
 	// Command's own children.
 	Cgroup string `json:"cgroup,omitempty"`
 
-	// Data is the subdirectory of the node's directory that holds all of its state. Joins
-	// is appended to Command after that state has been lost: see MemberReplacer.
+	// Data is the subdirectory of the node's directory that holds all of the node's state.
+	// Joins holds the arguments that are appended to Command when the node starts after
+	// losing that state: see [MemberReplacer].
 	Data  string   `json:"data,omitempty"`
 	Joins []string `json:"joins,omitempty"`
 }
@@ -156,8 +157,9 @@ func (s Setup) CheckQuorum(store string) error {
 	return fmt.Errorf("%s runs on 1, 3, 5 or 7 nodes, not %d: an even number tolerates no more failures than the odd one below", store, s.Nodes)
 }
 
-// CheckReads returns an error if the setup's read consistency is not one of has. A store
-// with only linearizable reads also satisfies sequential reads, so it should list both.
+// CheckReads returns an error if the setup's read consistency is not among the levels
+// listed in `has`. A store with only linearizable reads also satisfies sequential reads,
+// so its driver should list both levels.
 func (s Setup) CheckReads(store string, has ...Consistency) error {
 	if slices.Contains(has, s.Reads) {
 		return nil

@@ -90,10 +90,10 @@ type Driver interface {
 //
 // Optional interfaces: Versioner, Notifier, Cleaner, SpaceReporter.
 type Store interface {
-	// Session opens a session. number is the session's index in the run, from 0; to spread
-	// sessions over nodes, take it modulo the node count. Session is called concurrently,
-	// and several sessions may have the same number, even at the same time. ctx applies
-	// only to this call.
+	// Session opens a session. The argument `number` is the session's index in the run,
+	// from 0; to spread sessions across nodes, take it modulo the node count. Session is
+	// called concurrently, and several sessions may have the same number, even at the same
+	// time. ctx applies only to this call.
 	Session(ctx context.Context, number int) (Session, error)
 	// Close releases everything. It may be called twice.
 	Close() error
@@ -151,7 +151,8 @@ type Setup struct {
 	// its nodes.
 	External bool `json:"external,omitempty"`
 	// KeyPrefix is the directory that the user chose for the keys of all runs, without a
-	// trailing slash. It is empty for the default: call Root instead of reading it.
+	// trailing slash. It is empty if the user kept the default, so call [Setup.Root]
+	// instead of reading this field.
 	KeyPrefix string `json:"key_prefix,omitempty"`
 	// NodeHosts names the remote hosts to which the nodes are assigned round-robin. It is
 	// empty if the nodes run on the plugin's machine.
@@ -162,14 +163,15 @@ type Setup struct {
 	// Distance is the emulated round-trip time between nodes, such as 2ms, which is added
 	// to the network's real latency. It is empty if none was requested.
 	Distance string `json:"distance,omitempty"`
-	// Paired means that the run alternates with other runs in short slices. Its sessions
-	// are idle in between, which can be minutes while another run warms up. A driver may
-	// ignore it.
+	// Paired means that the run alternates with other runs in short slices. The run's
+	// sessions are idle between slices, for minutes if another run is warming up. A driver
+	// may ignore this field.
 	Paired bool `json:"paired,omitempty"`
 	// Secret is a random alphanumeric string, generated for each deployed cluster, for the
 	// passwords and keys of its nodes. Provision, Initiate and Open receive the same
-	// value. It is never archived. Pass it through Node.Files or Env. A command line that
-	// contains it is rejected, because every user of the machine could read it.
+	// value. The secret is never archived. Pass it through Node.Files or Node.Env.
+	// benchctl rejects a command line that contains the secret, because every user of the
+	// machine could read it there.
 	Secret string `json:"secret,omitempty"`
 	// Timeout limits each operation of a session, including opening the session or a
 	// watch. The driver must abort a slower operation with ErrTimeout. The limit does not
@@ -196,8 +198,8 @@ type Info struct {
 }
 
 // WarmUp is the minimum load that a freshly deployed cluster needs to reach full speed. An
-// automatic warm-up does not end before both minimums are reached, however steady
-// performance looks.
+// automatic warm-up lasts until both the minimum duration and the minimum operation count
+// are reached, even if performance looks steady earlier.
 type WarmUp struct {
 	Time time.Duration `json:"time_ns,omitempty"`
 	Ops  int64         `json:"ops,omitempty"` // successful operations of all threads together
@@ -220,8 +222,8 @@ type Cleaner interface {
 
 // A Notifier is a store that reports session incidents, such as lost connections.
 type Notifier interface {
-	// Notify is called once, before any session is opened. The store calls
-	// tell, from any goroutine, until it is closed.
+	// Notify is called once, before any session is opened. Until the store is closed, it
+	// reports each incident by calling `tell`, from any goroutine.
 	Notify(tell func(Incident))
 }
 
@@ -241,5 +243,5 @@ const (
 	SessionLost    IncidentKind = "session-lost"    // the connection broke; the session may still be alive
 	SessionResumed IncidentKind = "session-resumed" // the session has reconnected
 	SessionExpired IncidentKind = "session-expired" // the store expired the session; a new session replaces it
-	SessionAdded   IncidentKind = "session-added"   // the session reached a limit of the store, and the driver opened an extra one
+	SessionAdded   IncidentKind = "session-added"   // the session reached a limit of the store, so the driver opened an extra session
 )

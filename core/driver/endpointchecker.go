@@ -2,10 +2,10 @@ package driver
 
 import "context"
 
-// An EndpointChecker is a driver that checks single endpoints itself, because Open can
-// fail on a single healthy endpoint, such as a read-only replica. Before a run on an
-// external cluster, benchctl checks each endpoint and warns about those that fail. For
-// other drivers it calls Open with each endpoint in turn.
+// An EndpointChecker is a driver with its own health check for a single endpoint. Before a
+// run on an external cluster, benchctl checks each endpoint and warns about the endpoints
+// that fail. By default it calls Open with each endpoint in turn. Implement this interface
+// if Open can fail on a single healthy endpoint, such as a read-only replica.
 type EndpointChecker interface {
 	// CheckEndpoint returns nil if the node at one of the setup's endpoints is a healthy
 	// member of the cluster, and otherwise the cause. It is called concurrently, and

@@ -8,8 +8,8 @@ import (
 )
 
 // CheckEndpoints rejects an external endpoint without a valid host and port, so that a run
-// does not have to wait for a connect timeout. usual is the store's default port, which
-// the error suggests. Call it in Guarantees.
+// does not have to wait for a connect timeout. The argument `usual` is the store's default
+// port, which the error suggests. Call CheckEndpoints in Guarantees.
 func (s Setup) CheckEndpoints(usual int) error {
 	if !s.External {
 		return nil

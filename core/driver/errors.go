@@ -12,8 +12,8 @@ type Class = sample.Status
 
 // The classes of errors.
 const (
-	Exists      = sample.Exists      // the key is present and must not be
-	NotFound    = sample.NotFound    // the key is absent and must be present
+	Exists      = sample.Exists      // the key exists, but the operation requires it to be absent
+	NotFound    = sample.NotFound    // the key is absent, but the operation requires it to exist
 	Timeout     = sample.Timeout     // no response in time; the operation may have taken effect
 	Unavailable = sample.Unavailable // no node could serve it (dial failed, no leader, connection lost or closed); it may have taken effect
 	Conflict    = sample.Conflict    // another writer changed the key first
@@ -49,7 +49,8 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Err }
 
-// Is makes every error of a class match that class's variable.
+// Is makes errors.Is match every error of a class with the variable for that class, such
+// as [ErrTimeout].
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Err == nil && t.Class == e.Class

@@ -158,10 +158,10 @@ func (p *putting) Put(_ context.Context, key, value []byte) error {
 	return p.write(key, value, func(bool) error { return nil })
 }
 
-// To abort a client on a plain socket, close its connection. The next operation opens a
-// new one.
+// For a client on a plain socket, abort an operation by closing the connection. The next
+// operation opens a new connection.
 func ExampleNewGuard() {
-	here, there := net.Pipe() // there plays a server that never responds
+	here, there := net.Pipe() // the end named `there` acts as a server that never responds
 	defer there.Close()
 	guard := driver.NewGuard(10*time.Millisecond, func(bool) { here.Close() })
 	defer guard.Release()

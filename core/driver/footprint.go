@@ -9,8 +9,8 @@ import (
 const DefaultKeyPrefix = "/benchctl"
 
 // Root returns the prefix of the keys of all runs, without a trailing slash. On an
-// external cluster a driver must read and write only below it, even for probes and its own
-// bookkeeping, and must need no permission outside it.
+// external cluster a driver must read and write only below this prefix, even for probes
+// and its own bookkeeping. It must not need any permission outside the prefix.
 func (s Setup) Root() string { return cmp.Or(s.KeyPrefix, DefaultKeyPrefix) }
 
 // A SpaceReporter is a store with a storage limit, such as a quota, at which it rejects
@@ -27,7 +27,7 @@ type Space struct {
 	Used    int64  // bytes
 	Limit   int64  // bytes; 0 if there is no limit or it is unknown
 	Setting string // the name of the limit, such as "quota-backend-bytes"
-	// Reclaim tells an operator how to free the space that deleting keys does not free.
-	// It is empty if deleting frees it.
+	// Reclaim tells an operator how to recover the space that stays in use after keys are
+	// deleted. It is empty if deleting keys frees their space.
 	Reclaim string
 }

@@ -24,8 +24,9 @@ type Guarantees struct {
 	Window time.Duration `json:"window_ns,omitempty"`
 	// Reads is the read consistency.
 	Reads Consistency `json:"reads"`
-	// Connections is the number of network connections per session. SharedConnections is
-	// the number that all sessions share instead. -1 means unknown.
+	// Connections is the number of network connections per session. If sessions share
+	// connections instead, SharedConnections is the number of shared connections. -1 means
+	// unknown.
 	Connections       int `json:"connections"`
 	SharedConnections int `json:"shared_connections,omitempty"`
 
@@ -35,9 +36,9 @@ type Guarantees struct {
 	// WatchCoalesces means that a watch may miss changes that follow each other closely.
 	// The watch reports the misses that it knows of in WatchEvent.Missed.
 	WatchCoalesces bool `json:"watch_coalesces,omitempty"`
-	// LargestValue is the maximum size of a value in bytes. It also limits the total size
-	// of a transaction's values, plus 250 bytes per key. 0 means 16 MiB, the most that a
-	// workload can use.
+	// LargestValue is the maximum size of a value in bytes. The same limit applies to the
+	// size of a transaction, counted as the sum of its values plus 250 bytes per key. 0
+	// means 16 MiB, the most that a workload can use.
 	LargestValue int `json:"largest_value,omitempty"`
 	// LargestTransaction is the maximum number of keys in a transaction. 0 means 100, the
 	// most that a workload can use.
@@ -53,9 +54,9 @@ type Guarantees struct {
 }
 
 // NotKnown is a Durability, Holders or Consistency that cannot be determined, for example
-// on an external cluster that does not expose its settings. Comparisons treat it as
-// different from every value, even itself, so they never call one of two such setups
-// better. Empty fields of Guarantees also count as NotKnown.
+// on an external cluster that does not expose its settings. Comparisons treat NotKnown as
+// different from every value, even from itself, so they never rank a setup with unknown
+// guarantees against another setup. Empty fields of Guarantees also count as NotKnown.
 const NotKnown = "not-known"
 
 // Durability is where a write is stored when it is acknowledged.
@@ -74,8 +75,8 @@ var Durabilities = []Durability{DurableFsync, DurableInterval, DurableMemory, No
 // Holders are the nodes that hold a write when it is acknowledged.
 type Holders string
 
-// The values of Holders. They are equivalent for a single deployed node, for which
-// Majority is archived.
+// The values of Holders. With a single deployed node they all mean the same, and the
+// archive records Majority.
 const (
 	AllNodes Holders = "all"
 	Majority Holders = "majority"
@@ -112,8 +113,8 @@ func (c Consistency) known() bool { return c != NotKnown && slices.Contains(Cons
 // Known reports whether Durability, HeldBy and Reads are all known.
 func (g Guarantees) Known() bool { return g.Durability.known() && g.HeldBy.known() && g.Reads.known() }
 
-// Of normalizes the guarantees for a setup, so that equivalent setups compare equal. A
-// single deployed node is at the same time a majority, all nodes and the primary.
+// Of normalizes the guarantees for a setup, so that equivalent setups compare equal. For
+// example, with a single deployed node, Majority, AllNodes and Primary mean the same.
 func (g Guarantees) Of(setup Setup) Guarantees {
 	if setup.Nodes == 1 && !setup.External && g.HeldBy.known() {
 		g.HeldBy = Majority

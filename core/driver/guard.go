@@ -38,9 +38,9 @@ type Guard struct {
 	armed     bool // the timer is pending
 
 	given  context.Context // the caller's context
-	under  context.Context // derived from given, and reused across operations
+	under  context.Context // derived from the caller's context, and reused across operations
 	cancel context.CancelFunc
-	forget func() bool // stops watching given
+	forget func() bool // stops watching the caller's context
 }
 
 // breakOffAgain is the delay before the second attempt to abort an operation.
@@ -48,20 +48,22 @@ const breakOffAgain = 500 * time.Millisecond
 
 // NewGuard returns a guard with the given timeout per operation, usually Setup.Timeout.
 //
-// breakOff aborts an operation of a client that ignores contexts, and is nil for other
-// clients. It is called from another goroutine when the operation times out or its context
-// ends. If the operation has not returned half a second later, breakOff is called once
-// more with again set. It must make the client's call return, for example by closing the
-// connection, which the next operation then reopens. End waits for breakOff to return, so
-// breakOff never affects the next operation.
+// The function `breakOff` aborts an operation of a client that ignores contexts. Pass nil
+// for other clients. It must make the client's call return, for example by closing the
+// connection, which the next operation then reopens.
+//
+// The guard calls `breakOff` from another goroutine when the operation times out or its
+// context ends. If the operation has not returned half a second later, the guard calls
+// `breakOff` once more, with the argument `again` set to true. End waits for `breakOff` to
+// return, so an abort never affects the next operation.
 func NewGuard(within time.Duration, breakOff func(again bool)) *Guard {
 	g := &Guard{within: within, breakOff: breakOff}
 	g.broken = sync.NewCond(&g.mu)
 	return g
 }
 
-// Begin must be called before every operation. It returns the context for the operation,
-// which has already ended if ctx has.
+// Begin must be called before every operation. It returns the context for the operation.
+// If ctx is already done, so is the returned context.
 func (g *Guard) Begin(ctx context.Context) context.Context {
 	now := time.Now()
 	g.mu.Lock()

@@ -5,9 +5,10 @@ import (
 	"strings"
 )
 
-// LeftBehind marks the error of a [Cleaner] that has removed the run's keys, but not
-// something else that the driver created for them, such as a bucket. err names what is left.
-// The mark is the class [Exists], so it survives the plugin protocol.
+// LeftBehind marks an error from a [Cleaner]. The mark means that the run's keys are gone,
+// but something else that the driver created for the keys remains, such as a bucket. The
+// text of err names what remains. The mark is the error class [Exists], so it survives the
+// plugin protocol.
 func LeftBehind(err error) error { return Classed(Exists, err) }
 
 // AsLeftBehind returns the description in an error that [LeftBehind] has marked.
@@ -15,7 +16,7 @@ func AsLeftBehind(err error) (description string, ok bool) {
 	if !errors.Is(err, ErrExists) {
 		return "", false
 	}
-	// The class is printed before the text, once more for each process that the error has crossed.
+	// Each process that passes the error on adds the class to the front of its text.
 	for description, ok = err.Error(), true; ok; {
 		description, ok = strings.CutPrefix(description, Exists.String()+": ")
 	}

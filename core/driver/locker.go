@@ -2,7 +2,7 @@ package driver
 
 import "context"
 
-// The capabilities of sessions that are a Locker or an Elector.
+// The capabilities that correspond to Locker and Elector.
 const (
 	CapabilityNativeLock     = Capability("native-lock")
 	CapabilityNativeElection = Capability("native-election")
@@ -14,11 +14,13 @@ const (
 //
 // A lock is named by a prefix, and the driver writes only below that prefix.
 type Locker interface {
-	// Lock returns once the session holds the lock, which it does until Unlock or the end
-	// of the session. Setup.Timeout bounds each request, and ctx bounds the wait.
+	// Lock returns once the session holds the lock. The session keeps the lock until
+	// Unlock or until the session ends. Setup.Timeout bounds each request, and ctx bounds
+	// the wait.
 	//
-	// The fencing token must be greater than those of the lock's earlier holders.
-	// benchctl uses it to verify mutual exclusion. A store without such a number returns 0.
+	// The returned fencing token must be greater than the tokens of the lock's earlier
+	// holders. benchctl uses the tokens to verify mutual exclusion. A store without
+	// fencing tokens returns 0.
 	Lock(ctx context.Context, prefix []byte) (token int64, err error)
 	// Unlock releases the lock. It is also called after a failed Lock, to leave the queue.
 	// It fails with ErrNotFound if the session neither holds the lock nor waits for it.

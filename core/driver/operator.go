@@ -39,8 +39,8 @@ type Snapshotter interface {
 // place.
 type MemberReplacer interface {
 	// ReplaceMember prepares the other nodes for a new node at endpoint. It returns once
-	// they no longer depend on the lost node for any write that it acknowledged, so that
-	// the new node cannot vote for a candidate that is missing such a write.
+	// no write that the lost node acknowledged depends on the lost node's copy any more.
+	// Otherwise the new node could vote for a candidate that is missing such a write.
 	ReplaceMember(ctx context.Context, setup Setup, endpoint string) error
 }
 
@@ -53,8 +53,8 @@ const (
 	CapabilityReplaceMember = Capability("replace-member")
 )
 
-// operations lists the maintenance operations. The function of returns a driver's
-// implementation, or nil if it has none.
+// operations lists the maintenance operations. The field `of` returns a driver's
+// implementation of the operation, or nil if the driver has none.
 var operations = []struct {
 	capability Capability
 	of         func(Driver) func(ctx context.Context, setup Setup, endpoint string) error

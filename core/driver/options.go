@@ -33,8 +33,9 @@ type Option struct {
 	Name    string     `json:"name"`
 	Type    OptionType `json:"type"`
 	Default string     `json:"default"`
-	// Defaults overrides Default by minimum node count. With {3: "1", 5: "2"}, one or two
-	// nodes use Default, three or four use 1, and more use 2.
+	// Defaults maps a minimum node count to a value that overrides Default. With {3: "1",
+	// 5: "2"}, the default is "1" for three or four nodes and "2" for five or more.
+	// Smaller clusters use Default.
 	Defaults map[int]string `json:"defaults,omitempty"`
 	Allowed  []string       `json:"allowed,omitempty"` // empty: any value of the type
 	Help     string         `json:"help"`

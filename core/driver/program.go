@@ -7,10 +7,11 @@ import (
 	"strings"
 )
 
-// Server returns the command that starts a store's server. That is the program named by
-// option, which has type Program. If the option is empty, it is the plugin's own binary
-// with the given subcommand, which runs the bundled server. Call Server in Guarantees too,
-// so that an invalid program is reported before anything starts.
+// Server returns the command that starts a store's server. The argument `option` names an
+// option of type [Program]. If that option is set, the command is its value. Otherwise the
+// command is the plugin's own binary with the given subcommand, which runs the bundled
+// server. Call Server in Guarantees too, so that an invalid program is reported before
+// anything starts.
 func (s Setup) Server(store, option, command string) ([]string, error) {
 	binary := s.Option(option)
 	if binary == "" {
@@ -30,10 +31,11 @@ func (s Setup) Server(store, option, command string) ([]string, error) {
 	return []string{binary}, nil
 }
 
-// Installed returns the path of a server that the user must install. That is the program
-// named by option, which has type Program, or else the first of programs that is on PATH.
-// If there is none, the error includes the advice in todo, such as "install one". Call
-// Installed in Guarantees too.
+// Installed returns the path of a server that the user must install. The argument `option`
+// names an option of type [Program]. If that option is set, the path is its value.
+// Otherwise it is the first entry of `programs` that is on PATH. If no program is found,
+// the error includes the advice in `todo`, such as "install one". Call Installed in
+// Guarantees too.
 func (s Setup) Installed(store, option, todo string, programs ...string) (string, error) {
 	if s.Option(option) != "" {
 		command, err := s.Server(store, option, "")

@@ -60,10 +60,10 @@ type Transactor interface {
 
 // Watcher is a session that can report changes as they happen.
 type Watcher interface {
-	// Watch reports changes to the keys that begin with prefix, in the order in which they
-	// took effect, from the time it returns until ctx ends. The channel is closed when the
-	// watch ends. A session may have several watches, and executes operations concurrently
-	// with them.
+	// Watch reports changes to the keys that begin with prefix, in the order in which the
+	// changes took effect. It covers the time from when Watch returns until ctx ends. The
+	// channel is closed when the watch ends. A session may have several watches, and keeps
+	// executing operations while they are active.
 	Watch(ctx context.Context, prefix []byte) (<-chan WatchEvent, error)
 }
 
@@ -72,7 +72,7 @@ type WatchEvent struct {
 	Type   WatchType
 	Key    string
 	Value  []byte // the new value, read-only; nil if the key was deleted or the value is no longer known
-	Missed int    // changes known to have been missed just before this one
+	Missed int    // number of changes known to have been missed just before this change
 }
 
 // WatchType is the kind of a change.
@@ -107,7 +107,7 @@ type Syncer interface {
 // OptionSessionTimeout.
 type Abandoner interface {
 	// Abandon drops the session's connection without notifying the store, and stops all
-	// heartbeats. The session's ephemeral keys remain until the store expires it. Only
-	// Close may be called afterwards, and it does nothing.
+	// heartbeats. The session's ephemeral keys remain until the store expires the session.
+	// Afterwards only Close may be called, and Close does nothing.
 	Abandon() error
 }

@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	acksTotal      = 1 << 20 // most acknowledgement times kept across all threads
-	acksMost       = 1 << 14 // most kept per thread
-	acksLeast      = 1 << 8  // fewest kept per thread; a watcher that lags further cannot time its event
+	acksTotal      = 1 << 20 // maximum number of acknowledgement times kept across all threads
+	acksMost       = 1 << 14 // maximum kept per thread
+	acksLeast      = 1 << 8  // minimum kept per thread; a watcher that lags by more writes than are kept cannot measure its latency
 	unacknowledged = -1
 )
 
@@ -43,11 +43,11 @@ func changesOf(workers []*worker) (all changes) {
 
 type ack struct {
 	write atomic.Int64 // the write's number + 1
-	at    atomic.Int64 // time since the run start, or unacknowledged if the write failed
+	at    atomic.Int64 // time since the run start, or the constant [unacknowledged] if the write failed
 }
 
-// newAcks returns a thread's buffer for up to size writes. It is smaller if there are many
-// threads.
+// newAcks returns a thread's buffer for up to `size` writes. The buffer is smaller if
+// there are many threads.
 func newAcks(threads, size int) *acks {
 	for size > acksLeast && size*threads > acksTotal {
 		size /= 2
@@ -94,9 +94,9 @@ func (a *acks) put(write, at int64) {
 	slot.write.Store(write + 1)
 }
 
-// find returns the time at which a write was acknowledged. known is false while the write
-// is still in flight. at is unacknowledged if the write failed or its slot has been
-// reused.
+// find returns the time at which a write was acknowledged. The result `known` is false
+// while the write is still in flight. The result `at` is the constant [unacknowledged] if
+// the write failed or its slot has been reused.
 func (a *acks) find(write int64) (at int64, known bool) {
 	slot := a.slot(write)
 	switch number := slot.write.Load(); {

@@ -18,7 +18,7 @@ type alarm struct {
 	zero   int64 // the run start on CLOCK_MONOTONIC
 	spec   unix.ItimerSpec
 	armed  bool
-	rung   func(fd uintptr) bool // a.ring, bound once to avoid allocations
+	rung   func(fd uintptr) bool // the method value a.ring, stored once to avoid allocations
 }
 
 func newAlarm() (*alarm, error) {

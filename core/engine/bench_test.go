@@ -30,8 +30,8 @@ func reads(ops int64) *load.Load {
 	}
 }
 
-// BenchmarkBareLoop makes the calls that BenchmarkEngine makes, on the same
-// keys, and nothing else. The difference is the engine's cost.
+// BenchmarkBareLoop makes the same driver calls as BenchmarkEngine, on the same keys, but
+// without the engine. The difference between the two results is the engine's overhead.
 func BenchmarkBareLoop(b *testing.B) {
 	store, err := memory.Driver().Open(b.Context(), driver.Setup{Nodes: 1})
 	if err != nil {
@@ -123,7 +123,8 @@ func execute(b testing.TB, d driver.Driver, w *load.Load, threads int, into *arc
 	return (s.ended - s.began).Seconds(), s.samples
 }
 
-// sink keeps the events that tests check, and archives the rest if it has a writer.
+// sink keeps the events that tests check. If it has a writer, it archives the other
+// events.
 type sink struct {
 	writer       *archive.RunWriter
 	began, ended time.Duration // times of the last phase

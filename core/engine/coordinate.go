@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Lead lets benchctl coordinate a load generator that is one of several in a run. benchctl
+// Lead lets benchctl coordinate a load generator with the others in its run. benchctl
 // calls each exported method once per stage, except Acknowledged, which it calls
 // repeatedly. The methods return when the engine responds or the run is over. No other
 // coordination happens during a stage, unless the stage ends early.
@@ -55,8 +55,8 @@ var (
 )
 
 // Ready waits until the load generator is ready to begin a stage, and returns its threads'
-// verification state. The load generator of thread 0 receives the state of the others in
-// memories.
+// verification state. For the load generator that runs thread 0, `memories` holds the
+// verification state of the other generators.
 func (l *Lead) Ready(ctx context.Context, stage int, memories []protocol.Memory) ([]byte, error) {
 	s, err := l.stage(stage)
 	if err != nil {
@@ -87,10 +87,10 @@ func (l *Lead) End(stage int) error {
 	return nil
 }
 
-// Acknowledged exchanges the acknowledgement times of writes in a stage with watchers. It
-// takes those of the other load generators, and returns the new ones of this load
-// generator. The first call comes when all are ready for the stage, and returns once the
-// watches are established.
+// Acknowledged exchanges the acknowledgement times of writes during a stage that has
+// watchers. It takes the times from the other load generators, and returns this
+// generator's new times. The first call comes when all generators are ready for the stage,
+// and returns once the watches are established.
 func (l *Lead) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([]byte, error) {
 	s, err := l.stage(a.Phase)
 	if err != nil {
@@ -164,8 +164,8 @@ func (l *Lead) memories(ctx context.Context, stage int) ([]protocol.Memory, erro
 	}
 }
 
-// listen sets stop when benchctl ends the stage early. The returned function stops
-// listening and reports whether that happened.
+// listen sets the flag `stop` when benchctl ends the stage early. The returned function
+// stops listening and reports whether the stage was ended early.
 func (l *Lead) listen(stage int, stop *atomic.Bool) (told func() bool) {
 	done, ended := make(chan struct{}), make(chan bool, 1)
 	go func() {
@@ -216,7 +216,7 @@ func (e *engine) meet(ctx context.Context, stage int) (begins bool, err error) {
 // ready, or nil if the run ends first.
 func (e *engine) named(ctx context.Context, stage int, memory []byte) (*Start, error) {
 	if stage > 0 { // the wait can be long, and benchctl treats a silent plugin as hung
-		defer e.progress(stage - 1)() // progress reads e.zero, so it must stop before meet changes that
+		defer e.progress(stage - 1)() // the progress reporter reads e.zero, so it must stop before e.meet changes e.zero
 	}
 	e.Lead.stages[stage].ready <- memory
 	if err := e.watchWithOthers(ctx, stage); err != nil {
@@ -235,7 +235,7 @@ func (e *engine) watchWithOthers(ctx context.Context, stage int) error {
 	select {
 	case <-s.watch:
 	case <-ctx.Done():
-		return nil // the caller notices when it waits for the start time
+		return nil // the caller notices the end of the run when it waits for the start time
 	}
 	if err := e.setWatches(ctx, e.Load.Stages()[stage].Phase); err != nil {
 		return err

@@ -10,8 +10,8 @@ import (
 const (
 	chunkSamples = 4096                   // samples in a full chunk
 	chunkAge     = 500 * time.Millisecond // age at which a partial chunk is sent
-	// Bounds of the interval at which the rings are polled. It grows when samples arrive
-	// slowly, because polling takes CPU time that the store may need.
+	// These bound the interval at which the rings are polled. The interval grows when
+	// samples arrive slowly, because polling takes CPU time that the store may need.
 	encodeSoonest = 2 * time.Millisecond
 	encodeLatest  = 32 * time.Millisecond
 )
@@ -40,8 +40,8 @@ func (e *encoder) add(r *ring, number int) {
 	e.sent, e.flushed = append(e.sent, 0), append(e.flushed, time.Time{})
 }
 
-// run encodes the samples of a phase until done is closed, and then drains the rings. It
-// returns the number of samples in the phase.
+// run encodes the samples of a phase until the channel `done` is closed, and then drains
+// the rings. It returns the number of samples in the phase.
 func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 	e.phase = phase
 	clear(e.sent)
@@ -97,7 +97,8 @@ func (e *encoder) pause(last time.Duration) time.Duration {
 	return last
 }
 
-// encode sends a thread's full chunks. If due is set, it also sends a final partial chunk.
+// encode sends a thread's full chunks. If `due` is true, it also sends a final partial
+// chunk.
 func (e *encoder) encode(thread int, ring *ring, due bool, now time.Time) error {
 	for {
 		waiting := ring.waiting()

@@ -14,9 +14,9 @@ import (
 // answerWithin bounds the check of one endpoint.
 const answerWithin = 5 * time.Second
 
-// askEach checks every endpoint of an external cluster and warns about those that fail.
-// Open succeeds as long as some endpoints respond, so dead ones would otherwise count as
-// nodes unnoticed.
+// askEach checks every endpoint of an external cluster and warns about the endpoints that
+// fail. Open succeeds as long as some endpoints respond, so without this check a dead
+// endpoint would silently count as a node.
 func (e *engine) askEach(ctx context.Context) {
 	endpoints := e.Setup.Endpoints
 	if !e.Setup.External || len(endpoints) < 2 {

@@ -54,7 +54,7 @@ type engine struct {
 	own        protocol.Part // the threads that this load generator runs
 	workers    []*worker     // one per thread in own
 	acks       []*acks       // by thread, for the whole run; set only in a phase with watchers
-	relay      *relay        // shares acks between load generators; nil if there is only one
+	relay      *relay        // shares acknowledgement times between load generators; nil if the run has only one generator
 	guarantees driver.Guarantees
 	watchers   []*watcher
 	version    string // the version that the servers report
@@ -117,7 +117,7 @@ func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 	return outbox.Put(protocol.End(finished))
 }
 
-// start begins the run, with zero as its start time.
+// start begins the run. The argument `zero` is the run's start time.
 func (e *engine) start(zero time.Time) error {
 	e.countFrom(zero)
 	if e.Turns != nil {
@@ -131,7 +131,7 @@ func (e *engine) start(zero time.Time) error {
 	return nil
 }
 
-// countFrom makes zero the origin of all times.
+// countFrom makes the time `zero` the origin of all timestamps.
 func (e *engine) countFrom(zero time.Time) {
 	e.zero = zero
 	for _, w := range e.workers {
@@ -145,8 +145,8 @@ func (e *engine) countFrom(zero time.Time) {
 	}
 }
 
-// faultOf returns the error that cancelled a run, if any: the failure of a driver in
-// another process, or a cluster that is filling up.
+// faultOf returns the error that cancelled a run, if any. A run is cancelled when a driver
+// in another process fails, or when the cluster is running out of space.
 func faultOf(ctx context.Context) error {
 	if fault := context.Cause(ctx); !errors.Is(fault, ctx.Err()) {
 		return fault

@@ -222,7 +222,8 @@ func drain(t *testing.T, outbox *engine.Outbox, s protocol.Sink) {
 	}
 }
 
-// progressing stops its run at the first Progress after the end of a phase.
+// progressing is a sink that stops its run at the first Progress event after the end of a
+// phase.
 type progressing struct {
 	sink
 	stop func()
@@ -251,8 +252,9 @@ func TestReadBackReportsProgressAndDoesNotPassIfInterrupted(t *testing.T) {
 	}
 }
 
-// blank is a store that keeps nothing, so that the heap is the engine's alone. It derives each
-// value from the key's number, which is right for one thread that only creates.
+// blank is a store that keeps nothing, so that only the engine uses the heap. It derives
+// each value from the key's number, which gives the correct value if a single thread does
+// nothing but create keys.
 type blank struct {
 	driver.Driver
 	values *load.Generator

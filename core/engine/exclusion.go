@@ -7,13 +7,14 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// propertyExclusion is the property that no lock has two holders, and no election two
+// propertyExclusion is the property that no lock has two holders and no election has two
 // leaders.
 const propertyExclusion = "mutual-exclusion"
 
-// exclusion verifies mutual exclusion among the threads of one load generator in one phase.
-// Threads release a lock as soon as they have it, so two holders would rarely be seen
-// together. Fencing tokens also reveal a thread that has overtaken another in the queue.
+// exclusion verifies mutual exclusion among the threads of one load generator in one
+// phase. Threads release a lock as soon as they have it, so two simultaneous holders would
+// rarely be observed. The check therefore also compares fencing tokens, which reveal a
+// thread that has overtaken another in the queue.
 //
 // A nil *exclusion checks nothing.
 type exclusion struct {
@@ -71,8 +72,8 @@ func (x *exclusion) releaseFailed() {
 	x.failed = true
 }
 
-// verdict returns the result for the phase. A holder whose session has expired loses its
-// lock without knowing it, which is not a violation by the store.
+// verdict returns the result for the phase. If a holder's session expires, the holder
+// loses its lock without knowing. That does not count as a violation by the store.
 func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
 	x.mu.Lock()
 	defer x.mu.Unlock()

@@ -33,7 +33,7 @@ func (f *failures) note(op sample.Op, status sample.Status, at time.Duration, er
 }
 
 // saying returns an error's text without the class prefix, because the class is reported
-// separately. An error that has no other text returns its class.
+// separately. If the error has no other text, saying returns the class.
 func saying(err error) string {
 	if e, ok := err.(*driver.Error); ok && e.Err != nil { //nolint:errorlint // a wrapped error must keep the text of its wrapper
 		return e.Err.Error()
@@ -105,7 +105,7 @@ func (e *engine) failed(index int, phase string) (failures, error) {
 			return all, err
 		}
 	}
-	if worked != 0 { // otherwise benchctl reports that the whole phase failed
+	if worked != 0 { // if nothing succeeded, benchctl itself reports that the whole phase failed
 		e.warn(neverWorked(phase, all, worked)...)
 	}
 	return all, nil

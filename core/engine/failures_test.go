@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// unwilling is the memory store with a test-supplied result for gets and sets, and
-// optionally for creates. The calls of each operation are numbered from 1.
+// unwilling is the memory store, except that the test supplies the results of gets and
+// sets, and optionally of creates. The calls of each operation are numbered from 1.
 type unwilling struct {
 	driver.Driver
 	answer  func(op sample.Op, number int64) error

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// A generous limit gives the same verdicts on a busy machine.
+// A generous time limit keeps the verdicts the same on a busy machine.
 func init() { historyWithin = 5 * time.Minute }
 
 // TestHistoriesAllocateNothing records far more operations than the recorder can hold.

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// incidentsKept is the number of incidents per run that are archived individually. Later
-// ones are only counted.
+// incidentsKept is the number of incidents per run that are archived individually. Further
+// incidents are counted but not archived.
 const incidentsKept = 1000
 
 // endpointsKept limits the number of endpoints for which lost connections are counted.
@@ -25,7 +25,7 @@ const endpointsKept = 100
 type incidents struct {
 	mu     sync.Mutex
 	zero   time.Time
-	clock  *protocol.Stopwatch // replaces zero in a paired run; else nil
+	clock  *protocol.Stopwatch // in a paired run, used instead of the field `zero`; otherwise nil
 	outbox *Outbox             // nil until the run has begun
 	counts map[driver.IncidentKind]int
 	lost   map[string]int // lost connections by endpoint
@@ -74,7 +74,8 @@ func (i *incidents) expired() bool {
 	return i.counts[driver.SessionExpired] > 0
 }
 
-// warnings summarizes the incidents. Later incidents are ignored.
+// warnings summarizes the incidents so far. Incidents that occur after this call are
+// ignored.
 func (i *incidents) warnings() []record.Warning {
 	i.mu.Lock()
 	defer i.mu.Unlock()

@@ -22,7 +22,7 @@ type hops struct {
 	before    int64   // round trips made before the phase
 	latencies [sample.OpCount]*hdrhistogram.Histogram
 	within    []string // operations whose latency includes the overhead
-	between   []string // pipelined operations, where the overhead lowers only throughput
+	between   []string // pipelined operations, for which the overhead lowers throughput but does not add to latency
 }
 
 // begin starts observing a phase, in addition to the encoder's current observer.

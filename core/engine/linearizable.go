@@ -22,9 +22,9 @@ const (
 // historyWithin is the time limit of the check after each phase.
 var historyWithin = 10 * time.Second
 
-// recordsHistories reports whether operations are recorded with their results. Reads that
-// may be stale prove nothing, so in that case the workload needs conditional writes, which
-// reveal the value that they overwrote.
+// recordsHistories reports whether operations are recorded with their results. A read that
+// may be stale proves nothing. With such reads, histories are recorded only if the
+// workload has conditional writes, because those reveal the value that they overwrote.
 func (e *engine) recordsHistories() bool {
 	return e.Verify == load.VerifyLinearizable && (!e.readsLate() || slices.ContainsFunc(e.Load.Ops(), sample.Op.Conditional))
 }
@@ -42,8 +42,8 @@ func (w *worker) noteRead(value []byte, err error) {
 	}
 }
 
-// noteAnswer adds an operation to the history of its key. A transaction is one set
-// for each of its keys.
+// noteAnswer adds an operation to the history of its key. A transaction is recorded as one
+// set operation for each of its keys.
 func (w *worker) noteAnswer(op sample.Op, status sample.Status, start, end time.Duration) {
 	o := history.Operation{Op: op, Status: status, Call: int64(start), Return: int64(end)}
 	if op.Several() {

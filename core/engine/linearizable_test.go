@@ -18,12 +18,12 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// versioned is the memory store with versions, transactions and injected bugs. A bug with
-// the value n affects every nth operation, and 0 disables it.
+// versioned is the memory store with versions, transactions and injected bugs. Setting a
+// bug's field to n makes the bug affect every nth operation. 0 disables the bug.
 type versioned struct {
 	driver.Driver
 	stale      int64 // gets that return the key's initial value
-	late       int64 // like stale, but also with the initial version
+	late       int64 // like the bug `stale`, but also returns the initial version
 	lost       int64 // sets that are acknowledged but not applied
 	blind      int64 // compare-and-sets that do not compare
 	unanswered int64 // sets that get no response; every second one is applied
@@ -56,10 +56,11 @@ type versionedSession struct {
 	*versioned
 }
 
-// nth increments count and reports whether it is a multiple of every.
+// nth increments `count` and reports whether the result is a multiple of `every`.
 func nth(count *atomic.Int64, every int64) bool { return every > 0 && count.Add(1)%every == 0 }
 
-// alone locks out other sessions, and lets them interleave before and after.
+// alone locks out other sessions until the returned function is called. Other sessions get
+// a chance to run just before and just after.
 func (s *versionedSession) alone() (done func()) {
 	runtime.Gosched()
 	s.mu.Lock()

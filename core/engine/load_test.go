@@ -51,7 +51,8 @@ func (s slowedSession) Get(ctx context.Context, key []byte) ([]byte, error) {
 	return s.Session.Get(ctx, key)
 }
 
-// gets returns a workload that fills a key space and then runs phase with gets.
+// gets returns a workload that fills a key space and then runs the given phase with only
+// get operations.
 func gets(phase load.Phase) *load.Load {
 	w := reads(1)
 	phase.Name, phase.Mix = "get", []load.Share{{Op: sample.OpGet, Weight: 1}}
@@ -88,8 +89,8 @@ func measured(t *testing.T, a *archive.Archive) record.Summary {
 }
 
 // TestAStallShowsInLatencies checks for coordinated omission. The store stalls for one
-// second in ten, at 1,000 arrivals a second. A tenth of the arrivals must wait, although
-// only four operations, one per thread, are slow.
+// second of a ten-second phase, at 1,000 arrivals a second. A tenth of the arrivals must
+// wait, although only four operations, one per thread, are slow.
 func TestAStallShowsInLatencies(t *testing.T) {
 	t.Parallel()
 	var calls atomic.Int64

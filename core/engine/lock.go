@@ -32,8 +32,8 @@ func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
 }
 
 // elect campaigns for leadership and resigns as soon as the thread is the leader, so that
-// the next candidate takes over. It measures the hand-over: the latency starts when the
-// previous leader began to resign, if the thread was already a candidate by then.
+// the next candidate takes over. It measures the hand-over. If the thread was already a
+// candidate when the previous leader began to resign, latency is measured from that time.
 func (r *recipe) elect(ctx context.Context, prefix []byte) {
 	c := r.queued(string(prefix))
 	if elector := r.able.elector; r.meeting.nativeElection && elector != nil {
@@ -70,8 +70,8 @@ func (r *recipe) release(ctx context.Context, c claim) error {
 	return err
 }
 
-// withdraw leaves the queue after a failed attempt. If that fails too, the other threads
-// wait until the session ends, so the failure is recorded.
+// withdraw leaves the queue after a failed attempt. If leaving fails too, the other
+// threads are blocked until this session ends, so that second failure is recorded as well.
 func (r *recipe) withdraw(c claim) {
 	if r.run.Err() != nil {
 		return
@@ -84,7 +84,7 @@ func (r *recipe) withdraw(c claim) {
 	}
 }
 
-// queued returns a claim that uses the generic recipe: the lock without herd effect of
+// queued returns a claim that uses the generic recipe: the "lock without herd effect" from
 // Hunt et al. (2010), in which each thread waits only for its predecessor.
 func (r *recipe) queued(prefix string) claim {
 	var place string

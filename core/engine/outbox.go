@@ -11,15 +11,15 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// OutboxMemory is the number of bytes of events that are buffered in memory until benchctl
-// reads them. Further events go to a temporary file.
+// OutboxMemory limits the events that are buffered in memory until benchctl reads them, in
+// bytes. Further events go to a temporary file.
 const OutboxMemory = 32 << 20
 
 // Outbox is a FIFO queue of events whose writer never waits for its reader. When its
 // memory is full, it spills to a file.
 type Outbox struct {
 	dir   string // directory of the temporary file
-	limit int    // bytes in memory
+	limit int    // maximum number of bytes in memory
 
 	mu      sync.Mutex
 	changed *sync.Cond

@@ -13,7 +13,8 @@ func chunkEvent(first int64, size int) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Chunk{Chunk: &driverpb.Chunk{First: first, Data: make([]byte, size)}}}
 }
 
-// takeAll takes n events and fails unless they come in order from first.
+// takeAll takes n events, and fails the test unless they are numbered consecutively from
+// `first`.
 func takeAll(t *testing.T, o *Outbox, first, n int64) {
 	t.Helper()
 	for i := first; i < first+n; i++ {

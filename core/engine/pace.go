@@ -41,8 +41,8 @@ const (
 	quantumRate = 50_000 // arrivals per second at which the quantum reaches quantumMost
 )
 
-// quantum returns the wake-up quantum of a phase. A closed loop uses the largest, because
-// think time is not measured.
+// quantum returns the wake-up quantum of a phase. A closed loop uses the largest quantum,
+// because think time is not measured.
 func quantum(p load.Phase, threads int) time.Duration {
 	if p.Rate == 0 {
 		return quantumMost

@@ -16,8 +16,8 @@ type Distant interface {
 	// Hops returns the number of round trips so far.
 	Hops() int64
 	// OnFault is called once, before any session is opened. The store must pass the first
-	// failure of the driver's process to tell, which ends the run. It must do so before
-	// the affected operation returns its error.
+	// failure of the driver's process to the callback `tell`, which ends the run. The
+	// store must call `tell` before the affected operation returns its error.
 	OnFault(tell func(error))
 }
 
@@ -36,12 +36,12 @@ type Ahead interface {
 	// Ahead returns the maximum batch size. 1 means no pipelining.
 	Ahead() int
 	// Add appends an operation to the next batch, and reports whether the batch can take
-	// another. The operation starts when the previous one has ended, but not before due. A
-	// zero due means immediately.
+	// another. The operation starts when the previous operation has ended, but not before
+	// the time `due`. If `due` is zero, there is no such wait.
 	Add(op sample.Op, due time.Time, key, value []byte) (room bool)
 	// Execute sends the batch and returns the results of the operations that were
-	// executed. The first operation always runs, and the others only if they can start
-	// before until. The results are valid until the next call.
+	// executed. The first operation always runs. Each later operation runs only if it can
+	// start before the time `until`. The results are valid until the next call.
 	Execute(ctx context.Context, until time.Time) ([]Executed, error)
 }
 
@@ -68,8 +68,8 @@ func canBeSentAhead(p load.Phase) bool {
 }
 
 // runAhead executes a pipelined phase. A second generator, w.coming, produces the batches.
-// The thread's own generator then replays the operations that were executed, so that the
-// recording code finds their keys and values there.
+// The thread's own generator then replays the executed operations, because the recording
+// code reads their keys and values from that generator.
 func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 	w.coming.Follow(w.operations)
 	due := dues{loop: l}
@@ -88,7 +88,7 @@ func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 		sent := w.send(&due, int(size), until)
 		if sent == 0 {
 			if !l.fill {
-				l.stop.Store(true) // as in next
+				l.stop.Store(true) // end the phase for all threads, as worker.next does
 			}
 			return
 		}
@@ -148,8 +148,8 @@ func (w *worker) send(due *dues, most int, until time.Duration) (n int) {
 	return n
 }
 
-// settle records the result of the thread's next pipelined operation. intended is 0 in a
-// closed loop.
+// settle records the result of the thread's next pipelined operation. The argument
+// `intended` is 0 in a closed loop.
 func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed) (end time.Duration, status sample.Status) {
 	op, _ := w.operations.Next()
 	w.executed++
@@ -171,7 +171,8 @@ func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed)
 }
 
 // dues holds the intended start times, relative to the run start, of operations that have
-// not been executed yet. In a closed loop it is endless, and every time is 0.
+// not been executed yet. In a closed loop the sequence is endless, and all its entries are
+// 0.
 type dues struct {
 	loop    *phaseLoop
 	waiting []time.Duration // used only in an open loop
@@ -198,7 +199,7 @@ func (d *dues) at(n int) time.Duration {
 
 func (d *dues) first() time.Duration { return d.at(0) }
 
-// pass drops the first n times, whose operations were executed.
+// pass drops the first n start times, because their operations have been executed.
 func (d *dues) pass(n int) {
 	if d.loop.arrivals != nil {
 		d.waiting = d.waiting[:copy(d.waiting, d.waiting[n:])]

@@ -27,7 +27,7 @@ import (
 type distant struct {
 	driver.Driver
 	ahead  int         // maximum batch size
-	after  int         // it fails after this many operations of a thread; 0 means never
+	after  int         // the store fails after this many operations of a thread; 0 means never
 	verify load.Verify // empty: linearizable
 
 	mu       sync.Mutex
@@ -141,7 +141,7 @@ func TestPipelinedOperations(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var readBack int64 // its reads are pipelined too
+		var readBack int64 // the reads of the read-back are pipelined too
 		for _, verdicts := range s.verdicts {
 			readBack += verdicts["read-back"].Checked
 		}

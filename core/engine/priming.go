@@ -11,14 +11,15 @@ import (
 )
 
 const (
-	primingWarmUp   = 5 * time.Second // the shortest fixed warm-up that primes
-	primingThreads  = 16              // enough to reach every node of a usual cluster
+	primingWarmUp   = 5 * time.Second // the shortest fixed warm-up that includes priming requests
+	primingThreads  = 16              // threads that send priming requests; enough to reach every node of a typical cluster
 	primingInterval = 32              // a thread's operations between two priming requests
 	primingRequests = 128             // per thread
 )
 
-// priming adds a few unmeasured requests to the start of a warm-up: the requests that
-// verification sends between the phases, and a write that fails. None changes any data.
+// priming adds a few unmeasured requests to the start of a warm-up. They are the kinds of
+// request that verification sends between phases, plus a write that fails. None of them
+// changes any data.
 //
 // A JIT compiler omits the branches that a server has never taken. Without priming, the
 // first read-back would make the server discard its compiled request path and compile it
@@ -32,7 +33,8 @@ type priming struct {
 	prefix   []byte // reused for listing
 }
 
-// newPriming returns the priming of a thread in a phase, which may have no requests.
+// newPriming returns the priming state of a thread in a phase. The result may have no
+// requests to send.
 func (e *engine) newPriming(phase load.Phase, thread int) priming {
 	long := phase.Auto != nil || phase.For >= primingWarmUp
 	if !phase.Warmup || !long || phase.Fill || phase.Faulty || thread >= primingThreads {
@@ -53,7 +55,8 @@ func (w *worker) prime(ctx context.Context) {
 	}
 }
 
-// sendPriming ignores the response: the warm-up's own operations report a failing store.
+// sendPriming sends one priming request. It ignores the response, because the warm-up's
+// own operations already reveal a failing store.
 func (w *worker) sendPriming(ctx context.Context) {
 	p := &w.priming
 	p.left--

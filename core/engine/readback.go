@@ -22,13 +22,14 @@ const (
 	readersMost = 256 // sessions that read back concurrently
 	readBatch   = 64  // keys per batch handed to a reader
 
-	// If there are at most rereadMost keys, all are read after every phase. Above that,
-	// keys that a phase has not changed are read only after the last phase, unless the run
-	// injects faults.
+	// If a run has at most rereadMost keys, all of them are read after every phase. With
+	// more keys, a read-back skips the keys that its phase has not changed. All keys are
+	// still read after the last phase, and in runs that inject faults.
 	rereadMost = 10_000
 
-	// listedMost is the size of the largest directory that is listed to find keys which
-	// nobody has written. List has no paging, and stores limit the size of a reply.
+	// listedMost is the maximum number of keys in a directory for which the read-back
+	// lists the directory, in order to find keys that nobody has written. List has no
+	// paging, and stores limit the size of a reply.
 	listedMost = 50_000
 )
 
@@ -57,8 +58,9 @@ func (f *findings) add(other findings) {
 	f.violation, f.failure = cmp.Or(f.violation, other.violation), cmp.Or(f.failure, other.failure)
 }
 
-// readBack is one comparison of the acknowledged keys with the store's. It reads each key
-// with Get, which every driver has and whose reply is small however many keys there are.
+// readBack is one comparison of the acknowledged keys with the store's contents. It reads
+// each key with Get, because every driver implements Get, and the reply stays small
+// however many keys there are.
 type readBack struct {
 	*verifier
 	readers  []*reader
@@ -195,8 +197,8 @@ func (b *readBack) readKeys(ctx context.Context) journal.Totals {
 	return totals
 }
 
-// readerAfter chooses the next reader that is connected. It avoids the session that wrote the
-// key, which might answer from a cache of its own writes.
+// readerAfter chooses the next reader that is connected. It avoids the session that wrote
+// the key, because that session might answer from a cache of its own writes.
 func (b *readBack) readerAfter(last int, key journal.Key) int {
 	for step := 1; step <= len(b.readers); step++ {
 		next := (last + step) % len(b.readers)

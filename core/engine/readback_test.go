@@ -11,7 +11,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// reconnecting is a store whose sessions find no node for the first reads after a write.
+// reconnecting is a store whose sessions cannot reach any node for the first few reads
+// after a write.
 type reconnecting struct{ driver.Driver }
 
 func (d reconnecting) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {

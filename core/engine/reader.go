@@ -52,9 +52,9 @@ func (r *reader) readAll(ctx context.Context, keys []journal.Key, deadline time.
 	}
 }
 
-// readPipelined sends one batch from the start of keys to a driver in another process. It
-// returns the keys that were not executed, and the keys that must be read again one by
-// one.
+// readPipelined sends the first entries of `keys` as one batch of reads to a driver in
+// another process. It returns the keys that have not been read yet, and the keys that must
+// be read again one by one.
 func (r *reader) readPipelined(ctx context.Context, keys []journal.Key) (rest, again []journal.Key) {
 	for _, key := range keys {
 		if !r.worker.ahead.Add(sample.OpGet, time.Time{}, key.Name, nil) {
@@ -110,8 +110,8 @@ func (r *reader) count(key journal.Key, wrong string) {
 	}
 }
 
-// judge compares the result of a Get with the key's expected state. wrong is empty if they
-// match.
+// judge compares the result of a Get with the key's expected state. The result `wrong`
+// describes the mismatch, and is empty if there is none.
 func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, answered bool) {
 	switch class := driver.Classify(err); {
 	case class == sample.NotFound && key.MayBeAbsent, class == sample.OK && key.AnyValue:
@@ -161,8 +161,9 @@ func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 	return false
 }
 
-// answered repeats a request while no node responds. After a fault a session may still be
-// reconnecting although all nodes are ready, and giving up then would hide a lost write.
+// answered repeats a request for as long as no node responds. After a fault, a session may
+// still be reconnecting although all nodes are ready. Giving up at that point could hide a
+// lost write.
 func (r *reader) answered(ctx context.Context, ask func() error) error {
 	for giveUp := time.Now().Add(readBackGiveUp); ; time.Sleep(readBackPause) {
 		err := ask()

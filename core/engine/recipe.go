@@ -48,9 +48,10 @@ func (e *engine) verifyExclusion(index int) error {
 }
 
 // lastRoundDone records that a thread has finished a barrier round, counted from 1, and
-// reports whether that was the last round. over is true if the phase's deadline has
-// passed. The thread cannot stop immediately then, because others may already be waiting
-// for it in the next round, though not in a later one.
+// reports whether that was the last round. The argument `over` is true if the phase's
+// deadline has passed. Even then the thread cannot stop immediately, because other threads
+// may already be waiting for it in the next round. No thread can be further ahead than
+// that, so the next round becomes the last.
 func (m *meeting) lastRoundDone(round int64, over bool) bool {
 	if over || m.ending.Load() {
 		m.lastRound.CompareAndSwap(0, round+1)
@@ -181,8 +182,8 @@ func (r *recipe) expire(ctx context.Context, key []byte) {
 	r.part(sample.OpExpire, step("wait for the ephemeral key to be deleted", r.able.awaiter.AwaitAbsent(ctx, key)))
 }
 
-// enterAndLeave passes a double barrier: all threads enter before any goes on,
-// and all leave before any goes on (Hunt et al., 2010).
+// enterAndLeave passes a double barrier (Hunt et al., 2010). Each thread waits until all
+// threads have entered, and then waits again until all threads have left.
 func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 	keyPrefix := string(key)
 	own := fmt.Appendf(nil, "%st%d", keyPrefix, r.thread)
@@ -202,8 +203,8 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 	}
 }
 
-// awaitAll returns once all threads have entered. A thread that sees them all opens the
-// barrier for the others.
+// awaitAll returns once all threads have entered. A thread that sees that all have entered
+// opens the barrier for the others.
 func (r *recipe) awaitAll(ctx context.Context, keyPrefix, open string) error {
 	entered, err := r.session.List(ctx, []byte(keyPrefix))
 	if err != nil {

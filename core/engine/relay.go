@@ -119,7 +119,7 @@ func (x *relay) take(m protocol.Memory) error {
 	return nil
 }
 
-// since returns the writes from number from onwards, as far as the buffer still holds
+// since returns the writes numbered `from` and higher, as far as the buffer still holds
 // them.
 func (a *acks) since(from int64) written {
 	next := a.next.Load()

@@ -8,8 +8,8 @@ import (
 )
 
 // Ring sizes, in samples. A ring starts small, so that it stays in the CPU cache as long
-// as the encoder keeps up. All rings of a run together grow to at most ringTotal, but each
-// has at least ringLeast.
+// as the encoder keeps up. Together, the rings of a run grow to at most ringTotal samples,
+// except that each ring holds at least ringLeast samples.
 const (
 	ringTotal = 1 << 21
 	ringMost  = 1 << 18
@@ -18,7 +18,7 @@ const (
 )
 
 // ring is a lock-free queue of samples from one thread to the encoder. Only the thread
-// moves head, and only the encoder moves tail. The thread publishes every sample
+// advances `head`, and only the encoder advances `tail`. The thread publishes every sample
 // immediately, so the encoder can drain the ring even while the thread hangs in an
 // operation.
 type ring struct {
@@ -28,7 +28,7 @@ type ring struct {
 	_        [64]byte // padding that gives the thread its own cache lines
 	into     *slots   // the buffer that the thread writes
 	next     uint64   // the thread's private copy of head
-	room     uint64   // the value of next at which the ring may be full
+	room     uint64   // the value of `next` at which the ring may be full
 	stalls   int64
 	stalled  time.Duration
 	_        [32]byte
@@ -38,7 +38,7 @@ type ring struct {
 	tail     atomic.Uint64 // total samples taken
 }
 
-// slots is a circular buffer. It holds the samples from number first onwards, until a
+// slots is a circular buffer. It holds the samples numbered `first` and higher, until a
 // larger buffer replaces it.
 type slots struct {
 	samples []sample.Sample
@@ -55,8 +55,8 @@ func newRing(threads int) *ring {
 	return &ring{most: most, from: s, into: s, room: ringLeast}
 }
 
-// push adds a sample. A full ring grows. At its maximum size push waits for the encoder,
-// and the run reports the wait as a stall.
+// push adds a sample. A full ring grows. If the ring is already at its maximum size, push
+// waits for the encoder, and the run reports the wait as a stall.
 func (r *ring) push(s sample.Sample) {
 	if r.next == r.room {
 		r.makeRoom()

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	searchClose   = 1.05 // the search ends when the ratio between two rates is at most this
-	searchFailing = 0.01 // fraction of arrivals that may fail or not start at a rate that meets the target
+	searchClose   = 1.05 // the search ends when the rates that met and missed the target differ by at most this factor
+	searchFailing = 0.01 // a rate misses the target if more than this fraction of arrivals fail or never start
 )
 
 // search finds the highest rate at which a phase meets its latency target. It doubles the

@@ -11,17 +11,18 @@ import (
 )
 
 const (
-	spaceRefuseAt = 0.8 // fraction of the limit in use at which a run does not start
-	spaceStopAt   = 0.9 // fraction of the limit that the projected usage must stay below
+	spaceRefuseAt = 0.8 // a run does not start if this fraction of the limit is already in use
+	spaceStopAt   = 0.9 // a run is stopped if its projected usage reaches this fraction of the limit
 
 	spaceHorizon    = time.Second            // how far ahead usage is projected
 	spaceRateWindow = 250 * time.Millisecond // the shortest time over which growth is averaged
 	spaceTimeout    = 2 * time.Second        // timeout of one poll
 
-	// Polls are as rare as the free space allows, because they add to the measured load.
+	// Polls add to the measured load, so the more space is free, the less often the guard
+	// polls.
 	spacePollShortest = 25 * time.Millisecond
 	spacePollLongest  = time.Second
-	spacePollStep     = 2e9 // bytes of free space for each second between two polls
+	spacePollStep     = 2e9 // the interval between polls is one second per this many bytes of free space
 )
 
 // spaceGuard keeps a run from filling an external cluster. A poll that fails is ignored:
@@ -69,7 +70,8 @@ func (e *engine) guardSpace(ctx context.Context, store driver.Store) (end func()
 			return // the run never started
 		}
 		if left := g.left(context.WithoutCancel(ctx)); left != "" {
-			// If this cannot be sent, neither can the end of the run, which reports the error.
+			// If this event cannot be sent, the run's final event fails too, and that
+			// error is reported.
 			_ = e.outbox.Put(protocol.Incident(time.Since(e.zero), driver.Incident{Kind: protocol.SpaceLeft, Detail: left}))
 		}
 	}, nil
@@ -109,8 +111,9 @@ func (g *spaceGuard) interval() time.Duration {
 }
 
 // add records a reading and reports whether the run must stop. It reserves enough space
-// for the current growth to continue for spaceHorizon, and for two more increases like the
-// last one, because a store that rarely updates its usage grows in large steps.
+// for the current growth to continue for spaceHorizon. It also reserves space for two more
+// increases as large as the last increase, because a store that rarely updates its
+// reported usage appears to grow in large steps.
 func (g *spaceGuard) add(space driver.Space, now time.Time) (stop bool) {
 	if len(g.readings) > 0 && g.readings[0].Limit != space.Limit {
 		g.readings = nil // the readings are from another node, or for another limit
@@ -128,7 +131,8 @@ func (g *spaceGuard) add(space driver.Space, now time.Time) (stop bool) {
 	return space.Limit > 0 && float64(space.Used)+reserve >= spaceStopAt*float64(space.Limit)
 }
 
-// left describes the growth that removing the run's keys will not undo, if there is any.
+// left describes the space that will stay in use after the run's keys are removed, if
+// there is any.
 func (g *spaceGuard) left(ctx context.Context) string {
 	if g.before == nil {
 		return ""

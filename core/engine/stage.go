@@ -101,8 +101,8 @@ func (e *engine) offered(phase load.Phase, stage load.Stage, s *search) record.O
 	return o
 }
 
-// searched returns the phase with the next rate of its search. For a trial that is skipped
-// it returns a phase without a name.
+// searched returns the phase, set to the next rate that its search will try. For a trial
+// that is skipped, it returns a phase without a name.
 func (e *engine) searched(s *search, index int, stage load.Stage) (load.Phase, error) {
 	now := time.Since(e.zero)
 	if stage.Try > 0 {
@@ -121,8 +121,8 @@ func (e *engine) searched(s *search, index int, stage load.Stage) (load.Phase, e
 	return stage.At(rate), e.outbox.Put(protocol.Incident(now, driver.Incident{Kind: SearchEnded, Detail: text}))
 }
 
-// judge reports the result of a trial rate. For the measured phase after the search, it
-// warns if the rate that was found missed the target this time.
+// judge reports the result of a trial rate. For the measured phase that follows the
+// search, it warns if the chosen rate now misses the latency target.
 func (e *engine) judge(s *search, stage load.Stage, phase load.Phase, ended ending) error {
 	found := s.kept > 0
 	kept, text := s.end(phase.Rate, ended.unstarted)

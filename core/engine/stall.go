@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// A stall is a period of at least stallMinDuration in which no operation ended. For the
-// store it must also last stallFactor times the median latency, so that slow operations do
-// not count as stalls. Time is divided into steps of stallStep.
+// A stall is a period of at least [stallMinDuration] in which no operation ended. A stall
+// of the store must also last at least [stallFactor] times the median latency, so that
+// slow operations do not count as stalls. Time is divided into steps of [stallStep].
 const (
 	stallMinDuration = time.Second
 	stallFactor      = 10
@@ -35,7 +35,7 @@ type stallTracker struct {
 	late      []gap         // periods in which the encoder overslept
 	hasFaults bool          // faults are injected, so store stalls are expected
 
-	clock *protocol.Stopwatch // replaces zero in a paired run; else nil
+	clock *protocol.Stopwatch // in a paired run, used instead of the field `zero`; otherwise nil
 }
 
 // at returns the current time on the run's clock.
@@ -55,7 +55,8 @@ func newStallTracker(zero time.Time, began time.Duration) *stallTracker {
 	return &stallTracker{zero: zero, began: began, looked: began}
 }
 
-// look records a poll of the encoder, which had meant to sleep for slept.
+// look records that the encoder has polled the rings. The argument `slept` is how long the
+// encoder intended to sleep before this poll.
 func (s *stallTracker) look(now, slept time.Duration) {
 	if g := (gap{s.looked, now}); g.long() >= stallMinDuration+slept {
 		s.late = append(s.late, g)
@@ -116,7 +117,8 @@ func (s *stallTracker) find() (client, store []gap) {
 	return client, store
 }
 
-// runs returns the periods, no shorter than least, in which every step has its bit set.
+// runs returns the periods in which every step has its bit set. It omits periods shorter
+// than `least`.
 func (s *stallTracker) runs(bit func(word int) uint64, least time.Duration) (gaps []gap) {
 	from := -1
 	for step := range 64*len(s.ended) + 1 {

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// going returns a thread's samples between from and until, with the interval each and the
-// latency takes.
+// going returns a thread's samples for the period [from, until). The argument `each` is
+// the interval between samples, and `takes` is their latency.
 func going(from, until, each, takes time.Duration) (samples []sample.Sample) {
 	for at := from; at+takes <= until; at += each {
 		samples = append(samples, sample.Sample{Intended: int64(at), Start: int64(at), Latency: int64(takes)})

@@ -5,20 +5,21 @@ import (
 	"time"
 )
 
-// The steady-state test fits a line to the latest speeds. It is an equivalence test: the
-// absence of a significant slope is not enough, because noise would then hide a slow climb.
+// The steady-state test fits a line to the speeds of the latest windows. It is an
+// equivalence test: the slope must be shown to be small. Accepting any slope that is not
+// significant would let noise hide a slow climb.
 const (
 	steadyGain   = 0.03 // the most that the line may rise, as a fraction of the mean
-	steadyBound  = 0.10 // the same, with one standard error added
-	steadyErr    = 0.20 // the largest standard error; above it, a climb would soon pass by chance
-	steadyDrop   = 0.20 // a significant fall beyond this is a disturbance, which could mask a climb
-	steadyPoints = 8    // the fewest windows that a line is fitted to
+	steadyBound  = 0.10 // the limit for the rise plus one standard error
+	steadyErr    = 0.20 // the largest standard error allowed; with more noise, a climb would soon pass the test by chance
+	steadyDrop   = 0.20 // a significant fall by more than this fraction is a disturbance, which could mask a climb
+	steadyPoints = 8    // minimum number of windows for fitting a line
 
 	steadyWindow  = 250 * time.Millisecond
 	steadyShort   = 16 // windows that are examined early in a warm-up
-	steadyLong    = 60 // most windows examined, so that an early climb is forgotten
+	steadyLong    = 60 // maximum number of windows examined, so that an early climb is eventually ignored
 	finestWindow  = 10 * time.Millisecond
-	steadyForgets = 3 // between those limits, the first third of the windows is ignored
+	steadyForgets = 3 // between steadyShort and steadyLong, the first third of the windows is ignored
 )
 
 // slope is a line fitted to the speeds of consecutive windows.

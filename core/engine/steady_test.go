@@ -13,9 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// simulate feeds a warm-up one sample per window, and returns when the warm-up ended. The
-// speed follows curve, a function of seconds, plus autocorrelated noise: each noise value
-// retains the fraction keeps of the previous one.
+// simulate feeds a warm-up one sample per window, and returns the time at which the
+// warm-up ended. The speed is the function `curve` of the time in seconds, plus
+// autocorrelated noise. The argument `keeps` is the fraction of each noise value that
+// carries over to the next.
 func simulate(seed uint64, auto load.Auto, curve func(float64) float64, noise, keeps float64) (*warmUp, time.Duration) {
 	random := rand.New(rand.NewPCG(seed, 30))
 	ended := false

@@ -9,16 +9,16 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Turns lets benchctl decide when a paired run advances: the engine waits before every step
-// that protocol.Turn lists. The run's clock stops while it waits, so all times of the run,
-// and with them throughput, count only its own turns.
+// Turns lets benchctl decide when a paired run advances: the engine waits before every
+// step that protocol.Turn lists. The run's clock stops while the engine waits, so the
+// run's timestamps and throughput cover only its own turns.
 type Turns struct {
 	grants  chan protocol.Turn
 	results chan protocol.TurnResult
 	over    chan struct{}
 	clock   protocol.Stopwatch
 
-	// Only the engine uses these.
+	// Only the engine uses the fields below.
 	current  *protocol.Turn // nil before the first turn
 	executed int64          // operations before the current turn
 }
@@ -54,7 +54,8 @@ func (t *Turns) stopwatch() *protocol.Stopwatch {
 	return &t.clock
 }
 
-// now reads the run's clock. Unlike e.zero, any goroutine may use it between two slices.
+// now reads the run's clock. Any goroutine may call it between two slices, whereas reading
+// e.zero is not safe then.
 func (e *engine) now() time.Duration {
 	if e.Turns != nil {
 		return e.Turns.clock.Elapsed()

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// pairedRun starts a paired run of creates and then deletes. It returns a function that
-// gives the run a turn, and one that waits for its end.
+// pairedRun starts a paired run of creates and then deletes. It returns two functions: the
+// first gives the run a turn, and the second waits for the run to end.
 func pairedRun(ctx context.Context, t *testing.T, threads int, ops int64, into *sink) (turn func(protocol.Turn) protocol.TurnResult, wait func() error) {
 	t.Helper()
 	plugin := drivertest.Serve(t, memory.Driver())

@@ -30,8 +30,8 @@ type verifier struct {
 	others          []*memory // verification state of the other load generators' threads
 	expiredRemotely bool      // a session of another load generator has expired
 
-	// The last read-back that passed covered the stages before passedUntil, which had
-	// passedKeys keys.
+	// The last successful read-back covered the stages before index passedUntil. Those
+	// stages had passedKeys keys.
 	passedUntil int
 	passedKeys  int64
 
@@ -44,7 +44,7 @@ func readsBack(phase load.Phase) bool { return !phase.Warmup || phase.Fill }
 // verified checks the store after a phase.
 func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) error {
 	if v.own.First > 0 {
-		return nil // the load generator of thread 0 verifies for all
+		return nil // the load generator of thread 0 verifies for all generators
 	}
 	if err := v.gather(ctx, index); err != nil {
 		return err

@@ -12,8 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// verifyState is a load generator's verification state, as sent to the load generator of
-// thread 0. That one verifies for all of them, because any of them may have written a key.
+// verifyState is a load generator's verification state, as sent to the generator that
+// runs thread 0. That generator verifies the writes of the whole run, because any
+// generator may have written a given key.
 type verifyState struct {
 	Expired  bool // a session has expired
 	Memories []recalled
@@ -27,8 +28,8 @@ type recalled struct {
 	Unfilled int64
 }
 
-// encodeVerifyState encodes the verification state for the load generator of thread 0. It returns
-// nil on that load generator, and if nothing is verified.
+// encodeVerifyState encodes the verification state for the load generator that runs thread 0. It
+// returns nil if this is that generator, or if the run verifies nothing.
 func (e *engine) encodeVerifyState() ([]byte, error) {
 	if e.Verify == load.VerifyNone && e.received == nil || e.own.First == 0 {
 		return nil, nil
@@ -45,8 +46,8 @@ func (e *engine) encodeVerifyState() ([]byte, error) {
 }
 
 // gather waits for the other load generators' verification state after a stage. It widens
-// their time intervals by the uncertainty of the clock offset, so that verification never
-// assumes an order that is not certain.
+// the time interval of each of their operations by the uncertainty of the clock offset, so
+// that verification never assumes an order that is not certain.
 func (v *verifier) gather(ctx context.Context, stage int) error {
 	if v.Lead == nil {
 		return nil

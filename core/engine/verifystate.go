@@ -10,7 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Bounds of the ledgers, which hold the sample of keys whose last change watchers must receive.
+// Size limits of the ledgers. A ledger holds a sample of keys, and watchers must receive
+// the last change of each of those keys.
 const (
 	ledgerRoom      = 8 << 10 // keys across all threads
 	ledgerRoomLeast = 64      // smallest capacity per thread
@@ -27,7 +28,7 @@ type memory struct {
 	numbered string            // the key that create-sequential returned last
 }
 
-// journaled describes the run to the journals.
+// journaled returns the description of the run that journals need.
 func (e *engine) journaled() journal.Run {
 	return journal.Run{Load: e.Load, Seed: e.Seed, Threads: e.Threads, Prefix: e.KeyPrefix, Limits: journal.DefaultLimits}
 }
@@ -54,8 +55,8 @@ func (e *engine) remembers(phase load.Phase) bool {
 	return (e.Verify != load.VerifyNone || phase.Watchers > 0) && (!phase.Warmup || e.Load.Keys.Space == load.SpaceShared)
 }
 
-// account adds the generator's latest operation to the journal. Unlike note, it is called
-// exactly once per operation, even for a recipe.
+// account adds the generator's latest operation to the journal. Unlike [worker.note], it
+// is called exactly once per operation, even for a recipe.
 func (w *worker) account(op sample.Op, status sample.Status, start, end time.Duration) {
 	if w.journal == nil {
 		return
@@ -76,7 +77,8 @@ func uncertain(status sample.Status) bool {
 	return status == sample.Timeout || status == sample.Unavailable || status == sample.Other
 }
 
-// remember counts a shared key that could not be created, and notes a write in the ledger.
+// remember records a write in the ledger. It also counts the shared keys that could not be
+// created.
 func (w *worker) remember(op sample.Op, status sample.Status, start, end time.Duration) {
 	unfilled := op == sample.OpCreate && !w.operations.Adds() && status != sample.OK && status != sample.Exists
 	if unfilled {

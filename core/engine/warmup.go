@@ -19,18 +19,18 @@ import (
 const observedWithin = chunkAge + 2*aheadLasts
 
 // warmUp decides when an automatic warm-up ends. It sees the samples in the encoder's
-// goroutine, so the threads do no work for it.
+// goroutine, so it adds no work to the threads.
 //
-// The speed of a window is the reciprocal of its mean service time. In a closed loop that is
-// proportional to throughput, and in an open loop, whose throughput is fixed, it still shows
-// the store getting faster.
+// The speed of a window is the reciprocal of its mean service time. In a closed loop,
+// speed is proportional to throughput. In an open loop throughput is fixed, but speed
+// still shows whether the store is getting faster.
 type warmUp struct {
 	load.Auto
 	began  time.Duration // since the run start
 	width  time.Duration // length of a window
 	weight float64       // ratio of the run's active threads to this load generator's
 	end    func()        // ends the phase
-	slow   bool          // the rate is too low to reach Ops within the maximum
+	slow   bool          // the rate is too low to reach the minimum operation count within the maximum duration
 
 	windows   []window
 	speeds    []float64 // speeds of the completed windows
@@ -43,9 +43,10 @@ type warmUp struct {
 // window sums up the operations that ended in one interval.
 type window struct{ ops, latency int64 }
 
-// watchWarmUp makes the encoder monitor an automatic warm-up that has just begun, and call
-// end when it is done. If there are several load generators, the first decides and the
-// coordinator tells the others. It returns nil if there is nothing to decide.
+// watchWarmUp makes the encoder monitor an automatic warm-up that has just begun. The
+// encoder calls the function `end` when the warm-up is done. If there are several load
+// generators, the first generator decides and the coordinator tells the others.
+// watchWarmUp returns nil if there is nothing to decide.
 func (e *engine) watchWarmUp(phase load.Phase, encoder *encoder, end func()) *warmUp {
 	if phase.Auto == nil || e.own.First > 0 {
 		return nil
@@ -127,7 +128,7 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 	return driver.Incident{Kind: kind, Detail: fmt.Sprintf("after %s: %s", format.Duration(at-w.began), why)}
 }
 
-// report sends the outcome of a warm-up, if there was one to decide.
+// report sends the outcome of an automatic warm-up, if this load generator monitored one.
 func (w *warmUp) report(outbox *Outbox, at time.Duration) error {
 	if w == nil {
 		return nil

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	watchGrace    = 5 * time.Second // wait for events still in flight when the threads have finished
+	watchGrace    = 5 * time.Second // how long to wait for events still in flight after the threads have finished
 	watchPoll     = time.Millisecond
 	passedPoll    = 20 * time.Millisecond // poll interval with several load generators, whose writes are relayed less often
 	watchLastKeys = 1 << 20               // most keys whose last write is tracked, across all watchers
@@ -261,7 +261,7 @@ func (on *watching) await(ctx context.Context, watchers []*watcher) {
 	var last []int64 // by thread, the last acknowledged write
 	switch {
 	case on.hasFaults && on.engine.guarantees.WatchCoalesces:
-		changes += all.Doubtful // otherwise their events could stand in for ones still in flight
+		changes += all.Doubtful // otherwise events of uncertain changes could be mistaken for events that are still in flight
 	case on.hasFaults:
 		last = lastOf(on.engine.acks)
 	}

@@ -22,10 +22,10 @@ type watchResume struct {
 	renew func() (<-chan driver.WatchEvent, error)
 	ended <-chan struct{} // closed when the watch is cancelled
 
-	// next holds, by thread, the number after the last write that was recorded, or 0 if
-	// there is none. It is nil if values do not identify their write.
+	// next holds, for each thread, the number of its last recorded write plus one, or 0 if
+	// no write has been recorded. The slice is nil if values do not identify their write.
 	next     []int64
-	received []atomic.Int64 // like next, but updated as soon as an event arrives
+	received []atomic.Int64 // like the field `next`, but updated as soon as an event arrives
 }
 
 func (w *watcher) newWatchResume(ctx context.Context, keyPrefix []byte) *watchResume {
@@ -95,8 +95,9 @@ func (w *watcher) watchAgain() {
 	}
 }
 
-// missBefore records the thread's earlier unseen writes as missed when event t arrives.
-// They cannot arrive later, because events are delivered in order.
+// missBefore is called when event t arrives. It records the same thread's earlier unseen
+// writes as missed. Their events cannot arrive later, because events are delivered in
+// order.
 func (w *watcher) missBefore(t told) {
 	if w.watchResume == nil || w.watchResume.next == nil {
 		return
@@ -107,7 +108,8 @@ func (w *watcher) missBefore(t told) {
 	w.watchResume.next[t.thread] = max(w.watchResume.next[t.thread], t.write+1)
 }
 
-// missUntil records a thread's unseen writes with numbers below before as missed.
+// missUntil records a thread's unseen writes as missed, up to but excluding the write
+// number `before`.
 func (w *watcher) missUntil(thread int, before int64, at time.Duration) {
 	for write := max(w.watchResume.next[thread], w.engine.acks[thread].first.Load()); write < before; write++ {
 		w.miss(thread, write, at)
@@ -116,8 +118,8 @@ func (w *watcher) missUntil(thread int, before int64, at time.Duration) {
 
 var errNotTold = errors.New("the watcher did not receive the event")
 
-// miss records that the watcher had not received a write by the time until. It ignores
-// writes that were not acknowledged.
+// miss records that the watcher had not received the event for a write by the time
+// `until`. It ignores writes that were not acknowledged.
 func (w *watcher) miss(thread int, write int64, until time.Duration) {
 	at, known := w.engine.acks[thread].find(write)
 	if !known || at == unacknowledged {
@@ -128,8 +130,9 @@ func (w *watcher) miss(thread int, write int64, until time.Duration) {
 	w.record(time.Duration(at), until, sample.Timeout)
 }
 
-// missRest records the events that are still missing at the end of a phase. Every change
-// counts, or only the last change of each key if watches coalesce.
+// missRest records the events that are still missing at the end of a phase. If watches
+// coalesce, only the last change of each key is expected. Otherwise every change is
+// expected.
 func (on *watching) missRest(ended time.Duration) {
 	acks, coalesces := on.engine.acks, on.engine.guarantees.WatchCoalesces
 	var last map[string]ledger.Write
@@ -154,8 +157,8 @@ func (on *watching) missRest(ended time.Duration) {
 	}
 }
 
-// toldSince reports whether the watcher has received a write, or another write to the same
-// key that may have taken effect after it.
+// toldSince reports whether the watcher has received the event for the given write, or for
+// a possibly later write to the same key.
 func (w *watcher) toldSince(key string, write ledger.Write) bool {
 	seen, ok := w.last[key]
 	if !ok || seen == (stamp{write.Thread, write.Number}) {
@@ -166,8 +169,8 @@ func (w *watcher) toldSince(key string, write ledger.Write) bool {
 }
 
 // whileFaultsEnd waits until the cluster is healthy again and the watchers have received
-// the delayed events, so that verification does not count those as lost. This time is not
-// measured.
+// the delayed events, so that verification does not count those events as lost. The wait
+// is not measured.
 func (on *watching) whileFaultsEnd(ctx context.Context) {
 	for _, w := range on.watchers {
 		on.following.Go(w.receiveUnmeasured)

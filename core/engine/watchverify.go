@@ -33,8 +33,9 @@ func (h *received) verdict() record.Verdict {
 	return v
 }
 
-// received checks the watch guarantee: each watcher must have received every change in order,
-// or the last change of every key if the driver declares that watches coalesce.
+// received checks the watch guarantee: each watcher must have received every change in order.
+// If the driver declares that watches coalesce, each watcher needs to receive only the
+// last change of every key.
 func (on *watching) received() *received {
 	changes := on.changes()
 	least, most := changes.Acknowledged, changes.Acknowledged+changes.Doubtful

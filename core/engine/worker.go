@@ -17,8 +17,8 @@ import (
 // could serve, so that a dead store is not hammered with failing requests.
 const unavailablePause = 10 * time.Millisecond
 
-// worker is one thread: a session, the operations it will execute and the
-// samples of those it has executed.
+// worker is the state of one thread: its session, the operations that it will execute, and
+// the samples of the operations that it has executed.
 type worker struct {
 	store   driver.Store
 	setup   driver.Setup
@@ -143,8 +143,8 @@ func (w *worker) run(ctx context.Context, b bounds) {
 func (w *worker) next(b bounds) (sample.Op, bool) {
 	op, ok := w.operations.Next()
 	if !ok && !b.fill {
-		// Without this thread the others would be measured at a lower
-		// concurrency, so the phase ends for all.
+		// Without this thread the others would be measured at a lower concurrency, so the
+		// phase ends for all threads.
 		b.stop.Store(true)
 	}
 	return op, ok

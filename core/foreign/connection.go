@@ -59,9 +59,9 @@ func (c *connection) close() { _ = c.socket.Close() }
 func (c *connection) begin() []byte { return append(c.out[:0], make([]byte, frameHead)...) }
 
 // exchange sends a frame and returns the body of the response, which is valid until the
-// next call. The frame must be built by appending to the result of begin. If ctx ends
-// first, exchange returns its error, and the response is discarded when it arrives. If
-// within is 0, only ctx limits the wait.
+// next call. The frame must be built by appending to the result of [connection.begin]. If
+// ctx ends first, exchange returns ctx's error, and the response is discarded when it
+// arrives. If the timeout `within` is 0, only ctx limits the wait.
 func (c *connection) exchange(ctx context.Context, kind byte, frame []byte, within time.Duration) ([]byte, error) {
 	c.out = frame
 	if c.failed != nil {
@@ -161,7 +161,7 @@ func (c *connection) broken(err error, within time.Duration) error {
 	return c.fail(true, "the driver process cannot be reached: %v", err)
 }
 
-// malformed is like broken, for an invalid response.
+// malformed is like [connection.broken], but for an invalid response.
 func (c *connection) malformed(err error) error {
 	return c.fail(false, "the driver process sent a malformed reply: %v", err)
 }

@@ -1,7 +1,7 @@
 // Package foreign adapts a plugin without an engine to the driver interfaces. Such a
 // plugin can be written in any language. It runs in its own process, receives operations
-// in frames, and reports when each began and how long it took. docs/format/frames.md
-// describes the frames.
+// in frames, and reports when each operation began and how long it took.
+// docs/format/frames.md describes the frames.
 //
 // Serve runs the adapter as an ordinary plugin in a second process. The adapter's methods
 // forward each call to the driver's process.
@@ -151,8 +151,8 @@ func (p provisioner) Provision(ctx context.Context, setup driver.Setup, places [
 	return provisioned.Nodes, err
 }
 
-// Initiate is sent to every process. A process whose cluster needs no initialization does
-// nothing.
+// Initiate forwards the call to the driver's process in every case. A driver whose cluster
+// needs no initialization does nothing.
 func (p provisioner) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
 	return p.ask(ctx, question{Ask: "initiate", Setup: p.setup(setup), Places: places}, &struct{}{})
 }

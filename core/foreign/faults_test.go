@@ -14,7 +14,7 @@ import (
 )
 
 // answered returns a session whose process responds to any request with the given bytes.
-// The process then closes the connection, or stays silent if hangs is set.
+// The process then closes the connection or, if `hangs` is true, stays silent.
 func answered(t *testing.T, answer []byte, hangs bool) (*session, *error) {
 	t.Helper()
 	ours, theirs := net.Pipe()

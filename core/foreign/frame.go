@@ -43,8 +43,8 @@ const largest = 64 << 20
 
 var order = binary.BigEndian
 
-// appendOperation appends an operation. at is its intended start on the driver's clock, or
-// 0 for immediately.
+// appendOperation appends an operation. The argument `at` is the intended start on the
+// driver's clock, or 0 to start immediately.
 func appendOperation(to []byte, op sample.Op, at int64, key, value []byte) []byte {
 	to = append(to, byte(op))
 	to = order.AppendUint16(to, uint16(len(key)))

@@ -12,7 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// session is a connection to the driver's process, which opens one store session for it.
+// session is a connection to the driver's process. The process opens one store session for
+// each such connection.
 type session struct {
 	store  *store
 	number int
@@ -143,8 +144,8 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return err
 }
 
-// Sync does nothing if the driver does not support it. Readers then rely on the declared
-// consistency to know whether reads may be stale.
+// Sync does nothing if the driver does not support syncing. Readers then rely on the
+// declared consistency to know whether reads may be stale.
 func (s *session) Sync(ctx context.Context) error {
 	if !s.Has(driver.CapabilitySync) {
 		return nil

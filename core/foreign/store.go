@@ -56,8 +56,8 @@ func (s *store) Hop() time.Duration { return s.hop }
 // Hops returns the number of round trips so far.
 func (s *store) Hops() int64 { return s.hops.Load() }
 
-// OnFault sets the function that receives the process's first failure. It is called before
-// the affected operation returns its error.
+// OnFault sets the callback that receives the process's first failure. The callback is
+// called before the affected operation returns its error.
 func (s *store) OnFault(tell func(error)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -107,8 +107,8 @@ func (s *store) Close() error {
 	return s.own.end(s.within)
 }
 
-// capabilityClean is the capability of a process that implements its own cleanup, instead
-// of deleting keys one by one.
+// capabilityClean means that the process implements its own cleanup, so keys do not have
+// to be deleted one by one.
 const capabilityClean = driver.Capability("clean")
 
 // cleaner is the store of a process with capabilityClean.
@@ -127,7 +127,7 @@ const (
 func (s *store) measure(ctx context.Context) error {
 	epoch := time.Now()
 	var took []time.Duration
-	// Bounds of the offset that converts the process's clock to time since epoch.
+	// These bound the offset that converts the process's clock to the time since `epoch`.
 	earliest, latest := time.Duration(-1<<63), time.Duration(1<<63-1)
 	for len(took) < hopsMeasured && (len(took) == 0 || time.Since(epoch) < hopsWithin) {
 		sent := time.Since(epoch)
@@ -154,7 +154,7 @@ func (s *store) measure(ctx context.Context) error {
 // sessions share it.
 type clock struct {
 	epoch time.Time
-	ahead time.Duration // added to the driver's clock to get the time since epoch
+	ahead time.Duration // added to the driver's clock to get the time since `epoch`
 }
 
 // time converts a reading of the driver's clock to a time.

@@ -12,7 +12,7 @@ import (
 // duration.
 type staircase struct {
 	from, to float64
-	steps    int // 1 means constant at from
+	steps    int // 1 means that the value stays at `from`
 	over     time.Duration
 }
 
@@ -74,8 +74,8 @@ func (p Phase) ActiveAt(at time.Duration, threads int) int {
 }
 
 // Activity returns the interval [from, to) in which a thread is active, relative to the
-// phase start. ok is false if it is never active. If the phase is not timed, to is the
-// maximum duration.
+// phase start. The result `ok` is false if the thread is never active. If the phase is not
+// timed, `to` is the maximum duration.
 func (p Phase) Activity(thread, threads int) (from, to time.Duration, ok bool) {
 	s := p.active(threads)
 	end := cmp.Or(p.For, math.MaxInt64)

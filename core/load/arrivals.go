@@ -10,12 +10,13 @@ import (
 // The same seed gives the same times. Next does not allocate. Arrivals is not safe for
 // concurrent use.
 //
-// Constant arrivals form one sequence for all threads: the k-th occurs when the integral
-// of the rate reaches k, and the active threads take them round-robin. Poisson arrivals
-// are generated per thread, each with an equal part of the rate, so their union is a
-// Poisson process with the full rate. They occur when the integral reaches the next
-// arrival of a Poisson process of rate 1: E. Çinlar, "Introduction to Stochastic
-// Processes" (1975), chapter 4.
+// Constant arrivals form one sequence for all threads. The k-th arrival occurs when the
+// integral of the rate reaches k, and the active threads take the arrivals round-robin.
+//
+// Poisson arrivals are generated per thread. Each thread has an equal part of the rate, so
+// together the threads form a Poisson process with the full rate. A thread's next arrival
+// occurs when the integral of its rate reaches the next point of a Poisson process of rate
+// 1. See E. Çinlar, "Introduction to Stochastic Processes" (1975), chapter 4.
 type Arrivals struct {
 	thread    int
 	perThread bool
@@ -32,18 +33,20 @@ type Arrivals struct {
 	due    float64 // Poisson: integral of the thread's rate at its next arrival
 }
 
-// segment is a part of a phase in which neither the rate nor the thread count steps. Its
-// rate covers all threads for constant arrivals, and one thread for Poisson arrivals.
+// segment is a part of a phase between two step changes of the rate or the thread count.
+// For constant arrivals, its rate is the total of all threads. For Poisson arrivals, its
+// rate is that of one thread.
 type segment struct {
 	begin, end  time.Duration
 	threads     int
-	rate, slope float64 // arrivals per second, and the change in that per second
-	before      float64 // integral of the rate at begin
-	after       float64 // integral of the rate at end
+	rate, slope float64 // arrivals per second, and the change of that rate per second
+	before      float64 // integral of the rate at the start of the segment
+	after       float64 // integral of the rate at the end of the segment
 }
 
-// NewArrivals returns the arrivals of one thread in an open-loop phase. index is the
-// phase's position in the load. For a rate search, pass one rate at a time: see Phase.At.
+// NewArrivals returns the arrivals of one thread in an open-loop phase. The argument
+// `index` is the phase's position in the load. For a rate search, pass one rate at a time:
+// see Phase.At.
 func NewArrivals(p Phase, seed uint64, index, thread, threads int) *Arrivals {
 	a := &Arrivals{
 		thread:    thread,
@@ -97,7 +100,7 @@ func (a *Arrivals) nextInSegment() (time.Duration, bool) {
 	return a.reach(due), true
 }
 
-// enter moves to the stretch that starts at begin.
+// enter moves to the segment that starts at the given time.
 func (a *Arrivals) enter(begin time.Duration) {
 	rateStep, activeStep := a.rates.at(begin), a.active.at(begin)
 	s := segment{begin: begin, end: a.over, threads: a.active.threads(activeStep), before: a.after}
@@ -123,7 +126,7 @@ func (a *Arrivals) enter(begin time.Duration) {
 	a.number = first + int64(mod(a.thread-int(first%int64(s.threads)), s.threads))
 }
 
-// part returns the factor that converts the configured rate to the stretch's rate.
+// part returns the factor that converts the configured rate to the segment's rate.
 func (a *Arrivals) part(threads int) float64 {
 	switch {
 	case a.poisson && a.thread >= threads:
@@ -136,7 +139,7 @@ func (a *Arrivals) part(threads int) float64 {
 	return 1
 }
 
-// reach returns the time at which the integral of the rate reaches number.
+// reach returns the time at which the integral of the rate reaches the given number.
 func (s *segment) reach(number float64) time.Duration {
 	more := number - s.before
 	seconds := more / s.rate

@@ -9,8 +9,8 @@ import (
 const (
 	stampBytes = 8
 	writeBits  = 40 // stamp bits for the write number; the rest hold the thread number
-	// piece is the block size in bytes within which a value has the configured
-	// compressibility, so that it also holds for stores that compress page by page.
+	// piece is a block size in bytes. Each block of a value has the configured
+	// compressibility, so the setting also holds for stores that compress page by page.
 	piece = 1024
 )
 
@@ -89,7 +89,7 @@ func ReadStamp(value []byte) (thread int, write int64, ok bool) {
 // 2014.
 type stream uint64
 
-const golden = 0x9e3779b97f4a7c15 // 2^64 divided by the golden ratio, which is odd
+const golden = 0x9e3779b97f4a7c15 // 2^64 divided by the golden ratio; the result is odd
 
 func (r *stream) next() uint64 {
 	*r += golden

@@ -8,7 +8,7 @@ import (
 )
 
 // Fault is a fault to inject during a measured phase. Its times are relative to the phase
-// start. It is scheduled by either At or Every.
+// start. Either [Fault.At] or [Fault.Every] schedules it.
 type Fault struct {
 	Do    Action
 	By    Amount        // magnitude, for actions that have one
@@ -51,7 +51,8 @@ const (
 	ReplaceMember Action = "replace-member"
 )
 
-// Needs describes the fields that an action requires and what it needs from the cluster.
+// Needs describes an action's requirements: which fields of Fault must be set, and what
+// the cluster must provide.
 type Needs struct {
 	Action Action
 	Target Need    // whether Fault.To is required

@@ -188,8 +188,8 @@ func (g *Generator) add() {
 	g.name(g.keys.add())
 }
 
-// addOrDelete chooses a new key for op, or a delete if the thread has reached its key
-// limit.
+// addOrDelete chooses a new key for op. If the thread has reached its key limit, it
+// chooses a delete operation instead.
 func (g *Generator) addOrDelete(op sample.Op) sample.Op {
 	if g.keys.next-g.keys.head >= g.mostKeys {
 		g.remove()
@@ -229,14 +229,14 @@ func (g *Generator) pickPrefix() bool {
 	return ok
 }
 
-// Key returns the key of the operation that Next chose. For list it is the prefix to list,
-// with a trailing slash. For create-sequential it is the name prefix, and for election and
-// barrier the prefix that the threads share. It is empty for transaction and open-session.
-// It is valid until the next call of Next.
+// Key returns the key of the operation that Next chose. For a list operation, the key is
+// the prefix to list, with a trailing slash. For create-sequential it is the name prefix.
+// For an election or a barrier it is the prefix that the threads share. For transaction
+// and open-session it is empty. The result is valid until the next call of Next.
 func (g *Generator) Key() []byte { return g.key }
 
-// Value returns the value that the operation writes, empty if it writes none
-// or several. It is valid until the next call of Next.
+// Value returns the value that the operation writes. The result is empty if the operation
+// writes no value or several values. It is valid until the next call of Next.
 func (g *Generator) Value() []byte { return g.value }
 
 // Adds reports whether the operation's key is new and private to this thread. It is false

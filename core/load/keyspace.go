@@ -8,9 +8,9 @@ import (
 // keyDigits is the minimum number of digits in a key name.
 const keyDigits = 8
 
-// keySpace is the set of keys that a thread may use: its own keys, with creation indexes
-// [head, next), plus the shared keys if shared > 0. A key's number determines its name and
-// its path in the key tree.
+// keySpace is the set of keys that a thread may use. It contains the thread's own keys,
+// whose creation indexes are [head, next), and the shared keys if there are any. A key's
+// number determines its name and its path in the key tree.
 type keySpace struct {
 	keyPrefix       []byte // prefix of the space, with a trailing slash
 	shared          int64
@@ -79,8 +79,8 @@ func (k *keySpace) own(i int64) int64 {
 }
 
 // population returns the number of keys to choose from. In a per-thread space these are
-// the thread's own keys. In a shared space they are the shared keys, and for ChooseLatest
-// also the thread's own, which are the newest.
+// the thread's own keys. In a shared space they are the shared keys. For ChooseLatest, a
+// shared space also includes the thread's own keys, which count as the newest.
 func (k *keySpace) population() int64 {
 	switch {
 	case k.shared == 0 || k.latest:
@@ -166,7 +166,8 @@ func (k *keySpace) appendPrefix(to []byte, number int64) []byte {
 	return to
 }
 
-// appendDecimal appends a number, zero-padded to digits, which must not exceed keyDigits.
+// appendDecimal appends a number, zero-padded to the width `digits`, which must not exceed
+// keyDigits.
 func appendDecimal(to []byte, number int64, digits int) []byte {
 	begin := len(to)
 	to = append(to, "00000000"[:digits]...)

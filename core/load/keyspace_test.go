@@ -57,8 +57,8 @@ func backwards(p []float64) []float64 {
 	return p
 }
 
-// choosing lists distributions over 200 keys, with the expected probabilities and similar
-// wrong ones that the test must reject.
+// choosing lists distributions of 200 keys. Each has the expected probabilities, and
+// similar but wrong probabilities that the test must reject.
 var choosing = map[string]struct {
 	keys        Keys
 	want, wrong []float64

@@ -49,8 +49,8 @@ func (l *Load) Watchers() int {
 }
 
 // Duration returns the total duration of the timed phases, and whether there are untimed
-// phases too. A rate search counts once per step, and an automatic warm-up counts with its
-// maximum.
+// phases too. A rate search contributes its duration once per step, and an automatic
+// warm-up contributes its maximum duration.
 func (l *Load) Duration() (total time.Duration, others bool) {
 	for _, phase := range l.Phases {
 		total += phase.Duration()

@@ -7,7 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Phase is a part of a load. Exactly one of For, Ops and Fill ends it.
+// Phase is a part of a load. Exactly one of the fields For, Ops and Fill determines when
+// it ends.
 type Phase struct {
 	Name   string        `json:"name"`
 	Warmup bool          `json:"warmup,omitempty"`
@@ -16,7 +17,8 @@ type Phase struct {
 	Ops    int64         `json:"ops,omitempty"`    // ends after this many operations per thread
 	Fill   bool          `json:"fill,omitempty"`   // ends when every key of the shared space has been created
 
-	// Auto, if set, ends a warm-up before For once performance is steady.
+	// Auto, if set, ends a warm-up as soon as performance is steady. The field For is then
+	// the maximum duration.
 	Auto *Auto `json:"auto,omitempty"`
 
 	// Think is the pause between a thread's operations in a closed loop. Setting Rate
@@ -38,8 +40,8 @@ type Phase struct {
 	// Plugins that predate the field ignore it, and use the generic recipe.
 	Native bool `json:"native,omitempty"`
 
-	// Faults are injected by benchctl, not by the plugin. The plugin only sees Faulty,
-	// which makes it wait after the phase until the cluster is healthy again.
+	// Faults are injected by benchctl, not by the plugin. The plugin sees only the field
+	// Faulty, which tells it to wait after the phase until the cluster is healthy again.
 	Faults []Fault `json:"-"`
 	Faulty bool    `json:"faulty,omitempty"`
 }

@@ -2,8 +2,8 @@ package load
 
 import "slices"
 
-// redraws is how many times a transaction redraws a duplicate key before it takes the next
-// unused one.
+// redraws is how many times a transaction draws again after drawing a duplicate key. After
+// that it takes the next unused key.
 const redraws = 16
 
 // transaction holds the distinct keys of a transaction and the values to write.

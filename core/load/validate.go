@@ -15,7 +15,7 @@ type Breach struct {
 
 func (b *Breach) Error() string { return b.Problem }
 
-// rule returns a validation error unless kept is true.
+// rule returns a validation error unless the condition `kept` is true.
 func rule(kept bool, field, format string, args ...any) *Breach {
 	if kept {
 		return nil

@@ -6,7 +6,7 @@ type Verify string
 // The verification levels. Each includes the one before it.
 const (
 	VerifyNone         Verify = "none"
-	VerifyReadBack     Verify = "read-back"    // after each phase, count the keys and read back a sample
+	VerifyReadBack     Verify = "read-back"    // after each phase, read back the acknowledged keys and count the keys
 	VerifyLinearizable Verify = "linearizable" // check the history of a sample of keys for linearizability
 )
 

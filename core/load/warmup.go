@@ -12,12 +12,13 @@ const (
 	WarmUpMost  = 90 * time.Second
 )
 
-// warmUpKeys is how many keys a thread may add during an automatic warm-up. Beyond that it
-// deletes its oldest key instead, so that the amount of data does not depend on the duration.
+// warmUpKeys is how many keys a thread may add during an automatic warm-up. At that limit
+// the thread deletes its oldest key instead of adding one, so that the amount of data does
+// not depend on the warm-up's duration.
 const warmUpKeys = 4
 
-// Auto makes a warm-up end as soon as performance is steady and both minimums are reached.
-// The phase's For is the maximum.
+// Auto makes a warm-up end as soon as performance is steady and both the minimum duration
+// and the minimum operation count are reached. [Phase.For] is the maximum duration.
 type Auto struct {
 	Least time.Duration `json:"least_ns"`
 	Ops   int64         `json:"ops,omitempty"` // successful operations of all threads together
@@ -36,7 +37,8 @@ func (p Phase) validateAuto() *Breach {
 	)
 }
 
-// Shortest is like Duration if every automatic warm-up ends at its minimum.
+// Shortest is like [Load.Duration], but assumes that every automatic warm-up ends at its
+// minimum duration.
 func (l *Load) Shortest() time.Duration {
 	total, _ := l.Duration()
 	for _, p := range l.Phases {

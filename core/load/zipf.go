@@ -5,12 +5,14 @@ import (
 	"math/rand/v2"
 )
 
-// zipf draws ranks from 1 to n, where rank k has a probability proportional to k^-s. s may
-// be any positive number, and n may change between draws. It uses rejection-inversion,
-// which inverts the integral of the density x^-s instead of the sum of the probabilities
-// and rejects the excess: W. Hörmann and G. Derflinger, "Rejection-inversion to generate
-// variates from monotone discrete distributions", ACM Transactions on Modeling and
-// Computer Simulation 6 (1996), 169–184.
+// zipf draws ranks from 1 to n, where rank k has a probability proportional to k^-s. The
+// exponent s may be any positive number, and n may change between draws.
+//
+// The method is rejection-inversion. It inverts the integral of the density x^-s instead
+// of the sum of the probabilities, and rejects the draws that fall in the excess area. See
+// W. Hörmann and G. Derflinger, "Rejection-inversion to generate variates from monotone
+// discrete distributions", ACM Transactions on Modeling and Computer Simulation 6 (1996),
+// 169–184.
 type zipf struct {
 	s       float64
 	top     float64 // the integral where rank 1 begins

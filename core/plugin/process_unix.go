@@ -10,9 +10,9 @@ import (
 // parentEvery is how often a plugin checks whether benchctl is still running.
 const parentEvery = 250 * time.Millisecond
 
-// ExitWithParent makes the process exit soon after its parent does. Serve calls it. A node
-// process needs it only on systems other than Linux, where the kernel does not kill nodes
-// when benchctl exits.
+// ExitWithParent makes the process exit soon after its parent does. Serve calls it. On
+// Linux the kernel kills nodes when benchctl exits, so a node process needs this call only
+// on other systems.
 func ExitWithParent() {
 	parent := os.Getppid()
 	go func() {

@@ -15,8 +15,8 @@ var (
 	errUneven    = errors.New("the numbers of keys and values differ")
 )
 
-// with calls use if the session implements the optional interface Capable, and otherwise
-// returns errIncapable.
+// with calls the function `use` if the session implements the optional interface Capable,
+// and otherwise returns errIncapable.
 func with[Capable any](s driver.Session, use func(Capable) error) error {
 	capable, ok := s.(Capable)
 	if !ok {

@@ -364,7 +364,7 @@ func TestRunWaitsUntilClusterIsHealthy(t *testing.T) {
 		}
 		ended = event.GetPhaseEnded() != nil
 	}
-	time.Sleep(10 * time.Millisecond) // long enough for a run that wrongly does not wait to continue
+	time.Sleep(10 * time.Millisecond) // long enough for the run to continue if it fails to wait
 	whole.Store(true)
 	if _, err := client.Proceed(t.Context(), &driverpb.ProceedRequest{}); err != nil {
 		t.Fatal(err)

@@ -27,7 +27,8 @@ func Register(on grpc.ServiceRegistrar, d driver.Driver) {
 	driverpb.RegisterPairingServer(on, s)
 }
 
-// NewServer returns the service Driver alone, which suffices for all but paired runs.
+// NewServer returns only the gRPC service named Driver. That service is enough for all
+// runs except paired runs.
 func NewServer(d driver.Driver) driverpb.DriverServer { return newServer(d) }
 
 func newServer(d driver.Driver) *server {
@@ -46,8 +47,9 @@ type server struct {
 	paired  chan *engine.Turns // holds the Turns of a paired run in progress
 }
 
-// failure converts an error into a gRPC status with the given code. The failure of a
-// driver in another process gets a code that marks it as a plugin failure instead.
+// failure converts an error into a gRPC status with the given code. If the error is the
+// failure of a driver in another process, the status instead gets the code for a plugin
+// failure.
 func failure(code codes.Code, err error) error {
 	var fault *engine.Fault
 	switch {

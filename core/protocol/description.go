@@ -20,8 +20,9 @@ type Description struct {
 	Ops             []sample.Op         `json:"ops"`
 	Capabilities    []driver.Capability `json:"capabilities"`
 	Options         []driver.Option     `json:"options"`
-	// Engine is false if the plugin has no engine, so benchctl runs the workload in a
-	// separate process. It is nil if the plugin runs the workload itself.
+	// Engine points to false if the plugin has no engine, in which case benchctl runs the
+	// workload in a separate process. Engine is nil if the plugin runs the workload
+	// itself.
 	Engine *bool `json:"engine,omitempty"`
 	// WatchCoalesces is Guarantees.WatchCoalesces for every setup.
 	WatchCoalesces bool `json:"watch_coalesces,omitempty"`
@@ -32,8 +33,8 @@ type Description struct {
 	// releases omit it.
 	AutoWarmUp bool          `json:"auto_warm_up,omitempty"`
 	MinWarmUp  driver.WarmUp `json:"min_warm_up,omitzero"`
-	// Unsupported lists the features that the plugin does not implement. A plugin
-	// does not send it: client.Describe finds them.
+	// Unsupported lists the features that the plugin does not implement. A plugin does not
+	// send this list: client.Describe fills it in by probing the plugin.
 	Unsupported []Feature `json:"unsupported,omitempty"`
 }
 

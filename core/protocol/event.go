@@ -19,8 +19,8 @@ type Sink interface {
 	PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error
 	Progress(phase int, at time.Duration, ops, failed int64)
 	Incident(at time.Duration, incident driver.Incident) error
-	Verdict(phase int, v record.Verdict) error // the phase name in v is not set
-	Failure(phase int, f record.Failure) error // the phase name in f is not set; precedes PhaseEnded
+	Verdict(phase int, v record.Verdict) error // v.Phase is not set
+	Failure(phase int, f record.Failure) error // f.Phase is not set; called before PhaseEnded
 	Finished(f Finished) error
 }
 

@@ -3,16 +3,16 @@ package protocol
 import "slices"
 
 // Feature is a group of calls that was added to version 1 of the protocol after the first
-// release. A plugin's version numbers do not show whether it implements them, so benchctl
-// probes for them: see Description.Unsupported.
+// release. A plugin's version numbers do not show whether it implements a feature, so
+// benchctl probes for each feature: see Description.Unsupported.
 type Feature string
 
 // The features.
 const (
 	// FeatureFaults is the call Proceed, which a run with faults needs.
 	FeatureFaults Feature = "faults"
-	// FeatureHosts is Clock and the other calls that coordinate several load
-	// generators, or a remote one.
+	// FeatureHosts is Clock and the other coordination calls, which a run needs if it has
+	// several load generators or a remote load generator.
 	FeatureHosts Feature = "hosts"
 	// FeaturePaired is the call Turn, which a paired run needs.
 	FeaturePaired Feature = "paired"

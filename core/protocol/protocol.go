@@ -22,8 +22,8 @@ const (
 	BinaryPrefix = "benchctl-plugin-"
 )
 
-// CannotServe is the prefix of the last line that a plugin prints when it finds that its
-// driver is invalid.
+// CannotServe is the prefix of a plugin's last line of output when the plugin exits
+// because its driver is invalid.
 const CannotServe = "cannot serve: "
 
 // Limits of a setup. Each thread has a session, and no coordination store serves more

@@ -23,8 +23,8 @@ type RunRequest struct {
 	Verify       load.Verify   // empty: VerifyNone
 }
 
-// Part is the range of a run's threads that one load generator runs. A thread keeps its
-// number and its operations however the threads are divided.
+// Part is the range of a run's threads that one load generator executes. A thread's number
+// and operations do not depend on how the threads are divided.
 type Part struct {
 	First   int // number of the first thread
 	Threads int
@@ -49,8 +49,8 @@ func (r RunRequest) Own() Part {
 	return r.Part
 }
 
-// Watchers returns the number of the load generator's first watcher, and how many it runs.
-// Watchers are distributed in proportion to threads.
+// Watchers returns the index of the load generator's first watcher, and how many watchers
+// the generator runs. Watchers are distributed in proportion to threads.
 func (r RunRequest) Watchers() (first, n int) {
 	all, threads := r.Load.Watchers(), max(r.Threads, 1)
 	before := func(thread int) int { return (thread*all + threads - 1) / threads }

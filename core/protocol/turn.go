@@ -9,7 +9,7 @@ import (
 
 // Turn lets the load generator of a paired run take its next step. The steps are: open the
 // store; for each phase, execute it and then verify it; close the store. A measured phase
-// takes one turn for each slice, and only such turns use the fields.
+// takes one turn for each slice. The fields of Turn apply only to those turns.
 type Turn struct {
 	Slice time.Duration // how long threads keep starting operations
 	Last  bool          // the phase ends after this slice, which may be empty

@@ -56,8 +56,8 @@ func NewEncoder() *Encoder {
 	return &Encoder{zstd: z}
 }
 
-// Append appends the chunk of samples to dst. There must be between one and
-// MaxCount samples, in the order in which their thread executed them.
+// Append encodes the samples as one chunk and appends it to dst. There must be between one
+// and MaxCount samples, in the order in which their thread executed them.
 func (e *Encoder) Append(dst []byte, samples []Sample) []byte {
 	if len(samples) == 0 || len(samples) > MaxCount {
 		panic(fmt.Sprintf("sample: chunk of %d samples", len(samples)))
@@ -190,8 +190,8 @@ func (r *reader) head() (flags byte, count int, start int64, err error) {
 	return flags, int(n), start, nil
 }
 
-// run reads one run-length entry of operation and status. left is the number of samples
-// remaining.
+// run reads one run-length entry of operation and status. The argument `left` is the
+// number of samples remaining.
 func (r *reader) run(left int) (op Op, status Status, length int, err error) {
 	op, status = Op(r.byte()), Status(r.byte())
 	n := r.uvarint()
@@ -229,7 +229,7 @@ func decodeColumns(dst []Sample, columns []byte) ([]Sample, error) {
 			samples[i].Op, samples[i].Status = op, status
 		}
 	}
-	// Start holds the gap until the latencies are known.
+	// Until the latencies are decoded, Start holds the gap before each sample.
 	for i := range samples {
 		samples[i].Start = int64(r.uvarint())
 	}

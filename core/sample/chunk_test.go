@@ -118,8 +118,8 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// latencies is a reference implementation of Decoder.Latencies. usual is false if any
-// latency is negative or implausibly large.
+// latencies is a reference implementation of Decoder.Latencies. The result `usual` is
+// false if any latency is negative or implausibly large.
 func latencies(samples []Sample) (l Latencies, usual bool) {
 	l = Latencies{Count: int64(len(samples)), Least: math.MaxInt64}
 	for _, s := range samples {

@@ -6,7 +6,8 @@ import "fmt"
 // number is never reused.
 type Op uint8
 
-// The operations. The comments give their semantics, or what their latency measures.
+// The operations. Each comment gives the operation's semantics, or the interval that its
+// latency covers.
 const (
 	OpCreate           Op = iota + 1 // fails if the key is present
 	OpSet                            // fails if the key is absent
@@ -26,8 +27,8 @@ const (
 	OpLock                           // until the lock is held
 	OpUnlock                         // until the lock is released
 	OpElection                       // until the thread is the leader
-	OpBarrierEnter                   // until all have entered
-	OpBarrierLeave                   // until all have left
+	OpBarrierEnter                   // until all threads have entered
+	OpBarrierLeave                   // until all threads have left
 )
 
 // operation holds the store-independent properties of an Op. All code that depends on the

@@ -19,8 +19,8 @@ func (o Op) Origin() Origin { return o.row().origin }
 // for all other operations.
 func (o Op) Instead() string { return o.row().instead }
 
-// Alone returns why the operation must be the only one in its mix, in a closed loop with
-// all threads active. It is empty if there is no such restriction.
+// Alone returns why the operation must be the only one in its mix, or "" if there is no
+// such restriction. Such an operation also requires a closed loop with all threads active.
 func (o Op) Alone() string { return o.row().alone }
 
 // Shares returns why the operation needs a shared key space, or "" if it does not.

@@ -12,11 +12,11 @@ type Status uint8
 // The statuses that a driver distinguishes.
 const (
 	OK          Status = iota
-	Exists             // the key is present and must not be
-	NotFound           // the key is absent and must be present
+	Exists             // the key exists, but the operation requires it to be absent
+	NotFound           // the key is absent, but the operation requires it to exist
 	Timeout            // no answer in time; whether it took effect is unknown
 	Unavailable        // no node could serve it (no leader, connection lost)
-	Conflict           // another writer was first
+	Conflict           // another writer changed the key first
 	Other              // anything else
 )
 

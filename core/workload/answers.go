@@ -74,9 +74,9 @@ func (a Answers) Of(phase, op string) bool {
 }
 
 // Answers returns the primary metrics that the definition declares. If it declares none,
-// they are the first of these that applies: the rate found by a search, watch latency,
-// fault impact, offered and achieved rate of an open loop, session expiry time, and
-// throughput per thread.
+// Answers uses the first entry of this list that applies to the workload: the rate found
+// by a search; watch latency; fault impact; the offered and achieved rate of an open loop;
+// session expiry time; throughput per thread.
 func (d *Definition) Answers() Answers {
 	if len(d.answers.Figures) > 0 {
 		return d.answers
@@ -155,7 +155,7 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 	}
 }
 
-// eachWord calls take for each item of a list, and fails on duplicates.
+// eachWord calls the function `take` for each item of a list, and fails on duplicates.
 func (p *reading) eachWord(entries map[string]yamlfile.Entry, name string, take func(at place, word string)) {
 	e, ok := entries[name]
 	if !ok {

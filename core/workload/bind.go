@@ -58,7 +58,8 @@ func (b *binder) value(f field) string {
 	return f.text
 }
 
-// what names a field in an error, with the parameter that its value came from.
+// what returns a field's name for error messages, together with the parameter that
+// supplied its value.
 func (b *binder) what(name string, f field) string {
 	param, ok := f.param()
 	if !ok {

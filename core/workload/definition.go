@@ -84,7 +84,7 @@ func (f field) param() (string, bool) { return strings.CutPrefix(f.text, "$") }
 // fields holds the scalars of a mapping by name. Absent fields have no entry.
 type fields map[string]field
 
-// text returns a field's text, or otherwise if the field is absent.
+// text returns a field's text, or the fallback `otherwise` if the field is absent.
 func (fs fields) text(name, otherwise string) string {
 	if f := fs[name]; f.given {
 		return f.text
@@ -92,7 +92,8 @@ func (fs fields) text(name, otherwise string) string {
 	return otherwise
 }
 
-// used returns a field's text, or "" if it equals idle, the value that has no effect.
+// used returns a field's text, or "" if the text equals `idle`, the value at which the
+// field has no effect.
 func (fs fields) used(name, idle string) string {
 	if text := fs[name].text; text != idle {
 		return text
@@ -192,7 +193,7 @@ func (t ParamType) canonical(text string) (string, error) {
 		}
 		return strconv.FormatFloat(x, 'g', -1, 64), nil
 	case ParamDuration:
-		if isAuto(text) { // binding accepts it only in the "for" field of a warm-up
+		if isAuto(text) { // binding accepts "auto" only in the "for" field of a warm-up
 			bounds, err := parseAuto(text)
 			return bounds.String(), err
 		}

@@ -14,8 +14,8 @@ import (
 )
 
 // ParamFaults is a parameter that every definition accepts. It adds faults to each
-// measured phase. Its value is a space-separated list such as "kill:leader@5s", or
-// NoFaults, in which case the run does not record the parameter.
+// measured phase. Its value is either a space-separated list of faults such as
+// "kill:leader@5s", or NoFaults. With NoFaults, the run does not record the parameter.
 const (
 	ParamFaults = "faults"
 	NoFaults    = "none"
@@ -95,7 +95,8 @@ func spelledTime(text string) (string, error) {
 	return d.String(), nil
 }
 
-// faults binds a phase's own faults and, for a measured phase, those in ParamFaults.
+// faults binds the faults that a phase declares. For a measured phase it also binds the
+// faults given in ParamFaults.
 func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 	definitions := p.faults
 	if text := b.values[ParamFaults]; text != "" && !phase.Warmup {

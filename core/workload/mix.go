@@ -15,7 +15,7 @@ type shareDefinition struct {
 	weight field // may be "rest"
 }
 
-// rest is the weight that means 100 minus the other weights.
+// rest is the keyword for a weight of 100 minus the sum of the other weights.
 const rest = "rest"
 
 func (p *reading) readMix(mix yamlfile.Entry) (place, []shareDefinition) {

@@ -89,7 +89,8 @@ func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	return phase
 }
 
-// contends reports whether an operation has a native form.
+// contends reports whether an operation is a lock or an election, the two that a store may
+// implement natively.
 func contends(op sample.Op) bool { return op == sample.OpLock || op == sample.OpElection }
 
 // oneEnd checks that a phase has exactly one of "for", "ops" and "fill".
@@ -125,7 +126,7 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	case phase.Transacts():
 		phase.KeysPerTransaction = cmp.Or(phase.KeysPerTransaction, defaultKeysPerTransaction)
 	case slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op.Several() }):
-		phase.KeysPerTransaction = 0 // so that a sweep over its weight can begin with 0
+		phase.KeysPerTransaction = 0 // so that a sweep of the transaction weight can begin with 0
 	}
 	phase.Watchers = int(b.integer(p.fields, "watchers", load.Limits.Watchers))
 	b.faults(p, &phase)

@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// Auto is the duration of a warm-up that runs until performance is steady. "auto:10s-2m"
-// also sets its minimum and maximum.
+// Auto is the keyword for a warm-up that runs until performance is steady, used in place
+// of a duration. The form "auto:10s-2m" also sets the minimum and maximum duration.
 const Auto = "auto"
 
 // autoBounds are the minimum and the maximum of an automatic warm-up.

@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// OutlivesNode checks that a session that is waiting for keys fails over to another node
-// when its own node is killed. It needs an empty store, and another session on a surviving
-// node.
+// OutlivesNode checks failover during a wait: when the node of a waiting session is
+// killed, the session must continue its wait on another node. The check needs an empty
+// store, and a second session on a surviving node.
 func OutlivesNode(t *testing.T, waiter driver.Awaiter, other driver.Session, kill func(context.Context) error) {
 	t.Helper()
 	const settles = 300 * time.Millisecond

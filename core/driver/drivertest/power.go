@@ -81,7 +81,8 @@ func (p powerless) settle(t *testing.T) {
 	}
 }
 
-// repeats returns the number of repetitions, which is higher with POWER_TEST_LONG.
+// repeats returns the number of repetitions, which is higher if the environment variable
+// POWER_TEST_LONG is set.
 func repeats(short int) int {
 	if os.Getenv("POWER_TEST_LONG") != "" {
 		return 20
@@ -116,8 +117,8 @@ func (p powerless) disks(t *testing.T) (all []*disk.Disk) {
 	return all
 }
 
-// losePower kills all nodes while it creates keys, and then cuts the power to their disks.
-// It returns the acknowledged keys.
+// losePower kills all nodes while keys are being created, and then cuts the power to the
+// nodes' disks. It returns the acknowledged keys.
 func (p powerless) losePower(t *testing.T, i int) (acknowledged []string) {
 	t.Helper()
 	acknowledged, err := createUntil(t.Context(), p.driver, p.Setup, fmt.Sprintf("/power/%d", i), func() error {
@@ -141,8 +142,8 @@ func (p powerless) losePower(t *testing.T, i int) (acknowledged []string) {
 	return acknowledged
 }
 
-// createUntil creates keys from several sessions, calls end while they are still writing,
-// and returns the acknowledged keys.
+// createUntil creates keys from several sessions, calls the function `end` while the
+// sessions are still writing, and returns the acknowledged keys.
 func createUntil(ctx context.Context, d driver.Driver, setup driver.Setup, prefix string, end func() error) ([]string, error) {
 	const sessions, enough = 4, 100
 	store, err := d.Open(ctx, setup)

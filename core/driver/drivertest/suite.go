@@ -71,8 +71,8 @@ func drawn(t testing.TB, result conformance.Result) string {
 	return "history visualized in " + path
 }
 
-// Subsets of the suite, for a setup that differs in one respect from a setup that passes
-// the whole suite.
+// Subsets of the suite. Use them when one setup already passes the whole suite, to test a
+// variant that differs in only one respect.
 var (
 	// EveryRequest makes the driver send each kind of request once. Use it for another way
 	// of connecting, such as TLS or a password.

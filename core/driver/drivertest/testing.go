@@ -60,7 +60,7 @@ func deploy(t testing.TB, d driver.Driver, setup driver.Setup, disks bool) *Depl
 // Provisioned wraps a driver and overrides how its nodes are deployed.
 type Provisioned struct {
 	driver.Driver
-	// By replaces the driver's Provision method. own is the wrapped driver.
+	// By replaces the driver's Provision method. Its argument `own` is the wrapped driver.
 	By func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error)
 }
 
@@ -84,8 +84,8 @@ func (p Provisioned) Initiate(ctx context.Context, setup driver.Setup, places []
 
 var called bool // whether Commands has been called
 
-// commandsCalled rejects nodes that run the test binary unless TestMain has called
-// Commands. Otherwise each node would run all tests, which would deploy more nodes.
+// commandsCalled returns an error if a node would run the test binary and TestMain has not
+// called Commands. Such a node would run all the tests, which would deploy more nodes.
 func commandsCalled(nodes []driver.Node) error {
 	self, err := os.Executable()
 	if err != nil || called {
@@ -101,9 +101,9 @@ func commandsCalled(nodes []driver.Node) error {
 }
 
 // Commands runs a subcommand of a driver.Commander and exits, if the test binary was
-// started with that subcommand's name. Call it first in TestMain if the driver's nodes run
-// the plugin's own binary, because in a test that is the test binary. Power loss tests
-// need it too.
+// started with that subcommand's name. Call Commands first in TestMain if the driver's
+// nodes run the plugin's own binary, because in a test they run the test binary instead.
+// Power loss tests also need this call.
 func Commands(d driver.Driver) {
 	called = true
 	disk.Main()
@@ -133,8 +133,8 @@ func Needs(t testing.TB, d driver.Driver) {
 	}
 }
 
-// Lacks ends a test because a dependency is not installed. It skips the test, except in
-// CI, where every test must run and the test fails.
+// Lacks ends a test because a dependency is not installed. Outside CI it skips the test.
+// In CI it fails the test, because every test must run there.
 func Lacks(t testing.TB, what string) {
 	t.Helper()
 	if os.Getenv("CI") != "" {
@@ -153,7 +153,7 @@ func Serve(t testing.TB, d driver.Driver) *client.Client {
 	served := make(chan struct{})
 	go func() {
 		defer close(served)
-		_ = server.Serve(listener) // ends with Stop
+		_ = server.Serve(listener) // returns when the server is stopped
 	}()
 	conn, err := grpc.NewClient("passthrough:///plugin", append(client.DialOptions(),
 		grpc.WithTransportCredentials(insecure.NewCredentials()),

@@ -1,6 +1,6 @@
 // Package choice samples keys by hash, so that all threads choose the same keys without
-// communicating. A choice starts with all keys and is halved whenever memory runs out. The
-// sample is spread over the whole run.
+// communicating. A [Choice] starts with all keys and is halved whenever memory runs out.
+// The sampled keys are therefore spread across the whole run.
 package choice
 
 import (
@@ -21,7 +21,7 @@ func New(salt uint64) Choice { return Choice{salt, math.MaxUint64} }
 // Below returns the choice of keys whose hash is at most limit.
 func Below(salt, limit uint64) Choice { return Choice{salt, limit} }
 
-// Terms returns the arguments from which Below recreates the choice.
+// Terms returns the arguments that [Below] needs to recreate the choice.
 func (c Choice) Terms() (salt, limit uint64) { return c.salt, c.limit }
 
 // Hash returns the salted hash of a key.

@@ -30,7 +30,7 @@ type Verdict struct {
 
 const (
 	partLeast   = 64   // minimum number of operations in a separately checked part
-	prefixLeast = 1000 // an undecided part is not shortened once it has this few operations
+	prefixLeast = 1000 // an undecided part with at most this many operations is not shortened further
 )
 
 // Check checks the histories of the keys that all recorders have chosen, one key at a
@@ -106,9 +106,9 @@ func collected(recorders []*Recorder) (keys []*key, share float64, ends int64) {
 	return keys, chosen.Share(), ends
 }
 
-// checkKey checks one key's history. left is the number of operations that could not be
-// checked, tangled reports whether some part could not be checked at all, and refused is
-// the first part that is not linearizable.
+// checkKey checks one key's history. The result `left` is the number of operations that
+// could not be checked, `tangled` reports whether some part could not be checked at all,
+// and `refused` is the first part that is not linearizable.
 func (c checker) checkKey(h history) (left int, tangled bool, refused *history) {
 	for i, part := range h.parts(partLeast) {
 		whole := len(part.operations)
@@ -130,10 +130,10 @@ func (c checker) checkKey(h history) (left int, tangled bool, refused *history) 
 	return left, tangled, nil
 }
 
-// parts splits a history at operations that overlap no other and that determine the key's
-// value. Each part but the last has no fewer than least operations, and each part begins
-// with the last operation of the previous part. The history is linearizable if all parts
-// are.
+// parts splits a history at operations that determine the key's value and overlap no other
+// operation. Each part except the last has at least `least` operations, and each part
+// begins with the last operation of the previous part. The history is linearizable if all
+// its parts are.
 func (h history) parts(least int) (parts []history) {
 	operations := narrowed(h)
 	slices.SortStableFunc(operations, earlier)
@@ -149,7 +149,7 @@ func (h history) parts(least int) (parts []history) {
 	return append(parts, history{start, h.before(operations[begin:])})
 }
 
-// before returns the original versions of narrowed operations.
+// before maps narrowed operations back to the originals in h.
 func (h history) before(narrowed []operation) (operations []operation) {
 	for _, o := range narrowed {
 		operations = append(operations, h.operations[o.at])
@@ -172,8 +172,8 @@ func (h history) since(begin int64) history {
 	return h.cut(anything, func(o *operation) (whole, part bool) { return o.from >= begin, o.to >= begin })
 }
 
-// cut returns the operations that lie wholly inside a period, plus the writes that lie
-// partly inside it, which become uncertain.
+// cut returns the operations that lie wholly inside a period. It also returns the writes
+// that lie partly inside the period, and marks them as uncertain.
 func (h history) cut(start Value, lies func(o *operation) (whole, part bool)) history {
 	cut := history{start: start}
 	for _, o := range h.operations {

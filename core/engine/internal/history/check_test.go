@@ -73,7 +73,7 @@ func made(t testing.TB, text string) Value {
 	return Made(thread, write)
 }
 
-// listed converts a violation's history into the format that recorded reads.
+// listed converts a violation's history into the input format of [recorded].
 func listed(t testing.TB, history string) []string {
 	t.Helper()
 	var lines []string
@@ -313,7 +313,7 @@ func TestUndecidableHistories(t *testing.T) {
 	testenv.WithoutRace(t)
 	// Any write may explain a conflict.
 	conflict := "0 1-2 create 0:8 ok\n0 3-4 set 0:9 ok\n0 5-6 compare-and-set 0:8>0:10 conflict\n"
-	// Many concurrent writes, two of which appear to have been last.
+	// There are many concurrent writes, and two of them each appear to be the final write.
 	var tangle strings.Builder
 	for i := range 24 {
 		fmt.Fprintf(&tangle, "%d 5000-6000 set %d:0 ok\n", i, i)
@@ -359,7 +359,7 @@ func TestUndecidableHistories(t *testing.T) {
 
 func TestCheckRespectsTimeLimit(t *testing.T) {
 	var tangle strings.Builder
-	for i := range 40 { // any of these may be the reason why the key is present
+	for i := range 40 { // any of these writes may be the reason why the key is present
 		fmt.Fprintf(&tangle, "%d 1-100 put %d:0 ok\n", i, i)
 	}
 	fmt.Fprint(&tangle, "0 101-102 get 0:0 ok\n0 103-104 get 1:0 ok\n")

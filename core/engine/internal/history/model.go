@@ -10,16 +10,16 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// operation is an entry in a key's history. It takes effect at one instant between from
-// and to. Initially those are its call and return times, and to is forever if its outcome
-// is unknown.
+// operation is an entry in a key's history. It takes effect at one instant between the
+// times `from` and `to`. Initially these are its call and return times. If its outcome is
+// unknown, `to` is the constant [forever].
 type operation struct {
 	Operation
 	thread   int
 	from, to int64
 	maybe    bool // it may or may not have taken effect
 
-	// Set by narrowed.
+	// The function [narrowed] sets the fields below.
 	at   int  // index in the original history
 	seen bool // another operation read the value that it wrote
 	idle bool // no result depends on it, so it can be dropped
@@ -35,7 +35,7 @@ type history struct {
 }
 
 // step returns the key's value after an operation, and reports whether the operation's
-// result is possible for the given value. The value anything matches every value.
+// result is possible for the given value. The wildcard [anything] matches every value.
 func step(value Value, o *operation) (next Value, ok bool) {
 	is := func(v Value) bool { return value == v || value == anything }
 	present := value != Nothing
@@ -65,13 +65,13 @@ func step(value Value, o *operation) (next Value, ok bool) {
 // state is a key's state at one point of a linearization.
 type state struct {
 	value   Value
-	readers int // operations that still have to read value
+	readers int // number of operations that have yet to read the current value
 }
 
 // after returns the state after an operation, and reports whether the operation can come
-// next. Every write has a unique value, so a write is allowed only after all readers of
-// the value that it overwrites. readers counts the readers of each value; if it is nil,
-// that rule is not applied.
+// next. Every write has a unique value, so a write may come only after all operations that
+// read the value it overwrites. The map `readers` counts the readers of each value. If the
+// map is nil, this rule is not applied.
 func (s state) after(o *operation, readers map[Value]int) (next state, ok bool) {
 	next.value, ok = step(s.value, o)
 	next.readers = s.readers
@@ -104,7 +104,8 @@ type checker struct {
 func (c checker) over() bool { return c.ctx.Err() != nil || !time.Now().Before(c.deadline) }
 
 // check searches for a linearization of a history. It returns Undecided if it runs out of
-// memory or uses a quarter of the remaining time, which leaves time for later checks.
+// memory or uses up a quarter of the remaining time. The other three quarters are reserved
+// for later checks.
 func (c checker) check(h history) Result {
 	if c.over() {
 		return Undecided

@@ -37,8 +37,8 @@ func agrees(t *testing.T, h history) Result {
 	return plain
 }
 
-// shows checks that a violation's shortest history is still a violation, and needs each of
-// its reads.
+// shows checks that a violation's shortest history is still a violation, and that none of
+// its reads can be dropped.
 func shows(t *testing.T, h history) {
 	t.Helper()
 	c := checkerFor(t)
@@ -108,7 +108,7 @@ type guarded struct {
 	values   map[string]Value
 	before   map[string]Value // the previous value of each key
 	reads    int
-	staleOne int // every staleOne-th read is stale; 0 means none
+	staleOne int // one read in this many is stale; 0 means none
 }
 
 func (g *guarded) do(key string, o *Operation) {

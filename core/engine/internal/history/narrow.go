@@ -7,11 +7,12 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// narrowed returns an equivalent history that is cheaper to search: it is linearizable if
-// and only if h is. Every write has a unique value, so a read shows which write took
-// effect, and by when. narrowed shrinks the operations' intervals accordingly, and drops
-// writes on which no result depends. Without this, histories with stalled or unanswered
-// operations would take too long to decide.
+// narrowed returns an equivalent history that is cheaper to search: the result is
+// linearizable if and only if h is. Every write has a unique value, so a read shows which
+// write took effect, and the latest time at which it did. The function shrinks the
+// operations' intervals accordingly, and drops writes on which no result depends. Without
+// narrowing, histories with stalled or unanswered operations would take too long to
+// decide.
 func narrowed(h history) []operation {
 	operations := slices.Clone(h.operations)
 	writers := map[Value]*operation{}
@@ -32,7 +33,7 @@ func narrowed(h history) []operation {
 			}
 			o.from = max(o.from, w.from)
 			w.to = min(w.to, o.to)
-			again = again || w.maybe // w is now certain, so its own read can narrow others
+			again = again || w.maybe // w is now known to have taken effect, so the value that w read can narrow other operations
 			w.maybe, w.seen = false, true
 		}
 	}
@@ -40,9 +41,10 @@ func narrowed(h history) []operation {
 	return slices.DeleteFunc(operations, func(o operation) bool { return o.idle })
 }
 
-// markIdle marks the writes on which no result depends. Nobody read their value, and the
-// key is present whether or not they took effect. A write that certainly took effect is
-// idle only if it can be ordered just before another write that overwrites it.
+// markIdle marks the writes on which no result depends. A write is idle if nobody read its
+// value, and the key is present whether or not the write took effect. If the write
+// certainly took effect, it must also be possible to order it just before another write
+// that overwrites it.
 func markIdle(operations []operation) {
 	deletes := false
 	present := int64(forever) // the time from which the key is present, unless it is deleted

@@ -18,7 +18,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Value identifies a key's value by the write that produced it, or is Nothing.
+// Value identifies a key's value by the write that produced it. The constant [Nothing]
+// stands for no value.
 type Value uint64 // the stamp + 1
 
 // Special values, which no write produces.
@@ -84,9 +85,9 @@ func (o *Operation) reads() bool { return o.Read != Nothing && !o.failed() }
 // conditional reports whether the operation writes only if the key still holds o.Read.
 func (o *Operation) conditional() bool { return o.Op.Conditional() }
 
-// tells reports whether the operation constrains the key's history. An operation without a
-// fixed key does not, nor does an unanswered read, nor a failure that is unrelated to the
-// key's state.
+// tells reports whether the operation constrains the key's history. Three kinds of
+// operation do not: an operation without a fixed key, an unanswered read, and a failure
+// that is unrelated to the key's state.
 func (o *Operation) tells() bool {
 	switch op := o.Op; {
 	case op.Numbered(), op.Effect() == sample.EffectNone && !op.Reads():
@@ -114,7 +115,7 @@ type Recorder struct {
 	WritesOnly bool
 
 	choice  choice.Choice
-	entries []entry // preallocated; the first kept are in use
+	entries []entry // preallocated; the field `kept` counts the entries in use
 	kept    int
 	keys    []byte
 	stride  int   // bytes reserved per key
@@ -127,7 +128,7 @@ type entry struct {
 	size int // length of the key
 }
 
-// New returns a recorder for up to room operations on keys of at most stride bytes.
+// New returns a recorder for up to `room` operations on keys of at most `stride` bytes.
 // Operations on longer keys are not recorded. Recorders that will be merged need the same
 // salt.
 func New(salt uint64, room, stride int) *Recorder {
@@ -155,7 +156,8 @@ func (r *Recorder) Record(key []byte, o Operation) {
 	}
 }
 
-// narrow halves the choice. It returns false instead if that would drop every entry.
+// narrow halves the set of chosen keys. If that would drop every entry, it changes nothing
+// and returns false.
 func (r *Recorder) narrow() bool {
 	half := r.choice.Half()
 	kept := 0

@@ -6,8 +6,8 @@ import (
 )
 
 // shortest shrinks a history to a minimal one that still shows the violation. The result
-// ends with the first operation that fits no order, has no unnecessary reads or writes,
-// and begins as late as possible. It may be longer if time runs out.
+// ends with the first operation that cannot be linearized, has no unnecessary reads or
+// writes, and begins as late as possible. If time runs out, the result may not be minimal.
 func (c checker) shortest(h history) history {
 	h = c.untilFirst(h)
 	h = c.weakened(h, unread)
@@ -41,19 +41,21 @@ func (c checker) sinceLatest(h history) history {
 	return h.since(h.operations[late-1].from)
 }
 
-// unread drops an operation that changes nothing. That can only allow more orders.
+// unread drops an operation that does not change the key. Dropping it never rules out a
+// valid order.
 func unread(o *operation) (kept, weaker bool) { return o.effect(), !o.effect() }
 
-// unsure marks a write as uncertain, which can only allow more orders. Dropping the write
-// instead could rule some out.
+// unsure marks a write as uncertain, which never rules out a valid order. Dropping the
+// write instead could rule out some orders.
 func unsure(o *operation) (kept, weaker bool) {
 	weaker = o.effect() && !o.maybe
 	o.maybe = o.maybe || weaker
 	return true, weaker
 }
 
-// weakened applies weaken to as many operations as possible while the history still shows
-// a violation. It tries large groups first, and then smaller ones.
+// weakened applies the function `weaken` to as many operations as possible while the
+// history still shows a violation. It tries large groups of operations first, and then
+// smaller groups.
 func (c checker) weakened(h history, weaken func(o *operation) (kept, weaker bool)) history {
 	for size := len(h.operations); size > 0; size /= 2 {
 		for begin := 0; begin < len(h.operations) && !c.over(); {

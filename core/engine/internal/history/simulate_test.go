@@ -8,9 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// simulation executes random operations of several threads on one key. Each takes effect
-// at one instant between its call and its return. Some get no response, and take effect at
-// that instant, much later or never.
+// simulation executes random operations of several threads on one key. Each operation
+// takes effect at one instant between its call and its return. Some operations get no
+// response; these may take effect at that instant, much later, or never.
 type simulation struct {
 	random   *rand.Rand
 	ops      []sample.Op
@@ -55,7 +55,7 @@ func simulated(random *rand.Rand, threads, operations int, unknown float64) hist
 	return history{operations: s.done}
 }
 
-// in schedules do for a random time, up to within after the time after.
+// in schedules the function `do` for a random time between `after` and `after+within`.
 func (s *simulation) in(after, within int64, do func(at int64)) {
 	s.pending = append(s.pending, event{after + 1 + s.random.Int64N(within), do})
 }

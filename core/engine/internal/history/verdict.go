@@ -24,7 +24,7 @@ type findings struct {
 	ends             int64
 }
 
-// verdict sums up findings without a violation.
+// verdict summarizes the findings when no violation was found.
 func (f *findings) verdict() Verdict {
 	v := Verdict{Operations: f.operations - f.left, Ends: time.Duration(f.ends)}
 	detail := fmt.Sprintf("%d operations since the run began, on %d keys (chosen from %.3g %% of all), are linearizable", v.Operations, f.keys, 100*f.share)
@@ -54,7 +54,7 @@ func (f *findings) verdict() Verdict {
 
 // violated describes a violation.
 func (f *findings) violated(k *key, shown history) Verdict {
-	var last operation // the operation that fits no order
+	var last operation // the operation that cannot be linearized
 	for _, o := range shown.operations {
 		if !o.maybe && o.to >= last.to {
 			last = o

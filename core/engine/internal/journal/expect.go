@@ -13,20 +13,22 @@ type Write struct {
 	Number int64
 }
 
-// Key is the state that a key with an acknowledged write or deletion must have.
+// Key is the expected state of a key that has an acknowledged write or deletion.
 type Key struct {
 	Name  []byte
 	Stage int // stage of the last acknowledged change
 
-	// Values lists the values that the key may have. The first Acknowledged entries are
-	// the last acknowledged writes: several if they were concurrent, and none if the key
-	// was deleted. The remaining entries are uncertain writes.
+	// Values lists the values that the key may have. The last acknowledged writes come
+	// first, and the field Acknowledged counts them. There are several if they were
+	// concurrent, and none if the key was deleted. The remaining entries are uncertain
+	// writes.
 	Values       []Write
 	Acknowledged int
 	MayBeAbsent  bool
 
-	// Inexact is set if a limit was reached, so the state may allow more values than the
-	// store's responses justify. AnyValue is also set if Values is incomplete.
+	// Inexact is set if a size limit was reached, so the expected state may allow more
+	// values than the store's responses justify. If Values is incomplete, AnyValue is set
+	// as well.
 	Inexact, AnyValue bool
 }
 
@@ -57,9 +59,9 @@ type walk struct {
 	page      page
 }
 
-// Expect calls visit for every key of which a write or deletion was acknowledged. journals
-// has one journal for each thread, in order. proceed is called every few milliseconds of
-// work, and ends the walk early by returning false.
+// Expect calls `visit` for every key that has an acknowledged write or deletion. The slice
+// `journals` has one journal for each thread, in order. Expect calls `proceed` after every
+// few milliseconds of work, and stops early if `proceed` returns false.
 func (r Run) Expect(journals []*Journal, visit func(Key), proceed func() bool) Totals {
 	w := &walk{Run: r, stages: r.Load.Stages(), journals: journals, visit: visit, proceed: proceed}
 	sequential := slices.ContainsFunc(r.Load.Ops(), sample.Op.Numbered)

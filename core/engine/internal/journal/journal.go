@@ -60,8 +60,9 @@ func (r Run) tracks(stage load.Stage) bool {
 type Journal struct {
 	Ops []int64 // operations executed, by stage
 
-	// Outcomes has a varint for each finished run of writes with the same outcome. Last and
-	// Length are the open run. Once Full is set, further outcomes are forgotten.
+	// Outcomes is run-length encoded: it has one varint for each finished streak of writes
+	// with the same outcome. Last and Length describe the current streak. Once Full is
+	// set, further outcomes are not recorded.
 	Outcomes []byte
 	Last     Outcome
 	Length   uint64
@@ -79,7 +80,7 @@ type Journal struct {
 
 // New returns an empty journal for one thread of a run.
 func New(r Run) *Journal {
-	const least = 64 // bytes or entries, however many threads there are
+	const least = 64 // minimum size in bytes or entries, however many threads there are
 	share := func(limit int) int { return max(limit/r.Threads, least) }
 	j := &Journal{Outcomes: make([]byte, 0, share(r.Limits.Outcomes)), shared: int64(r.Load.Keys.Count)}
 	for _, stage := range r.Load.Stages() {
@@ -101,8 +102,8 @@ func overwrites(op sample.Op) bool { return op.Effect() == sample.EffectWrite }
 func (j *Journal) Begin(stage int) { j.stage, j.tracked = stage, j.tracks[stage] }
 
 // Record adds the operation that g generated last. It must be called exactly once per
-// operation. created is the key that the store returned, if the operation creates a
-// sequential key.
+// operation. If the operation creates a sequential key, `created` is the key that the
+// store returned.
 func (j *Journal) Record(g *load.Generator, op sample.Op, outcome Outcome, start, end time.Duration, created string) {
 	j.Ops[j.stage]++
 	if !j.tracked || op.Effect() == sample.EffectNone {

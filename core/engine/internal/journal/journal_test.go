@@ -189,7 +189,7 @@ func TestConcurrentWritesOfASharedKeyMayEachBeLast(t *testing.T) {
 	for name, c := range map[string]struct {
 		times [3][2]time.Duration
 		widen time.Duration
-		want  []int // threads whose write may be last
+		want  []int // threads whose write may be the key's final value
 	}{
 		"in order":         {times: [3][2]time.Duration{{10, 20}, {30, 40}, {50, 60}}, want: []int{2}},
 		"in reverse":       {times: [3][2]time.Duration{{50, 60}, {30, 40}, {10, 20}}, want: []int{0}},

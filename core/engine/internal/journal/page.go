@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// space is the set of keys numbered first, first+stride, … below end, which a range of
-// threads writes.
+// space is a set of keys together with the range of threads that write them. The keys are
+// numbered first, first+stride, … up to but excluding `end`.
 type space struct {
 	thread, threads    int
 	first, stride, end int64
@@ -48,12 +48,12 @@ type page struct {
 	offset int64 // index of the first cell within the space
 
 	cells           []cell
-	rivals          map[int][]cell // acknowledged writes of other threads that may also have been last
+	rivals          map[int][]cell // acknowledged writes of other threads that may also be the key's final value
 	uncertainWrites map[int][]uncertainWrite
-	extras          int // total entries in rivals and doubts
+	extras          int // total entries in rivals and uncertainWrites
 
 	own     []cell // the changes of one thread, before they are merged into cells
-	touched []int  // indexes of the cells of own that are in use
+	touched []int  // indexes of the cells in `own` that are in use
 }
 
 func (p *page) number(i int) int64 { return p.first + (p.offset+int64(i))*p.stride }
@@ -93,7 +93,8 @@ func (p *page) load(w *walk, s space, offset int64) (more bool) {
 	return more
 }
 
-// reach returns a cell, and extends the slice with empty ones as far as needed.
+// reach returns the cell at index i, first extending the slice with empty cells if
+// necessary.
 func reach(cells *[]cell, i int) *cell {
 	if missing := i + 1 - len(*cells); missing > 0 {
 		*cells = append(*cells, make([]cell, missing)...)
@@ -192,10 +193,10 @@ func (p *page) key(i int) Key {
 		k.Inexact = k.Inexact || !timed || !timedToo
 	}
 	k.Acknowledged = len(k.Values)
-	// An uncertain write may take effect at any later time. There are two exceptions,
-	// unless the key received a put. An uncertain create cannot, because an acknowledged
-	// change found the key already present. No write can after a deletion, because it
-	// would fail.
+	// An uncertain write may take effect at any later time. If the key never received a
+	// put, there are two exceptions. An uncertain create cannot take effect later, because
+	// an acknowledged change found the key already present. After a deletion no uncertain
+	// write can take effect, because it would fail on the missing key.
 	for _, d := range p.uncertainWrites[i] {
 		if c.flags&put != 0 || !d.create && c.flags&deleted == 0 {
 			k.Values = append(k.Values, d.Write)

@@ -17,8 +17,8 @@ type change struct {
 	write   int64  // the value's number among the thread's writes
 }
 
-// generator returns a thread's generator, with empty values: they are costly to make and do
-// not affect the choice of operations and keys.
+// generator returns a thread's generator, configured to produce empty values. Real values
+// are costly to make and do not affect the choice of operations and keys.
 func (r Run) generator(thread int) *load.Generator {
 	keysOnly := *r.Load
 	keysOnly.Values = load.Values{}

@@ -14,11 +14,11 @@ type Sequence struct {
 	Digits  int   // width of the first number
 
 	// Deltas holds a varint for each number: its difference from the previous number. When
-	// it is full or a key is malformed, Closed is set and nothing more is appended.
+	// Deltas is full or a key is malformed, Closed is set and nothing more is appended.
 	Deltas []byte
 	Closed bool
 
-	Malformed string // a key that is not its prefix followed by a number of the expected width
+	Malformed string // a returned key that does not consist of the prefix and a number of the expected width
 	Twice     string // a key that the thread was given twice in a row
 	Backwards string // a key whose number is invalid or lower than the previous one
 }
@@ -63,10 +63,11 @@ func (c *cursor) next() bool {
 	return c.valid
 }
 
-// Duplicate returns a number that was assigned to two threads, or -1 if there is none, and
-// how many numbers it compared. Each thread's numbers must be increasing.
+// Duplicate returns a sequence number that was assigned to two threads, or -1 if there is
+// none. It also returns how many numbers it compared. Each thread's numbers must be
+// increasing.
 func Duplicate(journals []*Journal) (number, compared int64) {
-	const window = 1 << 14 // numbers
+	const window = 1 << 14 // a count of sequence numbers
 	cursors := make([]cursor, len(journals))
 	for i, j := range journals {
 		cursors[i].deltas = j.Sequence.Deltas

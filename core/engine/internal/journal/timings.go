@@ -21,7 +21,7 @@ type Timing struct {
 
 func newTimings(keys int) Timings {
 	t := Timings{Slots: make([]Timing, keys+keys/4+1), Free: keys}
-	for i := range t.Slots { // takes the page faults now, and not between two operations
+	for i := range t.Slots { // touch every slot now, so that page faults do not happen between two operations
 		t.Slots[i].End = -1
 	}
 	return t

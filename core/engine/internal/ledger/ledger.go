@@ -20,7 +20,7 @@ type Ledger struct {
 	kept   int
 	stride int // bytes reserved per key
 	keys   []byte
-	spare  []slot // scratch space for narrow
+	spare  []slot // scratch space for Ledger.narrow
 	saved  []byte
 }
 
@@ -41,8 +41,8 @@ const (
 	doubtful
 )
 
-// New returns a ledger for room keys of at most stride bytes. Longer keys are not
-// recorded. Ledgers that will be merged need the same salt.
+// New returns a ledger for up to `room` keys of at most `stride` bytes. Longer keys are
+// not recorded. Ledgers that will be merged need the same salt.
 func New(salt uint64, room, stride int) *Ledger {
 	size := 2
 	for size < 2*room {
@@ -128,11 +128,12 @@ func (l *Ledger) narrow() {
 }
 
 // Expectation lists the possible final states of a key according to all ledgers. The key
-// holds the value of one of Writes, or may be missing if Absent is set. Writes has each
-// thread's last write, except those that ended before another one began.
+// must hold the value of an entry in Writes. If Absent is set, the key may also be
+// missing. Writes has each thread's last write, unless that write ended before another
+// thread's write began.
 type Expectation struct {
 	Writes []Write
-	Absent bool // a deletion may have been last
+	Absent bool // a deletion may have been the key's final change
 }
 
 // Write is one write of one thread. Times are relative to the run start.
