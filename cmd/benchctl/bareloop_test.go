@@ -14,8 +14,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// bareLoopCommand ENDPOINT THREADS makes the same ZooKeeper calls as create-set-delete
-// without any harness, and prints each operation's rate as JSON.
+// bareLoopCommand names a command with the arguments ENDPOINT THREADS. The command makes
+// the same ZooKeeper calls as create-set-delete without any harness, and prints each
+// operation's rate as JSON.
 const bareLoopCommand = "bare-zookeeper-loop"
 
 func runBareLoopCommand() {
@@ -111,7 +112,7 @@ func (l *bareLoop) run() map[string]rate {
 		deleted[thread] = i + 1
 		return true, l.delete(thread, i)
 	})
-	for thread := range l.conns { // delete the keys left when the first thread finished
+	for thread := range l.conns { // delete the keys that remained when the first thread finished
 		for i := deleted[thread]; i < created[thread]; i++ {
 			must(l.delete(thread, i))
 		}
@@ -119,7 +120,7 @@ func (l *bareLoop) run() map[string]rate {
 	return rates
 }
 
-// phase repeats call on all threads until the time is up or one thread runs out of work.
+// phase repeats `call` on all threads until the time is up or one thread runs out of work.
 func (l *bareLoop) phase(lasts time.Duration, call func(thread, i int) (bool, error)) rate {
 	var calls atomic.Int64
 	var over atomic.Bool

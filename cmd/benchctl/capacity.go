@@ -16,16 +16,17 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// threadMemory is the least memory that a thread or watcher takes in the load generator:
-// the smallest ring of samples and the smallest goroutine stack.
+// threadMemory is the minimum memory that a thread or watcher uses in the load generator:
+// the smallest sample ring buffer plus the smallest goroutine stack.
 const threadMemory = 8<<10 + 2<<10
 
-// capacity holds this machine's limits in bytes. Unknown limits are infinite. Requirements
-// are always underestimated, so that only a run that cannot succeed is rejected.
+// capacity holds this machine's limits in bytes. Unknown limits are infinite. The checks
+// always underestimate a run's requirements, so they reject a run only if it cannot
+// succeed.
 type capacity struct {
-	memory  float64 // with swap
-	process float64 // memory of one process
-	disk    float64 // free in dataDir
+	memory  float64 // including swap
+	process float64 // memory limit of one process
+	disk    float64 // free space in dataDir
 	dataDir string
 }
 
@@ -69,8 +70,8 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 }
 
 // checkData rejects a run whose values do not fit on this machine, if the store is local.
-// A store that does not guarantee durability may or may not write to disk, so data that
-// exceeds only the memory gets a warning.
+// A store that does not guarantee durability may or may not write to disk. For such a
+// store, data that fits on disk but not in memory causes only a warning.
 func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarantees) (warning string, err error) {
 	embedded := g.Connections == 0 && g.SharedConnections == 0 && g.Durability == driver.DurableMemory
 	if len(run.Endpoints) > 0 || !run.Here() || !deployed && !embedded {
@@ -90,8 +91,9 @@ func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarante
 	return "", nil
 }
 
-// storedBytes returns a lower bound of the incompressible bytes that a store holds after
-// any one phase. How many keys a timed phase creates is unknown.
+// storedBytes returns a lower bound on the incompressible bytes that a store holds at the
+// end of its fullest phase. The number of keys that a timed phase creates is not known in
+// advance.
 func storedBytes(l *load.Load, threads int) float64 {
 	keys := 0.0
 	for _, phase := range l.Phases {

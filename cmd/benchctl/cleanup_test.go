@@ -101,7 +101,8 @@ func (who somebody) runWithFaults(t *testing.T, faults []string, lasts string, d
 	return s
 }
 
-// kindsOfFaults are sets of faults that each use other resources that could be left behind.
+// kindsOfFaults lists sets of faults. Each set uses different resources that could be left
+// behind.
 var kindsOfFaults = [][]string{{"partition:1@50ms+", "loss=20%:2@50ms+"}, {"hang-disk:1@50ms+", "slow-disk=20ms:2@50ms+"}}
 
 // awaitFault waits until one node has been killed and restarted, and faults are active on

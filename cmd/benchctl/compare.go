@@ -201,8 +201,8 @@ func sameFile(a, b string) bool {
 	return errX == nil && errY == nil && os.SameFile(x, y)
 }
 
-// areFiles reports whether all words name regular files, and so are probably not
-// selections.
+// areFiles reports whether all arguments name regular files. Such arguments are probably
+// not selections.
 func areFiles(words []string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool {
 		info, err := os.Stat(word)
@@ -220,7 +220,7 @@ func (a *app) against(ctx context.Context, file string, from *archive.Archive, w
 		return nil, nil, &noBaseline{hint.Without(err), file}
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("--baseline: %w", hint.Without(err)) // the hints are about --archive
+		return nil, nil, fmt.Errorf("--baseline: %w", hint.Without(err)) // drop the hints, which refer to --archive
 	}
 	defer baseline.Close()
 	expression, err := selected(ctx, from, words)
@@ -255,7 +255,7 @@ func (a *app) sayThresholds(checked []comparison.Checked) error {
 		for _, what := range c.Exceeded {
 			exceeded = append(exceeded, fmt.Sprintf("%s (%s)", what, c.Threshold))
 		}
-		if c.Unjudged != "" && slices.ContainsFunc(checked, isExceeded) { // otherwise it is reported as the command's error
+		if c.Unjudged != "" && slices.ContainsFunc(checked, isExceeded) { // if no threshold is exceeded, this is reported as the command's error
 			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s cannot be judged: %s", c.Threshold, c.Unjudged)})
 		}
 		if c.Blind() {

@@ -101,7 +101,7 @@ func TestCompatRoutes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		response.Body.Close() // unread, because an event stream does not end
+		response.Body.Close() // the body is not read, because an event stream never ends
 		if response.StatusCode != http.StatusOK {
 			t.Errorf("%s %s: %s, want 200", fields[0], fields[2], response.Status)
 		}

@@ -18,7 +18,8 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 )
 
-// releaseReadings is expected.json: the data that a release read from its own archive.
+// releaseReadings is the content of expected.json: the data that a release read from its
+// own archive.
 type releaseReadings struct {
 	Tables map[string]struct {
 		SQL    string
@@ -57,7 +58,8 @@ func TestCompatArchives(t *testing.T) {
 	}
 }
 
-// check reads an archive with today's commands and compares the results with the release's.
+// check reads an archive with the current commands and compares the results with the
+// release's results.
 func (want releaseReadings) check(t *testing.T, file string) {
 	t.Run("verify", func(t *testing.T) { archiveOutput(t, file, "archive", "verify") })
 	for name, table := range want.Tables {
@@ -113,7 +115,8 @@ func queryRows(t *testing.T, file, query string) [][]any {
 	for i, object := range objects {
 		decoder := json.NewDecoder(bytes.NewReader(object))
 		decoder.UseNumber()
-		// The tokens are a brace, then names and scalar values in turn.
+		// The tokens are an opening brace, followed by alternating names and scalar
+		// values.
 		for n := 0; decoder.More(); n++ {
 			token, err := decoder.Token()
 			if err != nil {
@@ -127,8 +130,8 @@ func queryRows(t *testing.T, file, query string) [][]any {
 	return rows
 }
 
-// canonicalRow formats a row as Python's json.dumps does, which is the form that the
-// checksums in expected.json cover.
+// canonicalRow formats a row as Python's json.dumps does. The checksums in expected.json
+// were computed over that form.
 func canonicalRow(t *testing.T, row []any) string {
 	t.Helper()
 	values := make([]string, len(row))
@@ -178,7 +181,8 @@ func sameNumber(a, b json.Number) bool {
 	return errA == nil && errB == nil && math.Abs(x-y) <= 1e-14*max(math.Abs(x), math.Abs(y))
 }
 
-// expectSuperset requires got to equal want, except that objects may have more members.
+// expectSuperset checks that `got` equals `want`, except that objects in `got` may have
+// extra members.
 func expectSuperset(t *testing.T, path string, got, want any) {
 	t.Helper()
 	switch want := want.(type) {

@@ -65,8 +65,8 @@ func TestCompatJSONCommands(t *testing.T) {
 	expectReleasedMembers(t, "json-commands.txtar", documents)
 }
 
-// TestCompatJSONTypes covers the optional members that those commands omit. It encodes each
-// document type with every field set.
+// TestCompatJSONTypes covers the optional members that the commands in
+// TestCompatJSONCommands omit. It encodes each document type with every field set.
 func TestCompatJSONTypes(t *testing.T) {
 	t.Parallel()
 	documents := map[string][]byte{}
@@ -97,8 +97,8 @@ func TestCompatJSONTypes(t *testing.T) {
 	expectReleasedMembers(t, "json-types.txtar", documents)
 }
 
-// populate sets everything that v can reach to a non-zero value, so that omitempty omits
-// nothing. It stops at a type that contains itself; outer lists the enclosing types.
+// populate sets everything reachable from v to a non-zero value, so that omitempty omits
+// nothing. It stops at a type that contains itself; `outer` lists the enclosing types.
 func populate(v reflect.Value, outer []reflect.Type) {
 	if slices.Contains(outer, v.Type()) {
 		return
@@ -113,7 +113,7 @@ func populate(v reflect.Value, outer []reflect.Type) {
 		}
 	case !v.CanSet():
 	case v.Type() == reflect.TypeFor[json.RawMessage]():
-		v.SetBytes([]byte("null")) // its members are not known from the type
+		v.SetBytes([]byte("null")) // the type does not reveal the members of raw JSON
 	case kind == reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
 		populate(v.Elem(), outer)

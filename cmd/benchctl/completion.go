@@ -70,7 +70,7 @@ func completeDirs(*cobra.Command, []string, string) ([]string, cobra.ShellCompDi
 	return nil, cobra.ShellCompDirectiveFilterDirs
 }
 
-// orFiles falls back to otherwise if complete has no match.
+// orFiles uses the completion `otherwise` if `complete` finds no match.
 func orFiles(complete completion, otherwise completion) completion {
 	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 		found, directive := complete(cmd, args, begun)
@@ -96,7 +96,8 @@ func listed(flag string, complete completion) completion {
 	}
 }
 
-// further returns the words in found that are not taken, each prefixed with before.
+// further returns the words in `found` that are not in `taken`, each with the prefix
+// `before`.
 func further(before string, taken, found []string) []string {
 	var some []string
 	for _, word := range found {
@@ -107,8 +108,8 @@ func further(before string, taken, found []string) []string {
 	return some
 }
 
-// begunAlready reports whether a repeatable flag already has a value that starts with
-// name.
+// begunAlready reports whether a repeatable flag already has a value that starts with the
+// given name.
 func begunAlready(cmd *cobra.Command, flag, name string) bool {
 	given, _ := cmd.Flags().GetStringArray(flag)
 	return slices.ContainsFunc(given, func(word string) bool { return strings.HasPrefix(word, name) })

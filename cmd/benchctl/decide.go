@@ -23,7 +23,8 @@ type decider struct {
 	said  []string // the last result printed for each pair
 }
 
-// newDecider returns nil if the plan does not use --until-decided.
+// newDecider returns a decider for a plan, or nil if the plan does not use
+// --until-decided.
 func newDecider(plan *experiment.Plan, from comparison.Source, says io.Writer) (*decider, error) {
 	if plan.UntilDecided == 0 {
 		return nil, nil

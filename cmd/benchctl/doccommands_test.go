@@ -120,7 +120,7 @@ func (s shell) must(t *testing.T, line string) string {
 }
 
 // documentedShell returns a shell whose directory has everything that the docs refer to:
-// bin/, the example files, and an archive with runs of each store that they select.
+// bin/, the example files, and an archive with runs of each store that the docs select.
 func documentedShell(t *testing.T) shell {
 	t.Helper()
 	dir := t.TempDir()
@@ -160,7 +160,7 @@ func documentedShell(t *testing.T) shell {
 		}
 	}
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "BENCHCTL_PLUGIN_PATH="+filepath.Join(dir, "plugins", "pymap"),
-		"GODEBUG=madvdontneed=1")} // one documented line passes on GODEBUG
+		"GODEBUG=madvdontneed=1")} // one documented command line forwards GODEBUG
 	s.must(t, "benchctl run latency-at-rate --nodes 3 --threads 2 --param rate=200 --param keys=10 --fault kill:leader@100ms --duration 1500ms --warmup 20ms --option raftembed.heartbeat=100ms --option raftembed.election=100ms")
 	for _, name := range []string{"leader-kill --param down=50ms", "leader-pause --param pause=50ms"} {
 		s.must(t, "benchctl run "+name+" --nodes 3 --threads 2 --param keys=10 --duration 500ms --warmup 20ms --option raftembed.placement=processes")
@@ -247,14 +247,14 @@ func (s shell) try(t *testing.T, line string) {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case strings.Contains(line, "benchctl import"):
-		s.must(t, line+" --archive others.db") // a separate archive, so that other lines' newest runs do not change
+		s.must(t, line+" --archive others.db") // use a separate archive, so that the newest run stays the same for other lines
 	case strings.Contains(line, "| benchstat"):
 		if out, err := exec.Command("go", "build", "-o", filepath.Join(s.dir, "benchstat"), "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
 		s.must(t, strings.ReplaceAll(line, "| benchstat", "| ./benchstat"))
 	case strings.Contains(line, "plugin new mystore"):
-		s.must(t, strings.ReplaceAll(line, "mystore", "another")) // mystore already exists, for later lines
+		s.must(t, strings.ReplaceAll(line, "mystore", "another")) // mystore already exists, and later lines need it
 	case remoteFlags.MatchString(line):
 		// The only acceptable error is that the hosts do not exist.
 		_, stderr, code, err := s.run("KUBECONFIG=/dev/null " + line + " --dry-run --ready-timeout 1s --timeout 1s") // KUBECONFIG keeps the test away from the developer's cluster

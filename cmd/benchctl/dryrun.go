@@ -22,8 +22,9 @@ import (
 // archiving.
 const perRun = time.Second
 
-// expected estimates the duration of runs from their timed phases. least assumes that
-// every automatic warm-up ends at its minimum, and most that it ends at its maximum.
+// expected estimates the duration of runs from their timed phases. The result `least`
+// assumes that every automatic warm-up takes its minimum time, and `most` assumes the
+// maximum time.
 func expected(plan *experiment.Plan, runs []experiment.Run) (least, most time.Duration) {
 	least = slicingOverhead(plan, runs)
 	most = least
@@ -35,7 +36,7 @@ func expected(plan *experiment.Plan, runs []experiment.Run) (least, most time.Du
 }
 
 // slicingOverhead estimates the time that paired runs spend draining slices and switching
-// sides: a tenth of their measured phases.
+// sides. The estimate is a tenth of the duration of their measured phases.
 func slicingOverhead(plan *experiment.Plan, runs []experiment.Run) (total time.Duration) {
 	if !plan.Paired {
 		return 0
@@ -50,8 +51,8 @@ func slicingOverhead(plan *experiment.Plan, runs []experiment.Run) (total time.D
 	return total
 }
 
-// lasting formats the estimated duration of runs. It is only a lower bound if a phase ends
-// after a number of operations.
+// lasting formats the estimated duration of runs. The estimate is only a lower bound if a
+// phase ends after a fixed number of operations.
 func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 	word := "about"
 	if atMost(plan) == "" && slices.ContainsFunc(runs, func(run experiment.Run) bool { _, others := run.Load().Duration(); return others }) {
@@ -64,7 +65,7 @@ func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 	return word + " " + format.ExactDuration(least)
 }
 
-// printPlan prints the runs that would be executed. resumed is the id of the experiment
+// printPlan prints the runs that would be executed. `resumed` is the id of the experiment
 // being resumed, or 0.
 func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []experiment.Run, decisions *report.Decisions, resumed int64, asJSON bool) error {
 	repeats := repeatsOf(plan)
@@ -126,8 +127,8 @@ func faultsOf(runs []experiment.Run) (lines []string) {
 	return lines
 }
 
-// tooClose returns the phases whose faults are too close to each other, or to the start or
-// end of the phase, to measure the recovery time.
+// tooClose returns the phases in which recovery time cannot be measured, because the
+// faults are too close to each other or to the start or end of the phase.
 func tooClose(runs []experiment.Run) (phases []string) {
 	for _, run := range runs {
 		for _, phase := range run.Load().Phases {

@@ -33,8 +33,8 @@ type execution struct {
 	deploys bool // some plugin starts nodes on this machine
 }
 
-// newExecution prepares to execute a plan. If locked is set, it checks all plugins against
-// the lock file before any is started.
+// newExecution prepares to execute a plan. If `locked` is set, it checks all plugins
+// against the lock file before starting any of them.
 func (a *app) newExecution(plan *experiment.Plan, locked bool) (*execution, error) {
 	console := newConsole(a.stderr)
 	e := &execution{
@@ -174,7 +174,7 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 	if err != nil {
 		return err
 	}
-	defer func() { _ = plugin.Close() }() // no run used the plugin
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
 	warning, err := earlier.CheckPlugin(store, plugin.Identity)
 	if err != nil {
 		return err

@@ -13,8 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// remedyFlags are the flags of `run` that apply a warning's remedy. The catalogue describes
-// remedies in words, because only the command knows flags.
+// remedyFlags lists the flags of `run` that apply a warning's remedy. The warning
+// catalogue describes remedies without naming flags, because only this package knows the
+// flags.
 var remedyFlags = map[*warning.Kind][]string{
 	warning.BackgroundOrStoreLoad: {"--hosts"},
 	warning.CPUSteal:              {"--paired"},
@@ -46,13 +47,13 @@ var remedyFlags = map[*warning.Kind][]string{
 type explanation struct {
 	Code       string            `json:"code"`
 	Scope      record.Scope      `json:"scope"`
-	Severities []record.Severity `json:"severities"` // the lowest first
+	Severities []record.Severity `json:"severities"` // in ascending order
 	Meaning    string            `json:"meaning"`
 	Effect     string            `json:"effect"`
 	Remedy     string            `json:"remedy"`
 	Flags      []string          `json:"flags,omitempty"`
 
-	severity string // with its thresholds
+	severity string // the severity, with its thresholds
 }
 
 func explanationOf(k *warning.Kind) explanation {

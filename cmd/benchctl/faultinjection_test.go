@@ -55,7 +55,7 @@ func TestInterruptStopsPausedNode(t *testing.T) {
 	s.expect("select state, (select action from faults where undone_ns is null) from runs", "interrupted,pause")
 }
 
-// witness observes the second node of a run using only the kernel.
+// witness observes the second node of a run, using only information from the kernel.
 type witness struct {
 	t         *testing.T
 	s         *started
@@ -215,7 +215,7 @@ var observedFaults = []observedFault{
 	{"stop", (*witness).ended},
 	{"pause", (*witness).stopped},
 	{"power", (*witness).ended},
-	{"loss, by: 40%", (*witness).losesMuch}, // before the other faults that cause retransmissions
+	{"loss, by: 40%", (*witness).losesMuch}, // must come before the other faults that cause retransmissions
 	{"partition", (*witness).rateIsZero},
 	{"delay, by: 100ms", (*witness).waitsForAnswers},
 	{"bandwidth, by: 20kbit", (*witness).rateDropped},
@@ -256,9 +256,9 @@ func witnessFaults(t *testing.T, store subject, faults []observedFault) {
 	w.s = onNetwork(t, append([]string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "1s"}, store.flags(store.options)...)...)
 	for i, f := range faults {
 		w.find()
-		// The witness starts watching before the fault, so it does not depend on how soon
-		// the archive shows the fault. Only an observation after the archived injection
-		// time counts.
+		// The witness starts watching before the fault, so the test does not depend on how
+		// soon the archive shows the fault. An observation counts only if it was made
+		// after the archived injection time.
 		var sighting time.Time
 		w.resent = w.sentAgain()
 		is := func(what string) bool {

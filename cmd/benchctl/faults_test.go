@@ -22,9 +22,10 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
-// onTakenPorts wraps a driver so that one of a node's ports is already in use.
-// $TAKE_PORT=early takes the port before the nodes start, and late takes it so that the
-// server itself fails to bind. Without the variable, the driver is unchanged.
+// onTakenPorts wraps a driver so that one of a node's ports is already in use. With
+// TAKE_PORT=early, the port is taken before the nodes start. With TAKE_PORT=late, it is
+// taken later, so that the server itself fails to bind. Without the variable, the driver
+// is unchanged.
 func onTakenPorts(d driver.Driver) driver.Driver {
 	when := os.Getenv("TAKE_PORT")
 	if when == "" {
@@ -51,7 +52,7 @@ func onTakenPorts(d driver.Driver) driver.Driver {
 type subject struct {
 	driver  driver.Driver
 	options map[string]string
-	node    string                                    // the name under which processes lists its nodes
+	node    string                                    // the name of the store's nodes in the result of [processes]
 	leads   func(dir string, arguments []string) bool // reports whether the node with this directory and command line is the leader
 }
 
@@ -111,7 +112,7 @@ func creating(t *testing.T) string {
 	return creatingUntil(t, "for: $duration", "params: {duration: {default: 1s, help: how long}}")
 }
 
-// creatingUntil is like creating, with a custom end condition and its parameters.
+// creatingUntil is like [creating], but takes a custom end condition and its parameters.
 func creatingUntil(t *testing.T, end, params string) string {
 	t.Helper()
 	load := filepath.Join(t.TempDir(), "load.yaml")

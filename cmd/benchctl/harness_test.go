@@ -33,7 +33,7 @@ func installed(t testing.TB) string {
 	return filepath.Dir(found)
 }
 
-// bin is the directory that built has created.
+// bin is the directory that [built] has created.
 var bin string
 
 // built builds the real binaries once, for benchmarks, and returns their directory.
@@ -66,7 +66,8 @@ func (s suite) Run() int {
 }
 
 // buildCommonPlugins installs the real binaries of the plugins that most tests launch.
-// benchctl hashes a plugin at each launch, and the test's binary is four times as large.
+// This saves time, because benchctl hashes a plugin at each launch and the test binary is
+// four times as large.
 func buildCommonPlugins() error {
 	self, err := exec.LookPath("benchctl")
 	if err != nil {
@@ -182,8 +183,9 @@ func eventually(t *testing.T, what string, ok func() bool) {
 	}
 }
 
-// is reports whether an SQL condition holds in the archive. Unlike ask, it starts no
-// process, because polling that way would cost more than the run itself.
+// is reports whether an SQL condition holds in the archive. Unlike [started.ask], it
+// starts no process, because polling with new processes would cost more than the run
+// itself.
 func (s *started) is(condition string) bool {
 	s.t.Helper()
 	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(s.archive)+"?mode=ro")
@@ -238,7 +240,7 @@ func arguments(pid int) []string {
 	return strings.Split(strings.TrimRight(string(line), "\x00"), "\x00")
 }
 
-// pidOf returns the PID of the process that processes lists under name.
+// pidOf returns the PID of the process that has the given name in [started.processes].
 func (s *started) pidOf(name string) int {
 	s.t.Helper()
 	for pid, called := range s.processes() {
@@ -258,9 +260,9 @@ func (s *started) noneLeft() {
 	}
 }
 
-// remains waits for a benchctl's processes, mounts and temporary files to disappear, and
-// describes any that do not. This covers namespaces too, since only a process or a mount
-// keeps one alive.
+// remains waits for the processes, mounts and temporary files of one benchctl to
+// disappear, and describes any that are left. This covers namespaces too, since only a
+// process or a mount keeps a namespace alive.
 func remains(temporary string) string {
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
 		running := processes(temporary)

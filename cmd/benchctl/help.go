@@ -13,7 +13,8 @@ import (
 // helpWidth is the column at which flag descriptions wrap.
 const helpWidth = 100
 
-// flagHeadings groups the flags of commands that have too many for one list, by command path.
+// flagHeadings groups flags under headings, for commands that have too many flags for one
+// list. The key is the command path.
 var flagHeadings = map[string][]struct{ title, flags string }{
 	"benchctl run": {
 		{"Stores and clusters", "store nodes reads option env endpoints key-prefix"},
@@ -39,7 +40,7 @@ func flagGroups(cmd *cobra.Command) []flagGroup {
 	var groups []flagGroup
 	var grouped []string
 	for _, heading := range flagHeadings[cmd.CommandPath()] {
-		group := flagGroup{heading.title, &pflag.FlagSet{}} // unsorted, so the heading's order holds
+		group := flagGroup{heading.title, &pflag.FlagSet{}} // unsorted, to keep the order in flagHeadings
 		for name := range strings.FieldsSeq(heading.flags) {
 			group.flags.AddFlag(local.Lookup(name))
 			grouped = append(grouped, name)

@@ -80,8 +80,9 @@ func commandReference(root *cobra.Command) string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// referenceCommands returns the commands that get a section. A command that only groups others
-// gets none, except cobra's completion command, whose subcommands differ only in the shell.
+// referenceCommands returns the commands that get a section. A command that only groups
+// subcommands gets no section. The exception is cobra's completion command, whose
+// subcommands differ only in the shell.
 func referenceCommands(parent *cobra.Command) []*cobra.Command {
 	var commands []*cobra.Command
 	for _, cmd := range parent.Commands() {

@@ -57,7 +57,8 @@ func TestHintsNameFlags(t *testing.T) {
 		"a changed plugin":  {changed, "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run"},
 		"a value":           {hint.WithValue(hint.RaiseWorkloadVersion, "4", errors.New("changed")), "changed; choose another archive with --archive, or raise the workload's version to 4"},
 		"several lines":     {hint.With(hint.LongerReadyTimeout, errors.New("its log ends:\nwaiting")), "its log ends:\nwaiting\nhint: allow more time with --ready-timeout"},
-		// A plugin of any release sends its advice in the message, which must arrive unchanged.
+		// Plugins of every release send their advice in the error message, so the message
+		// must arrive unchanged.
 		"a plugin's advice":          {fromPlugin, "plugin a rejected the request: nodes 3 is too many: use --nodes 1"},
 		"a plugin's advice and ours": {hint.With(hint.LongerReadyTimeout, fromPlugin), "nodes 3 is too many: use --nodes 1; allow more time with --ready-timeout"},
 	}
@@ -94,9 +95,9 @@ func TestEveryRemedyNamesExistingFlags(t *testing.T) {
 	}
 }
 
-// flagsLeft lists the files in core that may mention flags. One is the plugin's own
-// command line, one writes a file that names the command that created it, and the rest use
-// other programs' flags.
+// flagsLeft lists the files in core that may mention flags. The first handles the plugin's
+// own command line. The second writes a lock file, which names the command that created
+// it. The rest use other programs' flags.
 var flagsLeft = []string{"plugin/serve.go", "launch/lock.go", "host/kube", "disk/server.go", "network/privileges_linux.go"}
 
 func TestCoreNamesNoFlags(t *testing.T) {

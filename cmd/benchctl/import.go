@@ -170,7 +170,7 @@ func (a *app) readKnownNames(ctx context.Context, archived map[string]record.Wor
 	if err != nil {
 		return err
 	}
-	for _, w := range slices.Backward(all) { // so that the first of a name and version wins
+	for _, w := range slices.Backward(all) { // backwards, so that the first workload with a given name and version wins
 		archived[fmt.Sprintf("%s@%d", w.Name, w.Version)] = w
 	}
 	return from.Names(ctx, importer.Archived)

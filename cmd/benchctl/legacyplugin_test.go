@@ -103,7 +103,7 @@ func (s legacyServer) Describe(context.Context, *driverpb.DescribeRequest) (*dri
 	return &driverpb.DescribeReply{DescriptionJson: document}, err
 }
 
-// Provision ignores the hosts of places.
+// Provision ignores the Host field of each place.
 func (s legacyServer) Provision(ctx context.Context, request *driverpb.ProvisionRequest) (*driverpb.ProvisionReply, error) {
 	var places []driver.Place
 	err := json.Unmarshal(request.PlacesJson, &places)

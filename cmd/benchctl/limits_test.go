@@ -13,8 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// TestInputBeyondEachLimitIsRejected ties the table of limits to the code that enforces
-// them: one more than the maximum is rejected, in one short line that states the maximum.
+// TestInputBeyondEachLimitIsRejected checks that the code enforces every limit in the
+// table. A value one above the maximum must be rejected, with one short line that states
+// the maximum.
 func TestInputBeyondEachLimitIsRejected(t *testing.T) {
 	t.Parallel()
 	script, err := filepath.Abs("testdata/beyond.sh")
@@ -28,7 +29,7 @@ func TestInputBeyondEachLimitIsRejected(t *testing.T) {
 	defer listener.Close()
 	for _, l := range limits.All() {
 		if l == limits.WebSelectionLength {
-			continue // core/pages tests it
+			continue // core/pages tests this limit
 		}
 		t.Run(l.Name, func(t *testing.T) {
 			dir := t.TempDir()

@@ -52,8 +52,8 @@ phases:
   - {name: healed, mix: {get: 1, set: 1, read-modify-write: 1}, think: 5ms, ops: 30}
 `
 
-// contend runs the contending workload on three nodes and returns the exit code and the
-// leader's log. timeout must be long enough for the store to create its first keys.
+// contend runs the workload [contending] on three nodes and returns the exit code and the
+// leader's log. The timeout must be long enough for the store to create its first keys.
 func contend(t *testing.T, store subject, timeout string, env ...string) (s *started, code int, deposed string) {
 	t.Helper()
 	drivertest.Needs(t, store.driver)

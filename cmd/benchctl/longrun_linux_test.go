@@ -55,8 +55,9 @@ func BenchmarkLongRun(b *testing.B) {
 	}
 }
 
-// growth watches the memory of a process and its child until the process exits. For each,
-// it returns the peak's increase in percent over the value at the given second.
+// growth watches the memory of a process and its child until the process exits. For each
+// of the two, it returns the percentage by which peak memory exceeded the memory at the
+// given second.
 func growth(pid, second int, ended <-chan error) [2]float64 {
 	var then, most [2]float64
 	for n := 1; ; n++ {

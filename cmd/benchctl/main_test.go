@@ -106,7 +106,8 @@ func TestScripts(t *testing.T) {
 // testKey is the key of the script's test in Env.Values.
 type testKey struct{}
 
-// needs REQUIREMENT, the first command of a script, skips it as testenv.Need does.
+// needs implements the script command `needs REQUIREMENT`, which must come first in a
+// script. It skips the script as testenv.Need does.
 func needs(ts *testscript.TestScript, _ bool, args []string) {
 	t := ts.Value(testKey{}).(testing.TB)
 	switch r := testenv.Requirement(strings.Join(args, " ")); r {
@@ -132,7 +133,8 @@ func needNamespaces(t testing.TB) {
 	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
 }
 
-// exits CODE COMMAND… runs a command and expects its exit code.
+// exits implements the script command `exits CODE COMMAND…`, which runs a command and
+// checks its exit code.
 func exits(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
 		ts.Fatalf("usage: exits CODE COMMAND…")
@@ -152,7 +154,8 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// mountFull DIR KIB mounts a tmpfs of the given size on a directory.
+// mountFull implements a script command with the arguments DIR KIB. It mounts a tmpfs of
+// the given size on the directory.
 func mountFull(ts *testscript.TestScript, _ bool, args []string) {
 	dir := ts.MkAbs(args[0])
 	ts.Check(os.MkdirAll(dir, 0o700))
@@ -160,7 +163,8 @@ func mountFull(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Defer(func() { _ = unix.Unmount(dir, unix.MNT_DETACH) })
 }
 
-// readonly DIR makes a directory read-only, even for root.
+// mountReadOnly implements the script command `readonly DIR`, which makes a directory
+// read-only, even for root.
 func mountReadOnly(ts *testscript.TestScript, _ bool, args []string) {
 	dir := ts.MkAbs(args[0])
 	ts.Check(unix.Mount(dir, dir, "", unix.MS_BIND, ""))
@@ -168,7 +172,8 @@ func mountReadOnly(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(unix.Mount("", dir, "", unix.MS_BIND|unix.MS_REMOUNT|unix.MS_RDONLY, ""))
 }
 
-// sqlite FILE STATEMENT changes a database behind benchctl's back.
+// change implements the script command `sqlite FILE STATEMENT`, which modifies a database
+// without going through benchctl.
 func change(ts *testscript.TestScript, _ bool, args []string) {
 	db, err := sql.Open("sqlite3", ts.MkAbs(args[0]))
 	ts.Check(err)

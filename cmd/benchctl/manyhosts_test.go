@@ -26,8 +26,8 @@ import (
 )
 
 // machines creates five SSH hosts, each with its own network address: n1 to n3 for nodes,
-// and n4 and n5 for load generators. benchctl's ssh client runs on a sixth. The clock of
-// n5 is ahead.
+// and n4 and n5 for load generators. benchctl's ssh client runs on a sixth host. The clock
+// of n5 is ahead by the given duration.
 func machines(t *testing.T, ahead time.Duration) (*network.Network, []*sshtest.Server) {
 	t.Helper()
 	testenv.NeedRoot(t) // to run sshd and ssh in network namespaces
@@ -46,11 +46,12 @@ func onMachines(t *testing.T, servers []*sshtest.Server, args ...string) *starte
 		append(args, "--nodes", "3", "--node-hosts", "ssh:n1,ssh:n2,ssh:n3")...)
 }
 
-// notes is the environment variable for a directory in which the driver logs each thread's
-// operations, with its host's timestamps.
+// notes names an environment variable that holds a directory. The driver logs each
+// thread's operations in that directory, with timestamps from the thread's host.
 const notes = "HOSTS_TEST_NOTES"
 
-// noting wraps a driver to log its operations if that variable is set.
+// noting wraps a driver so that it logs its operations if the environment variable [notes]
+// is set.
 func noting(d driver.Driver) driver.Driver {
 	if dir := os.Getenv(notes); dir != "" {
 		return noted{d, d.(driver.Provisioner), dir}
@@ -156,7 +157,7 @@ func integer(t *testing.T, text string) int64 {
 	return n
 }
 
-// rows runs a query that returns integers on the archive.
+// rows runs a query on the archive. Every column of the result must be an integer.
 func (s *started) rows(query string) (rows [][]int64) {
 	s.t.Helper()
 	for line := range strings.Lines(s.ask(query)) {
@@ -169,8 +170,8 @@ func (s *started) rows(query string) (rows [][]int64) {
 	return rows
 }
 
-// countedPhases is the number of phases in the test workload. They end after fixed counts,
-// so the operations are the same on any number of hosts.
+// countedPhases is the number of phases in the test workload. Each phase ends after a
+// fixed number of operations, so the operations are the same on any number of hosts.
 const countedPhases = 16
 
 func counted(t *testing.T) string {

@@ -32,7 +32,7 @@ same command again.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			others, err := a.others(cmd.Context(), args)
 			defer func() {
-				for _, other := range slices.Backward(others) { // if a file is open twice, only the first open knows whether to remove its side files
+				for _, other := range slices.Backward(others) { // close in reverse: if a file was opened twice, only the first handle knows whether to remove the side files
 					other.Close()
 				}
 			}()
@@ -81,7 +81,7 @@ func (a *app) others(ctx context.Context, paths []string) ([]*archive.Archive, e
 		}
 		other, err := archive.OpenReadOnly(ctx, path)
 		if err != nil {
-			return others, hint.Without(err) // the hints are about --archive
+			return others, hint.Without(err) // drop the hints, which refer to --archive
 		}
 		others = append(others, other)
 	}

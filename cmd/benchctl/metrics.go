@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// metricFlag adds --metric. verb begins the flag's help text.
+// metricFlag adds --metric. The flag's help text begins with `verb`.
 func metricFlag(cmd *cobra.Command, metrics *[]string, verb string) {
 	cmd.Flags().StringSliceVar(metrics, "metric", nil, verb+" these `METRICS`, such as p95,error-rate (see benchctl compare --help)")
 }
@@ -34,7 +34,7 @@ func metricsHelp() string {
 	return strings.Join(lines, "\n")
 }
 
-// warnOfAbsentMetrics names the requested metrics that have no table.
+// warnOfAbsentMetrics warns about requested metrics that are missing from a comparison.
 func (a *app) warnOfAbsentMetrics(all []*comparison.Differences, names []string) {
 	for _, d := range all {
 		for _, name := range names {

@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/etcd"
 )
 
-// says runs benchctl on the archive and checks its exit code and that its output matches
-// pattern.
+// says runs benchctl on the archive. It checks the exit code, and checks that the output
+// matches the pattern.
 func (s *started) says(pattern string, code int, args ...string) {
 	s.t.Helper()
 	cmd := exec.Command(filepath.Join(s.bin, "benchctl"), append(args, "--archive", s.archive)...)
@@ -80,8 +80,8 @@ func smallQuota(d driver.Driver) driver.Driver {
 	}}
 }
 
-// filling has values that each exceed that quota. Smaller ones would fill the database
-// gradually, and benchctl would stop the run first.
+// filling is a workload in which every value exceeds the quota of smallQuota. Smaller
+// values would fill the database gradually, and benchctl would stop the run first.
 const filling = `name: filling
 version: 1
 summary: creates more than there is room for

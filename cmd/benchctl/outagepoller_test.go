@@ -27,7 +27,7 @@ import (
 type poller struct {
 	store   subject
 	flags   []string
-	address func(pid int) string // where the node with this process serves clients
+	address func(pid int) string // returns the client address of the node with this PID
 	write   func(ctx context.Context, address string) error
 }
 
@@ -176,7 +176,8 @@ func openZooKeeperSession(ctx context.Context, address string) error {
 	return err
 }
 
-// exchangeFrame sends one length-prefixed frame on a new connection, and reads one.
+// exchangeFrame sends one length-prefixed frame on a new connection, and reads one frame
+// in response.
 func exchangeFrame(ctx context.Context, address string, order binary.ByteOrder, request []byte) ([]byte, error) {
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 	if err != nil {

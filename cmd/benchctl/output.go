@@ -26,8 +26,8 @@ func create(path string, write func(io.Writer) error) error {
 	return nil
 }
 
-// stream is like create, but does not buffer the content in memory. It therefore fails if
-// it cannot create a temporary file in the target's directory.
+// stream is like [create], but does not buffer the content in memory. It therefore fails
+// if it cannot create a temporary file in the target's directory.
 func stream(path string, write func(io.Writer) error) error {
 	target, plain := plainFile(path)
 	put := overwrite
@@ -124,8 +124,8 @@ func overwrite(path string, write func(io.Writer) error) error {
 	return unwrapped(errors.Join(write(f), f.Close()))
 }
 
-// unwrapped strips the path from an error, since it may name a temporary file or the
-// target of a link.
+// unwrapped strips the path from an error, since that path may name a temporary file or
+// the target of a link.
 func unwrapped(err error) error {
 	var of *fs.PathError
 	if errors.As(err, &of) {
@@ -139,8 +139,8 @@ func unwrapped(err error) error {
 }
 
 // plainFile resolves symbolic links and reports whether the target is a regular file or
-// does not exist yet. Paths under /dev and /proc never count, because they can refer to
-// open file descriptors.
+// does not exist yet. It returns false for paths under /dev and /proc, because they can
+// refer to open file descriptors.
 func plainFile(path string) (target string, plain bool) {
 	for range 40 {
 		if of, err := filepath.Abs(path); err != nil || strings.HasPrefix(of, "/dev/") || strings.HasPrefix(of, "/proc/") {

@@ -55,8 +55,8 @@ type rate struct {
 	CPU float64 // the load generator's CPU seconds per operation; 0 if no whole second was sampled
 }
 
-// pairs runs both tools in alternating order. For each operation it reports their medians
-// and the median ratio within a pair.
+// pairs runs both tools in alternating order. For each operation, it reports each tool's
+// median and the median of the per-pair ratios.
 func pairs(b *testing.B, ops []string, ours, theirs func() map[string]rate) {
 	ours() // warm up the server
 	var mine, other []map[string]rate
@@ -210,8 +210,8 @@ func buildPeer(b *testing.B, command string) string {
 
 var requestsPerSecond = regexp.MustCompile(`Requests/sec:\s+([0-9.]+)`)
 
-// runPeer returns the throughput that the peer reports and the CPU time of its process.
-// Its keys have the same length as benchctl's.
+// runPeer returns the throughput that the peer tool reports and the CPU time of the tool's
+// process. The tool's keys have the same length as benchctl's keys.
 func runPeer(b *testing.B, peer, endpoint string, clients, connections, total int) (ops float64, cpu time.Duration) {
 	b.Helper()
 	cmd := exec.Command(peer, "put", "--endpoints", endpoint, "--clients", strconv.Itoa(clients), "--conns", strconv.Itoa(connections),
@@ -229,8 +229,8 @@ func runPeer(b *testing.B, peer, endpoint string, clients, connections, total in
 }
 
 // runOurs runs benchctl once and returns the total rate of each named phase. The CPU cost
-// is the plugin's CPU time in the phase's whole seconds, divided by the operations that
-// ended in them.
+// is the plugin's CPU time in the phase's whole seconds, divided by the number of
+// operations that ended in those seconds.
 func runOurs(b *testing.B, definition, store, endpoint string, threads int, flags []string, phases ...string) map[string]rate {
 	b.Helper()
 	bin, err := built()

@@ -161,8 +161,8 @@ func figureOf(ctx context.Context, from *archive.Archive, kind kinds.Kind, load 
 	return figure, nil
 }
 
-// toDraw loads the runs for a chart: the selected runs or, when redrawing a chart file,
-// the runs recorded in it.
+// toDraw loads the runs for a chart. These are the selected runs or, when a chart file is
+// redrawn, the runs recorded in that file.
 func (a *app) toDraw(ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs) (*comparison.Workload, error) {
 	expression, err := selected(ctx, from, []string{of.Selection})
 	if err != nil {

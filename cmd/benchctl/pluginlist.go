@@ -20,7 +20,7 @@ import (
 type pluginDocument struct {
 	Plugin       string              `json:"plugin"`
 	Version      string              `json:"version,omitempty"`
-	Summary      string              `json:"summary"` // for an unusable plugin, the reason
+	Summary      string              `json:"summary"` // for an unusable plugin, why it is unusable
 	Path         string              `json:"path"`
 	Usable       bool                `json:"usable"`
 	Protocol     int                 `json:"protocol,omitempty"`

@@ -74,8 +74,8 @@ func (e *execution) checkPlaces(ctx context.Context, runs []experiment.Run) erro
 	return nil
 }
 
-// checkOpen opens the external cluster of a run and one session. Only the driver can check
-// the protocol, the TLS settings and the credentials.
+// checkOpen connects to a run's external cluster and opens one session. Only the driver
+// can check the protocol, the TLS settings and the credentials.
 func (e *execution) checkOpen(ctx context.Context, run experiment.Run) error {
 	plugin, err := e.plugins.launch(ctx, nil, run.Store, run.Env)
 	if err != nil {
@@ -96,7 +96,7 @@ func (e *execution) checkOpen(ctx context.Context, run experiment.Run) error {
 		_, err = store.Session(ctx)
 	}
 	if classed, ok := errors.AsType[*driver.Error](err); ok && classed.Err != nil {
-		err = classed.Err // the class is meaningful for operations only
+		err = classed.Err // the error class applies only to operations
 	}
 	if err != nil {
 		return fmt.Errorf("plugin %s: open the store: %w", run.Store, err)
@@ -114,8 +114,8 @@ func (e *execution) checkDataDir(ctx context.Context) error {
 	return err
 }
 
-// checkStart returns the errors that end an experiment between opening the archive and the
-// first run. serve is the address of the web UI, or empty.
+// checkStart checks for errors that would end an experiment after the archive is opened
+// and before the first run. `serve` is the address of the web UI, or empty.
 func (e *execution) checkStart(ctx context.Context, from *archive.Archive, serve string) error {
 	if serve != "" {
 		listener, err := listenAt(ctx, serve)

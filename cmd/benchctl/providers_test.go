@@ -35,9 +35,10 @@ type hostKind struct {
 	latency  []float64 // median latency of each run, in nanoseconds
 }
 
-// BenchmarkProviders prints the measurements in docs/hosts.md: each way of hosting a load
-// generator, and one generator compared with two. Each iteration measures all of them, in
-// forward and reverse order. Pods are included when it runs under .ci/kubernetes.
+// BenchmarkProviders prints the measurements in docs/hosts.md. It measures each way of
+// hosting a load generator, and compares one generator with two. Each iteration makes all
+// measurements, and the order is reversed after each iteration. Pods are included when the
+// benchmark runs under .ci/kubernetes.
 func BenchmarkProviders(b *testing.B) {
 	bin, err := built()
 	if err != nil {
@@ -111,7 +112,8 @@ func BenchmarkProviders(b *testing.B) {
 
 func middle(of []float64) float64 { return median(slices.Sorted(slices.Values(of))) }
 
-// measure launches the plugin of a store with no latency and reads from it at full speed.
+// measure launches the plugin of a zero-latency store and reads from the store at full
+// speed.
 func (w *hostKind) measure(b *testing.B, bin string) {
 	b.Helper()
 	options := launch.Options{}
@@ -198,7 +200,7 @@ type late struct {
 	latency float64 // median in the first chunk
 }
 
-// arrival is the cumulative amount received when a chunk arrived.
+// arrival records the cumulative amount of data received when a chunk arrived.
 type arrival struct {
 	at      time.Time
 	samples int

@@ -15,7 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// nginx starts a reverse proxy with nothing but proxy_pass, at / and at /bench/, and returns its port.
+// nginx starts a reverse proxy at / and at /bench/, configured with only proxy_pass, and
+// returns its port.
 func nginx(t *testing.T, program, upstream string) int {
 	t.Helper()
 	ports, err := host.This.TakePorts(t.Context(), 1)

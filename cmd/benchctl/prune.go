@@ -43,7 +43,7 @@ selects the runs.`,
 			} else if len(args) == 0 {
 				return usagef("choose the runs to prune with SELECT, --older-than or both")
 			}
-			from, err := a.readArchive(cmd.Context()) // opening it for writing would create a missing archive
+			from, err := a.readArchive(cmd.Context()) // open read-only, because opening for writing would create a missing archive
 			if err != nil {
 				return err
 			}
@@ -71,7 +71,7 @@ selects the runs.`,
 }
 
 // parseAge parses a number of hours, days or weeks. It rejects minutes, because a user who
-// writes 6m means months.
+// writes 6m probably means months.
 func parseAge(text string) (time.Duration, error) {
 	const day = 24 * time.Hour
 	for unit, each := range map[string]time.Duration{"h": time.Hour, "d": day, "w": 7 * day} {

@@ -120,9 +120,8 @@ func scripts(run bool) chromedp.Action[chromedp.Void] {
 	})
 }
 
-// expectAccessible runs axe on the page. It first removes the strokes and glyphs of charts
-// that have no role or title, because they are irrelevant to axe but take most of its
-// time.
+// expectAccessible runs axe on the page. It first removes chart strokes and glyphs that
+// have no role or title. These elements are irrelevant to axe but take most of its time.
 func expectAccessible(ctx context.Context, t *testing.T) {
 	t.Helper()
 	evaluated[bool](ctx, t, `document.querySelectorAll("svg :is(use, path):empty:not([role], [tabindex], [aria-label])").forEach(e => e.remove());`+axe+";true")

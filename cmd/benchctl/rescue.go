@@ -13,7 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// watchArchive warns as soon as the archive's file is removed or replaced, until stop is called.
+// watchArchive prints a warning as soon as the archive's file is removed or replaced. It
+// keeps watching until `stop` is called.
 func (e *execution) watchArchive(ctx context.Context, into *archive.Archive) (stop func(), err error) {
 	ctx, stop = context.WithCancel(ctx)
 	err = into.WatchFile(ctx, func(moved error) {
@@ -25,15 +26,16 @@ func (e *execution) watchArchive(ctx context.Context, into *archive.Archive) (st
 	return stop, err
 }
 
-// rescue saves an archive whose file was removed or replaced, and adds that to err, the
-// experiment's error. Commands that are printed afterwards name the copy.
+// rescue saves a copy of the archive if its file was removed or replaced. It returns err,
+// the experiment's error, joined with an error that says where the copy is. Command lines
+// that are printed afterwards refer to the copy.
 func (e *execution) rescue(ctx context.Context, from *archive.Archive, err error) error {
 	moved := from.CheckFile()
 	if moved == nil {
 		return err
 	}
 	if errors.Is(err, moved) {
-		err = nil // it stopped the experiment, and is reported below
+		err = nil // this error stopped the experiment, and is reported below
 	}
 	base, ext := filepath.Base(e.archivePath), filepath.Ext(e.archivePath)
 	name := fmt.Sprintf("%s-rescued-%s-%d%s", strings.TrimSuffix(base, ext), time.Now().Format("20060102-150405"), os.Getpid(), ext)

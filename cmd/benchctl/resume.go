@@ -37,7 +37,7 @@ func checkResumeFlags(flags *pflag.FlagSet, args []string) error {
 
 // resume executes the missing runs of an experiment.
 func (a *app) resume(ctx context.Context, f *runFlags) error {
-	from, err := a.readArchive(ctx) // opening it for writing would create a missing archive
+	from, err := a.readArchive(ctx) // open read-only, because opening for writing would create a missing archive
 	if err != nil {
 		return err
 	}
@@ -89,9 +89,10 @@ func (a *app) resume(ctx context.Context, f *runFlags) error {
 	return a.printPlan(ctx, plan, missing, decisions, f.resume, f.asJSON)
 }
 
-// checkTrust rejects a plan that names files, programs or endpoints, unless the experiment
-// last ran on this machine since its last boot or --trust-plan is set. The archive may be
-// untrusted, and resuming starts programs and sends credentials.
+// checkTrust rejects a plan that names files, programs or endpoints, because the archive
+// may be untrusted, and resuming starts programs and sends credentials. Such a plan is
+// accepted if --trust-plan is set, or if the experiment last ran on this machine after the
+// last boot.
 func checkTrust(ctx context.Context, from *archive.Archive, plan *experiment.Plan, f *runFlags) error {
 	outside := plan.Outside()
 	if f.trustPlan || len(outside) == 0 {
@@ -154,7 +155,8 @@ func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *exper
 	if err := into.ResumeExperiment(ctx, f.resume); err != nil {
 		return err
 	}
-	// Another process may have completed runs since the checks. None can from here on.
+	// Another process may have completed runs since the checks. From here on, no other
+	// process can.
 	if earlier, err = earlierRuns(ctx, into, f); err != nil {
 		return err
 	}
@@ -199,7 +201,8 @@ func archivedPlan(ctx context.Context, from *archive.Archive, id int64) (*experi
 }
 
 // plannedWorkload finds the workload that a plan names. After a merge, several workloads
-// can have the same name and version, so the experiment's runs decide.
+// can have the same name and version. In that case it picks the workload that the
+// experiment's runs used.
 func plannedWorkload(ref string, definitions []record.Workload, runs []record.Run) (*workload.Definition, error) {
 	var named []record.Workload
 	for _, w := range definitions {

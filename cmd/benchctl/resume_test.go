@@ -28,8 +28,8 @@ workloads:
 
 const planned = 2 * 3 // number of runs in experimentFile
 
-// startedExperiment starts an experiment and waits until it has complete runs and one in
-// progress.
+// startedExperiment starts an experiment and waits until some runs are complete and one
+// run is in progress.
 func startedExperiment(t *testing.T) *started {
 	t.Helper()
 	dir := t.TempDir()
@@ -45,7 +45,7 @@ func startedExperiment(t *testing.T) *started {
 	return s
 }
 
-// completeRuns returns the data of the complete runs that resuming must not change.
+// completeRuns returns the data of the complete runs. Resuming must not change this data.
 func (s *started) completeRuns() string {
 	return s.ask(`select id, position, started_at, ended_at, warnings,
 		(select sum(ops) from summaries where run_id = runs.id), (select sum(length(data)) from chunks where run_id = runs.id)

@@ -109,7 +109,7 @@ docs/command.md lists the keys.`,
 }
 
 // sayUncounted explains why runs have no results: their process was killed, and a
-// read-only command cannot summarize them.
+// read-only command cannot compute the summaries.
 func (a *app) sayUncounted(runs ...int64) {
 	var numbers []string
 	for _, id := range runs {

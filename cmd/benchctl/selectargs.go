@@ -15,7 +15,7 @@ var (
 	asTerm = regexp.MustCompile(`^[\w.-]+:`)
 )
 
-// checkWords rejects SELECT terms that begin with a hyphen before they are parsed as
+// checkWords rejects SELECT terms that begin with a hyphen, before cobra can parse them as
 // flags. Otherwise -op:delete would mean -o with the file p:delete. Arguments after -- are
 // not checked.
 func checkWords(root *cobra.Command, args []string) error {

@@ -33,8 +33,8 @@ func selected(ctx context.Context, from *archive.Archive, words []string) (*sele
 	return expression, nil
 }
 
-// warnOf warns about selection terms that match no run. They may be misspelled even if
-// other terms match.
+// warnOf warns about selection terms that match no run. Such a term may be misspelled,
+// even if other terms match.
 func (a *app) warnOf(ctx context.Context, from *archive.Archive, missing []selection.Missing) {
 	var notes []string
 	for _, m := range missing {

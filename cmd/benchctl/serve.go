@@ -102,7 +102,7 @@ func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (s
 	if err != nil {
 		return showing{}, err
 	}
-	host, _, _ := net.SplitHostPort(listen) // listenAt has checked it
+	host, _, _ := net.SplitHostPort(listen) // listenAt has validated the address
 	s := &pages.Server{Archive: from, Program: program(), Commands: commands{a}, MarginFlag: "--margin", MetricFlag: "--metric", Names: namesOf(host)}
 	if cache, err := os.UserCacheDir(); err == nil {
 		s.Cache = filepath.Join(cache, "benchctl")
@@ -139,9 +139,9 @@ func (a *app) show(ctx context.Context, from *archive.Archive, listen string) (s
 	return shown, nil
 }
 
-// showMeanwhile serves the web UI during an experiment, until done is called. It does
-// nothing if listen is empty. The UI reads only committed data, as a separate process
-// would.
+// showMeanwhile serves the web UI during an experiment, until `done` is called. It does
+// nothing if the address `listen` is empty. The UI reads only committed data, as a
+// separate process would.
 func (a *app) showMeanwhile(ctx context.Context, listen string) (done func(), err error) {
 	if listen == "" {
 		return func() {}, nil

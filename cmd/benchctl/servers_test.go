@@ -166,8 +166,8 @@ func outward(t *testing.T) string {
 	return ""
 }
 
-// Endpoints that are not ready are reported, and the load reaches the others without a
-// proxy.
+// Endpoints that are not ready must be reported, and the load must reach the other
+// endpoints without a proxy.
 func TestEachEndpointIsProbed(t *testing.T) {
 	t.Parallel()
 	address := outward(t)

@@ -92,7 +92,7 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 		var params []string
 		duration := "100ms"
 		if l, _, err := d.Bind(nil); err == nil && slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return p.Faulty }) {
-			duration = "1600ms" // the first fault comes after a quarter of this
+			duration = "1600ms" // the first fault comes after a quarter of this duration
 		}
 		for _, p := range d.Params {
 			switch p.Name {

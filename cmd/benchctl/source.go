@@ -38,7 +38,8 @@ func readSource(path string) ([]byte, error) {
 	return source, nil
 }
 
-// parseExperiment reads an experiment file, whose workloads are named relative to it.
+// parseExperiment parses an experiment file. Workload paths in the file are relative to
+// the file's directory.
 func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 	directory := filepath.Dir(path)
 	if strings.HasPrefix(path, "/dev/") || strings.HasPrefix(path, "/proc/") {

@@ -230,8 +230,8 @@ func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string)
 	return nil
 }
 
-// parseOptions reads store.key=value,value,… by store and key. If an option is
-// repeated, the last occurrence counts.
+// parseOptions parses options of the form store.key=value,value,… into a map by store and
+// key. If an option is repeated, the last occurrence wins.
 func parseOptions(given []string) (map[string]map[string][]string, error) {
 	options := map[string]map[string][]string{}
 	for _, o := range given {

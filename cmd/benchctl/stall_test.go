@@ -27,7 +27,7 @@ func TestStallsAreReported(t *testing.T) {
 			s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", load, "--option", "raftembed.placement="+c.placement,
 				"--nodes", "1", "--threads", "2", "--timeout", "20s")
 			s.measuring()
-			time.Sleep(time.Second) // into the measured phase
+			time.Sleep(time.Second) // wait until the measured phase is in progress
 			pid := s.pidOf(c.process)
 			if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
 				t.Fatal(err)

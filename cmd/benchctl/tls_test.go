@@ -163,8 +163,8 @@ func leavesNothing(t *testing.T, d driver.Driver, setup driver.Setup) {
 	}
 }
 
-// keepsNo checks that an archive's bytes contain none of the secrets. As a control, they
-// must contain something.
+// keepsNo checks that an archive's bytes contain none of the secrets. As a control, the
+// bytes must contain the string `something`.
 func keepsNo(t *testing.T, archive string, secrets [][]byte, something string) {
 	t.Helper()
 	files, err := filepath.Glob(archive + "*")

@@ -14,10 +14,10 @@ import (
 // writeArchive opens the archive for writing, creates it if necessary, and reports a
 // schema upgrade.
 //
-// An upgrade locks older releases out, so a command that is rejected must not cause one.
-// If the archive needs an upgrade, preflight first receives it read-only and returns any
-// error that the command would hit later. preflight is nil if the caller has already
-// checked everything.
+// Older releases cannot use an upgraded archive, so a rejected command must not cause an
+// upgrade. If the archive needs an upgrade, writeArchive first opens it read-only and
+// passes it to `preflight`, which returns any error that the command would hit later.
+// `preflight` is nil if the caller has already checked everything.
 func (a *app) writeArchive(ctx context.Context, preflight func(old *archive.Archive) error) (*archive.Archive, error) {
 	if preflight != nil {
 		if err := a.beforeUpgrade(ctx, preflight); err != nil {
@@ -36,7 +36,7 @@ func (a *app) writeArchive(ctx context.Context, preflight func(old *archive.Arch
 func (a *app) beforeUpgrade(ctx context.Context, preflight func(old *archive.Archive) error) error {
 	old, err := a.quietly(ctx)
 	if err != nil {
-		return nil // there is no archive yet, or opening it for writing reports the problem
+		return nil // either there is no archive yet, or opening the archive for writing will report the problem
 	}
 	defer old.Close()
 	if !old.NeedsUpgrade() {
@@ -63,7 +63,7 @@ Every command that writes to the archive does this automatically. Commands that
 only read leave the file unchanged. Older versions of benchctl cannot open a
 migrated archive.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			from, err := a.readArchive(cmd.Context()) // opening it for writing would create a missing archive
+			from, err := a.readArchive(cmd.Context()) // open read-only, because opening for writing would create a missing archive
 			if err != nil {
 				return err
 			}

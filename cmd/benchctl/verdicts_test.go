@@ -35,8 +35,8 @@ func reads(phases int, each string) string {
 	return b.String()
 }
 
-// twins has two identical setups and a third whose operations take 10% longer. Apart from
-// the configured delay, an operation takes about 0.3 µs.
+// twins is an experiment with two identical setups and a third setup whose operations take
+// 10% longer. Apart from the configured delay, an operation takes about 0.3 µs.
 const twins = `name: twins
 repeat: 10
 stores: memory
@@ -56,9 +56,10 @@ const (
 	leastSeen = 0.9
 )
 
-// BenchmarkVerdicts runs twins with ten repeats in each iteration and evaluates it with
-// `compare`. It reports the false positive rate and the detection rate for median latency,
-// the run-to-run spread behind them, and the detection rate for throughput.
+// BenchmarkVerdicts runs the experiment [twins] with ten repeats in each iteration, and
+// evaluates the results with `compare`. For median latency, it reports the false positive
+// rate, the detection rate and the run-to-run spread. It also reports the detection rate
+// for throughput.
 func BenchmarkVerdicts(b *testing.B) {
 	bin, err := built()
 	if err != nil {
@@ -144,9 +145,9 @@ func (d aging) Open(ctx context.Context, setup driver.Setup) (driver.Store, erro
 	return d.Driver.Open(ctx, setup)
 }
 
-// BenchmarkChanges records 24 runs in each iteration, with a 10% slowdown from the
-// thirteenth on. It checks that the history chart finds this change point, within two
-// runs, and no other.
+// BenchmarkChanges records 24 runs in each iteration, with a 10% slowdown that starts at
+// the thirteenth run. The history chart must locate this change point to within two runs,
+// and must find no other change point.
 func BenchmarkChanges(b *testing.B) {
 	dir := b.TempDir()
 	load := filepath.Join(dir, "reads.yaml")

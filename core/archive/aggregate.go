@@ -32,7 +32,7 @@ type aggregate struct {
 	numbers int // count of threads plus watchers
 	phases  []*phaseTotals
 	rows    []record.ThreadSecond // finished seconds, until takeRows collects them
-	faults  []record.Fault        // their impact is computed once all samples are committed
+	faults  []record.Fault        // the impact of these faults is computed once all samples are committed
 	sealed  tally
 	decoder *sample.Decoder
 	samples []sample.Sample
@@ -41,7 +41,7 @@ type aggregate struct {
 type phaseTotals struct {
 	record.Phase
 	threads map[int]*threadTotals // by thread number, which may be arbitrarily large
-	ops     []*opTotals           // by operation; nil for those that did not occur
+	ops     []*opTotals           // indexed by operation; nil for an operation that did not occur
 	first   int64                 // start of the earliest operation
 	last    int64                 // end of the latest operation
 	over    bool                  // the phase has ended and accepts no more chunks
@@ -59,8 +59,8 @@ type threadTotals struct {
 
 // cell holds one thread's results for one operation in the current second.
 type cell struct {
-	latencies []int64 // of successful operations, measured from the intended start
-	services  []int64 // measured from the actual start; empty while equal to latencies
+	latencies []int64 // latencies of successful operations, measured from the intended start
+	services  []int64 // service times, measured from the actual start; empty while they equal the latencies
 	errors    int64
 	errorSum  int64
 	errorMax  int64
@@ -156,7 +156,8 @@ func (a *aggregate) add(h sample.Header, data []byte) error {
 }
 
 // disorder returns the index of the first sample that has a negative latency or ends
-// before its predecessor, or -1. end is the end time of the sample before samples[0].
+// before the previous sample. It returns -1 if there is no such sample. `end` is the end
+// time of the sample before samples[0].
 func disorder(samples []sample.Sample, end int64) int {
 	for i := range samples {
 		s := &samples[i]
@@ -364,8 +365,8 @@ func ranks(latencies []int64) (p50, p99, largest int64) {
 	return p50, p99, largest
 }
 
-// selectRank returns the element that would be at index k if values were
-// sorted. It leaves the smaller ones before it and the greater ones after it.
+// selectRank returns the element that would be at index k if the slice were sorted. It
+// moves smaller elements before index k and greater elements after it.
 func selectRank(values []int64, k int) int64 {
 	low, high := 0, len(values)-1
 	for depth := 0; high-low > 16; depth++ {

@@ -39,7 +39,7 @@ type Archive struct {
 	old     bool // opened read-only with an older schema
 	tidy    bool // readers may have created -wal and -shm files
 	tell    func(locked bool)
-	alive   io.Closer // the lock that shows other containers that this process is alive
+	alive   io.Closer // a lock that tells processes in other containers that this process is alive
 	lost    string
 	watched *watchedFile // nil until WatchFile
 
@@ -145,7 +145,7 @@ func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 	}
 	mode, alone := "mode=ro", !beside(path, "-wal")
 	if alone && !writable(filepath.Dir(path)) {
-		// There can be no writer, and SQLite cannot create its -wal and -shm files here.
+		// No writer can exist, and SQLite cannot create its -wal and -shm files here.
 		mode += "&immutable=1"
 	}
 	reader, err := connectReaders(path, mode)
@@ -187,9 +187,9 @@ func beside(path, suffix string) bool {
 // Changes returns the modifications that Open made.
 func (a *Archive) Changes() Changes { return a.changes }
 
-// Lost describes the committed transactions that a corrupt write-ahead log has lost. It is
-// normally empty. The loss cannot be detected again once the archive has been opened for
-// writing.
+// Lost describes the committed transactions that were lost because the write-ahead log is
+// corrupt. The result is normally empty. The loss cannot be detected again once the
+// archive has been opened for writing.
 func (a *Archive) Lost() string { return a.lost }
 
 // Path returns the path that the archive was opened under.
@@ -202,7 +202,7 @@ func (a *Archive) Close() error {
 	for _, w := range a.unfinished() {
 		errs = append(errs, w.Finish(context.Background(), record.Interrupted, "the archive was closed while the run was in progress"))
 	}
-	moved := a.CheckFile() != nil // check while the side files are open and can be identified
+	moved := a.CheckFile() != nil // check now, while the -wal and -shm files are open and can be identified
 	// Close the writer last, because the last connection removes the side files.
 	errs = append(errs, a.reader.Close())
 	if a.writer != nil {
@@ -228,12 +228,14 @@ func (a *Archive) unfinished() []*RunWriter {
 	return writers
 }
 
-// commit runs change in one transaction, which survives a killed process.
+// commit calls `change` in one transaction. Once committed, the transaction survives a
+// killed process.
 func (a *Archive) commit(ctx context.Context, doing string, change func(*sql.Tx) error) error {
 	return a.commitTelling(ctx, doing, nil, change)
 }
 
-// commitTelling is like commit, but calls locked if it has to wait for another process.
+// commitTelling is like commit, but calls the `locked` callback if it has to wait for
+// another process.
 func (a *Archive) commitTelling(ctx context.Context, doing string, locked func(), change func(*sql.Tx) error) error {
 	tx, err := a.begin(ctx, a.writer, locked)
 	if err != nil {
@@ -269,7 +271,8 @@ func (a *Archive) commitDurably(ctx context.Context, doing string, change func(*
 	return explain(a.path, doing, tx.Commit())
 }
 
-// undo rolls back unless SQLite already has, as it does when the disk is full.
+// undo rolls back tx, unless SQLite has already rolled it back, as happens when the disk
+// is full.
 func undo(tx *sql.Tx) error {
 	err := tx.Rollback()
 	if errors.Is(err, sql.ErrTxDone) || err != nil && err.Error() == "cannot rollback - no transaction is active" {

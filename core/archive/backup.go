@@ -24,7 +24,8 @@ var backupPages = 1024 // tests lower it
 // Backup writes a consistent snapshot of the archive to path. The file appears under that
 // name only once it is complete and synced. Backup copies raw pages without checking them,
 // so it never blocks runs in progress and uses little CPU. An existing file is overwritten
-// only if replace is set. progress receives the number of pages copied and the total.
+// only if `replace` is set. The progress callback receives the number of pages copied and
+// the total.
 func (a *Archive) Backup(ctx context.Context, path string, replace bool, progress func(done, total int)) (err error) {
 	if replace {
 		tidy(path) // a killed reader may have left side files
@@ -136,8 +137,8 @@ func (a *Archive) copyTo(ctx context.Context, path string, progress func(done, t
 }
 
 func copyPages(ctx context.Context, from, to *sqlite3.SQLiteConn, progress func(done, total int)) (err error) {
-	// An unfinished query holds a read snapshot on the connection. Without it, SQLite
-	// would restart the backup after every write.
+	// An unfinished query holds a read snapshot on the connection. Without the snapshot,
+	// SQLite would restart the backup after every write.
 	rows, err := from.Query("select name from main.sqlite_schema", nil)
 	if err != nil {
 		return err

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Environment stores a machine description, unless an equal one exists, and returns its
-// id.
+// Environment stores a machine description and returns its id. If an equal description
+// already exists, Environment returns the id of that one.
 func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int64, err error) {
 	e.ID = 0
 	err = a.commit(ctx, "archive the environment", func(tx *sql.Tx) error {
@@ -52,8 +52,8 @@ func (a *Archive) addWorkload(ctx context.Context, tx *sql.Tx, w record.Workload
 	return err
 }
 
-// CheckWorkloads returns the error with which Workload would reject one of the workloads.
-// It changes nothing.
+// CheckWorkloads returns the error that [Archive.Workload] would return for any of the
+// workloads. It changes nothing.
 func (a *Archive) CheckWorkloads(ctx context.Context, workloads ...record.Workload) error {
 	for _, w := range workloads {
 		if _, err := a.hasWorkload(ctx, a.reader, w); err != nil {
@@ -63,8 +63,8 @@ func (a *Archive) CheckWorkloads(ctx context.Context, workloads ...record.Worklo
 	return nil
 }
 
-// hasWorkload reports whether a workload is archived. It fails if only different workloads
-// are archived under its name and version.
+// hasWorkload reports whether w is archived. It fails if the archive has w's name and
+// version, but only with different content.
 func (a *Archive) hasWorkload(ctx context.Context, from queryer, w record.Workload) (bool, error) {
 	archived, err := readTexts(ctx, from, "select sha256 from workloads where name = ? and version = ?", w.Name, w.Version)
 	present := slices.Contains(archived, w.SHA256)
@@ -118,7 +118,8 @@ func (a *Archive) ResumeExperiment(ctx context.Context, id int64) error {
 	})
 }
 
-// CheckResumable returns the error with which ResumeExperiment would fail now. It changes nothing.
+// CheckResumable returns the error that ResumeExperiment would return now. It changes
+// nothing.
 func (a *Archive) CheckResumable(ctx context.Context, id int64) error {
 	doing := fmt.Sprintf("resume experiment %d", id)
 	me, _, err := self(ctx)

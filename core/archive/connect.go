@@ -37,8 +37,8 @@ func connect(path, settings string, connections int) (*sql.DB, error) {
 	return connectWith(&sqlite3.SQLiteDriver{ConnectHook: distrust}, path, settings, connections)
 }
 
-// connectReaders opens a pool of read-only connections that present any schema as the
-// current one.
+// connectReaders opens a pool of read-only connections. They make an older schema look
+// like the current schema.
 func connectReaders(path, settings string) (*sql.DB, error) {
 	lite := &sqlite3.SQLiteDriver{ConnectHook: func(c *sqlite3.SQLiteConn) error {
 		for _, step := range []func(*sqlite3.SQLiteConn) error{distrust, showCurrent, addFunctions, confine} {
@@ -71,7 +71,8 @@ type addition struct {
 	tables  []string
 }
 
-// since lists the additions of all schemas. runColumns supplies those for the runs table.
+// since lists the additions of every schema version. The additions to the runs table come
+// from runColumns.
 var since = withRunColumns([]addition{
 	{2, map[string][]string{
 		"experiments": {"null as owner"},
@@ -108,7 +109,8 @@ var since = withRunColumns([]addition{
 	}, nil},
 })
 
-// born holds the schema version that created each table that later gained columns.
+// born maps a table to the schema version that created it. It lists only tables that
+// gained columns in a later version.
 var born = map[string]int64{"faults": 8, "hosts": 9}
 
 // uidOf returns an SQL expression for the uid that migration 4 assigns to a row, so that

@@ -40,7 +40,7 @@ type archivedChunk struct {
 	sample.Header
 }
 
-// checked scans a chunk's data only to verify its checksum.
+// checked is a scan target that verifies a chunk's checksum and discards the data.
 type checked struct{}
 
 func (checked) Scan(value any) error {
@@ -180,9 +180,9 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	return samples, err
 }
 
-// bring copies rows from another archive and returns the id of the last one. Columns in
-// given get those values, and the others are copied unchanged. It rejects rows that cannot
-// be read back.
+// bring copies rows from another archive and returns the id of the last row. The map
+// `given` overrides the values of some columns, and the other columns are copied
+// unchanged. It rejects rows that cannot be read back.
 func (t table[T]) bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx, given map[string]any, rest string, args ...any) (last int64, err error) {
 	rows, err := from.QueryContext(ctx, "select "+t.names()+" from "+t.name+" "+rest, args...)
 	if err != nil {

@@ -130,8 +130,8 @@ func query(text string) func(ctx context.Context, a *Archive) (any, error) {
 	}
 }
 
-// readAll returns the JSON result or the error of each read. If told is set, the reads
-// skip corrupt runs.
+// readAll returns the JSON result or the error of each read. If `told` is not nil, the
+// reads skip corrupt runs.
 func readAll(t *testing.T, path string, told func(Problem)) (map[string]string, map[string]error) {
 	t.Helper()
 	said, errs := map[string]string{}, map[string]error{}
@@ -162,7 +162,7 @@ func readAll(t *testing.T, path string, told func(Problem)) (map[string]string, 
 // damages lists the ways of corrupting a page.
 var damages = []struct {
 	name  string
-	value bool // it may change only a value, which no cross-check can detect
+	value bool // the corruption may change only a value, which no cross-check can detect
 	to    func(rng *rand.Rand, page []byte, all []byte)
 }{
 	{"zeros", false, func(_ *rand.Rand, page, _ []byte) { clear(page) }},
@@ -192,8 +192,8 @@ var damages = []struct {
 }
 
 // TestRandomCorruption corrupts copies of an archive at random. Each read must return the
-// original result or report corruption. If one valid value became another, Verify must
-// detect it.
+// original result or report corruption. If the corruption turned a valid value into
+// another valid value, Verify must detect the change.
 func TestRandomCorruption(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := fewRows(t, 2, testPhases...)
@@ -248,8 +248,8 @@ func TestRandomCorruption(t *testing.T) {
 }
 
 // TestEveryCorruptPageIsDetected corrupts each page of an archive in turn. Each read must
-// return the original result or report corruption. Only changed values may be left for
-// Verify to detect.
+// return the original result or report corruption. The only exception is a changed value,
+// which Verify must detect instead.
 func TestEveryCorruptPageIsDetected(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := eventful(t)

@@ -6,11 +6,13 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Sampled returns the read-back coverage of runs in which only a sample of the values was
-// checked, summed over the sampled phases. With no ids, it considers all runs.
+// Sampled returns the read-back coverage of each run whose verification checked only a
+// sample of the values. The coverage is summed over the sampled phases. With no ids,
+// Sampled considers all runs.
 func (a *Archive) Sampled(ctx context.Context, ids ...int64) (map[int64]record.Coverage, error) {
 	const doing = "read verdicts"
-	// The SQL condition is only a cheap filter for full passes. Verdict.Sample decides.
+	// The SQL condition only filters out full read-backs cheaply. Verdict.Sample makes the
+	// actual decision.
 	query := "select run_id, property, result, detail from verdicts" + amongAnd("run_id", ids) +
 		" property = 'read-back' and (result = 'undecided' or detail not like 'checked %')"
 	rows, err := a.reader.QueryContext(ctx, query, values(ids)...)

@@ -12,8 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// SQLite reports malformed pages, but not a well-formed page that has lost rows, such as
-// an index page. Reads are therefore cross-checked against another part of the file.
+// SQLite reports malformed pages, but it does not notice when a well-formed page, such as
+// an index page, has lost rows. Reads are therefore cross-checked against another part of
+// the file.
 
 // disagree returns the corruption error for a failed cross-check.
 func (a *Archive) disagree(doing, format string, args ...any) error {
@@ -23,8 +24,8 @@ func (a *Archive) disagree(doing, format string, args ...any) error {
 // countRuns counts runs through an index, without reading the table.
 const countRuns = "select count(*) from main.runs indexed by runs_experiment"
 
-// runsFound checks the number of runs read against the number that exist with the given
-// ids. No ids means all runs.
+// runsFound checks the number of runs that a read found against the number of existing
+// runs with the given ids. An empty list of ids means all runs.
 func (a *Archive) runsFound(ctx context.Context, doing string, ids []int64, found int) error {
 	want, query := len(ids), countRuns
 	if len(ids) > 0 && found == want {
@@ -43,7 +44,8 @@ func (a *Archive) runsFound(ctx context.Context, doing string, ids []int64, foun
 	return nil
 }
 
-// runsBefore counts the runs before a read. check fails if the read found fewer.
+// runsBefore counts the runs before a read. The returned `check` function fails if the
+// read found fewer runs.
 func (a *Archive) runsBefore(ctx context.Context, doing string, ids []int64) (before int, check func(found int) error, err error) {
 	if len(ids) > 0 {
 		return len(ids), func(found int) error { return a.runsFound(ctx, doing, ids, found) }, nil
@@ -59,7 +61,7 @@ func (a *Archive) runsBefore(ctx context.Context, doing string, ids []int64) (be
 	}, nil
 }
 
-// counted is the number of samples that a run's phases record.
+// counted holds a run's sample counts, as recorded in the phases table.
 type counted struct{ all, measured int64 }
 
 // counts returns the sample counts in the phases table for the given runs, or for all
@@ -86,7 +88,7 @@ func (a *Archive) counts(ctx context.Context, doing string, ids []int64) (map[in
 	return said, explain(a.path, doing, rows.Err())
 }
 
-// countsMeanwhile runs counts in the background. The caller must call stop.
+// countsMeanwhile calls [Archive.counts] in the background. The caller must call `stop`.
 func (a *Archive) countsMeanwhile(ctx context.Context, doing string, ids []int64) (said func() (map[int64]counted, error), stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var counts map[int64]counted
@@ -103,8 +105,8 @@ func (a *Archive) countsMeanwhile(ctx context.Context, doing string, ids []int64
 	return said, func() { cancel(); <-done }
 }
 
-// agree checks each run's operation count from the summaries (found) against its sample
-// count from the phases (said).
+// agree checks each run's operation count from the summaries (`found`) against its sample
+// count from the phases (`said`).
 func (a *Archive) agree(ctx context.Context, doing string, said map[int64]counted, found map[int64]int64, of func(counted) int64) error {
 	for run, c := range said {
 		if of(c) != found[run] {
@@ -126,8 +128,8 @@ func (a *Archive) agree(ctx context.Context, doing string, said map[int64]counte
 func all(c counted) int64      { return c.all }
 func measured(c counted) int64 { return c.measured }
 
-// agreed compares a run's summaries and phases in a single query, because the run may have
-// been finished, or finished again, between two queries.
+// agreed compares a run's summaries with its phases. It uses a single query, because
+// another process could write or rewrite the run's results between two queries.
 func (a *Archive) agreed(ctx context.Context, doing string, run int64) error {
 	var said, found counted
 	var measured bool // false for imported runs, which have no samples
@@ -166,8 +168,8 @@ func (a *Archive) sound(ctx context.Context, doing, table string) error {
 // delay.
 const small = 32 << 20
 
-// soundIfSmall calls sound only if the archive is small. In a large archive, only Verify
-// checks the big tables.
+// soundIfSmall calls [Archive.sound] only if the archive is small. In a large archive,
+// only Verify checks the big tables.
 func (a *Archive) soundIfSmall(ctx context.Context, doing, table string) error {
 	if info, err := os.Stat(a.path); err != nil || info.Size() > small {
 		return nil
@@ -196,7 +198,7 @@ func plausible(s *record.Summary) error {
 	last := int64(0)
 	for _, ns := range []int64{s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS, s.MaxNS} {
 		if ns == 0 {
-			continue // not read, or nothing succeeded
+			continue // the latencies were not read, or no operation succeeded
 		}
 		if ns < last {
 			return unreadablef("run %d, phase %s, %s: a higher latency percentile is smaller than a lower one", s.RunID, s.Phase, s.Op)

@@ -20,7 +20,8 @@ var (
 	definitionsOf   = map[int64][]definition{} // by schema
 )
 
-// definitions returns the tables and indexes that the migrations up to schema create.
+// definitions returns the tables and indexes that the migrations create, up to the given
+// schema version.
 func definitions(ctx context.Context, schema int64) ([]definition, error) {
 	definitionsMade.Lock()
 	defer definitionsMade.Unlock()

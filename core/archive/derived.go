@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// follows checks a run's derived rows against totals recomputed from its samples. rows
-// holds the thread-seconds already taken from totals.
+// follows checks a run's derived rows against totals recomputed from its samples. `rows`
+// holds the thread-seconds that were already taken from `totals`.
 func (v *verifier) follows(ctx context.Context, runID int64, phases []record.Phase, totals *aggregate, rows []record.ThreadSecond) error {
 	summaries, err := totals.summaries()
 	if err != nil {

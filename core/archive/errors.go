@@ -53,8 +53,8 @@ var ErrQuery = errors.New("bad query")
 type fault struct {
 	text  string
 	kinds []error
-	doing string // the operation that found corruption, if one did
-	cause error  // the corruption that it found
+	doing string // the operation that found corruption, if any
+	cause error  // the corruption that the operation found
 }
 
 func (f *fault) Error() string   { return f.text }
@@ -64,8 +64,8 @@ func faultf(kind error, format string, args ...any) error {
 	return &fault{text: fmt.Sprintf(format, args...), kinds: []error{ErrArchive, kind}}
 }
 
-// explain translates an SQLite error into a message about the archive at path. doing names
-// the failed operation, such as "begin run".
+// explain translates an SQLite error into a message about the archive at path. `doing`
+// names the failed operation, such as "begin run".
 func explain(path, doing string, err error) error {
 	var known *fault
 	if err == nil || errors.As(err, &known) {
@@ -116,8 +116,8 @@ func damaged(path, doing string, what error) error {
 	}
 }
 
-// unopened is like explain, but for an archive that cannot even be opened for reading, and
-// so cannot be verified or repaired.
+// unopened is like [explain], but for an archive that cannot even be opened for reading.
+// Such an archive cannot be verified or repaired.
 func unopened(path string, err error) error {
 	err = explain(path, "open", err)
 	if !errors.Is(err, ErrDamaged) {

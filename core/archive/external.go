@@ -22,8 +22,8 @@ type External struct {
 }
 
 // Import atomically stores external runs as one experiment and returns their ids. It skips
-// a run if the archive already has its UID or the UID that it was copied from. command is
-// the command line of the import.
+// a run if the archive already has the run's UID or the UID in External.Copied. `command`
+// is the command line of the import.
 func (a *Archive) Import(ctx context.Context, command string, runs []External) (ids []int64, err error) {
 	const doing = "import runs"
 	_, identity, err := self(ctx)
@@ -135,9 +135,12 @@ func (s sharedRows) add(ctx context.Context, a *Archive, tx *sql.Tx, r External)
 	return s.environments[e], err
 }
 
-// Names passes each distinct name in the archive to take, with its kind: "store",
-// "store_version", "workload", "cpu", "kernel", "filesystem", "phase" or "op"; "label" or
-// "param" for a key; and "label.KEY" or "param.KEY" for a value.
+// Names calls `take` with each distinct name in the archive and the kind of that name. The
+// kinds are:
+//
+//   - "store", "store_version", "workload", "cpu", "kernel", "filesystem", "phase", "op"
+//   - "label" or "param" for the key of a label or parameter
+//   - "label.KEY" or "param.KEY" for a value of that key
 func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error {
 	const doing = "read names"
 	rows, err := a.reader.QueryContext(ctx, `
@@ -189,8 +192,8 @@ func (r External) insert(ctx context.Context, tx *sql.Tx, identity string) (int6
 	return id, seal(ctx, tx, id, nil)
 }
 
-// silences is an SQL set clause that turns zero latencies, which the source did not
-// report, into null.
+// silences is an SQL SET clause that turns zero latencies into null. A zero means that the
+// source did not report the latency.
 var silences = func() string {
 	var all []string
 	for _, c := range summaryTable.columns {

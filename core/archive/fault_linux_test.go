@@ -258,8 +258,8 @@ func TestFullDisk(t *testing.T) {
 		freed, hopeless bool
 		want            record.State
 	}{
-		// The log space that the failed transaction used is usually, but not always,
-		// enough to finish the run.
+		// The failed transaction frees its space in the log. That space is usually, but
+		// not always, enough to finish the run.
 		{"stays full", false, false, record.Failed},
 		{"space is freed", true, false, record.Failed},
 		{"cannot be finished", false, true, record.Running},

@@ -14,8 +14,8 @@ func (a *Archive) costs(ctx context.Context, id int64) ([]record.Fault, error) {
 	return a.costsBy(ctx, id, recovery.Of)
 }
 
-// countingIdleTime computes fault impact as earlier releases did, which treated an open
-// loop like a closed one: the wait for the next arrival counted as an outage.
+// countingIdleTime computes fault impact as earlier releases did. Those releases treated
+// an open loop like a closed loop, so the wait for the next arrival counted as an outage.
 func countingIdleTime(p record.Phase, faults []record.Fault, events []record.Event, all recovery.Samples) ([]*record.Recovery, error) {
 	p.Offered = nil
 	return recovery.Of(p, faults, events, all)
@@ -57,8 +57,8 @@ func (a *Archive) costsBy(ctx context.Context, id int64, impact impactFunc) ([]r
 	return faults, nil
 }
 
-// inPhase calls take for each chunk of a phase, in order within each thread. The slice is
-// valid until take returns.
+// inPhase calls `take` for each chunk of a phase. Each thread's chunks arrive in order.
+// The slice is valid until `take` returns.
 func (a *Archive) inPhase(ctx context.Context, id int64, phase int, take func(thread int, chunk []sample.Sample)) error {
 	decoder := sample.NewDecoder()
 	var samples []sample.Sample

@@ -68,7 +68,7 @@ func (a *Archive) settle(ctx context.Context, runID int64, e ending) error {
 	})
 }
 
-// replace is like write, but overwrites any results already stored for the run.
+// replace is like [ending.write], but overwrites any results already stored for the run.
 func (e ending) replace(ctx context.Context, tx *sql.Tx, run record.Run, totals *aggregate, damage error) error {
 	if _, err := tx.ExecContext(ctx, "delete from thread_seconds where run_id = ?", run.ID); err != nil {
 		return err
@@ -85,8 +85,8 @@ func (e ending) replace(ctx context.Context, tx *sql.Tx, run record.Run, totals 
 	return e.write(ctx, tx, totals)
 }
 
-// recount computes a run's totals from its chunks. damage is the error from the first
-// corrupt chunk. If it is not nil, only totals.sealed is valid.
+// recount computes a run's totals from its chunks. `damage` is the error from the first
+// corrupt chunk. If `damage` is not nil, only totals.sealed is valid.
 func (a *Archive) recount(ctx context.Context, run record.Run) (totals *aggregate, damage, err error) {
 	phases, err := a.Phases(ctx, run.ID)
 	if err != nil {

@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("database/sql.(*DB).connectionOpener"))
 }
 
-// atLength returns long under `make endure`, and otherwise short.
+// atLength returns `long` under `make endure`, and `short` otherwise.
 func atLength[T any](short, long T) T {
 	if os.Getenv("ARCHIVE_TEST_LONG") != "" {
 		return long
@@ -105,8 +105,8 @@ func begin(ctx context.Context, a *Archive, threads int, phases []record.Phase) 
 	}, phases)
 }
 
-// likely generates n closed-loop samples of one thread, starting at time at. There are two
-// kinds of operation, and one sample in 50 fails.
+// likely generates n closed-loop samples of one thread, starting at time `at`. There are
+// two kinds of operation, and one sample in 50 fails.
 func likely(rng *rand.Rand, at int64, n int, median float64) []sample.Sample {
 	samples := make([]sample.Sample, n)
 	for i := range samples {
@@ -124,7 +124,7 @@ func likely(rng *rand.Rand, at int64, n int, median float64) []sample.Sample {
 	return samples
 }
 
-// written holds the samples that load wrote, by phase and thread.
+// written holds the samples that [load] wrote, by phase and thread.
 type written map[[2]int][]sample.Sample
 
 // load writes the first phases of a run, with the given number and size of chunks for each
@@ -221,8 +221,8 @@ func files(t testing.TB, path string) map[string]string {
 	return hashes
 }
 
-// checkSums checks that summaries, thread-seconds, phases and decoded samples
-// agree in number.
+// checkSums checks that summaries, thread-seconds, phases and decoded samples all give the
+// same operation count.
 func checkSums(t testing.TB, a *Archive, run int64) int64 {
 	t.Helper()
 	samples := one[int64](t, a, "select count(*) from samples where run_id = ?", run)

@@ -32,8 +32,8 @@ func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
 	return 0, nil
 }
 
-// LoadSeconds returns a run's operations per second, summed over all threads, starting at
-// second from. The last second is incomplete while the run is in progress.
+// LoadSeconds returns a run's operations per second, summed over all threads. `from` is
+// the first second to return. The last second is incomplete while the run is in progress.
 func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]record.LoadSecond, error) {
 	const doing = "read the per-second metrics of a run"
 	rows, err := a.reader.QueryContext(ctx, "select second, sum(ops), sum(errors) from thread_seconds where run_id = ? and second >= ? group by second order by second", run, from)
@@ -44,8 +44,8 @@ func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]recor
 	return found, explain(a.path, doing, err)
 }
 
-// NodeSecondsFrom returns the per-second resource usage of a run's processes, starting at
-// second from.
+// NodeSecondsFrom returns the per-second resource usage of a run's processes. `from` is
+// the first second to return.
 func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]record.NodeSecond, error) {
 	var found list[record.NodeSecond]
 	err := nodeSecondTable.each(ctx, a.reader, "where run_id = ? and second >= ? order by second, node", []any{run, from}, func(s *record.NodeSecond) error {
@@ -55,13 +55,14 @@ func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]r
 	return found.all(), explain(a.path, "read node-seconds", err)
 }
 
-// Glimpse calls take with the samples in a run's chunks whose id is greater than after. If
-// there are more than most samples, it picks evenly spaced chunks that hold about that
-// many. It returns the last chunk id, to pass as after in the next call.
+// Glimpse calls `take` with the samples of each of a run's chunks whose id is greater than
+// `after`. If these chunks hold more than `most` samples, Glimpse picks evenly spaced
+// chunks that hold about `most` in total. It returns the last chunk id, which the caller
+// passes as `after` in the next call.
 func (a *Archive) Glimpse(ctx context.Context, run, after, most int64, take func([]sample.Sample)) (last int64, err error) {
 	const doing = "read the samples of a run"
-	// The unary + selects the index. The first call searches by run, and later calls scan
-	// the end of the table by id.
+	// A unary + stops SQLite from using a column's index. The first call searches by run,
+	// and later calls scan the end of the table by id.
 	query := "select id, count from chunks where id > ? and +run_id = ? order by id"
 	if after == 0 {
 		query = "select id, count from chunks where +id > ? and run_id = ? order by id"
@@ -81,7 +82,7 @@ func (a *Archive) Glimpse(ctx context.Context, run, after, most int64, take func
 	}
 	decoder := sample.NewDecoder()
 	var samples []sample.Sample
-	due := int64(0) // budget of samples so far, multiplied by total
+	due := int64(0) // the sample budget so far, multiplied by `total`
 	for _, c := range chunks {
 		if due += c.count * most; total > most && due < c.count*total {
 			continue

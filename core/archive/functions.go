@@ -92,9 +92,9 @@ func number(x any) (float64, bool) {
 	return 0, false
 }
 
-// percentile is an SQL aggregate that returns the value at rank n·p/100, rounded to the
-// nearest integer and at least 1. Thread-seconds and summaries use the same rule. It
-// ignores nulls.
+// percentile is an SQL aggregate that returns the value at rank n·p/100. The rank is
+// rounded to the nearest integer, with a minimum of 1. Thread-seconds and summaries use
+// the same rule. The aggregate ignores nulls.
 type percentile struct {
 	whole   []int64 // used while all values are integers
 	values  []float64
@@ -148,8 +148,8 @@ func (p *percentile) Done() any {
 	return p.values[rank-1]
 }
 
-// middle is the SQL aggregate median. As in comparisons, the median of an even number of
-// values is the mean of the middle two.
+// middle implements the SQL aggregate median(). As in comparisons, the median of an even
+// number of values is the mean of the middle two.
 type middle struct{ percentile }
 
 // Step adds a value.

@@ -50,9 +50,9 @@ func allow(action int, object, argument, _ string) int {
 	return sqlite3.SQLITE_DENY
 }
 
-// pragmas lists the allowed read-only pragmas. true means that the pragma may take an
-// argument (a table, an index or a row limit). For the others, an argument would change a
-// setting.
+// pragmas lists the allowed read-only pragmas. The value is true if the pragma may take an
+// argument (a table, an index or a row limit). For the other pragmas, an argument would
+// change a setting.
 var pragmas = map[string]bool{
 	"application_id": false, "collation_list": false, "compile_options": false, "data_version": false, "database_list": false,
 	"encoding": false, "freelist_count": false, "function_list": false, "journal_mode": false, "module_list": false,

@@ -96,7 +96,7 @@ func (d *distribution) first() bucket {
 }
 
 // merged is an SQL aggregate that merges the histograms of several summaries and returns a
-// percentile, by the same rule as in a single summary.
+// percentile. It computes the percentile in the same way as a single summary does.
 type merged struct {
 	sum     *hdrhistogram.Histogram
 	percent float64

@@ -15,7 +15,7 @@ type presence struct {
 
 const (
 	presenceStep = int64(10 * time.Millisecond)
-	presenceMost = 1 << 23 // steps, about 23 hours
+	presenceMost = 1 << 23 // in steps; about 23 hours
 )
 
 // mark records an operation that was in flight from start to end.
@@ -44,8 +44,9 @@ func (p *presence) mark(start, end int64) {
 	p.last = to
 }
 
-// idle returns the longest gap with no operation in flight between from and the last
-// operation, in whole steps. It returns 0 if there was no gap or the bitmap overflowed.
+// idle returns the longest gap in which no operation was in flight, rounded to whole
+// steps. It considers the time between `from` and the last operation. It returns 0 if
+// there was no gap or the bitmap overflowed.
 func (p *presence) idle(from time.Duration) time.Duration {
 	if p.over {
 		return 0

@@ -9,16 +9,17 @@ import (
 	"github.com/mattn/go-sqlite3"
 )
 
-// lockPoll is SQLite's busy timeout. A normal writer needs only milliseconds, so a longer
-// wait is reported as a locked archive before the transaction is retried.
+// lockPoll is SQLite's busy timeout. A normal writer holds the lock for only milliseconds.
+// If the timeout expires, the archive is reported as locked and the transaction is
+// retried.
 const lockPoll = time.Second
 
 // OnLock sets a callback that receives true when a write has to wait because another
 // process has locked the archive, and false when the write proceeds.
 func (a *Archive) OnLock(tell func(locked bool)) { a.tell = tell }
 
-// begin begins a transaction. If another program has locked the archive it calls
-// locked, which may be nil, and waits until ctx ends.
+// begin starts a transaction. If another program has locked the archive, begin calls the
+// optional `locked` callback and waits for the lock until ctx ends.
 func (a *Archive) begin(ctx context.Context, on interface {
 	BeginTx(ctx context.Context, options *sql.TxOptions) (*sql.Tx, error)
 }, locked func()) (*sql.Tx, error) {
@@ -45,7 +46,7 @@ func (a *Archive) begin(ctx context.Context, on interface {
 }
 
 // lock records that another process has locked the archive. It wakes producers that are
-// waiting for queue space, because none may be freed for a long time.
+// waiting for queue space, because the queue may not drain for a long time.
 func (w *RunWriter) lock() {
 	w.mu.Lock()
 	w.locked = true

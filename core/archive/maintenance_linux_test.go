@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// fillUp fills a directory's filesystem until free is called.
+// fillUp keeps a directory's filesystem full until `free` is called.
 func fillUp(t *testing.T, directory string) (free func()) {
 	t.Helper()
 	ballast := filepath.Join(directory, "ballast")

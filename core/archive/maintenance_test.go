@@ -177,8 +177,8 @@ func recordUntilTold(ctx context.Context, path string) error {
 	}
 }
 
-// TestAllAtOnce uses one archive concurrently for two recording processes, merges, three
-// readers and a backup.
+// TestAllAtOnce has two recording processes, merges, three readers and a backup use one
+// archive concurrently.
 func TestAllAtOnce(t *testing.T) {
 	path, theirs := filepath.Join(t.TempDir(), "a.db"), filepath.Join(t.TempDir(), "theirs.db")
 	a, other := openAt(t, path), openAt(t, theirs)

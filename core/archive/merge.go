@@ -44,10 +44,11 @@ func (m Merged) Err() error {
 	return faultf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `benchctl archive verify` for details", m.From, n)
 }
 
-// Merge copies the runs that this archive is missing from another archive, with all rows
-// that they refer to. The source is not modified. Runs and experiments are matched by UID,
-// and workloads by SHA-256. Each run is copied atomically, so repeating an interrupted
-// merge resumes it. progress receives the number of runs copied and the total.
+// Merge copies runs from another archive if this archive does not have them, along with
+// all rows that the runs refer to. The source is not modified. Runs and experiments are
+// matched by UID, and workloads by SHA-256. Each run is copied atomically, so repeating an
+// interrupted merge resumes it. The progress callback receives the number of runs copied
+// and the total.
 func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, total int)) (Merged, error) {
 	m := newMerger(from)
 	err := a.commitDurably(ctx, "merge "+from.path, func(tx *sql.Tx) error {
@@ -73,7 +74,7 @@ func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, 
 	return m.Merged, nil
 }
 
-// Lacking is a dry run of merging each source archive in turn. into is nil if the
+// Lacking performs a dry run of merging each source archive in turn. `into` is nil if the
 // destination does not exist yet.
 func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, error) {
 	here := newIndex()
@@ -99,9 +100,9 @@ func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, er
 	return all, nil
 }
 
-// yieldLock sleeps for a quarter of the time elapsed since the given time, so that other
-// writers get the lock. SQLite's locks are not fair: a writer that returns immediately can
-// starve the others.
+// yieldLock sleeps for a quarter of time.Since(since), so that other writers get the lock.
+// SQLite's locks are not fair: a writer that retakes the lock immediately can starve the
+// others.
 func yieldLock(ctx context.Context, since time.Time) error {
 	select {
 	case <-time.After(time.Since(since) / 4):
@@ -147,8 +148,9 @@ func newMerger(from *Archive) *merger {
 	return &merger{Merged: Merged{From: from.path, LeftOut: []LeftOut{}}, from: from, experiments: map[int64]int64{}, environments: map[int64]int64{}}
 }
 
-// compare finds the runs that the destination is missing and copies the shared rows that
-// runs refer to. It adds both to here. If tx is nil, it only counts.
+// compare finds the runs that are missing from the destination, and copies the shared rows
+// that runs refer to. It adds the runs and the rows to the index `here`. If tx is nil,
+// compare counts the rows without copying them.
 func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err error) {
 	err = foreignRunTable.each(ctx, m.from.reader, "order by id", nil, func(r *archivedRun) error {
 		known, present := here.runs[r.UID]
@@ -196,8 +198,9 @@ func (m *merger) leave(run int64, why string) {
 	m.LeftOut = append(m.LeftOut, LeftOut{RunID: run, Why: why})
 }
 
-// leaveRunning skips a run that is marked as running. Even if its process has died, the
-// file may be a copy made during the run, with the remaining data in the original.
+// leaveRunning skips a run that is marked as running, even if the run's process has died.
+// The file may be a copy that was made during the run, and the original may have the
+// remaining data.
 func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
 	dead, err := m.from.gone(ctx, r.owner)
 	if dead {
@@ -208,9 +211,9 @@ func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
 	return err
 }
 
-// bringShared copies the missing rows of a table that runs refer to, and returns their
-// number. tell returns a pointer to a row's id, and the row's key. numbers receives the
-// mapping from source ids to destination ids.
+// bringShared copies the missing rows of a shared table, such as experiments, and returns
+// the number of rows copied. `tell` returns a pointer to a row's id, and the row's key.
+// `numbers` receives the mapping from source ids to destination ids.
 func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx, from table[T], here map[K]int64, numbers map[int64]int64, tell func(*T) (*int64, K)) (lacking int, err error) {
 	var rows []T
 	err = from.each(ctx, m.from.reader, "", nil, func(row *T) error {

@@ -13,10 +13,11 @@ import (
 	"github.com/mattn/go-sqlite3"
 )
 
-// watchedFile is the identity of an open archive's files. SQLite does not notice when they
-// are removed or replaced: it keeps writing to files that vanish when they are closed.
+// watchedFile identifies an open archive's files. SQLite does not notice when the files
+// are removed or replaced. It keeps writing to the old files, which vanish when they are
+// closed.
 type watchedFile struct {
-	path string // without symbolic links, as SQLite names the side files
+	path string // with symbolic links resolved, because SQLite names the side files after this path
 	file fs.FileInfo
 	side map[string]fs.FileInfo // the write-ahead log and its index, by path
 
@@ -24,11 +25,12 @@ type watchedFile struct {
 	moved error
 }
 
-// WatchFile calls notify once if the archive's file is removed, renamed or replaced before ctx
-// ends. Runs in progress can then be finished, and Backup still copies everything, but no
-// run can begin. Call it on an archive from Open, before any concurrent use.
+// WatchFile calls `notify` once if the archive's file is removed, renamed or replaced
+// before ctx ends. After that, runs in progress can be finished and Backup still copies
+// everything, but no run can begin. Call WatchFile on an archive returned by Open, before
+// any concurrent use.
 func (a *Archive) WatchFile(ctx context.Context, notify func(error)) error {
-	// A connection cannot be opened once the file is gone, so all of them are opened now.
+	// A connection cannot be opened once the file is gone, so open all connections now.
 	if err := errors.Join(openAll(ctx, a.writer), openAll(ctx, a.reader)); err != nil {
 		return explain(a.path, "open", err)
 	}
@@ -79,7 +81,7 @@ func openAll(ctx context.Context, pool *sql.DB) error {
 		if err != nil {
 			return err
 		}
-		defer conn.Close() // held until all are open, or the pool would hand it out again
+		defer conn.Close() // hold each connection until all are open, or the pool would reuse it
 		var version int64
 		if err := conn.QueryRowContext(ctx, "pragma schema_version").Scan(&version); err != nil {
 			return err
@@ -88,8 +90,8 @@ func openAll(ctx context.Context, pool *sql.DB) error {
 	return nil
 }
 
-// CheckFile returns an error, and always the same one, once the archive's file has been removed,
-// renamed or replaced since WatchFile.
+// CheckFile returns an error if the archive's file has been removed, renamed or replaced
+// since the call to WatchFile. Later calls return the same error.
 func (a *Archive) CheckFile() error {
 	w := a.watched
 	if w == nil {
@@ -108,11 +110,11 @@ func (a *Archive) CheckFile() error {
 	default:
 		return nil
 	}
-	// SQLite would apply the old side files to the next archive of this name and corrupt it.
-	// The open connections do not need their names.
+	// SQLite would apply the old side files to the next archive with this name and corrupt
+	// that archive. The open connections keep working after the files are unlinked.
 	for name, ours := range w.side {
 		if now, err := os.Stat(name); err == nil && os.SameFile(now, ours) {
-			_ = os.Remove(name) // another process that uses the archive may be first
+			_ = os.Remove(name) // another process that uses the archive may have removed the file already
 		}
 	}
 	return w.moved

@@ -65,9 +65,9 @@ func (o owner) gone(ctx context.Context, directory string) (bool, error) {
 	return err == nil && (!alive || started != o.Started), err
 }
 
-// BegunHere reports whether an experiment was last run on this machine or container since
-// its last boot. The boot ID cannot be guessed, so an archive from elsewhere cannot forge
-// this.
+// BegunHere reports whether an experiment was last run on this machine or container, and
+// after the last boot. The boot ID cannot be guessed, so an archive from elsewhere cannot
+// forge the answer.
 func (a *Archive) BegunHere(ctx context.Context, experiment int64) (bool, error) {
 	const doing = "read the experiment's owner"
 	here := false

@@ -15,8 +15,8 @@ import (
 // lock. The kernel releases the lock however the process ends, and nothing is written to
 // disk.
 
-// holdLock takes the lock that shows that o is alive, until the result is closed. It
-// returns nil if the filesystem does not support such locks.
+// holdLock takes a lock that shows that o is alive. Closing the result releases the lock.
+// holdLock returns nil if the filesystem does not support such locks.
 func (o owner) holdLock(directory string) io.Closer {
 	f, err := os.Open(directory)
 	if err != nil {

@@ -292,8 +292,8 @@ func TestRunOfLiveProcessIsLeftAlone(t *testing.T) {
 	sound(t, a)
 }
 
-// A process in another container is invisible if the filesystem has no locks. If it is
-// alive after all, its later writes must still count.
+// If the filesystem has no locks, a process in another container is invisible and is
+// presumed dead. If that process is alive after all, its later writes must still count.
 func TestRunPresumedDeadCanFinish(t *testing.T) {
 	a := open(t)
 	w, err := begin(t.Context(), a, 1, testPhases)

@@ -23,9 +23,9 @@ type Pruned struct {
 	Unused  int64   `json:"unused"` // free bytes left in the file for later runs
 }
 
-// Prunable returns the samples that Prune would delete: those of finished runs that
-// started before the given time. With no ids, it considers all runs. A run that has no
-// summaries, because it is partly corrupt, keeps its samples.
+// Prunable returns the samples that Prune would delete: the samples of finished runs that
+// started before the given time. With no ids, it considers all runs. A partly corrupt run
+// that has no summaries keeps its samples.
 func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) (Pruned, error) {
 	const doing = "look for samples to drop"
 	p := Pruned{Runs: []int64{}}
@@ -49,7 +49,8 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 
 // Prune deletes the samples that Prunable found and returns their space to the filesystem.
 // The runs' other data is kept. Each run is pruned atomically, so repeating an interrupted
-// prune resumes it. progress receives the current step and its progress.
+// prune resumes it. The progress callback receives the name of the current step, the
+// amount done and the total.
 func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing string, done, total int)) (Pruned, error) {
 	before := a.size()
 	for i, run := range p.Runs {
@@ -112,7 +113,7 @@ func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, 
 			return err
 		}
 		if left, _, err = a.freePages(ctx); left >= before {
-			break // incremental vacuum is off, because rewrite was skipped
+			break // incremental vacuum is off, because [Archive.rewrite] was skipped
 		}
 		progress("reclaiming disk space", int(all-left), int(all))
 		if err := yieldLock(ctx, began); err != nil {
@@ -129,7 +130,8 @@ func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, 
 	return explain(a.path, shrinking, err)
 }
 
-// vacuum releases up to vacuumPages pages. SQLite releases one for each row that is read.
+// vacuum releases up to vacuumPages pages. SQLite releases one page for each result row
+// that is read.
 func vacuum(ctx context.Context, tx *sql.Tx) error {
 	rows, err := tx.QueryContext(ctx, fmt.Sprintf("pragma incremental_vacuum(%d)", vacuumPages))
 	if err != nil {
@@ -141,9 +143,9 @@ func vacuum(ctx context.Context, tx *sql.Tx) error {
 	return rows.Err()
 }
 
-// rewrite enables incremental vacuum in an archive that was created without it. That needs
-// a full VACUUM, which is slow and blocks other writers. It is therefore skipped while a
-// run is in progress, and later runs reuse the free pages.
+// rewrite enables incremental vacuum in an archive that was created without it. Enabling
+// it needs a full VACUUM, which is slow and blocks other writers. The rewrite is therefore
+// skipped while a run is in progress, and later runs reuse the free pages.
 func (a *Archive) rewrite(ctx context.Context) (err error) {
 	db, err := connect(a.path, "mode=rw", 1) // an open connection may have cached the old mode
 	if err != nil {

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// Stepping SQLite to a sample costs more than decoding the sample. A query that only
-// counts samples or aggregates their latencies per run, phase or thread is therefore
-// rewritten to use the per-chunk totals of package samplestable.
+// Passing a sample through SQLite as a row costs more than decoding the sample. Some
+// queries only count samples or aggregate latencies per run, phase or thread. This file
+// rewrites such queries to use the per-chunk totals of package samplestable.
 
 var (
 	overSamples = regexp.MustCompile(`(?is)^(\s*select\s)(.+?)(\sfrom\s+samples\b)(.*)$`)
@@ -75,7 +75,8 @@ func byChunk(query string) string {
 	return plain
 }
 
-// isOf returns a function that reports whether a word or function name is in some.
+// isOf returns a function that reports whether a word or function name is in the list
+// `some`.
 func isOf(some []string) func(string) bool {
 	return func(word string) bool {
 		return slices.Contains(some, strings.ToLower(strings.TrimRight(word, "( \t\r\n")))

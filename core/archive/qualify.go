@@ -8,9 +8,10 @@ import (
 	"strings"
 )
 
-// A schema that adds a column makes its name ambiguous in joins with a table that already
-// had such a column. No table definition avoids that, so SQL that was written for the older
-// schema has the table's name put in front of the column.
+// When a schema version adds a column, the column's name becomes ambiguous in joins with
+// another table that has a column of the same name. No table definition avoids the
+// ambiguity. This file therefore rewrites SQL that was written for the older schema, and
+// prefixes such columns with their table's name.
 
 // tableColumns holds the column names of tables and views, all in lower case.
 type tableColumns map[string][]string
@@ -25,8 +26,8 @@ func readColumns(ctx context.Context, from queryer) (tableColumns, error) {
 	return columns, err
 }
 
-// read adds one table or view. A view that SQLite cannot compile, such as one that calls
-// another program's functions, is skipped.
+// read adds the columns of one table or view. It skips a view that SQLite cannot compile,
+// such as a view that calls another program's functions.
 func (c tableColumns) read(ctx context.Context, from queryer, table string) {
 	if names, err := readTexts(ctx, from, "select lower(name) from pragma_table_info(?)", table); err == nil {
 		c[strings.ToLower(table)] = names
@@ -41,18 +42,20 @@ func readTexts(ctx context.Context, from queryer, query string, args ...any) ([]
 	return collect(rows, func(text *string) error { return readRow(rows, text) })
 }
 
-// fsyncColumn was in environments alone until schema 5 added it to runs.
+// fsyncColumn existed only in the environments table until schema 5 added it to the runs
+// table.
 const fsyncColumn = "fsync_ns"
 
-// qualifyFsync rewrites a query that was written when only environments had fsync_ns.
+// qualifyFsync rewrites a query that was written when only the environments table had
+// fsync_ns.
 func qualifyFsync(query string, now tableColumns) string {
 	before := maps.Clone(now)
 	before["runs"] = slices.DeleteFunc(slices.Clone(now["runs"]), func(name string) bool { return name == fsyncColumn })
 	return qualify(query, before, now)
 }
 
-// qualify names the table of each column that was unambiguous before and is ambiguous now.
-// Result columns keep their headings.
+// qualify adds the table name to each column that was unambiguous in the schema `before`
+// and is ambiguous in the schema `now`. Result columns keep their headings.
 func qualify(statement string, before, now tableColumns) string {
 	tokens := tokenize(statement)
 	references, results := scanSelects(tokens)
@@ -65,7 +68,7 @@ func qualify(statement string, before, now tableColumns) string {
 	for _, r := range results {
 		switch {
 		case cmp.Or(prefixes[r.first:r.last+1]...) == "":
-		case r.first == r.last: // so that the order by of a union still finds it
+		case r.first == r.last: // keep the name, so that a union's ORDER BY still finds the column
 			suffixes[r.last] = " as " + quoteName(tokens[r.last].name)
 		case r.unnamedExpression(tokens):
 			suffixes[r.last] = " as " + quoteName(statement[tokens[r.first].begin:tokens[r.last].end()])
@@ -80,8 +83,9 @@ func qualify(statement string, before, now tableColumns) string {
 	return out.String() + statement[done:]
 }
 
-// owner returns the source that a column name referred to before, if the name is ambiguous
-// now. Like SQLite, it looks in the innermost select that has such a column.
+// owner returns the source that a column name referred to in the old schema, if the name
+// is ambiguous in the new schema. Like SQLite, it looks in the innermost SELECT that has
+// such a column.
 func (s *scope) owner(column string, before, now tableColumns) (source, bool) {
 	for ; s != nil; s = s.outer {
 		have := s.filter(func(table string) bool { return slices.Contains(now[table], column) })
@@ -93,7 +97,8 @@ func (s *scope) owner(column string, before, now tableColumns) (source, bool) {
 		if len(have) < 2 || len(had) != 1 {
 			break
 		}
-		// Both tables have the same value for old runs, and only runs has one for new runs.
+		// Both tables have the same value for old runs, and only the runs table has a
+		// value for new runs.
 		runs := s.filter(func(table string) bool { return table == "runs" })
 		if column == fsyncColumn && had[0].table == "environments" && len(runs) == 1 {
 			return runs[0], true

@@ -12,8 +12,8 @@ import (
 
 const runsAndEnvironments = " from runs join environments on environments.id = environment"
 
-// schema3Queries use fsync_ns without a table name, which was valid when only environments
-// had the column.
+// schema3Queries use fsync_ns without a table name, which was valid when only the
+// environments table had the column.
 var schema3Queries = map[string]string{
 	"documented":      "select runs.id, store, filesystem, fsync_ns / 1000 as fsync_us" + runsAndEnvironments,
 	"aliases":         "select r.id, FSYNC_NS from environments as e, runs r where e.id = r.environment and [fsync_ns] > 0",

@@ -70,8 +70,8 @@ func first(text string) (statement, rest string) {
 	return text[begin:], ""
 }
 
-// quoted returns the offset of the last byte of the literal, quoted name or comment that
-// text starts with, or 0 if there is none.
+// quoted returns the offset of the last byte of the literal, quoted name or comment at the
+// start of `text`. It returns 0 if the text starts with anything else.
 func quoted(text string) int {
 	for _, q := range quotes {
 		if !strings.HasPrefix(text, q.begin) {

@@ -30,8 +30,8 @@ func (a *Archive) Runs(ctx context.Context, ids ...int64) ([]record.Run, error) 
 	return readSound(ctx, a, ids, a.wholeRuns)
 }
 
-// wholeRuns is like Runs, but fails if any run is corrupt. So do the other methods with
-// the prefix "whole".
+// wholeRuns is like Runs, but fails if any run is corrupt. The other methods with the
+// prefix "whole" behave in the same way.
 func (a *Archive) wholeRuns(ctx context.Context, ids ...int64) ([]record.Run, error) {
 	const doing = "read runs"
 	_, check, err := a.runsBefore(ctx, doing, ids)
@@ -373,7 +373,8 @@ func (a *Archive) chunks(ctx context.Context, id int64, take func(chunk int64, h
 	return a.someChunks(ctx, id, "", nil, take)
 }
 
-// someChunks is like chunks, but appends the SQL text in and to the where clause.
+// someChunks is like [Archive.chunks], but appends the SQL fragment `and` to the WHERE
+// clause.
 func (a *Archive) someChunks(ctx context.Context, id int64, and string, args []any, take func(chunk int64, h sample.Header, data []byte) error) error {
 	doing := fmt.Sprintf("read the samples of run %d", id)
 	rows, err := a.reader.QueryContext(ctx,
@@ -396,8 +397,8 @@ func (a *Archive) someChunks(ctx context.Context, id int64, and string, args []a
 	return explain(a.path, doing, rows.Err())
 }
 
-// read returns the rows of a table that match rest, the SQL text after the from clause.
-// ids is the query's parameter.
+// read returns the rows of a table that match `rest`, the SQL text after the FROM clause.
+// `ids` is the query's parameter.
 func read[T any](ctx context.Context, a *Archive, doing string, from table[T], rest string, ids []int64) ([]T, error) {
 	var found list[T]
 	err := from.each(ctx, a.reader, rest, values(ids), func(t *T) error {
@@ -413,7 +414,8 @@ func collect[T any](rows *sql.Rows, scan func(*T) error) ([]T, error) {
 	return found.all(), err
 }
 
-// among returns a where clause that restricts column to ids, or "" if ids is empty.
+// among returns a WHERE clause that restricts a column to the given ids, or "" if there
+// are no ids.
 func among(column string, ids []int64) string {
 	if len(ids) == 0 {
 		return ""
@@ -421,8 +423,8 @@ func among(column string, ids []int64) string {
 	return " where " + column + " in (select value from json_each(?))"
 }
 
-// values returns ids as a query parameter for among: a JSON array, or a single id as an
-// integer, which is valid JSON and also works with "= ?".
+// values encodes ids as the query parameter for [among]. Several ids become a JSON array.
+// A single id becomes an integer, which is valid JSON and also works with "= ?".
 func values(ids []int64) []any {
 	if len(ids) == 0 {
 		return nil

@@ -21,13 +21,13 @@ type Repaired struct {
 	Kept     string  `json:"kept"`                // path of the copy of the original archive
 	Runs     int64   `json:"runs"`                // runs that remain
 	SetAside []int64 `json:"set_aside,omitempty"` // runs that exist only in the copy
-	Warned   []int64 `json:"warned,omitempty"`    // remaining runs with a warning that a shared row was modified
+	Warned   []int64 `json:"warned,omitempty"`    // remaining runs that got a warning because a shared row was modified
 	From     int64   `json:"-"`                   // schema version before the repair
 }
 
 // Repair saves a copy of the archive at path and then removes the corrupt runs, so that
-// the archive passes Verify. If only a shared row of a run was modified, such as its
-// environment, the run is kept with a warning. Tables and views that users added remain
+// the archive passes Verify. A run is kept with a warning if its only problem is a
+// modified shared row, such as its environment. Tables and views that users added remain
 // only in the copy.
 func Repair(ctx context.Context, path string, progress func(done, total int64)) (Repaired, error) {
 	var done Repaired
@@ -110,8 +110,8 @@ func remove(path string) error {
 	return errors.Join(errs...)
 }
 
-// rebuild copies the intact runs to a new archive and overwrites the archive at path with
-// it.
+// rebuild copies the intact runs to a new archive, and then overwrites the archive at path
+// with the new archive.
 func (done *Repaired) rebuild(ctx context.Context, path string, progress func(done, total int64)) (err error) {
 	from, err := openWriter(ctx, path) // migrates the schema
 	if err != nil {
@@ -284,8 +284,8 @@ func warn(ctx context.Context, tx *sql.Tx, id int64, problems []Problem) error {
 	return seal(ctx, tx, id, nil)
 }
 
-// overwrite replaces the archive's contents with the database at made. It uses one
-// ordinary transaction, so other processes can keep the archive open.
+// overwrite replaces the archive's contents with the database at the path `made`. It uses
+// one ordinary transaction, so other processes can keep the archive open.
 func overwrite(ctx context.Context, archive *Archive, made string) error {
 	source, err := connect(made, "mode=ro", 1)
 	if err != nil {
@@ -306,7 +306,7 @@ func overwrite(ctx context.Context, archive *Archive, made string) error {
 	})
 }
 
-// raw calls use with one of the pool's driver connections.
+// raw calls `use` with one of the pool's driver connections.
 func raw(ctx context.Context, db *sql.DB, use func(*sqlite3.SQLiteConn) error) error {
 	conn, err := db.Conn(ctx)
 	if err != nil {

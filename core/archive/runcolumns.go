@@ -15,18 +15,18 @@ type archivedRun struct {
 	seal  string // checksums of the run's rows, set when it ends
 }
 
-// runColumn is everything that this package knows about a column of runs. A new column
-// needs a migration, a field of record.Run and an entry in runColumns.
+// runColumn describes one column of the runs table. A new column needs a migration, a
+// field of record.Run and an entry in runColumns.
 type runColumn struct {
 	name     string
-	field    func(*archivedRun) any // see column
-	compared bool                   // comparisons read it
+	field    func(*archivedRun) any // see column.field
+	compared bool                   // comparisons read this column
 
-	key      string // the selection key, if the column is one
+	key      string // the selection key for this column, if any
 	keyValue string // the key's SQL expression on the table r; defaults to the column
 
 	schema int64  // the version that added the column; 0 if it has always existed
-	before string // its SQL expression in an older archive; defaults to null
+	before string // the column's SQL expression in an older archive; defaults to null
 }
 
 var runColumns = []runColumn{
@@ -116,7 +116,8 @@ func withRunKeys(keys map[string]string) map[string]string {
 	return keys
 }
 
-// withRunColumns adds the columns that runs gained in each schema, and sorts by schema.
+// withRunColumns adds the columns that the runs table gained in each schema version, and
+// sorts the result by version.
 func withRunColumns(all []addition) []addition {
 	added := map[int64][]string{}
 	for _, c := range runColumns {

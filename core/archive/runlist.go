@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// worst is an SQL aggregate for the most severe verdict, as an index into results.
+// worst is an SQL aggregate that gives the most severe verdict as an index into [results].
 const worst = "max(case result when 'violated' then 3 when 'undecided' then 2 else 1 end)"
 
 var results = []record.Result{"", record.Held, record.Undecided, record.Violated}
@@ -88,7 +88,7 @@ func (a *Archive) wholeLines(ctx context.Context, ids ...int64) ([]record.Line, 
 	return lines, a.soundIfSmall(ctx, doing, "verdicts")
 }
 
-// texts decodes a JSON object of strings and caches the result in known.
+// texts decodes a JSON object of strings and caches the result in the map `known`.
 func texts(known map[string]map[string]string, document string) (map[string]string, error) {
 	if object, ok := known[document]; ok {
 		return object, nil

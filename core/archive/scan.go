@@ -17,9 +17,9 @@ type packed struct {
 	data   []byte
 }
 
-// Scan decodes a run's chunks in parallel and passes each chunk to one of the takers, in
-// no particular order. Each taker is called from its own goroutine. The slice is valid
-// until the taker returns. At most two chunks per taker are buffered.
+// Scan decodes a run's chunks in parallel and passes each chunk to one of the callbacks in
+// `takers`, in no particular order. Each callback is called from its own goroutine. The
+// slice is valid until the callback returns. At most two chunks per callback are buffered.
 func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Header, []sample.Sample)) error {
 	doing := fmt.Sprintf("read the samples of run %d", id)
 	said, err := a.counts(ctx, doing, []int64{id})
@@ -38,7 +38,7 @@ func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Heade
 			count += int64(h.Count)
 			select {
 			case room := <-free:
-				filled <- packed{chunk, h, append(room[:0], data...)} // never blocks: filled has a slot for every buffer
+				filled <- packed{chunk, h, append(room[:0], data...)} // never blocks: the channel has a slot for every buffer
 				return nil
 			case <-ctx.Done():
 				return ctx.Err()
@@ -72,10 +72,10 @@ func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Heade
 	return nil
 }
 
-// Quantiles calls take for each measured summary that has latencies, with its latencies at
-// the given percentiles, which must be in ascending order. With no ids, it covers all
-// runs. Values are in nanoseconds, have three significant digits and are capped at one
-// hour.
+// Quantiles calls `take` for each summary of a measured phase that has latencies, and
+// passes the latencies at the given percentiles. The percentiles must be in ascending
+// order. With no ids, Quantiles covers all runs. Values are in nanoseconds, have three
+// significant digits and are capped at one hour.
 func (a *Archive) Quantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error {
 	return a.Histograms(ctx, func(s record.Summary) error {
 		if s.Warmup || s.Ops == 0 {

@@ -93,7 +93,7 @@ func appliedSchema(ctx context.Context, db database.DBTxConn) (int64, error) {
 }
 
 // checkSchema returns an error if the tables do not match the schema version. An untrusted
-// file may have arbitrary objects under their names.
+// file may have arbitrary objects under the tables' names.
 func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	tables := []string{"environments", "workloads", "experiments", "runs", "phases", "chunks", "summaries", "thread_seconds", "node_seconds", "events"}
 	var found, others int
@@ -140,8 +140,8 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 }
 
 // migrate upgrades an archive or initializes an empty file. It locks the directory,
-// because two processes may get here concurrently and SQLite does not wait for its lock
-// when it changes the journal mode.
+// because two processes may migrate concurrently, and SQLite does not wait for the
+// database lock when changing the journal mode.
 func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	unlock, err := lockDir(ctx, filepath.Dir(path))
 	if err != nil {
@@ -176,8 +176,9 @@ func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	return fmt.Errorf("upgrade the schema to %d: %w", Schema, err)
 }
 
-// applyMigrations applies the missing migrations and restores the user's objects. goose
-// would commit after each migration, and an interrupted upgrade would lose those objects.
+// applyMigrations applies the missing migrations and restores the user's objects, all in
+// one transaction. It does not use goose, which commits after each migration, because an
+// interrupted upgrade would then lose the user's objects.
 func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 	versions, err := database.NewStore(database.DialectSQLite3, goose.DefaultTablename)
 	if err != nil {

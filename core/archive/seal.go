@@ -34,8 +34,8 @@ type part struct {
 // earlier tables.
 var parts = []part{
 	{table: "environments", rows: "id = (select environment from runs where id = ?1)", shared: true, but: []string{"id"}},
-	// source is excluded because an archive keeps only the first source of equivalent
-	// workloads.
+	// The source column is excluded, because an archive keeps only the first source text
+	// of equivalent workloads.
 	{table: "workloads", rows: "sha256 = (select workload_sha256 from runs where id = ?1)", shared: true, but: []string{"source"}},
 	{table: "experiments", rows: "id = (select experiment from runs where id = ?1)", shared: true, but: []string{"id", "owner"}},
 	{table: "runs", rows: "id = ?1", but: []string{"id", "experiment", "environment", "seal", "pruned_at"}},
@@ -52,7 +52,7 @@ var parts = []part{
 	{table: "clocks", rows: "run_id = ?1", but: []string{"run_id"}},
 }
 
-// firstParts is how many parts the seals of schema 7 have.
+// firstParts is the number of parts in a seal of schema 7.
 const firstParts = 12
 
 // digits is the number of hex digits per part in a seal.
@@ -112,7 +112,7 @@ func digestsOf(seal string) (digests []uint64, ok bool) {
 }
 
 // digest returns the sum of the digests of a run's rows, so row order does not matter. It
-// reads the rows unless counted already has the sum.
+// reads the rows unless the tally `counted` already has the sum.
 func (p part) digest(ctx context.Context, db queryer, run int64, counted tally) (sum uint64, err error) {
 	if c := counted[p.table]; c != nil {
 		return c.sum, nil

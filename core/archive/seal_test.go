@@ -55,8 +55,8 @@ func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 	return path
 }
 
-// changing opens a copy of an archive for direct modification. restore writes the original
-// back.
+// changing opens a copy of an archive for direct modification. Calling `restore` resets
+// the copy to the original.
 func changing(t *testing.T, path string) (db *sql.DB, copied string, restore func()) {
 	t.Helper()
 	whole, err := os.ReadFile(path)
@@ -172,8 +172,8 @@ func TestSealSurvivesRenumbering(t *testing.T) {
 	}
 }
 
-// TestSealSurvivesMigration verifies runs that were sealed under schema 7, the first with
-// seals, in tables that have since gained columns.
+// TestSealSurvivesMigration verifies runs that were sealed under schema 7, the first
+// schema with seals. Their tables have gained columns since then.
 func TestSealSurvivesMigration(t *testing.T) {
 	db, copied, _ := changing(t, "testdata/schema7.db")
 	if v := verification(t, copied); len(v.Problems)+len(v.Notes) > 0 || v.Runs < 4 {
@@ -216,8 +216,8 @@ func TestRowHashMatchesDocs(t *testing.T) {
 	}
 }
 
-// TestVerifyUnsealedRuns checks that unsealed runs are still verified against their
-// samples and for consistent columns.
+// TestVerifyUnsealedRuns checks that Verify still compares an unsealed run with its
+// samples, and still checks that the run's columns are consistent.
 func TestVerifyUnsealedRuns(t *testing.T) {
 	db, copied, restore := changing(t, fewRows(t, 2, testPhases...))
 	for _, c := range []struct{ change, problem, note string }{

@@ -12,8 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// keyColumns maps selection keys to SQL expressions. Keys that are a single column of runs
-// are in runColumns; those of parameters, options, variables and labels are in keyDocuments.
+// keyColumns maps selection keys to SQL expressions. Keys for a single column of the runs
+// table are defined in runColumns. Keys for parameters, options, variables and labels are
+// defined in keyDocuments.
 var keyColumns = withRunKeys(map[string]string{
 	"reads": "r.setup ->> '$.reads'",
 	"durability": `case when instr(r.guarantees, '` + unchecked + `') and r.guarantees ->> '$.durability' = 'fsync' then 'not-known'
@@ -34,9 +35,9 @@ var keyColumns = withRunKeys(map[string]string{
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 })
 
-// unchecked is the note that older releases added to the guarantees of an external
-// cluster, whose durability came from the setup's options. core/driver interprets the note
-// in the same way.
+// unchecked is a note that older releases added to the guarantees of an external cluster.
+// The note means that the durability came from the setup's options. core/driver interprets
+// the note in the same way.
 const unchecked = "whether the servers sync their logs is as they were started, not checked"
 
 // keyDocuments maps each key prefix to the JSON column and path that hold its values.
@@ -61,9 +62,10 @@ func keyColumn(key string) (expression string, path []any, err error) {
 	return document.column + " ->> ?", []any{document.path + `"` + name + `"`}, nil
 }
 
-// Values calls take with each run's values for the given keys, in order of run id. A
-// missing value is "". If any key is phase or op, take is called once per summary, and
-// once for a run that has no summaries. The values slice is reused between calls.
+// Values calls `take` with each run's values for the given keys, in order of run id. A
+// missing value is "". If the keys include "phase" or "op", `take` is called once per
+// summary, and once for a run that has no summaries. The slice of values is reused between
+// calls.
 func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64, values []string)) error {
 	usable, err := a.usable(ctx, nil)
 	if err != nil {
@@ -81,8 +83,8 @@ func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64
 	if !apart {
 		return err
 	}
-	// Do not repeat runs that take has already received. Later reads skip the corrupt ones
-	// among them.
+	// Do not repeat runs that `take` has already received. If any of those runs are
+	// corrupt, later reads skip them.
 	rest = slices.DeleteFunc(rest, func(id int64) bool { return id <= last })
 	if len(rest) == 0 {
 		return nil
@@ -159,7 +161,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 	return check(runs)
 }
 
-// settled sets state to interrupted if the run's process has died.
+// settled sets *state to Interrupted if the run's process has died.
 func (a *Archive) settled(ctx context.Context, run int64, owner string, state *record.State) error {
 	dead, err := a.gone(ctx, owner)
 	if err != nil {
@@ -195,7 +197,7 @@ func (a *Archive) wholeCompared(ctx context.Context, ids ...int64) ([]record.Run
 	return runs, check(len(runs))
 }
 
-// amongAnd is like among, but must be followed by another condition.
+// amongAnd is like [among], but the caller must append another condition to the result.
 func amongAnd(column string, ids []int64) string {
 	if len(ids) == 0 {
 		return " where"
@@ -205,7 +207,7 @@ func amongAnd(column string, ids []int64) string {
 
 // Figures returns the summaries of the measured phases of the given runs, or of all runs,
 // in insertion order. It reads counts and throughput, plus the latency percentiles if
-// latency is true.
+// `latency` is true.
 func (a *Archive) Figures(ctx context.Context, latency bool, ids ...int64) ([]record.Summary, error) {
 	if latency {
 		return a.FiguresWith(ctx, metric.Percentiles, ids...)
@@ -269,8 +271,9 @@ func (a *Archive) wholeFigures(ctx context.Context, more table[record.Summary], 
 	return figures, a.agree(ctx, doing, said, operations(figures), measured)
 }
 
-// roomForSummaries returns a list for the summaries of the given runs. For all runs it
-// preallocates the list, which would be too large to copy as it grows.
+// roomForSummaries returns an empty list for the summaries of the given runs. If all runs
+// are requested, it preallocates the list, because growing such a large list would be
+// expensive.
 func (a *Archive) roomForSummaries(ctx context.Context, ids []int64) (list[record.Summary], error) {
 	if len(ids) > 0 {
 		return list[record.Summary]{}, nil

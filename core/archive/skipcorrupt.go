@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// OnDamage makes reads of several runs skip corrupt runs instead of failing. tell is
-// called once for each skipped run, and must not call the archive.
+// OnDamage makes reads of several runs skip corrupt runs instead of failing. The callback
+// is called once for each skipped run, and must not call the archive's methods.
 func (a *Archive) OnDamage(tell func(Problem)) { a.onDamage = tell }
 
 // LeftOut returns the corrupt runs that have been skipped so far.
@@ -17,8 +17,9 @@ func (a *Archive) LeftOut() []int64 {
 	return a.left
 }
 
-// readSound calls read for the given runs, or for all runs. If OnDamage is set and only
-// some runs are corrupt, it reports those runs and skips them in this and all later reads.
+// readSound calls `read` for the given runs, or for all runs. If an OnDamage callback is
+// set and only some runs are corrupt, readSound reports the corrupt runs and skips them in
+// this read and all later reads.
 func readSound[T any](ctx context.Context, a *Archive, ids []int64, read func(ctx context.Context, ids ...int64) (T, error)) (T, error) {
 	usable, err := a.usable(ctx, ids)
 	if err != nil {
@@ -35,8 +36,8 @@ func readSound[T any](ctx context.Context, a *Archive, ids []int64, read func(ct
 	return read(ctx, rest...)
 }
 
-// usable removes the known corrupt runs from ids, where no ids means all runs. If no run
-// would remain, it returns ids unchanged.
+// usable removes the known corrupt runs from ids. An empty list means all runs. If no run
+// would remain, usable returns ids unchanged.
 func (a *Archive) usable(ctx context.Context, ids []int64) ([]int64, error) {
 	left := a.LeftOut()
 	if len(left) == 0 || len(ids) == 1 {
@@ -55,8 +56,9 @@ func (a *Archive) usable(ctx context.Context, ids []int64) ([]int64, error) {
 	return rest, nil
 }
 
-// leaveOut finds and reports the runs for which read fails, and returns the rest. No ids
-// means all runs. apart is false if the failure cannot be isolated to some of the runs.
+// leaveOut finds and reports the runs for which `read` fails, and returns the other runs.
+// An empty list of ids means all runs. `apart` is false if the failure cannot be isolated
+// to some of the runs.
 func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...int64) error) (rest []int64, apart bool) {
 	if len(ids) == 0 {
 		var err error
@@ -86,7 +88,7 @@ func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...in
 }
 
 // faulty finds the corrupt runs by bisection, since there is usually only one. It gives up
-// when tries runs out or read fails for a reason other than corruption.
+// when *tries is used up, or when `read` fails for a reason other than corruption.
 func faulty(ids []int64, read func(ids ...int64) error, tries *int) (damaged []Problem, ok bool) {
 	if *tries--; *tries < 0 {
 		return nil, false

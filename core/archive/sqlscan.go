@@ -9,7 +9,7 @@ import (
 type token struct {
 	begin int
 	text  string
-	name  string // of a word or quoted name: in lower case, without quotes
+	name  string // set for a word or quoted name: the text in lower case, without quotes
 }
 
 func (t token) end() int { return t.begin + len(t.text) }
@@ -49,20 +49,20 @@ func tokenize(statement string) []token {
 	return tokens
 }
 
-// scope is one select.
+// scope is one SELECT.
 type scope struct {
 	outer   *scope
 	sources []source
-	aliases []string // of its result columns
+	aliases []string // aliases of the result columns
 }
 
-// source is an entry of a from clause.
+// source is an entry of a FROM clause.
 type source struct {
 	table string // empty for a subquery
-	alias string // as written, or else the table's name
+	alias string // the alias as written, or else the table's name
 }
 
-// reference is a name in an expression that has no table in front of it.
+// reference is a name in an expression that is not qualified by a table name.
 type reference struct {
 	token int
 	scope *scope
@@ -71,7 +71,8 @@ type reference struct {
 // resultColumn is the range of tokens of one entry of a select list.
 type resultColumn struct{ first, last int }
 
-// unnamedExpression reports whether SQLite certainly uses the column's text as its heading.
+// unnamedExpression reports whether SQLite is certain to use the expression's text as the
+// column heading.
 func (r resultColumn) unnamedExpression(tokens []token) bool {
 	return r.last > r.first && (tokens[r.last].is(")") || tokens[r.last-1].isOperator())
 }
@@ -86,11 +87,11 @@ var (
 // nesting is the state of scanSelects within one pair of parentheses.
 type nesting struct {
 	scope  *scope
-	clause string // the keyword that began it; empty within an expression
-	first  int    // token of the result column that is being read
+	clause string // the keyword that began the current clause; empty within an expression
+	first  int    // first token of the current result column
 }
 
-// scanSelects finds the unqualified names and the result columns of every select in a
+// scanSelects finds the unqualified names and the result columns of every SELECT in a
 // statement. It does not validate the statement.
 func scanSelects(tokens []token) (references []reference, results []resultColumn) {
 	at := func(i int) token {
@@ -147,7 +148,7 @@ func scanSelects(tokens []token) (references []reference, results []resultColumn
 			}
 			here.scope.sources = append(here.scope.sources, from)
 		case here.clause == "order" && previous.is("by", ",") && !at(i+1).isOperator() && slices.Contains(here.scope.aliases, t.name):
-			// In order by, the alias of a result column takes precedence.
+			// In ORDER BY, the alias of a result column takes precedence.
 		case t.name != "" && !at(i+1).is(".", "(") && (previous.isOperator() || previous.is(beforeExpression...) || previous.is("from")):
 			references = append(references, reference{i, here.scope})
 		}

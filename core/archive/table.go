@@ -14,8 +14,8 @@ type table[T any] struct {
 	columns []column[T]
 }
 
-// column maps a column name to a record's field. field returns either a pointer to the
-// field or an adapter that implements sql.Scanner and driver.Valuer.
+// column maps a column name to a record's field. The `field` function returns either a
+// pointer to the field or an adapter that implements sql.Scanner and driver.Valuer.
 type column[T any] struct {
 	name  string
 	field func(*T) any
@@ -94,7 +94,7 @@ func (t table[T]) insertion(verb string) string {
 	return verb + " into " + t.name + " (" + t.names() + ") values (" + marks + ")"
 }
 
-// each calls take for each row that matches rest, the SQL text after the from clause.
+// each calls `take` for each row that matches `rest`, the SQL text after the FROM clause.
 func (t table[T]) each(ctx context.Context, db queryer, rest string, args []any, take func(*T) error) error {
 	rows, err := db.QueryContext(ctx, "select "+t.names()+" from "+t.name+" "+rest, args...)
 	if err != nil {

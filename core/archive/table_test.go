@@ -80,8 +80,9 @@ func fillIn(t *testing.T, v reflect.Value, n *int64) {
 	}
 }
 
-// kept round-trips a fully populated record and an empty one. order must sort the
-// populated one first. others names the table's columns that the record does not have.
+// kept writes a fully populated record and an empty record, and reads both back. `order`
+// must sort the populated record first. `others` names the table's columns that have no
+// field in the record.
 func kept[T any](t *testing.T, table table[T], order string, adjust func(*T), others ...string) {
 	t.Run(table.name, func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "test.db")
@@ -139,7 +140,8 @@ func TestEveryFieldIsStored(t *testing.T) {
 	kept(t, runTable, "order by id", func(r *archivedRun) {
 		r.State, r.owner = record.Complete, `{"pid":1}`
 		if !full(r.ID) {
-			// Set the required fields, and the values that empty fields are read back as.
+			// Set the required fields. Also set the fields that are not read back as
+			// empty.
 			r.ID, r.UID, r.Position, r.StartedAt, r.Threads = 99, "u", -1, time.UnixMilli(1).UTC(), 1
 			r.Setup, r.Guarantees = json.RawMessage("{}"), json.RawMessage("{}")
 			r.Params, r.Labels, r.Warnings = map[string]string{}, map[string]string{}, []string{}

@@ -22,10 +22,10 @@ import (
 	"github.com/benchctl/benchctl/migrations"
 )
 
-// ofSchema returns the path of an archive with an older schema. Those for schemas 3 to 10
-// were written by real builds. Each has complete runs of two stores, an interrupted run,
-// and a run that failed or lost its node. The one for schema 3 also has a run whose
-// process was killed.
+// ofSchema returns the path of an archive with an older schema. The archives for schemas 3
+// to 10 were written by real builds. Each has complete runs of two stores, an interrupted
+// run, and a run that failed or lost its node. The archive for schema 3 also has a run
+// whose process was killed.
 func ofSchema(t *testing.T, version int64) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "old.db")
@@ -215,8 +215,8 @@ func TestOldArchiveIsReadWithoutUpgrade(t *testing.T) {
 	}
 }
 
-// rowsOf returns every table's rows as text, limited to the columns in only if it is set,
-// and each table's root page.
+// rowsOf returns every table's rows as text, and each table's root page. If `only` is not
+// nil, it lists the columns to include.
 func rowsOf(t *testing.T, path string, only map[string][]string) (rows map[string][]string, columns map[string][]string, begin map[string]int) {
 	t.Helper()
 	db := plainly(t, path)

@@ -22,7 +22,7 @@ type userObjects struct {
 type userObject struct {
 	definition
 	table  string
-	probes []string // statements that use the object and that SQLite could compile
+	probes []string // statements that use the object and compiled before the upgrade
 }
 
 // saveUserObjects notes the user's objects in an archive of the given schema. It drops the
@@ -60,8 +60,8 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 	return saved, nil
 }
 
-// restore recreates the objects after the migrations. It fails if one that worked before no
-// longer does.
+// restore recreates the objects after the migrations. It fails if an object that worked
+// before the upgrade no longer works.
 func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
 	if len(u.objects) == 0 {
 		return nil
@@ -70,7 +70,7 @@ func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
 	if err != nil {
 		return err
 	}
-	now := maps.Clone(u.columns) // for views that cannot be compiled until they are restored
+	now := maps.Clone(u.columns) // keep the old columns of views that cannot be compiled until they are restored
 	maps.Copy(now, upgraded)
 	// Views come before triggers, as dropping a view drops its triggers.
 	for _, o := range slices.Concat(u.ofKind("index"), u.ofKind("view"), u.ofKind("trigger")) {
@@ -79,11 +79,11 @@ func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
 		}
 		if o.kind == "view" {
 			now.read(ctx, tx, o.name)
-		} else if err := o.check(ctx, tx); err != nil { // before a later trigger can be the cause
+		} else if err := o.check(ctx, tx); err != nil { // check now, before a later trigger can cause the error
 			return err
 		}
 	}
-	for _, o := range u.ofKind("view") { // last, as a view may use one that was created later
+	for _, o := range u.ofKind("view") { // check views last, because a view may use another that was created later
 		if err := o.check(ctx, tx); err != nil {
 			return err
 		}
@@ -95,8 +95,8 @@ func (u userObjects) ofKind(kind string) []userObject {
 	return slices.DeleteFunc(slices.Clone(u.objects), func(o userObject) bool { return o.kind != kind })
 }
 
-// uses returns statements that make SQLite resolve the names in a view or trigger, which it
-// does not do when the object is created.
+// uses returns statements that make SQLite resolve the names in a view or trigger. SQLite
+// does not resolve these names when the object is created.
 func (o userObject) uses(columns tableColumns) []string {
 	table := quoteName(o.table)
 	switch o.kind {
@@ -121,7 +121,8 @@ func (o userObject) check(ctx context.Context, tx *sql.Tx) error {
 	return nil
 }
 
-// create defines the object by a statement, unless it has that definition already.
+// create executes the statement that defines the object, unless the object already has
+// that definition.
 func (o userObject) create(ctx context.Context, tx *sql.Tx, statement string) error {
 	current, err := readTexts(ctx, tx, "select sql from sqlite_schema where type = ? and name = ?", o.kind, o.name)
 	if err != nil || slices.Contains(current, statement) {
@@ -132,7 +133,8 @@ func (o userObject) create(ctx context.Context, tx *sql.Tx, statement string) er
 			return err
 		}
 	}
-	// The text comes from the file. Unlike Exec, Prepare ignores any further statements in it.
+	// The statement comes from the archive file. Unlike Exec, Prepare ignores everything
+	// after the first statement.
 	prepared, err := tx.PrepareContext(ctx, statement)
 	if err != nil {
 		return err
@@ -154,12 +156,12 @@ func (o userObject) broken(cause error) error {
 	return &userObjectError{fmt.Sprintf("your %s %q would not work with schema %d (%v)", o.kind, o.name, Schema, cause)}
 }
 
-// userObjectError is the reason for which an upgrade was rolled back.
+// userObjectError explains why an upgrade was rolled back.
 type userObjectError struct{ text string }
 
 func (e *userObjectError) Error() string { return e.text }
 
-// compile returns why SQLite rejects a statement, without executing it.
+// compile compiles a statement without executing it, and returns SQLite's error, if any.
 func compile(ctx context.Context, tx *sql.Tx, statement string) error {
 	prepared, err := tx.PrepareContext(ctx, statement)
 	if err != nil {

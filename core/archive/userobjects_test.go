@@ -57,7 +57,7 @@ func TestUpgradeKeepsIndexesAndTriggers(t *testing.T) {
 			if n := one[int64](t, a, "select count(*) from my_log"); n != 0 {
 				t.Errorf("the upgrade fired triggers %d times", n)
 			}
-			if version == 3 { // later fixtures have another workload under the name that finished uses
+			if version == 3 { // in later fixtures, a different workload has the name that [finished] uses
 				run, _ := finished(t, a, 1, 1, 10)
 				if logged := one[int64](t, a, "select what from my_log"); logged != run {
 					t.Errorf("the trigger logged run %d, want %d", logged, run)

@@ -71,7 +71,7 @@ func (u unsigned) Scan(value any) error {
 	return err
 }
 
-// optional stores the sentinel value absent as null.
+// optional stores a value, or null if the value equals the sentinel `absent`.
 type optional[T comparable] struct {
 	at     *T
 	absent T
@@ -284,7 +284,7 @@ func (w within[P, T]) Scan(value any) error {
 }
 
 // optionalWithin stores an optional value from an optional nested struct. Its column must
-// be scanned after a within column, which allocates the struct.
+// be scanned after a column of type [within], which allocates the struct.
 type optionalWithin[P any, T comparable] struct {
 	part **P
 	at   func(*P) *T

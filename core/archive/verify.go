@@ -111,7 +111,7 @@ func (v *verifier) log(context.Context) error {
 	return err
 }
 
-// pages has SQLite check its own pages, indexes and types.
+// pages asks SQLite to check its own pages, indexes and types.
 func (v *verifier) pages(ctx context.Context) error {
 	rows, err := v.archive.reader.QueryContext(ctx, "pragma integrity_check")
 	if err != nil {

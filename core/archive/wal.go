@@ -11,7 +11,7 @@ import (
 
 // The latest commits are in SQLite's write-ahead log (the -wal file). SQLite reads the log
 // up to the first invalid frame and treats the rest as stale, so corruption silently
-// discards committed runs. The later frames of the same log are still in the file, and
+// discards committed runs. The frames after the invalid frame are still in the file, and
 // this code counts them.
 
 const (

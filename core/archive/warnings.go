@@ -20,7 +20,8 @@ func (w *RunWriter) Warn(texts ...string) error {
 	})
 }
 
-// AddWarnings archives warnings and their texts. It skips those whose text the run already has.
+// AddWarnings archives warnings and their texts. It skips a warning if the run already has
+// one with the same text.
 func (w *RunWriter) AddWarnings(warnings ...record.Warning) error {
 	return w.addWarnings(func(run *record.Run) { warning.Add(run, warnings...) })
 }
@@ -37,7 +38,7 @@ func (w *RunWriter) addWarnings(add func(*record.Run)) error {
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error { return updateWarnings(ctx, tx, run) }})
 }
 
-// updateWarnings replaces both lists of warnings of a run.
+// updateWarnings replaces both the warning texts and the structured warnings of a run.
 func updateWarnings(ctx context.Context, tx *sql.Tx, run record.Run) error {
 	_, err := tx.ExecContext(ctx, "update runs set warnings = ?, warning_details = ? where id = ?",
 		encodedIn(&run.Warnings, []string{}), encodedIf[[]record.Warning]{&run.WarningDetails}, run.ID)

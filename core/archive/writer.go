@@ -23,11 +23,11 @@ const (
 
 // RunWriter writes one run to the archive. It is safe for concurrent use.
 //
-// All methods except Finish enqueue their data and block only while the queue is full. An
-// error from them means that the writer accepts no more data, and Finish then saves the
-// run with the data committed so far. While another process has the archive locked, data
-// stays in the queue. If the queue fills up during that time, further data is rejected but
-// the queued data is kept.
+// All methods except Finish enqueue their data and block only while the queue is full. If
+// one of these methods returns an error, the writer accepts no more data, and Finish saves
+// the run with the data committed so far. While another process has the archive locked,
+// data stays in the queue. If the queue fills up during that time, further data is
+// rejected but the queued data is kept.
 type RunWriter struct {
 	archive *Archive
 	id      int64
@@ -37,7 +37,7 @@ type RunWriter struct {
 	waiting context.Context // cancelled to stop waiting for a locked archive
 	giveUp  context.CancelFunc
 
-	// Only the worker goroutine uses these fields until done is closed.
+	// Until the channel `done` is closed, only the worker goroutine uses these fields.
 	totals   *aggregate
 	executed map[int]int64 // sample count that PhaseEnded reported for each phase
 
@@ -51,7 +51,7 @@ type RunWriter struct {
 	lost   int64     // samples that were accepted but not committed
 	began  time.Time // includes a monotonic clock reading if available
 	err    error
-	warned record.Run // only its warnings are set
+	warned record.Run // only the warning fields are set
 }
 
 // entry is a queued write: a chunk, the end of a phase or another change.
@@ -88,7 +88,8 @@ func (a *Archive) newRunWriter(r record.Run, phases []record.Phase) *RunWriter {
 // ID returns the run's number.
 func (w *RunWriter) ID() int64 { return w.id }
 
-// Started records the run's start time, which all other times in the run are relative to.
+// Started records the run's start time. All other times in the run are relative to this
+// time.
 func (w *RunWriter) Started(zero time.Time, storeVersion string) error {
 	w.mu.Lock()
 	w.began = zero
@@ -130,9 +131,9 @@ func (w *RunWriter) Chunk(h sample.Header, data []byte) error {
 	return w.put(entry{header: h, data: data})
 }
 
-// PhaseEnded records the end of a phase. Call it after the phase's last chunk. samples is
-// the number of operations executed, and unstarted is the number that were due but never
-// started.
+// PhaseEnded records the end of a phase. Call it after the phase's last chunk. `samples`
+// is the number of operations executed, and `unstarted` is the number of operations that
+// were due but never started.
 func (w *RunWriter) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
@@ -244,10 +245,11 @@ func (w *RunWriter) Client(c record.Client) error {
 	}})
 }
 
-// Finish stores the run's final state and its aggregated results. failure is the reason
-// for a failed run. If the writer had stopped accepting samples, or received fewer than
-// were executed, Finish marks the run as failed and returns the error. If another process
-// has locked the archive, Finish waits until ctx ends. Further calls do nothing.
+// Finish stores the run's final state and its aggregated results. `failure` is the reason
+// for a failed run. If the writer had stopped accepting samples, or received fewer samples
+// than there were operations, Finish marks the run as failed and returns the error. If
+// another process has locked the archive, Finish waits for the lock until ctx ends.
+// Further calls do nothing.
 func (w *RunWriter) Finish(ctx context.Context, state record.State, failure string) error {
 	w.mu.Lock()
 	if w.closed {

@@ -64,8 +64,8 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 	return lines, out.Flush()
 }
 
-// exportedOf returns the metrics to write: the standard ones, those that the workload is
-// compared by, and the error rate if any operation failed.
+// exportedOf returns the metrics to write: the standard metrics, the metrics used to
+// compare this workload, and the error rate if any operation failed.
 func exportedOf(l *comparison.Workload) []comparison.Metric {
 	compared := l.Metrics()
 	failed := slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.Errors > 0 })

@@ -161,8 +161,8 @@ func orEmpty(m map[string]string) map[string]string {
 	return m
 }
 
-// summary is a summary plus whether it was imported. In an imported summary, 0 means
-// unknown.
+// summary is a record.Summary plus a flag that marks it as imported. In an imported
+// summary, 0 means unknown.
 type summary struct {
 	*record.Summary
 	isImported bool

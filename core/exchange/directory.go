@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// partitions are the columns that go into the directory names, as in store=etcd/uid=…,
-// instead of into the file.
+// partitions are the columns that are stored in the directory names, as in
+// store=etcd/uid=…, instead of in the file.
 var partitions = []string{"store", "uid"}
 
 // Laid is the result of Lay.

@@ -128,9 +128,9 @@ func (m *meter) say() {
 }
 
 // Write exports the runs with the given ids and returns the number of rows, lines or
-// intervals written. CSV and JSON Lines summaries include warm-up phases only if warmups
-// is set, because users tend to average them. For benchfmt, which needs a comparison, use
-// WriteBenchfmt.
+// intervals written. CSV and JSON Lines summaries include warm-up phases only if `warmups`
+// is set, because users tend to average all rows. For benchfmt, which needs a comparison,
+// use WriteBenchfmt.
 func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, format Format, warmups bool, to io.Writer, progress Progress) (int64, error) {
 	if err := format.Check(of); err != nil {
 		return 0, err
@@ -157,7 +157,7 @@ func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, forma
 
 // writer writes rows with a fixed set of columns.
 type writer interface {
-	row(values []value) error // must not retain values
+	row(values []value) error // must not retain the slice
 	close() error
 }
 

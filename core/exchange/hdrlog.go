@@ -56,9 +56,9 @@ func writeHDRLog(ctx context.Context, from *archive.Archive, ids []int64, of Of,
 	return out.Flush()
 }
 
-// earliestStart returns when the first load of the runs began, or the zero time if none
-// did. Readers skip intervals before a log's start time, and after a merge the run with
-// the lowest id need not be the earliest.
+// earliestStart returns the earliest time at which the load of any of the runs began, or
+// the zero time if no load began. Log readers skip intervals before a log's start time,
+// and after a merge the run with the lowest id need not be the earliest.
 func earliestStart(ctx context.Context, from *archive.Archive, ids []int64) (time.Time, error) {
 	var start time.Time
 	for some := range slices.Chunk(ids, batch) {

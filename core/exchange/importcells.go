@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// cells are the values of a row as text, by the column names of exported summaries. A row
-// is the result of one operation in one phase of a run.
+// cells holds the values of a row as text, keyed by the column names of exported
+// summaries. A row is the result of one operation in one phase of a run.
 type cells map[string]string
 
 // dateLabel is the cell for a benchfmt "date" line, which other tools write in any form.
@@ -54,7 +54,7 @@ func (r *cellReader) fail(column string, err error) {
 	}
 }
 
-// reject fails with the column, its value and what is wrong with it.
+// reject records an error that names the column, its value and the problem.
 func (r *cellReader) reject(column, predicate string) {
 	r.fail(column, fmt.Errorf("%s %s %s", column, input.Quote(r.row[column]), predicate))
 }
@@ -73,8 +73,9 @@ func (r *cellReader) number(c described) float64 {
 	if text == "" {
 		return 0
 	}
-	// In plain CSV, as `export` writes it, 1.234 is a fraction unless other numbers
-	// contradict that. Counts have no such default: 100.000 may well be grouped.
+	// In plain CSV, as `export` writes it, the point in 1.234 is a decimal point unless
+	// other numbers in the file contradict that. Counts have no such default, because the
+	// point in 100.000 may well be a thousands separator.
 	decimal := r.decimal
 	if decimal == 0 && r.commaSeparated && !isCount(c) && strings.Contains(text, ".") {
 		decimal = input.Point
@@ -92,7 +93,7 @@ func (r *cellReader) number(c described) float64 {
 	case c.kind == float && !inRange(x):
 		r.reject(c.name, fmt.Sprintf("is out of range: want 0, or %g to %g", minFloat, maxFloat))
 	default:
-		return math.Abs(x) // without the sign of -0
+		return math.Abs(x) // turns -0 into 0
 	}
 	return 0
 }
@@ -144,14 +145,15 @@ func (r *cellReader) date(column string) time.Time {
 	return t
 }
 
-// decodeCell reads a JSON cell. example shows the expected form in an error.
+// decodeCell reads a JSON cell. An error message shows `example` as the expected form.
 func decodeCell[T any](r *cellReader, column, example string, into *T) {
 	if text := r.row[column]; text != "" && json.Unmarshal([]byte(text), into) != nil {
 		r.reject(column, "is invalid: want JSON such as "+example)
 	}
 }
 
-// pairs reads the column labels or params. Keys are names; values are free text.
+// pairs reads the "labels" or "params" column. Keys must be valid names; values are free
+// text.
 func (r *cellReader) pairs(column string) map[string]string {
 	var written map[string]string
 	decodeCell(r, column, `{"size":"100"}`, &written)
@@ -191,7 +193,8 @@ func (c *collector) checkLookAlike(kind, name string) {
 	c.warn(lookAlikes, "%s:%d: %s %s looks like %s%s, but they differ and are kept apart", c.file, c.line, kind, input.Quote(name), shown, where)
 }
 
-// warnOnce warns of the current line, unless the file already has a warning of that kind.
+// warnOnce adds a warning about the current line, unless the file already has a warning of
+// that kind.
 func (c *collector) warnOnce(kind, format string, args ...any) {
 	if !c.once[kind] {
 		c.once[kind] = true

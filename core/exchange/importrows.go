@@ -25,15 +25,15 @@ import (
 type collector struct {
 	*Importer
 	file           string
-	line           int // of the current row
+	line           int // line number of the current row
 	decimal        input.Decimal
 	commaSeparated bool
 	once           map[string]bool // kinds of warnings given for this file
 
-	workloads map[string]record.Workload // by reference, as rows write it
+	workloads map[string]record.Workload // keyed by the workload reference as written in the rows
 	runs      []*importedRun
 	groups    map[groupKey]*repeats
-	uids      map[string]groupKey // of runs that keep their UID
+	uids      map[string]groupKey // the group of each run that keeps its UID
 	rows      map[rowKey]rowState
 	warmup    map[phaseKey]bool
 }
@@ -52,7 +52,7 @@ type rowKey struct {
 // rowState tracks the rows of one operation in a group.
 type rowState struct {
 	count   int
-	ignored []ignoredCell // of the first row
+	ignored []ignoredCell // the ignored cells of the first row
 }
 
 // ignoredCell is a value in an unknown CSV column.
@@ -70,7 +70,7 @@ type importedRun struct {
 	archive.External
 	keepsUID       bool
 	date           time.Time // from a benchfmt "date" line
-	unknownVersion string    // of a workload whose definition is not known
+	unknownVersion string    // the version of a workload whose definition is not known
 }
 
 func (im *Importer) newCollector(file string) *collector {
@@ -80,8 +80,8 @@ func (im *Importer) newCollector(file string) *collector {
 	}
 }
 
-// take adds a row. Rows that describe the same run belong to it until an operation
-// appears again, which starts the next repeat.
+// take adds a row. Rows with the same run description belong to one run. When an operation
+// appears a second time, that row starts the next repeat.
 func (c *collector) take(row cells, ignored ...ignoredCell) error {
 	if state := row["state"]; state != "" && !strings.EqualFold(state, string(record.Complete)) {
 		return fmt.Errorf("the run's state is %s: only complete runs can be imported", input.Quote(state))
@@ -252,7 +252,8 @@ func (in *cellReader) deployment(r *importedRun) {
 	in.fail("guarantees", err)
 }
 
-// workload finds the row's workload. An unknown one gets version 0, which no definition has.
+// workload finds the row's workload. An unknown workload gets version 0, which no
+// definition has.
 func (in *cellReader) workload(r *importedRun) {
 	ref := cmp.Or(in.name("workload"), "external")
 	if in.row["workload_version"] != "" && !strings.Contains(ref, "@") {
@@ -310,7 +311,7 @@ func (in *cellReader) summary(threads int) (record.Summary, error) {
 }
 
 func deriveThroughput(s *record.Summary, threads int) error {
-	measured := float64(s.Ops) / s.Seconds // used only if both are given
+	measured := float64(s.Ops) / s.Seconds // used only if both Ops and Seconds are given
 	switch {
 	case s.Throughput > 0:
 	case s.ThroughputPerThread > 0:
@@ -325,7 +326,7 @@ func deriveThroughput(s *record.Summary, threads int) error {
 	}
 	s.ThroughputPerThread = s.Throughput / float64(threads)
 	if s.Throughput > 0 {
-		s.Seconds = float64(s.Ops) / s.Throughput // exactly, and 0 if the operations were not counted
+		s.Seconds = float64(s.Ops) / s.Throughput // matches Throughput exactly; 0 if the operation count is unknown
 	}
 	if !inRange(s.Throughput) || s.Seconds > maxSeconds {
 		return fmt.Errorf("a throughput of %g per second over %g seconds is out of range", s.Throughput, s.Seconds)

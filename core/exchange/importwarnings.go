@@ -8,11 +8,11 @@ import (
 )
 
 // threadsAssumedMark is a placeholder in a run's warnings while the run's UID is derived
-// from its content. Changing it would make files that were imported earlier import again
-// as new runs.
+// from its content. If this text changed, importing a file again would duplicate its runs.
 const threadsAssumedMark = "the number of threads is not given, and taken for 1"
 
-// addImportWarnings runs after the UID is derived. It sets the origin of a run that has none.
+// addImportWarnings must be called after the UID is derived. It also sets the origin of a
+// run that has no origin.
 func addImportWarnings(r *record.Run, origin record.Origin) {
 	if i := slices.Index(r.Warnings, threadsAssumedMark); i >= 0 {
 		r.Warnings = slices.Concat(r.Warnings[:i], r.Warnings[i+1:])

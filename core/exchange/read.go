@@ -35,11 +35,11 @@ type Importer struct {
 	files       []importFile
 	size, lines int64
 
-	names    map[string]*input.LookAlikes // by kind, as in Archive.Names
+	names    map[string]*input.LookAlikes // by kind of name, as in Archive.Names
 	archived map[[2]string]bool           // by kind and name
 	warnings []string
 	warned   map[string]int  // by kind of warning
-	units    map[string]bool // of benchfmt values that were omitted
+	units    map[string]bool // units of the benchfmt values that were omitted
 }
 
 type importFile struct {
@@ -68,7 +68,8 @@ func Read(name string, from io.Reader, format Format, origin record.Origin, load
 	return runs, slices.Sorted(maps.Keys(im.units)), err
 }
 
-// Archived records a name from Archive.Names, so that Runs warns of names that look like it.
+// Archived records a name from Archive.Names, so that [Importer.Runs] can warn about
+// imported names that look similar.
 func (im *Importer) Archived(kind, name string) {
 	im.archived[[2]string{kind, name}] = true
 	im.namesOf(kind).Add(name)
@@ -92,7 +93,8 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 		return inFile(name, err)
 	}
 	if im.size += int64(len(data)); im.size > limits.ImportSize.Max {
-		// An overlong line is the more specific cause, and can be located.
+		// Prefer to report an overlong line, because that error is more specific and has a
+		// line number.
 		if line := firstLongLine(data); line == 1 && !bytes.Contains(data, []byte("\r")) || line > 1 {
 			return at(name, line, limits.ImportLineLength.Exceeded())
 		}
@@ -139,7 +141,8 @@ func firstLongLine(text []byte) int {
 	return 0
 }
 
-// detectFormat also looks for a header, because spreadsheets save tab-separated text as .txt.
+// detectFormat guesses a file's format. It looks for a CSV header as well as at the name,
+// because spreadsheets save tab-separated text as .txt.
 func detectFormat(name string, text []byte) Format {
 	const requiredColumns = 3 // a store, an operation and a throughput
 	if extension := strings.ToLower(filepath.Ext(name)); extension == ".csv" || extension == ".tsv" || findHeader(text).known >= requiredColumns {
@@ -188,7 +191,7 @@ func inFile(name string, err error) error {
 	return errkind.Errorf(ErrGiven, "%s: %w", name, err)
 }
 
-// at locates an error in a line of a file.
+// at adds a file name and a line number to an error.
 func at(name string, line int, err error) error {
 	return errkind.Errorf(ErrGiven, "%s:%d: %w", name, line, err)
 }

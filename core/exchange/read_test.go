@@ -54,7 +54,7 @@ func utf16LE(text string) string {
 
 type variant struct{ name, file, text, warning string }
 
-// savedVariants are the ways of saving a file that apply to both formats.
+// savedVariants returns the ways in which a file may be saved, for both CSV and benchfmt.
 func savedVariants(file, clean string) []variant {
 	return []variant{
 		{"byte-order-mark", file, "\uFEFF" + replaced(clean, "\n", "\r\n"), ""},
@@ -308,7 +308,8 @@ func FuzzImportBenchfmt(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) { checkImport(t, text, exchange.Benchfmt) })
 }
 
-// checkImport requires a short error, or else runs that leave the archive intact and readable.
+// checkImport imports a text. The import must either fail with a short error or leave the
+// archive intact and readable.
 func checkImport(t *testing.T, text string, format exchange.Format) {
 	runs, _, err := exchange.Read("a", strings.NewReader(text), format, fromFile, shipped)
 	if err != nil {

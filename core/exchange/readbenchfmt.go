@@ -28,15 +28,16 @@ var configColumns = map[string]string{
 }
 
 var (
-	// typedConfig matches the lines that people add by hand, in spellings that the format
-	// would ignore, such as "Threads:8".
+	// typedConfig matches hand-written configuration lines, in spellings that a benchfmt
+	// reader would ignore, such as "Threads:8".
 	typedConfig  = regexp.MustCompile(`(?i)^(store|store-version|nodes|threads|workload|started_at)[\t\p{Zs}]*:[\t\p{Zs}]*([^:].*)$`)
 	resultLine   = regexp.MustCompile(`^Benchmark\S*\s+\d+\s+\d`)
 	majorVersion = regexp.MustCompile(`[/.]v\d+$`)
 )
 
-// repeatedConfigSize returns how many bytes of configuration the results of a file carry,
-// not counting the first result's. It stops once that exceeds the import size limit.
+// repeatedConfigSize returns the total size in bytes of the configuration that applies to
+// each result after the first. It stops counting once the total exceeds the import size
+// limit.
 func repeatedConfigSize(text []byte) (size int64) {
 	first := true
 	for in := benchfmt.NewReader(bytes.NewReader(text), ""); size <= limits.ImportSize.Max && in.Scan(); {
@@ -51,8 +52,8 @@ func repeatedConfigSize(text []byte) (size int64) {
 	return size
 }
 
-// tidyBenchfmt trims lines and respells hand-written configuration, keeping line numbers.
-// Indented lines stay ignored, because that is how `go test` prints logs.
+// tidyBenchfmt trims lines and normalizes hand-written configuration, without changing
+// line numbers. Indented lines are still ignored, because `go test` indents log output.
 func (c *collector) tidyBenchfmt(text []byte) []byte {
 	tidy := make([]byte, 0, len(text)+1)
 	number := 0
@@ -95,7 +96,7 @@ func (c *collector) readBenchfmt(text []byte) error {
 		_, c.line = in.Result().Pos()
 		switch r := in.Result().(type) {
 		case *benchfmt.SyntaxError:
-			cause, _, _ := strings.Cut(r.Msg, " of unit ") // the rest repeats text of any length
+			cause, _, _ := strings.Cut(r.Msg, " of unit ") // the rest of the message quotes input of any length
 			c.warn("skipped lines", "%s:%d: skipped a line that is not a benchmark result (%.80s)", c.file, c.line, cause)
 			if malformed == nil {
 				malformed = at(c.file, c.line, fmt.Errorf("invalid benchmark result (%.80s), and the file has no valid one", cause))
@@ -119,7 +120,8 @@ func (c *collector) readBenchfmt(text []byte) error {
 	return nil
 }
 
-// lineOfError returns the configuration line that caused an error, or else the result's line.
+// lineOfError returns the number of the configuration line that caused an error, or else
+// the result's line number.
 func lineOfError(text []byte, result int, err error) int {
 	bad, ok := errors.AsType[*cellError](err)
 	if !ok {
@@ -137,8 +139,8 @@ func lineOfError(text []byte, result int, err error) int {
 	return found
 }
 
-// takeResult adds a result. names maps the phase, operation and parameters of earlier
-// results to their benchmark names, to detect collisions.
+// takeResult adds a result. To detect collisions, the map `names` holds the benchmark name
+// of each earlier result, keyed by phase, operation and parameters.
 func (c *collector) takeResult(r *benchfmt.Result, names map[[4]string]string, omitted map[string]bool) error {
 	row := cells{}
 	params, labels := map[string]string{}, map[string]string{}
@@ -180,8 +182,9 @@ func (c *collector) takeResult(r *benchfmt.Result, names map[[4]string]string, o
 	return c.take(row)
 }
 
-// splitName finds the phase, operation and parameters in a name such as Mix/op=get/size=100
-// or Mix/get. Every other part of the name extends the phase, so that no part is lost.
+// splitName finds the phase, operation and parameters in a name such as
+// Mix/op=get/size=100 or Mix/get. Any remaining part of the name is appended to the phase,
+// so that no part is lost.
 func splitName(name benchfmt.Name, params map[string]string) (phase, op string) {
 	base, parts := name.Parts()
 	first, size := utf8.DecodeRune(base)

@@ -19,7 +19,8 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// headerSearch is how many lines at the top of a file may hold the header.
+// headerSearch is the number of lines at the top of a file that are searched for the
+// header.
 const headerSearch = 50
 
 // importColumns are the columns of exported summaries, by headerKey.
@@ -31,7 +32,8 @@ var importColumns = func() map[string]described {
 	return all
 }()
 
-// headerKey is equal for spellings of a column name such as p99_ns and "P99 (ns)".
+// headerKey normalizes a column name, so that spellings such as p99_ns and "P99 (ns)" give
+// the same key.
 func headerKey(cell string) string {
 	return strings.Map(func(r rune) rune {
 		if strings.ContainsRune(" _-.()[]", r) {
@@ -46,8 +48,8 @@ func headerKey(cell string) string {
 type csvScanner struct {
 	rest      []byte
 	separator rune
-	line      int // of the last row returned
-	spanned   int // further lines of that row
+	line      int // line number of the last row returned
+	spanned   int // number of additional lines that the last row spans
 	buffer    *bufio.Reader
 }
 
@@ -103,14 +105,15 @@ func (s *csvScanner) quotedRow() ([]string, error) {
 // csvHeader is the header row of a file.
 type csvHeader struct {
 	cells []string
-	known int        // cells that name a column
-	above int        // lines above it that hold text
-	body  csvScanner // positioned after it
+	known int        // number of cells that name a known column
+	above int        // number of non-empty lines above the header
+	body  csvScanner // positioned after the header
 }
 
 var separatorLine = regexp.MustCompile(`(?i)^"?sep=([,;\t|])"?[,; \t]*\n`)
 
-// findHeader returns the line near the top, and the separator, that name the most columns.
+// findHeader tries each separator on each line near the top of the file, and returns the
+// combination that names the most known columns.
 func findHeader(text []byte) (best csvHeader) {
 	separators, skipped := ",;\t", 0
 	if m := separatorLine.FindSubmatch(text); m != nil {
@@ -140,9 +143,9 @@ func findHeader(text []byte) (best csvHeader) {
 
 // csvColumn describes how to read one column of the file.
 type csvColumn struct {
-	described        // its name is empty if the column is ignored
-	key       string // of a column label.KEY or param.KEY, whose name is labels or params
-	title     string // as written
+	described        // the name is empty if the column is ignored
+	key       string // KEY in a title label.KEY or param.KEY; the name is then "labels" or "params"
+	title     string // as written in the header
 }
 
 // columns resolves the header's cells, up to the last one that has a name.
@@ -230,7 +233,7 @@ func (c *collector) readCSV(text []byte) error {
 	})
 }
 
-// eachRow passes the data rows to take, each with at least width cells.
+// eachRow calls `take` for each data row. Every row has at least `width` cells.
 func (c *collector) eachRow(header csvHeader, width int, take func([]string) error) error {
 	for in := header.body; ; {
 		values, err := in.next()
@@ -253,8 +256,9 @@ func (c *collector) eachRow(header csvHeader, width int, take func([]string) err
 	}
 }
 
-// csvRow also returns the cells of the ignored columns that have a name. A column without
-// one is a row number, such as pandas writes.
+// csvRow converts a row's values to cells. It also returns the values in ignored columns,
+// except in columns without a name. An unnamed column holds row numbers, such as those
+// that pandas writes.
 func csvRow(columns []csvColumn, values []string) (row cells, ignored []ignoredCell, err error) {
 	row = make(cells, len(columns))
 	for i, column := range columns {

@@ -25,8 +25,8 @@ type binary struct {
 }
 
 // openBinary opens and hashes a plugin's executable. It fails if other users can write to
-// the file, or if admit is not nil and rejects the hash. folder is a private directory
-// that exists while the plugin starts.
+// the file, or if the optional `admit` callback rejects the hash. `directory` is a private
+// directory that exists while the plugin starts.
 func openBinary(path, directory string, admit func(sha256 string) error) (*binary, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -106,8 +106,8 @@ var hashes sync.Map
 // listings are readable.
 func (b *binary) start(cmd *exec.Cmd) error {
 	if byDescriptor {
-		// Scripts need the descriptor too, because the interpreter reads them through the
-		// link.
+		// A script needs the descriptor too, because its interpreter reads the script
+		// through the link.
 		cmd.ExtraFiles = []*os.File{b.file}
 		if err := os.Symlink(ownDescriptor, b.runs); err != nil {
 			return err

@@ -15,13 +15,13 @@ var byDescriptor = true // tests turn it off
 // way still sees its real path in /proc/PID/exe and os.Executable.
 const ownDescriptor = "/proc/self/fd/3"
 
-// written is how long a newly written file may stay open for writing, because a forked
-// child holds the descriptor until it calls exec.
+// written is how long to wait for a newly written file to be closed for writing. A forked
+// child holds the writer's descriptor until the child calls exec.
 const written = time.Second
 
 // hold takes a read lease, which blocks writers until letGo is called. This is best
-// effort: some filesystems have no leases, and only the owner can take one. The kernel
-// protects running binaries from writes, but not scripts.
+// effort: some filesystems have no leases, and only the file's owner can take a lease. The
+// kernel protects running binaries from writes, but does not protect scripts.
 func hold(file *os.File) {
 	for late := time.Now().Add(written); time.Now().Before(late); time.Sleep(written / 100) {
 		if _, err := unix.FcntlInt(file.Fd(), unix.F_SETLEASE, unix.F_RDLCK); !errors.Is(err, unix.EAGAIN) {
@@ -39,8 +39,9 @@ type content struct {
 	changed  unix.Timespec
 }
 
-// contentOf returns the version of a file. known is false if the file changed so recently
-// that another change could get the same ctime, or if binaries are run from copies.
+// contentOf returns the version of a file. `known` is false if the file changed so
+// recently that another change could get the same ctime, or if binaries are run from
+// copies.
 func contentOf(file *os.File) (c content, known bool) {
 	var stat unix.Stat_t
 	if !byDescriptor || unix.Fstat(int(file.Fd()), &stat) != nil {

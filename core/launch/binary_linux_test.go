@@ -146,13 +146,13 @@ func TestNodesRunSameBinaryAsPlugin(t *testing.T) {
 	}
 }
 
-// TestPluginChildrenExitWithPlugin uses plugins that exit after starting children that
-// keep their output open.
+// TestPluginChildrenExitWithPlugin uses plugins that start children and then exit. The
+// children keep the plugin's output open.
 func TestPluginChildrenExitWithPlugin(t *testing.T) {
 	for name, start := range map[string]string{
 		"in its group":           "sleep 600 &",
 		"in a group of its own":  "setsid sleep 600 &",
-		"without an environment": "env -i setsid sleep 600 &", // cannot be identified, but must not block Launch
+		"without an environment": "env -i setsid sleep 600 &", // this child cannot be identified, but must not block Launch
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -22,7 +22,7 @@ const (
 // traceStart matches the first line of a crash in Go, Java, Rust and Python.
 var traceStart = regexp.MustCompile(`^(panic: |fatal error: |runtime(/cgo)?: |SIG[A-Z]+: |Exception in thread |thread '.*panicked at |` + regexp.QuoteMeta(pythonTrace) + `)`)
 
-// trace collects a plugin's output from the start of a stack trace on.
+// trace collects a plugin's output once a stack trace has begun.
 type trace struct {
 	mu    sync.Mutex
 	text  []byte
@@ -81,8 +81,8 @@ func saveTrace(store string, text []byte) (path string, err error) {
 	return file.Name(), errors.Join(err, file.Close())
 }
 
-// lastOutput returns the end of an error message about a plugin that has exited: the cause
-// of its crash, or else its last lines, if it printed any.
+// lastOutput returns a suffix for the error message about a plugin that has exited. The
+// suffix gives the cause of the crash, or else the plugin's last lines of output, if any.
 func (p *Plugin) lastOutput() string {
 	if summary := p.trace.summary(p.name); summary != "" {
 		return ": " + summary

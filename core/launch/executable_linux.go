@@ -8,9 +8,10 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// Own returns the running plugin's binary, for nodes that run the same executable. Its
-// Name is the path that os.Executable returns in the plugin, even if that file has since
-// been replaced. Own returns nil if the plugin has exited or runs on a remote host.
+// Own returns the running plugin's binary, for nodes that run the same executable. The
+// result's Name is the path that os.Executable returns in the plugin, even if that file
+// has since been replaced. Own returns nil if the plugin has exited or runs on a remote
+// host.
 func (p *Plugin) Own() *host.Program {
 	if p.process.remoteProcess != nil {
 		return nil

@@ -77,7 +77,7 @@ type Plugin struct {
 	stranger bool
 	closed   sync.Once
 	gone     chan struct{} // closed when the process is no longer needed
-	fault    atomic.Value  // string: why benchctl killed the process
+	fault    atomic.Value  // holds a string that says why benchctl killed the process
 }
 
 // Launch starts the plugin at path for a store and checks that the protocol versions
@@ -101,7 +101,8 @@ func Launch(ctx context.Context, store, path string, options Options) (*Plugin, 
 	return p, err
 }
 
-// launch starts a plugin or, if beside is not nil, an engine for that plugin.
+// launch starts a plugin. If `beside` is not nil, it starts an engine for that plugin
+// instead.
 func launch(ctx context.Context, store string, open func(directory string) (*binary, error), beside *Plugin, options Options) (*Plugin, error) {
 	socket, err := newSocket(ctx)
 	if err != nil {
@@ -183,7 +184,7 @@ func (p *Plugin) start(ctx context.Context) error {
 	go func() {
 		runtime.LockOSThread() // never unlocked, so the thread exits with the goroutine
 		err := p.connect()
-		p.process.binary.close() // only now, because an interpreter reads its script after it starts
+		p.process.binary.close() // close only now, because an interpreter reads its script after starting
 		started <- err
 		<-p.gone
 	}()
@@ -197,7 +198,7 @@ func (p *Plugin) start(ctx context.Context) error {
 	case <-ctx.Done():
 		go func() {
 			<-started //nolint:errcheck // go-plugin cannot be interrupted while it starts
-			p.Close() // also after a failure, because the locked thread waits for Close
+			p.Close() // close even after a failure, because the locked thread waits for Close
 		}()
 		return ctx.Err()
 	}
@@ -271,8 +272,8 @@ func (p *Plugin) explain(err error) error {
 	return client.Failf(err, "%s did not complete the plugin handshake%s: either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start", path, p.said(err))
 }
 
-// said returns, for an error message, the first output of a process that failed the
-// handshake, or else its exit status.
+// said returns text for the error message about a failed handshake: the first output of
+// the process, or else its exit status.
 func (p *Plugin) said(err error) string {
 	if line := firstLine(p.stderr.String()); line != "" {
 		return fmt.Sprintf(" (it printed: %q)", line)
@@ -311,7 +312,8 @@ func (p *Plugin) binary() *binary {
 // PID returns the ID of the process that runs loads.
 func (p *Plugin) PID() int { return p.process.pid() }
 
-// PIDs returns the IDs of all of the plugin's processes, starting with PID.
+// PIDs returns the IDs of all of the plugin's processes. The first is the result of
+// [Plugin.PID].
 func (p *Plugin) PIDs() []int {
 	if p.driver != nil {
 		return []int{p.PID(), p.driver.PID()}
@@ -379,8 +381,8 @@ func (p *Plugin) crashed(when string) error {
 	return client.Failf(nil, "plugin %s exited %s (%s)%s", p.name, when, ended.process.how(), ended.lastOutput())
 }
 
-// awaitEnd waits for this process or the plugin that it drives to exit. It returns the one
-// that exited, or nil on timeout.
+// awaitEnd waits until this process exits or, for an engine, until the plugin that it
+// drives exits. It returns whichever exited, or nil on timeout.
 func (p *Plugin) awaitEnd(within time.Duration) *Plugin {
 	var beside chan struct{}
 	if p.driver != nil {

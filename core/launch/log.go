@@ -33,7 +33,7 @@ const (
 )
 
 // A plugin may log a burst of logBurst bytes, plus logSecond bytes per second. The limit
-// exists because reading logs takes CPU time from the benchmark. Tests lower it.
+// exists because reading logs takes CPU time from the benchmark. Tests lower the limit.
 var (
 	logBurst  = 16 << 20
 	logSecond = 1 << 20
@@ -126,7 +126,7 @@ func (t *tail) String() string {
 	return strings.Join(t.lines, "\n")
 }
 
-// router logs the lines of one stream at their levels, and keeps the last ones.
+// router logs each line of one stream at the line's own level, and keeps the last lines.
 type router struct {
 	log   hclog.Logger
 	tail  *tail

@@ -61,8 +61,8 @@ func ended(pid int) bool {
 	return strings.HasPrefix(rest, "Z")
 }
 
-// Linux sends the parent-death signal when the starting thread exits, not the process, so
-// that thread must outlive the caller of Launch.
+// Linux sends the parent-death signal when the thread that started the child exits, even
+// if the parent process lives on. That thread must therefore outlive the caller of Launch.
 func TestPluginOutlivesLaunchingThread(t *testing.T) {
 	launched := make(chan *launch.Plugin)
 	thread := make(chan int, 1)

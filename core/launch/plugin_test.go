@@ -107,8 +107,8 @@ func (scripted) Guarantees(_ context.Context, setup driver.Setup) (driver.Guaran
 
 const lineOfFlood = 4000
 
-// writeLogs writes to both of a plugin's stderr streams: the original, which loggers
-// created early keep, and go-plugin's replacement.
+// writeLogs writes to both of a plugin's stderr streams. Loggers that were created early
+// keep the original stream, and later ones use go-plugin's replacement.
 func writeLogs() {
 	json := hclog.New(&hclog.LoggerOptions{Name: "store", Level: hclog.Trace, Output: os.Stderr, JSONFormat: true})
 	text := hclog.New(&hclog.LoggerOptions{Name: "store", Level: hclog.Trace, Output: os.Stderr})
@@ -193,8 +193,8 @@ func (session) Delete(context.Context, []byte) error           { return nil }
 func (session) List(context.Context, []byte) ([]string, error) { return nil, nil }
 func (session) Close() error                                   { return nil }
 
-// bare is a plugin that does not use the SDK. It sends Seed chunks and then closes the
-// stream without a Finished message.
+// bare is a plugin that does not use the SDK. It sends as many chunks as the request's
+// Seed says, and then closes the stream without a Finished message.
 type bare struct {
 	driverpb.UnimplementedDriverServer
 }
@@ -299,7 +299,8 @@ func setup(behave string) driver.Setup {
 	return driver.Setup{Nodes: 1, Reads: driver.Linearizable, Options: map[string]string{"behave": behave}, Timeout: time.Second}
 }
 
-// request returns a run of creates: 100 for warm-up, then ops measured ones.
+// request returns a request for a run of create operations: 100 for warm-up, followed by
+// `ops` measured operations.
 func request(t testing.TB, behave string, ops int64) protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup: setup(behave), Threads: 2, Seed: 1, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: 30 * time.Second,

@@ -15,8 +15,8 @@ import (
 // lastWords is how long a plugin's children may keep its output open after it exits.
 const lastWords = time.Second
 
-// process implements go-plugin's runner.Runner for a plugin process. When it exits, its
-// children are killed.
+// process implements go-plugin's runner.Runner for a plugin process. When the process
+// exits, its children are killed.
 type process struct {
 	binary        *binary
 	cmd           *exec.Cmd      // with Env and Stderr set

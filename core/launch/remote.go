@@ -22,8 +22,8 @@ type remoteProcess struct {
 	program      string // path of the plugin binary in that directory
 }
 
-// newRemoteProcess creates a directory on the host with a path short enough for a socket, and
-// uploads the hashed binary unless the host has it cached. The upload does not count
+// newRemoteProcess creates a directory on the host, with a path short enough for a socket. It
+// uploads the hashed binary unless the host has a cached copy. The upload does not count
 // towards the plugin's start timeout.
 func newRemoteProcess(ctx context.Context, on host.Host, runs *binary) (*remoteProcess, error) {
 	directory, err := on.MakeFolder(ctx, host.Folder{Name: "plugin"})

@@ -52,7 +52,8 @@ func distrust(path, who, where string) error {
 	return client.Failf(nil, "plugin %s is not trusted because %s can write to %s: remove that write permission, or install your own copy with `benchctl plugin install %s`", path, who, where, escape.Shell(path))
 }
 
-// writer describes an untrusted user or group that can write to a file, or returns "".
+// writer describes an untrusted user or group that can write to a file. It returns "" if
+// there is none.
 func writer(info fs.FileInfo) string {
 	if who := admitted(info); who != "" {
 		return who
@@ -60,7 +61,8 @@ func writer(info fs.FileInfo) string {
 	return owner(info)
 }
 
-// admitted describes who other than the owner has write permission, or returns "".
+// admitted describes who has write permission besides the owner. It returns "" if nobody
+// does.
 func admitted(info fs.FileInfo) string {
 	mode := info.Mode()
 	group := info.Sys().(*syscall.Stat_t).Gid
@@ -75,7 +77,7 @@ func admitted(info fs.FileInfo) string {
 	return ""
 }
 
-// owner describes a file's owner if that user is untrusted, or returns "".
+// owner describes a file's owner. It returns "" if the owner is trusted.
 func owner(info fs.FileInfo) string {
 	uid := info.Sys().(*syscall.Stat_t).Uid
 	if uid == 0 || int(uid) == os.Geteuid() || uid == ofBenchctl() {

@@ -6,7 +6,7 @@ import (
 )
 
 // Coverage is the number of acknowledged values that a read-back checked, out of the
-// total. Of is 0 if the total is unknown.
+// total. The total, Coverage.Of, is 0 if it is unknown.
 type Coverage struct{ Checked, Of int64 }
 
 // Sample returns the coverage of a read-back that checked only a sample of the values and

@@ -32,19 +32,20 @@ type Environment struct {
 	MemoryBytes    int64  `json:"memory_bytes"`
 	Kernel         string `json:"kernel"`
 	OS             string `json:"os"`
-	Filesystem     string `json:"filesystem"`               // of the nodes' data directory
+	Filesystem     string `json:"filesystem"`               // filesystem of the nodes' data directory
 	Virtualization string `json:"virtualization,omitempty"` // container or virtual machine; empty for neither
 	ClockSource    string `json:"clock_source"`
 	// The limits of benchctl's cgroup. 0 means no limit.
 	CPULimit         float64 `json:"cpu_limit,omitempty"` // cores
 	MemoryLimitBytes int64   `json:"memory_limit_bytes,omitempty"`
-	// RunFsync repeats Run.Fsync in the environment of an Account, where scripts written for
-	// the first release read it. It is nil everywhere else, and is not archived.
+	// RunFsync is a copy of Run.Fsync. It is set only in the environment of an [Account],
+	// because scripts written for the first release read the value there. It is not
+	// archived.
 	RunFsync *time.Duration `json:"fsync_ns,omitempty"`
 }
 
-// Known reports whether the machine is described. It always is for runs that benchctl
-// measured.
+// Known reports whether the environment describes a machine. The result is always true for
+// runs that benchctl measured.
 func (e Environment) Known() bool { return e.Cores > 0 || e.CPU != "" }
 
 // Workload is one version of a workload definition.
@@ -142,9 +143,9 @@ type Phase struct {
 	Begun   bool          `json:"-"`
 	Started time.Duration `json:"started_ns"` // offset from the run start
 	Ended   time.Duration `json:"ended_ns"`   // 0 until it ends
-	Samples int64         `json:"samples"`    // number archived, including failures
-	// Unstarted counts the arrivals of an open loop that were due in the phase
-	// and were not started before it ended.
+	Samples int64         `json:"samples"`    // number of archived samples, including failures
+	// Unstarted counts the open-loop operations that were due during the phase but had not
+	// started when the phase ended.
 	Unstarted int64    `json:"unstarted,omitempty"`
 	Offered   *Offered `json:"offered,omitempty"` // nil in a closed loop
 	// Idle is the longest time with no operation in flight.
@@ -225,9 +226,9 @@ type Summary struct {
 	ServiceP99NS        int64   `json:"service_p99_ns"`
 	ServiceP999NS       int64   `json:"service_p999_ns"`
 	ServiceMaxNS        int64   `json:"service_max_ns"`
-	ErrorMeanNS         int64   `json:"error_mean_ns,omitempty"` // of operations that failed
-	ErrorMaxNS          int64   `json:"error_max_ns,omitempty"`  // of operations that failed
-	HDR                 []byte  `json:"-"`                       // compressed HDR histogram of the latencies; nil if Ops is 0 or it was not read
+	ErrorMeanNS         int64   `json:"error_mean_ns,omitempty"` // mean latency of failed operations
+	ErrorMaxNS          int64   `json:"error_max_ns,omitempty"`  // maximum latency of failed operations
+	HDR                 []byte  `json:"-"`                       // compressed HDR histogram of the latencies; nil if Ops is 0 or the histogram was not read
 }
 
 // ThreadSecond aggregates the operations of one kind that one thread completed in one
@@ -292,7 +293,7 @@ type Threads struct {
 
 // Clock bounds the offset of a load generator's clock from the run's clock. A positive
 // offset means that the generator is ahead. The bounds hold throughout the phase that
-// begins or ends at At.
+// begins or ends at the time Clock.At.
 type Clock struct {
 	RunID     int64         `json:"-"`
 	Process   string        `json:"process"`
@@ -313,8 +314,8 @@ type NodeSecond struct {
 	ReadBytes    int64   `json:"read_bytes"`
 	WrittenBytes *int64  `json:"written_bytes,omitempty"` // bytes that reached storage; nil if the OS does not report them reliably
 	HandedBytes  *int64  `json:"handed_bytes,omitempty"`  // bytes passed to write calls on files and sockets; nil if unknown
-	// Network traffic, including headers. Both are nil unless the process has its own host
-	// on an emulated network.
+	// SentBytes and ReceivedBytes count network traffic, including headers. Both are nil
+	// unless the process has its own host on an emulated network.
 	SentBytes     *int64 `json:"sent_bytes,omitempty"`
 	ReceivedBytes *int64 `json:"received_bytes,omitempty"`
 }
@@ -362,8 +363,8 @@ type Fault struct {
 	Nodes    []string      `json:"nodes"`               // the affected nodes
 	Detail   string        `json:"detail,omitempty"`    // the magnitude, such as a delay
 	Injected time.Duration `json:"injected_ns"`         // start of the injection, as an offset from the run start
-	Lifted   time.Duration `json:"lifted_ns,omitempty"` // start of the reversal, such as restoring links or restarting a node; 0 if there was none or it was instantaneous
-	Undone   time.Duration `json:"undone_ns,omitempty"` // when the fault was over and its nodes were ready again; 0 if never
+	Lifted   time.Duration `json:"lifted_ns,omitempty"` // start of the reversal, such as restoring links or restarting a node; 0 if it never began, and for maintenance operations
+	Undone   time.Duration `json:"undone_ns,omitempty"` // when the fault was over and its nodes were ready again; 0 if that never happened
 	Recovery *Recovery     `json:"recovery,omitempty"`  // nil if the samples are insufficient
 }
 
@@ -373,7 +374,7 @@ type Recovery struct {
 	Outage          time.Duration  `json:"outage_ns"`              // the longest time in which no write was acknowledged
 	ThreadOutage    time.Duration  `json:"thread_outage_ns"`       // the longest such time for any single thread
 	OutageBefore    time.Duration  `json:"outage_before_ns"`       // the longest such time before the injection, for comparison
-	FirstAck        *time.Duration `json:"first_ack_ns,omitempty"` // time from the injection until a write that began after it was acknowledged; nil if none was
+	FirstAck        *time.Duration `json:"first_ack_ns,omitempty"` // time from the injection to the first acknowledgement of a write that began after the injection; nil if there was none
 	Recovered       *time.Duration `json:"recovered_ns,omitempty"` // time from the injection until throughput recovered; nil if it did not, or if unknown
 	RateBefore      float64        `json:"rate_before"`            // successful operations per second before the fault; 0 if the fault came too early to measure it
 	LostOps         float64        `json:"lost_ops"`               // shortfall of operations relative to RateBefore, until throughput recovered
@@ -382,13 +383,14 @@ type Recovery struct {
 	Reads           int64          `json:"reads"`                  // successful reads during the outage
 	SessionsLost    int64          `json:"sessions_lost"`          // connections that broke
 	SessionsExpired int64          `json:"sessions_expired"`       // sessions that the store expired
-	// Delivery of watch events. These fields are nil if there were no watchers.
+	// The watch fields describe the delivery of watch events. They are nil if there were
+	// no watchers.
 	WatchesMissed    *int64         `json:"watches_missed,omitempty"`        // events never delivered
-	WatchesLate      *int64         `json:"watches_late,omitempty"`          // events delayed longer than any before the injection
+	WatchesLate      *int64         `json:"watches_late,omitempty"`          // events delayed longer than any event before the injection
 	WatchDelay       *time.Duration `json:"watch_delay_ns,omitempty"`        // the longest delivery delay
 	WatchDelayBefore *time.Duration `json:"watch_delay_before_ns,omitempty"` // the longest delivery delay before the injection
-	P99Before        time.Duration  `json:"p99_before_ns"`                   // p99 latency; the maximum for fewer than 100 operations, and 0 for none
-	P99During        time.Duration  `json:"p99_during_ns"`                   // for operations affected by the fault, until throughput recovered
+	P99Before        time.Duration  `json:"p99_before_ns"`                   // p99 latency before the injection; the maximum if there were fewer than 100 operations, and 0 if there were none
+	P99During        time.Duration  `json:"p99_during_ns"`                   // p99 latency of the operations affected by the fault, until throughput recovered
 	P99After         time.Duration  `json:"p99_after_ns,omitempty"`
 }
 
@@ -414,7 +416,7 @@ const (
 )
 
 // InAll returns the overall result of a run whose worst verdict is r and whose state is s.
-// An incomplete run was not fully verified, so its result is empty instead of Held.
+// An incomplete run was not fully verified, so its result is empty instead of [Held].
 func (r Result) InAll(s State) Result {
 	if r == Held && s != Complete {
 		return ""

@@ -3,6 +3,6 @@ package record
 // The event kinds that record whether a run was measured at steady state.
 const (
 	WarmUpSteady    = "warm-up-steady"     // an automatic warm-up ended because performance was steady
-	WarmUpNotSteady = "warm-up-not-steady" // an automatic warm-up ended before steady state, usually at its maximum
+	WarmUpNotSteady = "warm-up-not-steady" // an automatic warm-up ended before steady state, usually at its maximum duration
 	StillWarming    = "still-warming"      // throughput rose during a measured phase
 )

@@ -6,8 +6,8 @@ type Severity string
 // The severities.
 const (
 	SeverityInvalid Severity = "invalid" // do not use the affected numbers
-	SeverityCaution Severity = "caution" // they may be distorted
-	SeverityNote    Severity = "note"    // the effect is small, or the warning only informs
+	SeverityCaution Severity = "caution" // the affected numbers may be distorted
+	SeverityNote    Severity = "note"    // the effect is small, or the warning is informational
 )
 
 // Scope is the part of a run that a warning is about.
@@ -21,8 +21,9 @@ const (
 	ScopeNode      Scope = "node"
 )
 
-// Warning is a measurement warning in structured form. docs/warnings.md lists the codes and
-// the values of each. Codes and the names of values are stable; the wording is not.
+// Warning is a measurement warning in structured form. docs/warnings.md lists the codes
+// and the values of each code. Codes and the names of values are stable; the wording is
+// not.
 type Warning struct {
 	Code      string             `json:"code"`
 	Severity  Severity           `json:"severity"`
@@ -30,9 +31,9 @@ type Warning struct {
 	Phase     string             `json:"phase,omitempty"`
 	Ops       []string           `json:"ops,omitempty"`
 	Node      string             `json:"node,omitempty"`
-	Generator string             `json:"generator,omitempty"` // the load generator that reported it, if there are several
+	Generator string             `json:"generator,omitempty"` // the load generator that reported the warning, if there are several
 	Numbers   map[string]float64 `json:"numbers,omitempty"`
 	Strings   map[string]string  `json:"strings,omitempty"`
-	Message   string             `json:"message"` // the sentence alone
-	Text      string             `json:"text"`    // the sentence after the names of its run and phase, as in Run.Warnings
+	Message   string             `json:"message"` // the warning's sentence, without a prefix
+	Text      string             `json:"text"`    // Message prefixed with the names of the run and phase, as in Run.Warnings
 }

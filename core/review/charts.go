@@ -87,7 +87,8 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 	return figures, nil
 }
 
-// stamp completes the provenance of a figure, from which it can be drawn again.
+// stamp completes a figure's provenance, which is the information needed to draw the
+// figure again.
 func (d *Drawing) stamp(figure *chart.Figure) {
 	p := &figure.Provenance
 	p.Program, p.Selection = d.Program, d.Selection

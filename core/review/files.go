@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// Files returns the charts that are written next to a page: those that it shows, and
-// the throughput and latency charts of each workload, whose file names scripts rely
-// on. A sweep over a parameter has both metrics in its own chart instead.
+// Files returns the charts to write as files next to a page. These are the charts that the
+// page shows, plus the throughput and latency charts of each workload, because scripts
+// rely on those file names. A parameter sweep shows both metrics in its own chart instead.
 func (d *Drawing) Files(c *comparison.Comparison, page report.Page) ([]report.Figure, error) {
 	var files []report.Figure
 	for _, section := range page.Sections {

@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// RunAndClean creates keys below the setup's root, executes a phase of each operation on
-// them, verifies them and cleans up. Any failed operation, warning, incident or verdict
-// other than a pass fails the test.
+// RunAndClean creates keys below the setup's root, executes one phase per operation on
+// those keys, verifies the keys and cleans up. The test fails on any failed operation,
+// warning or incident, and on any verdict other than a pass.
 func RunAndClean(t *testing.T, d driver.Driver, setup driver.Setup, ops ...sample.Op) {
 	t.Helper()
 	l := &load.Load{

@@ -9,7 +9,8 @@ import (
 	"testing"
 )
 
-// Listen serves each connection to a loopback address, which it returns, until the test ends.
+// Listen listens on a loopback address and returns the address. It calls `serve` for each
+// connection until the test ends.
 func Listen(t *testing.T, serve func(net.Conn)) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -37,8 +38,9 @@ func Listen(t *testing.T, serve func(net.Conn)) string {
 	return listener.Addr().String()
 }
 
-// Proxy forwards connections to a server. After silence is called it keeps them open and
-// accepts new ones, but drops all data, as a paused node does.
+// Proxy forwards connections to a server. After `silence` is called, the proxy keeps
+// existing connections open and accepts new connections, but drops all data, as a paused
+// node does.
 func Proxy(t *testing.T, server string) (address string, silence func()) {
 	t.Helper()
 	var silent atomic.Bool

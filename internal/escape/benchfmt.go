@@ -10,10 +10,11 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// BenchfmtName names an operation of a phase, without the prefix "Benchmark": Create for
-// the phase create, and Mix/op=get for one of several operations. Where the first part
-// does not identify the phase, /phase= follows with the exact name, so that different
-// operations never share a name.
+// BenchfmtName returns the benchmark name for an operation of a phase, without the prefix
+// "Benchmark". Examples are "Create" for the phase "create", and "Mix/op=get" for one of
+// several operations in a phase. If the first part does not identify the phase, the name
+// also gets /phase= with the exact phase name, so that different operations never share a
+// name.
 func BenchfmtName(phase, op string) string {
 	name := benchfmtBase(phase)
 	first, size := utf8.DecodeRuneInString(name)
@@ -26,15 +27,16 @@ func BenchfmtName(phase, op string) string {
 	return name
 }
 
-// FromBenchfmtPhase decodes the value of /phase= in a name whose first part is base. It
-// reports false if BenchfmtName did not write the value: then it is a parameter.
+// FromBenchfmtPhase decodes the value of /phase= in a name whose first part is `base`. It
+// returns false if BenchfmtName did not write the value, in which case the value is an
+// ordinary parameter.
 func FromBenchfmtPhase(base, value string) (string, bool) {
 	phase := FromBenchfmtPart(value)
 	return phase, benchfmtBase(phase) == base
 }
 
-// FromBenchfmtPart decodes the value of /op=. A value that BenchfmtName would not have
-// written, such as 50%, is unchanged.
+// FromBenchfmtPart decodes the value of /op=. If BenchfmtName could not have written the
+// value, as with 50%, the value is returned unchanged.
 func FromBenchfmtPart(value string) string {
 	if text, err := url.PathUnescape(value); err == nil && benchfmtPart(text) == value {
 		return text
@@ -42,7 +44,8 @@ func FromBenchfmtPart(value string) string {
 	return value
 }
 
-// benchfmtBase is a readable form of a phase that does not begin with a small letter.
+// benchfmtBase returns a readable form of a phase name. The result never begins with a
+// lower-case letter.
 func benchfmtBase(phase string) string {
 	name := strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || r == '/' || r == utf8.RuneError || format.Steers(r) {
@@ -65,8 +68,8 @@ func benchfmtPart(text string) string {
 	return gomaxprocs.ReplaceAllString(text, "%2D$1")
 }
 
-// BenchfmtKey returns a configuration key without capitals, spaces and colons. Different
-// keys may give the same result, which the caller must number.
+// BenchfmtKey returns a configuration key without upper-case letters, spaces or colons.
+// Different keys may give the same result, so the caller must number duplicates.
 func BenchfmtKey(key string) string {
 	return strings.Map(func(r rune) rune {
 		r = unicode.ToLower(r)

@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// CSVCell returns the content of a text cell, before quoting. Text that a spreadsheet
-// would evaluate as a formula gets an apostrophe in front. So does such text after any
-// number of apostrophes, which lets FromCSVCell undo the change exactly.
+// CSVCell returns the content of a text cell, before quoting. It prepends an apostrophe to
+// text that a spreadsheet would evaluate as a formula. It does the same if such text
+// already has leading apostrophes, so that FromCSVCell can undo the change exactly.
 func CSVCell(text string) string {
 	text = UTF8(text)
 	if formula(strings.TrimLeft(text, "'")) {
@@ -28,8 +28,8 @@ func FromCSVCell(cell string) string {
 
 var negativeNumber = regexp.MustCompile(`^-([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+)?$`)
 
-// formula reports whether a spreadsheet may take the text for a formula. Some skip
-// leading spaces, and some accept the full-width signs.
+// formula reports whether a spreadsheet may treat the text as a formula. Some spreadsheets
+// skip leading spaces, and some accept full-width forms of the signs.
 func formula(text string) bool {
 	first, _ := utf8.DecodeRuneInString(strings.TrimLeftFunc(text, unicode.IsSpace))
 	switch first {

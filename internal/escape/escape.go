@@ -14,8 +14,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// UTF8 writes each byte that is not valid UTF-8 as \xNN. Unlike U+FFFD, this keeps
-// different names apart. It is all that text in Parquet and JSON needs.
+// UTF8 writes each byte that is not valid UTF-8 as \xNN. Unlike replacing the byte with
+// U+FFFD, this keeps different names distinct. Text in Parquet and JSON needs no other
+// escaping.
 func UTF8(text string) string {
 	if utf8.ValidString(text) {
 		return text
@@ -36,8 +37,8 @@ func UTF8(text string) string {
 // invalid reports whether the result of utf8.DecodeRune stands for an invalid byte.
 func invalid(r rune, size int) bool { return r == utf8.RuneError && size == 1 }
 
-// percent writes as %XX the bytes of reserved characters, of the percent sign, of
-// control and formatting characters, and bytes that are not valid UTF-8.
+// percent encodes the following as %XX: reserved characters, the percent sign, control and
+// formatting characters, and bytes that are not valid UTF-8.
 func percent(text string, reserved func(rune) bool) string {
 	var b strings.Builder
 	for len(text) > 0 {

@@ -41,8 +41,8 @@ func markup(r rune) bool { return strings.ContainsRune("\\`*_[]<>|&~$\n", r) }
 
 func alphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// blockStart matches the start of a heading, a list or a rule. The character to
-// escape begins the one group that matches.
+// blockStart matches the start of a heading, a list or a rule. Exactly one group matches,
+// and that group begins with the character to escape.
 var blockStart = regexp.MustCompile(`^(?:(#)|([-+](?:[- \t]|$))|[0-9]+([.)](?:[ \t]|$)))`)
 
 // MarkdownBlock escapes text that fills a paragraph, a heading or a list item, where
@@ -50,8 +50,8 @@ var blockStart = regexp.MustCompile(`^(?:(#)|([-+](?:[- \t]|$))|[0-9]+([.)](?:[ 
 // renderer would drop them.
 func MarkdownBlock(text string) string { return block(Markdown(text)) }
 
-// MarkdownProse is MarkdownBlock for sentences that may suggest a command: the parts that
-// Commands finds become code spans.
+// MarkdownProse is like MarkdownBlock, but for sentences that may suggest a command. The
+// commands that [Commands] finds become code spans.
 func MarkdownProse(text string) string {
 	parts := Commands(text)
 	for i, part := range parts {
@@ -78,9 +78,9 @@ func block(line string) string {
 
 var command = regexp.MustCompile("`(benchctl(?: [^`\n]*[^`\n \\\\])?)`")
 
-// Commands splits a sentence at the benchctl commands that it has in backquotes. The
-// parts at odd indexes are the commands, without the backquotes. All other backquotes
-// belong to names, and stay in the parts at even indexes.
+// Commands splits a sentence around any benchctl commands in backquotes. The parts at odd
+// indexes are the commands, without the backquotes. All other backquotes belong to names,
+// and stay in the parts at even indexes.
 func Commands(text string) []string {
 	var parts []string
 	start := 0

@@ -22,8 +22,9 @@ func Shell(word string) string {
 }
 
 // ShellLine makes an archived command line safe to display. Earlier releases stored
-// control characters and invalid bytes as they were, between single quotes. ShellLine
-// has printf produce them instead; $'…' is shorter, but dash does not support it.
+// control characters and invalid bytes verbatim, between single quotes. ShellLine replaces
+// those bytes with printf calls. The $'…' syntax would be shorter, but dash does not
+// support it.
 func ShellLine(line string) string {
 	var b strings.Builder
 	inPrintf := false

@@ -21,8 +21,8 @@ const (
 	FreeDataDir
 	LongerReadyTimeout
 	LocalLoad      // generate the load in one local process
-	SeparateNodes  // run embedded nodes as processes, or LocalLoad
-	FewerHosts     // or more threads
+	SeparateNodes  // run embedded nodes as processes, or else apply LocalLoad
+	FewerHosts     // use fewer hosts or more threads
 	ReachableNodes // put the nodes where remote load generators can connect to them
 	AllowChangedPlugin
 
@@ -73,7 +73,7 @@ func WithValue(remedy Remedy, value string, err error) error {
 	return &hinted{err, Hint{remedy, value}}
 }
 
-// Without hides the hints in err, for a caller that knows that they do not apply.
+// Without hides the hints in err. Use it when the hints are known not to apply.
 func Without(err error) error { return &hidden{err} }
 
 // Of returns the distinct hints in err's tree, outermost first.

@@ -24,10 +24,10 @@ var (
 	errDate = errors.New("is not a recognized date: write it like 2026-03-04 or 2026-03-04T10:00:00+01:00")
 )
 
-// Date parses a date with an optional time and zone, in the spellings of RFC
-// 3339, spreadsheets and common tools. It uses UTC if there is no zone, and
-// reports that as assumedUTC if there is a time. The error is a predicate that
-// follows the quoted text in the caller's message.
+// Date parses a date with an optional time and zone, in the spellings of RFC 3339,
+// spreadsheets and common tools. It uses UTC if there is no zone, and sets assumedUTC if
+// the text has a time but no zone. The error's message has no subject, because the caller
+// puts the quoted text in front of it.
 func Date(text string) (t time.Time, assumedUTC bool, err error) {
 	if t, err := time.Parse(time.RFC3339Nano, text); err == nil {
 		return t, false, nil

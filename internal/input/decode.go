@@ -1,6 +1,5 @@
-// Package input is the one way in for text that users write: it decodes files
-// as editors and spreadsheets save them, parses numbers and dates, and
-// validates names.
+// Package input handles all text that users write. It decodes files as editors and
+// spreadsheets save them, parses numbers and dates, and validates names.
 package input
 
 import (
@@ -23,9 +22,10 @@ func (e *EncodingError) Error() string { return fmt.Sprintf("line %d: %s", e.Lin
 
 const byteOrderMark = "\uFEFF"
 
-// Decode returns the text of a file as UTF-8 with LF line endings and no byte
-// order mark. It accepts UTF-8 and UTF-16, and LF, CRLF and CR. Its error is an
-// *EncodingError. It does not modify data, but may return a part of it.
+// Decode returns the text of a file as UTF-8 with LF line endings and no byte order mark.
+// It accepts the encodings UTF-8 and UTF-16, and the line endings LF, CRLF and CR. Any
+// error is an *EncodingError. Decode does not modify `data`, but may return a subslice of
+// it.
 func Decode(data []byte) ([]byte, error) {
 	text, err := normalize(data)
 	if err != nil {
@@ -37,10 +37,10 @@ func Decode(data []byte) ([]byte, error) {
 	return text, nil
 }
 
-// DecodeLegacy is Decode for files that a spreadsheet may have saved: it also
-// accepts Windows-1252. That encoding cannot be told from other single-byte
-// encodings, so the caller should warn if guessed is true. A file that mixes
-// UTF-8 with another encoding is still an error.
+// DecodeLegacy is like Decode, but also accepts Windows-1252, in which spreadsheets may
+// save files. That encoding cannot be distinguished from other single-byte encodings, so
+// the caller should warn if `guessed` is true. A file that mixes UTF-8 with another
+// encoding is still an error.
 func DecodeLegacy(data []byte) (text []byte, guessed bool, err error) {
 	text, err = Decode(data)
 	if err == nil || hasMultibyteRune(data) {

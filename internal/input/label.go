@@ -26,8 +26,8 @@ func Label(key, value string) (string, string, error) {
 	return key, norm.NFC.String(Trim(value)), nil
 }
 
-// Value validates free text that is archived as JSON, which would replace
-// invalid bytes and so make different values equal.
+// Value validates free text that will be archived as JSON. JSON encoding replaces invalid
+// bytes, which would make different values equal.
 func Value(s string) error {
 	if err := limits.ValueLength.Check(int64(len(s))); err != nil {
 		return err

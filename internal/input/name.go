@@ -16,9 +16,9 @@ const MaxName = 256
 // maxQuoted is the number of characters that Quote shows.
 const maxQuoted = 60
 
-// Name validates a name and returns it in Unicode normal form C, without
-// surrounding spaces. The kind, such as "store" or "label value", begins the
-// error message. An empty name is valid: a caller that needs one checks that.
+// Name validates a name and returns it in Unicode normal form C, without surrounding
+// spaces. An error message begins with `kind`, such as "store" or "label value". An empty
+// name is valid, so a caller that requires a name must check for that.
 func Name(kind, s string) (string, error) {
 	s = Trim(s)
 	// Normalization shortens text by a small factor at most, so a huge name is
@@ -40,8 +40,8 @@ func Name(kind, s string) (string, error) {
 	return s, nil
 }
 
-// isControl includes the Unicode line separators and the characters that
-// override the direction of the text after them.
+// isControl reports whether r is a control character. This includes the Unicode line
+// separators and the characters that override the text direction.
 func isControl(r rune) bool {
 	return unicode.IsControl(r) || '\u2028' <= r && r <= '\u202E' || '\u2066' <= r && r <= '\u2069'
 }

@@ -17,8 +17,9 @@ const (
 	Comma                     // 1.234,5
 )
 
-// Observe adds the decimal mark that a number proves: 12,5 and 1.234.567 are
-// valid only with a decimal comma, whereas 12 and 1,234 prove nothing.
+// Observe adds a decimal mark to the set if the number is valid only with that mark. For
+// example, 12,5 and 1.234.567 are valid only with a decimal comma, whereas 12 and 1,234
+// are valid with either mark.
 func (d *Decimal) Observe(text string) {
 	if !strings.ContainsAny(text, ".,") {
 		return
@@ -34,9 +35,9 @@ func (d *Decimal) Observe(text string) {
 }
 
 // Number parses a finite number with either decimal mark and optional thousands
-// separators. A number that can be read both ways, such as 1.234, is an error
-// unless d is exactly one mark. The error is a predicate that follows the
-// quoted text in the caller's message.
+// separators. A number that can be read both ways, such as 1.234, is an error unless d
+// holds exactly one mark. The error's message has no subject, because the caller puts the
+// quoted text in front of it.
 func (d Decimal) Number(text string) (float64, error) {
 	point, withPoint := parseNumber(text, '.')
 	comma, withComma := parseNumber(text, ',')

@@ -1,6 +1,6 @@
-// Package limits holds the limits of size, count and nesting on what users give to
-// benchctl, and the error for exceeding one. docs/limits.md lists them all, and a test
-// keeps the two in step.
+// Package limits defines the limits on the size, count and nesting of user input, and the
+// error for exceeding a limit. docs/limits.md lists all limits, and a test checks that the
+// page matches this package.
 package limits
 
 import (
@@ -43,7 +43,8 @@ func All() []Limit { return slices.Clone(all) }
 // Int returns the maximum as an int.
 func (l Limit) Int() int { return int(l.Max) }
 
-// Duration returns the maximum of a limit in Nanoseconds.
+// Duration returns the maximum as a time.Duration, for a limit whose unit is
+// [Nanoseconds].
 func (l Limit) Duration() time.Duration { return time.Duration(l.Max) }
 
 // String formats the maximum with its unit, such as "1 MiB" or "100,000".
@@ -73,7 +74,8 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("%s is %s, which exceeds the limit of %s", e.Limit.Name, e.Limit.Unit.format(e.Got), e.Limit)
 }
 
-// format never rounds, so that a value just beyond a limit differs from the limit.
+// format formats n without rounding, so that a value just beyond a limit looks different
+// from the limit.
 func (u Unit) format(n int64) string {
 	switch {
 	case u == Count:

@@ -1,10 +1,10 @@
 package limits
 
-// Each limit has a row in docs/limits.md. Its name reads as the subject of
-// "… exceeds the limit of …".
+// Each limit has a row in docs/limits.md. A limit's name must work as the subject of the
+// sentence "… exceeds the limit of …".
 
-// Workload and experiment files. The YAML parser's time and memory grow faster than
-// nesting, fields and items do.
+// Limits on workload and experiment files. The YAML parser's time and memory use grow
+// faster than linearly with the nesting depth and the number of fields and items.
 var (
 	YAMLSize   = define("YAML file size", 1<<20, Bytes)
 	YAMLDepth  = define("YAML nesting depth", 64, Count)
@@ -12,14 +12,14 @@ var (
 	YAMLItems  = define("number of YAML list items", 10_000, Count)
 )
 
-// Text. input.Name enforces NameLength, in characters.
+// Limits on text. input.Name enforces NameLength, in characters.
 var (
 	NameLength  = define("name length", 256, Count)
 	ValueLength = define("value length", 64<<10, Bytes)
 )
 
-// Workloads. core/load exports these numbers and enforces them; the tests of cmd/benchctl
-// check that they agree.
+// Limits on workloads. core/load exports and enforces the same numbers, and the tests of
+// cmd/benchctl check that the two sets agree.
 var (
 	Version         = define("workload version", 1_000_000, Count)
 	Phases          = define("number of phases", 100, Count)
@@ -36,7 +36,8 @@ var (
 	Faults          = define("number of faults", 100, Count)
 )
 
-// Durations. Both are far enough below the 292 years of time.Duration for sums and multiples.
+// Limits on durations. Both are far below the 292-year maximum of time.Duration, so sums
+// and multiples do not overflow.
 var (
 	Duration           = define("duration", 1_000*day, Nanoseconds)
 	ExperimentDuration = define("total duration of the experiment", 36_500*day, Nanoseconds)
@@ -65,8 +66,8 @@ var (
 	ChartFileSize   = define("chart file size", 64<<20, Bytes)
 )
 
-// Imports. Size and lines count all files of one command, which are held in memory so
-// that they are validated before anything is written.
+// Limits on imports. The size and line limits apply to all files of one command together,
+// because the files are held in memory and validated before anything is written.
 var (
 	ImportSize       = define("import size", 64<<20, Bytes)
 	ImportLines      = define("number of imported lines", 200_000, Count)

@@ -1,5 +1,6 @@
-// Package planted is a store for tests of verification: the memory store with exactly one
-// acknowledged write that has no effect, and optionally with writes that time out.
+// Package planted provides a store for testing verification. It is the memory store with a
+// planted bug: exactly one acknowledged write has no effect. Optionally, some writes also
+// time out.
 package planted
 
 import (
@@ -46,13 +47,14 @@ func (d planted) Open(ctx context.Context, setup driver.Setup) (driver.Store, er
 	return store{opened, d.plan}, err
 }
 
-// plan is shared by all sessions, also those of several load generators in one process.
+// plan is shared by all sessions, even if they belong to different load generators in one
+// process.
 type plan struct {
 	mu           sync.Mutex
 	lose         string
 	at, timeouts int
 
-	writes, ofKind, numbers int // so far
+	writes, ofKind, numbers int // counts so far
 }
 
 type store struct {

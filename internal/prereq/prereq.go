@@ -1,6 +1,7 @@
-// Package prereq finds out which prerequisite of benchctl a machine lacks. A system call
-// reports "no such file or directory" for a missing /proc as for a missing interpreter, so
-// callers ask here before they blame a file or directory of the user's.
+// Package prereq finds out which of benchctl's prerequisites is missing on a machine. A
+// system call reports the same "no such file or directory" for a missing /proc and for a
+// missing interpreter. Callers therefore consult this package before they blame one of the
+// user's files or directories.
 package prereq
 
 import (
@@ -56,7 +57,7 @@ func Proc() error {
 
 // Loopback returns an error if the loopback interface is down.
 func Loopback() error {
-	interfaces, _ := net.Interfaces() // without the list, nothing is known to be down
+	interfaces, _ := net.Interfaces() // if listing fails, assume that no interface is down
 	for _, i := range interfaces {
 		if i.Flags&net.FlagLoopback != 0 && i.Flags&net.FlagUp == 0 {
 			return missingf(nil, "the loopback interface is down: bring it up with `ip link set %s up`", i.Name)
@@ -65,8 +66,8 @@ func Loopback() error {
 	return nil
 }
 
-// Exec explains the error of starting the program at path. It returns err itself if no
-// prerequisite is missing.
+// Exec explains why the program at path failed to start with the error err. It returns err
+// itself if no prerequisite is missing.
 func Exec(path string, err error) error {
 	if cause := Cause(err); cause != nil {
 		return cause
@@ -89,7 +90,7 @@ func Exec(path string, err error) error {
 	return err
 }
 
-// Shell is Exec for /bin/sh, which is a prerequisite itself.
+// Shell is like [Exec] for /bin/sh, which is itself a prerequisite.
 func Shell(err error) error {
 	if cause := Cause(Exec("/bin/sh", err)); cause != nil {
 		return cause

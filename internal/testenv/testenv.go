@@ -1,9 +1,9 @@
 // Package testenv lets a test declare what it needs besides Go and a C compiler.
 //
-// A test with a requirement is skipped by go test -short, which is the tier of
-// `make test`, and on a machine that does not meet the requirement. The skip carries
-// a test attribute, from which .ci/testrun learns what to run in the next tier and
-// what to tell the user.
+// A test with a requirement is skipped in two cases: under `go test -short`, which is the
+// tier that `make test` runs, and on a machine that does not meet the requirement. The
+// skipped test gets a test attribute. .ci/testrun uses that attribute to decide what to
+// run in the next tier and what to tell the user.
 package testenv
 
 import (
@@ -13,8 +13,8 @@ import (
 	"testing"
 )
 
-// Attr is the key of the test attribute whose value is the Requirement that a test
-// was skipped for.
+// Attr is the key of a test attribute. The attribute's value is the Requirement that
+// caused the test to be skipped.
 const Attr = "needs"
 
 // Requirement names something that a test needs.
@@ -66,8 +66,8 @@ var remedies = map[Requirement]string{
 // Remedy says how to meet the requirement.
 func (r Requirement) Remedy() string { return remedies[r] }
 
-// Need skips the test in the short tier, or if check returns why this machine does not
-// meet the requirement.
+// Need skips the test under -short, or if `check` returns an error. The error explains why
+// this machine does not meet the requirement.
 func Need(t testing.TB, r Requirement, check func() error) {
 	t.Helper()
 	if testing.Short() {
@@ -85,7 +85,7 @@ func Skip(t testing.TB, r Requirement, why string) {
 	t.Skipf("needs %s: %s", r, why)
 }
 
-// NeedRoot is Need for root's privileges.
+// NeedRoot is like [Need] for a test that requires root privileges.
 func NeedRoot(t testing.TB) {
 	t.Helper()
 	Need(t, Root, func() error {
@@ -96,7 +96,8 @@ func NeedRoot(t testing.TB) {
 	})
 }
 
-// NeedFUSE is Need for mounting a FUSE filesystem in a private mount namespace.
+// NeedFUSE is like [Need] for a test that mounts a FUSE filesystem in a private mount
+// namespace.
 func NeedFUSE(t testing.TB) {
 	t.Helper()
 	Need(t, FUSE, func() error {
@@ -111,7 +112,8 @@ func NeedFUSE(t testing.TB) {
 	})
 }
 
-// NeedProgram is Need for an installed program, whose path it returns.
+// NeedProgram is like [Need] for a test that requires an installed program. It returns the
+// program's path.
 func NeedProgram(t testing.TB, r Requirement, name string) (path string) {
 	t.Helper()
 	Need(t, r, func() (err error) {
@@ -121,8 +123,8 @@ func NeedProgram(t testing.TB, r Requirement, name string) (path string) {
 	return path
 }
 
-// NeedCluster is Need for the Kubernetes cluster of .ci/kubernetes. It returns the
-// directory with the cluster's kubeconfig files.
+// NeedCluster is like [Need] for a test that requires the Kubernetes cluster of
+// .ci/kubernetes. It returns the directory with the cluster's kubeconfig files.
 func NeedCluster(t testing.TB) string {
 	t.Helper()
 	dir := os.Getenv("BENCHCTL_TEST_CLUSTER")
@@ -135,8 +137,8 @@ func NeedCluster(t testing.TB) string {
 	return dir
 }
 
-// Server returns the requirement of a store whose server must be installed, and false
-// for a store whose plugin bundles its server.
+// Server returns the requirement for a store whose server must be installed. It returns
+// false for a store whose plugin bundles the server.
 func Server(store string) (Requirement, bool) {
 	switch r := Requirement(store); r {
 	case ZooKeeper, Redis, Consul, Doozer:

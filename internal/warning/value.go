@@ -16,7 +16,8 @@ type Value struct {
 	store      func(*record.Warning)
 }
 
-// If hides the value from the message unless shown is true. The value is stored anyway.
+// If returns v, hidden from the message unless `shown` is true. A hidden value is still
+// stored.
 func (v Value) If(shown bool) Value {
 	if !shown {
 		v.text = ""
@@ -26,7 +27,7 @@ func (v Value) If(shown bool) Value {
 
 func number(name string, x float64, text string) Value {
 	return Value{name, text, func(w *record.Warning) {
-		if math.IsNaN(x) || math.IsInf(x, 0) { // JSON cannot hold them
+		if math.IsNaN(x) || math.IsInf(x, 0) { // JSON cannot represent NaN or infinity
 			return
 		}
 		if w.Numbers == nil {
@@ -55,7 +56,7 @@ func Float(name string, x float64) Value { return number(name, x, format.Number(
 // Cores is the number of available CPU cores.
 func Cores(n float64) Value { return number("cores", n, format.Cores(n)) }
 
-// Fraction is a part of 1, shown as a percentage.
+// Fraction is a number from 0 to 1 that is shown as a percentage.
 func Fraction(x float64) Value {
 	if x < 0.0995 {
 		return number("fraction", x, strconv.FormatFloat(100*x, 'f', 1, 64)+" %")
@@ -63,7 +64,7 @@ func Fraction(x float64) Value {
 	return number("fraction", x, format.Share(x))
 }
 
-// Duration is stored in nanoseconds, so its name ends in _ns.
+// Duration is a duration. It is stored in nanoseconds, so the name must end in _ns.
 func Duration(name string, d time.Duration) Value {
 	return number(name, float64(d), format.Duration(d))
 }
@@ -117,7 +118,8 @@ func render(template string, texts map[string]string) string {
 	return strings.ToValidUTF8(message, "\uFFFD")
 }
 
-// fill replaces the names in braces, and reports whether all of them had a text.
+// fill replaces each name in braces with its text, and reports whether every name had a
+// text.
 func fill(part string, texts map[string]string) (text string, complete bool) {
 	complete = true
 	for {

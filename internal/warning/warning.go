@@ -19,11 +19,11 @@ import (
 type Kind struct {
 	Code     string
 	Scope    record.Scope
-	Severity record.Severity // unless Grade raises it
+	Severity record.Severity // the default, which Grade may raise
 	Grade    Grade
-	Rank     string // the number by which the worst of several warnings is found; may be empty
-	// Template has the names of values in braces. A part in square brackets is omitted if
-	// one of its values is missing or empty.
+	Rank     string // name of the number that ranks warnings of this kind; may be empty
+	// Template is the message, with the names of values in braces. A part in square
+	// brackets is omitted if one of its values is missing or empty.
 	Template string
 
 	Meaning, Effect, Remedy string
@@ -56,7 +56,8 @@ func define(k Kind) *Kind {
 	return &k
 }
 
-// Lookup returns the kind with a code, or nil. A newer plugin or archive may use unknown codes.
+// Lookup returns the kind that has the given code, or nil. A newer plugin or archive may
+// use unknown codes.
 func Lookup(code string) *Kind { return catalogue[code] }
 
 // Codes returns all codes in alphabetical order.
@@ -80,8 +81,8 @@ func (k *Kind) New(values ...Value) record.Warning {
 	return Named("", w)
 }
 
-// Named sets the text of a warning: the name of its run, which may be empty, its place in the
-// run, and its message.
+// Named returns w with its Text set. The text consists of the run's name (which may be
+// empty), the warning's phase and load generator, and the message.
 func Named(name string, w record.Warning) record.Warning {
 	w.Text = w.Message
 	if place := Place(name, w); place != "" {
@@ -131,8 +132,8 @@ func FromText(text string) record.Warning {
 	return record.Warning{Code: Unclassified.Code, Severity: Unclassified.Severity, Scope: Unclassified.Scope, Message: text, Text: text}
 }
 
-// Join returns a warning for each text: its structured form if details has one, and otherwise
-// an Unclassified one.
+// Join returns a warning for each text. It uses the matching entry of `details` if there
+// is one, and otherwise creates an [Unclassified] warning.
 func Join(texts []string, details []record.Warning) []record.Warning {
 	var all []record.Warning
 	for _, text := range texts {
@@ -145,8 +146,8 @@ func Join(texts []string, details []record.Warning) []record.Warning {
 	return all
 }
 
-// Add appends warnings to both lists of a run, unless it has them already. It does not write
-// to the old lists, which runs may share.
+// Add appends warnings to a run's Warnings and WarningDetails, and skips any that the run
+// already has. It does not modify the old slices, which several runs may share.
 func Add(r *record.Run, warnings ...record.Warning) {
 	r.Warnings, r.WarningDetails = slices.Clip(r.Warnings), slices.Clip(r.WarningDetails)
 	for _, w := range warnings {
@@ -163,13 +164,15 @@ func OfRun(r *record.Run) []record.Warning {
 	return all
 }
 
-// Weight orders severities: it is higher for a more severe one, and 0 for an unknown one.
+// Weight orders severities. A more severe warning has a higher weight, and an unknown
+// severity has weight 0.
 func Weight(s record.Severity) int {
 	return 1 + slices.Index([]record.Severity{note, caution, invalid}, s)
 }
 
-// Compare is positive if a is worse than b: more severe or, with the same code, greater in
-// the number that ranks the code.
+// Compare returns a positive number if warning a is worse than warning b. A warning is
+// worse if it is more severe or, for warnings with the same code, if the number named by
+// Kind.Rank is greater.
 func Compare(a, b record.Warning) int {
 	order := Weight(a.Severity) - Weight(b.Severity)
 	if k := Lookup(a.Code); order == 0 && k != nil && a.Code == b.Code {
@@ -178,8 +181,9 @@ func Compare(a, b record.Warning) int {
 	return order
 }
 
-// Group is the same for warnings that can be shown as one: they differ only in their numbers,
-// their Detail and their place. Unclassified warnings must have the same message.
+// Group returns a key that is equal for warnings that can be shown as one. Such warnings
+// differ only in their numbers, their [Detail] and their [Place]. Unclassified warnings
+// are grouped only if they have the same message.
 func Group(w record.Warning) string {
 	if w.Code == Unclassified.Code {
 		return w.Code + "\x00" + w.Message

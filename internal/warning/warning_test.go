@@ -62,8 +62,8 @@ func TestJoinKeepsTextsWithoutDetails(t *testing.T) {
 	}
 }
 
-// TestProducersMatchTheCatalogue reads the source: every call of New must pass the values that
-// its kind's template, rank and grade name, and every kind must be used.
+// TestProducersMatchTheCatalogue checks the source code. Every call of New must pass all
+// values that the kind's template, rank and grade refer to, and every kind must be used.
 func TestProducersMatchTheCatalogue(t *testing.T) {
 	kinds, used := map[string]*Kind{}, map[*Kind]bool{Unclassified: true}
 	definition := regexp.MustCompile(`(\w+) = define\(Kind\{\s+Code: "([a-z-]+)"`)

@@ -15,14 +15,15 @@ var printable = []string{
 	"$", "$HOME", "$(echo x)",
 }
 
-// hidden are control characters, invisible characters and invalid UTF-8. They omit NUL,
-// which no argument of a command can hold.
+// hidden lists control characters, invisible characters and invalid UTF-8. It omits NUL,
+// which cannot occur in a command-line argument.
 var hidden = []string{"\n", "\r", "\t", "\x1b[31m", "\x7f", "\u0085", "\u00a0", "\u2028", "\u202e", "\xe9", "\xe8", "\xff", "\xf0\x9f"}
 
 // Printable returns n different names of printable UTF-8, without spaces at their ends.
 func Printable(seed uint64, n int) []string { return names(seed, n, printable, strings.TrimSpace) }
 
-// Any returns n different names, such as an archive of an earlier release may hold.
+// Any returns n different names that may contain any bytes, like the names in an archive
+// of an earlier release.
 func Any(seed uint64, n int) []string {
 	return names(seed, n, slices.Concat(printable, hidden), strings.Clone)
 }

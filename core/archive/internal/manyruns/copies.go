@@ -43,8 +43,8 @@ func writeCopies(ctx context.Context, path string, rng *rand.Rand, originals []o
 	return tx.Commit()
 }
 
-// plan creates the temporary table copies. It has a row for each new run, with the values
-// that differ from the original.
+// plan creates the temporary table `copies`. The table has a row for each new run, with
+// the values that differ from the original.
 func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original, runs int) error {
 	_, err := tx.ExecContext(ctx, `
 		create temp table begun (id integer primary key, uid text, load integer, created_at text);

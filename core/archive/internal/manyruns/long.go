@@ -19,7 +19,8 @@ const (
 	longMedian  = 150 * time.Microsecond
 )
 
-// writeLong writes a run with the settings of like and the given number of samples.
+// writeLong writes a run with the given number of samples and the same settings as the run
+// `like`.
 func writeLong(ctx context.Context, path string, rng *rand.Rand, like original, samples int) (err error) {
 	into, err := archive.Open(ctx, path)
 	if err != nil {
@@ -61,8 +62,8 @@ func writeLong(ctx context.Context, path string, rng *rand.Rand, like original, 
 	return w.Finish(ctx, record.Complete, "")
 }
 
-// drawn fills samples with random operations of one thread, starting at time at, and
-// returns the end time of the last. The store is slower during every tenth second.
+// drawn fills a slice with random samples of one thread, starting at time `at`, and
+// returns the end time of the last sample. The store is slower during every tenth second.
 func drawn(rng *rand.Rand, samples []sample.Sample, at int64) int64 {
 	for i := range samples {
 		s := sample.Sample{Op: sample.OpGet, Intended: at + 200, Start: at + 200}

@@ -176,8 +176,8 @@ func writeOriginal(ctx context.Context, into *archive.Archive, rng *rand.Rand, r
 	return w.ID(), w.Finish(ctx, record.Complete, "")
 }
 
-// writePhase writes the operations of all threads and returns the end time of the last.
-// Latency grows with the number of threads and nodes.
+// writePhase writes the operations of all threads and returns the end time of the last
+// operation. Latency grows with the number of threads and nodes.
 func writePhase(w *archive.RunWriter, rng *rand.Rand, r record.Run, s store, number int, p stage, at time.Duration) (time.Duration, error) {
 	if err := w.PhaseStarted(number, at); err != nil {
 		return 0, err

@@ -68,8 +68,8 @@ var decoders = sync.Pool{New: func() any { return sample.NewDecoder() }}
 func benchctlDecode(data unsafe.Pointer, size C.int, out *C.benchctl_sample, count C.int) *C.char {
 	d := decoders.Get().(*sample.Decoder)
 	defer decoders.Put(d)
-	// The capacity is exactly count, so a larger chunk is decoded into Go memory instead
-	// of overflowing out.
+	// The capacity is exactly `count`, so a larger chunk is decoded into Go memory instead
+	// of overflowing the C buffer.
 	room := unsafe.Slice((*sample.Sample)(unsafe.Pointer(out)), int(count))
 	samples, err := d.Decode(room[:0], unsafe.Slice((*byte)(data), int(size)))
 	if err != nil {
