@@ -1,6 +1,6 @@
-// Package clock estimates the offset between another process's monotonic clock and the
-// local one by probing it. The bounds hold for any network delay in either direction, as
-// long as the clocks drift apart by no more than Drift.
+// Package clock probes another process's monotonic clock to find lower and upper bounds on
+// its offset from the local clock. The bounds hold for any network delay in either
+// direction, as long as the clocks drift apart by no more than [Drift].
 package clock
 
 import (
@@ -41,7 +41,7 @@ type Interval struct{ Least, Most time.Duration }
 // Middle returns the midpoint, which is the best estimate of the offset.
 func (i Interval) Middle() time.Duration { return i.Least + (i.Most-i.Least)/2 }
 
-// Off returns the maximum error of using from as the offset.
+// Off returns the maximum error that results from taking the value `from` as the offset.
 func (i Interval) Off(from time.Duration) time.Duration { return max(i.Most-from, from-i.Least) }
 
 // Possible reports whether the interval is non-empty. An empty interval means that a clock
@@ -65,8 +65,9 @@ func (c *Comparison) RoundTrip() time.Duration {
 	return slices.MinFunc(c.probes, func(a, b Probe) int { return cmp.Compare(a.RoundTrip(), b.RoundTrip()) }).RoundTrip()
 }
 
-// At bounds the offset at a local time. It intersects the bounds of all probes, each
-// widened by the drift possible between the probe and that time.
+// At returns the bounds on the offset at a given local time. It widens each probe's bounds
+// by the drift possible between that probe and the given time, and then intersects them
+// all.
 func (c *Comparison) At(now time.Duration) Interval {
 	i := unknown
 	for _, p := range c.probes {
@@ -77,7 +78,8 @@ func (c *Comparison) At(now time.Duration) Interval {
 	return i
 }
 
-// Within returns bounds that hold for the whole period between from and to.
+// Within returns bounds that hold for the whole period between the local times `from` and
+// `to`.
 func (c *Comparison) Within(from, to time.Duration) Interval {
 	before, at := from, c.At(from)
 	all := at

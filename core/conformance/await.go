@@ -28,7 +28,7 @@ func (t *trial) until(ctx context.Context, what string, s *client.Session, await
 	return w
 }
 
-// present and absent are the two kinds of await call.
+// The variables `present` and `absent` are the two kinds of await call.
 var (
 	present = (*client.Session).AwaitPresent
 	absent  = (*client.Session).AwaitAbsent
@@ -104,8 +104,9 @@ func awaitMany(t *trial) (string, string) {
 	return waits, fmt.Sprintf("%d concurrent sessions", sessions)
 }
 
-// awaitRecreated checks that a wait notices a key that is absent only briefly. It deletes
-// and recreates the key several times, because it cannot know when the wait became active.
+// awaitRecreated checks that a wait notices a key that is absent only briefly. The case
+// deletes and recreates the key several times, because it cannot know when the wait became
+// active.
 func awaitRecreated(t *trial) (string, string) {
 	s, other, key := t.session(), t.session(), t.key("a")
 	t.must("create", other.Create(t.ctx, key, nil))

@@ -10,8 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// testCase checks one requirement on drivers. run returns a summary of the proven
-// behaviour, worded the same for all drivers, and details of what it tried.
+// testCase checks one requirement on drivers. Its function `run` returns two texts: a
+// summary of the proven behaviour, worded the same for all drivers, and details of what
+// was tested.
 type testCase struct {
 	name     string
 	function Function

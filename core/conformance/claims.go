@@ -35,8 +35,8 @@ func (c claims) has(capability driver.Capability) bool { return c.description.Ha
 
 func (c claims) reads() driver.Consistency { return c.guarantees.Reads }
 
-// late reports whether reads may be stale and the driver has no sync operation to make
-// them current.
+// late reports whether reads may be stale and the driver has no sync operation to bring
+// them up to date.
 func (c claims) late() bool { return c.reads() != driver.Linearizable && !c.has(driver.CapabilitySync) }
 
 // back reports whether a session's reads may be non-monotonic.
@@ -47,8 +47,8 @@ func (c claims) back() bool {
 // coalesces reports whether a watch may skip changes that happen in quick succession.
 func (c claims) coalesces() bool { return c.guarantees.WatchCoalesces }
 
-// The largest value (in bytes) and transaction (in keys) that a driver must accept. The
-// defaults apply if it declares no limit.
+// The largest value (in bytes) and the largest transaction (in keys) that a driver must
+// accept. The defaults apply if the driver declares no limit.
 
 func (c claims) largestValue() int       { return cmp.Or(c.guarantees.LargestValue, 1<<20) }
 func (c claims) largestTransaction() int { return cmp.Or(c.guarantees.LargestTransaction, 100) }
@@ -99,8 +99,8 @@ func has(capability driver.Capability) func(claims) bool {
 // knowsClean reports whether the plugin supports the CLEAN verb.
 func knowsClean(c claims) bool { return !c.description.Legacy() }
 
-// abandons reports whether abandoning a session can be tested. Its effect is visible only
-// through ephemeral keys.
+// abandons reports whether abandoning a session can be tested. The effect of abandoning is
+// visible only through ephemeral keys.
 func abandons(c claims) bool {
 	return c.has(driver.CapabilityAbandon) && c.can(sample.OpCreateEphemeral)
 }

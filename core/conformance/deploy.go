@@ -28,14 +28,14 @@ type NodeEvent = node.Event
 // deployWithin is the deployment timeout. It allows for a busy machine.
 const deployWithin = 3 * time.Minute
 
-// Deploy deploys a driver's store in dir, calling the driver in this process, and passes
-// node events to report. If check is not nil, it can inspect the nodes before they start.
-// If disks is true, the nodes' data directories support simulated power loss (see
-// node.Deployment).
+// Deploy deploys a driver's store in dir, calling the driver in this process. It passes
+// node events to the callback `report`. The optional callback `check` can inspect the
+// nodes before they start. If `disks` is true, the nodes' data directories support
+// simulated power loss (see node.Deployment).
 //
 // Unset fields of setup default to the driver's options, one node, linearizable reads and
-// a 5 s timeout. If setup has endpoints or the driver cannot deploy, Deploy only fills in
-// these defaults.
+// a 5 s timeout. If setup has endpoints or the driver cannot deploy, Deploy does nothing
+// but fill in these defaults.
 func Deploy(ctx context.Context, dir string, d driver.Driver, setup driver.Setup, check func([]driver.Node) error, report func(NodeEvent), disks bool) (*Deployment, error) {
 	setup, err := fill(d, setup)
 	if err != nil {

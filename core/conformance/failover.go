@@ -15,19 +15,23 @@ import (
 const (
 	failoverTimeout = time.Second      // operation timeout in this case
 	failoverWithin  = 30 * time.Second // time allowed for a session to recover
-	// failoverTimeouts is one more than the policy allows, for a slow machine.
+	// failoverTimeouts is the number of timeouts tolerated during a failover. It is one
+	// more than the reconnect policy allows, in case the machine is slow.
 	failoverTimeouts = 2
-	// failoverValue is a value size that distinguishes writes from keepalives.
+	// failoverValue is the size of the written values. It is large enough for a proxy to
+	// tell writes from keepalives.
 	failoverValue = 2000
 
-	// With driver.ReconnectPause these attempts take 0.4 s for each endpoint. A client that
-	// backs off, or sleeps for a second after each round, does not make them in time.
+	// A client must make attemptsPerEndpoint connection attempts within attemptsWithin.
+	// With driver.ReconnectPause, the attempts take 0.4 s for each endpoint. A client that
+	// backs off, or sleeps for a second after each round, is too slow.
 	attemptsPerEndpoint = 20
 	attemptsWithin      = 10 * time.Second
 )
 
-// failsOver reports whether the reconnect policy can be tested. Drivers that predate the
-// policy declare no failure detection. A proxy's address does not match a certificate.
+// failsOver reports whether the reconnect policy can be tested. The test skips drivers
+// that declare no failure detection, because they predate the policy. It also skips TLS
+// setups, because a proxy's address would not match the server's certificate.
 func failsOver(c claims) bool {
 	config, err := c.setup.TLS()
 	unproxied := func(endpoint string) bool {
@@ -46,8 +50,9 @@ type proxied struct {
 	value   []byte
 }
 
-// failover tests the policy of driver.ReconnectPause. The nodes stay healthy, so that the
-// case shows the driver's behaviour and not the store's election.
+// failover tests the reconnect policy described at driver.ReconnectPause. Only the proxies
+// fail and the nodes stay healthy, so that the case tests the driver's behaviour and not
+// the store's leader election.
 func failover(t *trial) (string, string) {
 	p := &proxied{trial: t, value: make([]byte, min(failoverValue, t.claims.largestValue()))}
 	_, _ = rand.Read(p.value) // never fails; random bytes do not compress
@@ -72,7 +77,8 @@ func failover(t *trial) (string, string) {
 		panic(notOffered("the driver does not write through several endpoints"))
 	}
 
-	// An ephemeral key survives only if the session timeout outlasts the silence.
+	// An ephemeral key survives only if the session timeout is longer than the time for
+	// which the node is unresponsive.
 	sessionTimeout, known, _ := t.claims.sessionTimeout()
 	ephemeral := t.claims.can(sample.OpCreateEphemeral) && known && sessionTimeout >= 5*failoverTimeout
 	if ephemeral {
@@ -119,8 +125,8 @@ func (p *proxied) setAll(state proxyState) {
 	}
 }
 
-// write writes until it succeeds, and returns the number of timeouts. It gives up as soon
-// as there are more than the given number.
+// write retries a write until it succeeds, and returns the number of timeouts. It gives up
+// as soon as there are more than `most` timeouts.
 func (p *proxied) write(s *client.Session, most int, after string) (timeouts int) {
 	for deadline := time.Now().Add(failoverWithin); timeouts <= most; time.Sleep(pauseLeast) {
 		err := s.Set(p.ctx, p.key("a"), p.value)
@@ -136,7 +142,8 @@ func (p *proxied) write(s *client.Session, most int, after string) (timeouts int
 	return timeouts
 }
 
-// anyTimeouts means no limit: this many timeouts take longer than failoverWithin.
+// anyTimeouts effectively means no limit, because failoverWithin passes before this many
+// timeouts can occur.
 const anyTimeouts = int(failoverWithin/failoverTimeout) + 1
 
 // nodeOf returns the proxy that carries a session's writes, or nil if none does.
@@ -157,8 +164,8 @@ func (p *proxied) nodeOf(s *client.Session) *proxy {
 	return node
 }
 
-// leaves puts the proxy of the session's node into state and fails the case unless the
-// session moves to another node.
+// leaves puts the proxy of the session's node into the given state, and fails the case
+// unless the session moves to another node.
 func (p *proxied) leaves(s *client.Session, state proxyState, what string) {
 	node := p.nodeOf(s)
 	if node == nil {
@@ -173,7 +180,7 @@ func (p *proxied) leaves(s *client.Session, state proxyState, what string) {
 	}
 }
 
-// keepsTrying fails if a session backs off while no node accepts it.
+// keepsTrying fails the case if a session backs off while no node accepts its connections.
 func (p *proxied) keepsTrying(s *client.Session) {
 	attempts := func() (n int) {
 		for _, proxy := range p.proxies {

@@ -24,8 +24,8 @@ func (s *wholeSession) CreateEphemeralSequential(ctx context.Context, prefix, va
 	return s.number(ctx, prefix, value, s, "gives an ephemeral number twice")
 }
 
-// number creates a sequential key. If the driver has the fault twice, it reuses a number
-// after the first 30.
+// number creates a sequential key. If the driver has the deliberate bug called `twice`, it
+// reuses a sequence number after the first 30 keys.
 func (s *wholeSession) number(ctx context.Context, prefix, value []byte, owner *wholeSession, twice fault) (string, error) {
 	state, broken, unlock := s.on()
 	number := state.numbers[string(prefix)]
@@ -89,8 +89,8 @@ func (s *wholeSession) SetAll(_ context.Context, keys, values [][]byte) error {
 	return nil
 }
 
-// letRead releases the lock until others have read the given number of times, for at most
-// a second. The caller must hold the lock.
+// letRead releases the lock until other sessions have made the given number of reads, or a
+// second has passed. The caller must hold the lock.
 func (s *state) letRead(times int) {
 	until := s.reads + times
 	for end := time.Now().Add(time.Second); s.reads < until && time.Now().Before(end); {

@@ -136,7 +136,8 @@ type wholeSession struct {
 	abandoned bool
 }
 
-// on locks the state and returns it with the fault and an unlock function.
+// on locks the state. It returns the state, the driver's deliberate bug and an unlock
+// function.
 func (s *wholeSession) on() (*state, fault, func()) {
 	state := s.store.state
 	state.mu.Lock()

@@ -83,8 +83,9 @@ func (h *history) latest() string {
 // stepsMost is the maximum number of operations shown for a failure.
 const stepsMost = 20
 
-// of returns the most recent operations that affect a key: operations on the key or on a
-// prefix of it, and session closes. An empty key matches all operations.
+// of returns the most recent operations that affect a key. These are the operations on the
+// key or on a prefix of it, and the closing of sessions. An empty key matches all
+// operations.
 func (h *history) of(key string) []client.Operation {
 	var some []client.Operation
 	for _, o := range h.all() {

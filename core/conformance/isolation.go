@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// sound is the summary that the Conduct cases report.
+// sound is the summary that the cases of the [Conduct] function report.
 const sound = "sound"
 
 // isolation checks that concurrent sessions do not interfere with each other.

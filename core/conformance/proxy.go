@@ -122,8 +122,8 @@ func (p *proxy) drop(conn net.Conn) {
 	_ = conn.Close() // it may be closed already
 }
 
-// set changes the state. Leaving the silent state also closes the connections, because
-// their streams have gaps.
+// set changes the proxy's state. Leaving the silent state also closes the connections,
+// because some of their data was discarded.
 func (p *proxy) set(state proxyState) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

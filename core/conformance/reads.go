@@ -13,7 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// syncs checks that after a sync, a session sees all writes acknowledged before it.
+// syncs checks that after a sync, a session sees all writes that were acknowledged before
+// the sync.
 func syncs(t *trial) (string, string) {
 	const sessions, rounds = 3, 12
 	writer, readers := t.session(), t.sessions(sessions)
@@ -102,9 +103,9 @@ func sequential(t *trial) (string, string) {
 }
 
 // ascends checks that reads are monotonic across keys. One session writes an increasing
-// counter to all keys while the others read, until there are enough reads and writes.
-// Reads come in bursts because back-to-back reads best expose reordering. Pauses between
-// bursts limit the number of reads when writes are slow.
+// counter to all keys while the other sessions read, until there are enough reads and
+// writes. Reads come in bursts, because back-to-back reads are the most likely to expose
+// reordering. Pauses between bursts limit the number of reads when writes are slow.
 func (t *trial) ascends(readers int, keys [][]byte, write func(writer *client.Session, count string)) (reads, writes int64) {
 	const leastReads, leastWrites, burst = 400, 60, 4
 	all := t.sessions(1 + readers)

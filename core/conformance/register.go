@@ -14,8 +14,8 @@ import (
 )
 
 // A register models a key that is either absent or holds a value. Porcupine checks whether
-// a register's history is linearizable: whether some order of the operations, each taking
-// effect between its start and end, explains all results.
+// a register's history is linearizable. That requires an order of the operations that
+// explains all results, with each operation taking effect between its start and its end.
 
 // access is an operation on a register.
 type access struct {
@@ -35,8 +35,8 @@ func (a access) wrote() string {
 	return string(a.Values[0])
 }
 
-// step applies the operation to a value ("" for an absent key). It returns the new value
-// and whether the recorded result is consistent with the old one.
+// step applies the operation to a value ("" for an absent key). It returns the new value,
+// and whether the operation's recorded result is consistent with the old value.
 func (a access) step(value string) (next string, explained bool) {
 	status := sample.OK
 	next = value
@@ -53,7 +53,8 @@ func (a access) step(value string) (next string, explained bool) {
 	return next, driver.Classify(a.Err) == status
 }
 
-// register returns the model of a key whose initial value is one of starts.
+// register returns the model of a key whose initial value is any of the values in
+// `starts`.
 func register(starts []any) porcupine.Model {
 	model := porcupine.NondeterministicModel{
 		Init: func() []any { return starts },
@@ -111,10 +112,11 @@ func decide(operations []client.Operation, within time.Duration) *failure {
 	return nil
 }
 
-// shortest reduces a non-linearizable history to a small counterexample. It cuts the
-// history after the first result that no order explains, starts it as late as possible for
-// any initial value, and drops unneeded operations. It also returns the possible initial
-// values.
+// shortest reduces a non-linearizable history to a small counterexample. First it cuts the
+// history off after the first result that no order of operations explains. Then it moves
+// the beginning as late as it can while the history stays non-linearizable for every
+// initial value. Finally it drops unneeded operations. It also returns the possible
+// initial values.
 func shortest(accesses []access) (part []access, starts []any) {
 	slices.SortFunc(accesses, func(a, b access) int { return a.From.Compare(b.From) })
 	starts = []any{""}
@@ -164,7 +166,8 @@ func between(accesses []access, from, to time.Time) []access {
 	return some
 }
 
-// withWriters returns the operations in some, plus the writes whose values they read.
+// withWriters returns the operations in `some`, plus the writes that produced the values
+// read by those operations.
 func withWriters(some, all []access) []client.Operation {
 	var shown []client.Operation
 	for _, a := range all {

@@ -35,7 +35,8 @@ func (n *numbers) next(key string) {
 	n.last, n.digits = number, len(digits)
 }
 
-// sequence creates more than ten keys, so that unpadded numbers would change width.
+// sequence creates more than ten keys, so that it detects sequence numbers that are not
+// padded to a fixed width.
 func sequence(t *trial) (string, string) {
 	const keys = 12
 	all := t.sessions(3)

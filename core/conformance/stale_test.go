@@ -56,8 +56,8 @@ type lateSession struct {
 	seen  time.Time // time of the state that was last read
 }
 
-// Sync hides the embedded method with another signature, so that lateSession is not a
-// driver.Syncer.
+// Sync shadows the embedded Sync method with a different signature, so that lateSession
+// does not implement driver.Syncer.
 func (s *lateSession) Sync() {}
 
 func (s *lateSession) Get(ctx context.Context, key []byte) ([]byte, error) {

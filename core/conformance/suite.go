@@ -30,7 +30,7 @@ type Verdict string
 const (
 	Passed  Verdict = "passed"
 	Failed  Verdict = "failed"
-	Lacking Verdict = "lacking" // the plugin does not support the function
+	Lacking Verdict = "lacking" // the plugin does not support the tested feature
 )
 
 // Result is the result of one case.
@@ -89,8 +89,9 @@ func Begin(ctx context.Context, subject Subject) (*Suite, error) {
 	return &Suite{subject, claims}, err
 }
 
-// Check runs the named cases, or all cases if names is empty. It calls report as each case
-// ends; report may call Draw on the result. Results are returned in suite order.
+// Check runs the named cases, or all cases if `names` is empty. As each case ends, Check
+// calls the function `report`, which may call Draw on the result. Results are returned in
+// suite order.
 func (s *Suite) Check(ctx context.Context, names []string, report func(*Result)) ([]Result, error) {
 	var reporting sync.Mutex
 	all := map[string]Result{}
@@ -113,8 +114,9 @@ func (s *Suite) Check(ctx context.Context, names []string, report func(*Result))
 	return results, ctx.Err()
 }
 
-// Each calls try for the named cases, or for all cases if names is empty. Cases that load
-// the store run first, one at a time. Cases that mostly wait then run concurrently.
+// Each calls the function `try` for the named cases, or for all cases if `names` is empty.
+// Cases that put load on the store run first, one at a time. Cases that mostly wait then
+// run concurrently.
 func Each(names []string, try func(name string)) {
 	var waiting sync.WaitGroup
 	defer waiting.Wait()
@@ -161,8 +163,8 @@ func Violations(results []Result) []Result {
 	return failed
 }
 
-// Proven summarizes the results for a function. It returns "" if no case of that function
-// ran.
+// Proven summarizes the results for one store feature. It returns "" if no case for that
+// feature ran.
 func Proven(results []Result, function Function) string {
 	var parts []string
 	tried := false

@@ -98,7 +98,8 @@ func transactionContended(t *trial) (string, string) {
 	return "all or none", fmt.Sprintf("%d rounds of %d concurrent transactions on the same keys", rounds, writers)
 }
 
-// alike fails the case unless all keys have the same value and it starts with begins.
+// alike fails the case unless all keys have the same value and that value starts with the
+// prefix `begins`.
 func (t *trial) alike(s *client.Session, keys [][]byte, begins string) {
 	t.look(s, func() (string, string) {
 		var first []byte

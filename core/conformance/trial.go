@@ -34,8 +34,8 @@ type failure struct {
 	starts []any    // possible initial values of the key
 }
 
-// notOffered is the panic value that ends a case that does not apply to the driver. It
-// holds the reason.
+// notOffered is the panic value that ends a case when the case does not apply to the
+// driver. It holds the reason.
 type notOffered string
 
 // failf fails the case, and shows the recent operations on the most recently used key.
@@ -93,8 +93,8 @@ func (t *trial) sessions(n int) []*client.Session {
 	return all
 }
 
-// together runs act concurrently for all sessions. If any call fails, the case fails after
-// all calls have returned.
+// together calls the function `act` concurrently for all sessions. If any call fails, the
+// case fails after all calls have returned.
 func (t *trial) together(all []*client.Session, act func(i int, s *client.Session)) {
 	found := make([]*failure, len(all))
 	var group sync.WaitGroup
@@ -119,14 +119,15 @@ func (t *trial) together(all []*client.Session, act func(i int, s *client.Sessio
 	}
 }
 
-// Timing for reading back writes. Only the functions below deal with a setup's read
-// consistency: a session may need to sync first, or its reads may be stale for an unknown
-// time. Stale reads are retried until they return the expected result.
+// These constants set the timing for reading back writes. The functions below are the only
+// ones that deal with a setup's read consistency: a session may need to sync first, or its
+// reads may be stale for an unknown time. Stale reads are retried until they return the
+// expected result.
 
 const (
 	lateWithin = 30 * time.Second     // time allowed for stale reads to catch up
 	settles    = time.Second          // age of a write after which reads are assumed to see it
-	pauseLeast = 5 * time.Millisecond // first pause between retries, which back off
+	pauseLeast = 5 * time.Millisecond // first pause between retries; later pauses are longer
 	pauseMost  = 500 * time.Millisecond
 )
 
@@ -154,8 +155,8 @@ func (t *trial) sync(s *client.Session) {
 	t.history.sees(s, writes)
 }
 
-// look fails the case if see reports a problem with a key. It retries while reads may be
-// stale.
+// look fails the case if the function `see` reports a problem with a key. It retries while
+// reads may be stale.
 func (t *trial) look(s *client.Session, see func() (key, wrong string)) {
 	t.sync(s)
 	began := time.Now()
@@ -173,8 +174,8 @@ func (t *trial) look(s *client.Session, see func() (key, wrong string)) {
 	}
 }
 
-// reads fails the case unless key has the value want. after names the preceding step for
-// the message.
+// reads fails the case unless the key has the value `want`. The argument `after` names the
+// preceding step in the failure message.
 func (t *trial) reads(s *client.Session, key []byte, want, after string) {
 	t.look(s, func() (string, string) {
 		got, err := s.Get(t.ctx, key)
@@ -190,8 +191,8 @@ func (t *trial) reads(s *client.Session, key []byte, want, after string) {
 	})
 }
 
-// lacks fails the case unless key is absent. after names the preceding step for the
-// message.
+// lacks fails the case unless the key is absent. The argument `after` names the preceding
+// step in the failure message.
 func (t *trial) lacks(s *client.Session, key []byte, after string) {
 	t.look(s, func() (string, string) {
 		got, err := s.Get(t.ctx, key)
@@ -205,8 +206,8 @@ func (t *trial) lacks(s *client.Session, key []byte, after string) {
 	})
 }
 
-// lists fails the case unless listing prefix returns exactly want, in ascending order.
-// after names the preceding step for the message.
+// lists fails the case unless listing the prefix returns exactly the keys in `want`, in
+// ascending order. The argument `after` names the preceding step in the failure message.
 func (t *trial) lists(s *client.Session, prefix []byte, want []string, after string) {
 	want = slices.Sorted(slices.Values(want))
 	t.look(s, func() (string, string) {

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// eventWithin is the timeout for an event. After a silence of quiet, no more events are
-// expected.
+// eventWithin is the timeout for an event. Once no event has arrived for the duration
+// `quiet`, no more events are expected.
 const (
 	eventWithin = 30 * time.Second
 	quiet       = 300 * time.Millisecond
@@ -152,7 +152,8 @@ func (t *trial) notMore(made, seen []driver.WatchEvent, missed int) {
 // same reports whether two events have the same type and key.
 func same(a, b driver.WatchEvent) bool { return a.Type == b.Type && a.Key == b.Key }
 
-// gather collects events until enough returns true and the watch has gone quiet.
+// gather collects events until the function `enough` returns true and no more events
+// arrive.
 func (t *trial) gather(events <-chan driver.WatchEvent, enough func(seen []driver.WatchEvent, missed int) bool) (seen []driver.WatchEvent, missed int) {
 	timeLimit := eventWithin
 	for {

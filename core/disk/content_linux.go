@@ -22,10 +22,10 @@ type content struct {
 	held    *atomic.Int64 // bytes of undo data, shared by all files
 
 	mu sync.Mutex // held while changing or syncing the file
-	// The durable size. It is valid only while changed is set.
+	// size is the file's durable size. It is valid only while the field `changed` is true.
 	size  int64
-	pages map[int64][]byte // durable data of dirty pages below size, by offset; nil means zeros
-	lost  map[int64][]byte // the same for pages dropped by a failed fsync
+	pages map[int64][]byte // durable data of dirty pages within the durable size, by offset; nil means zeros
+	lost  map[int64][]byte // durable data of pages dropped by a failed fsync, by offset
 }
 
 // open opens the file at path unless it is already open.
@@ -105,8 +105,8 @@ func (c *content) read(at, size int64) ([]byte, error) {
 	return bytes.Clone(old), nil
 }
 
-// appended returns the offsets of the pages that are dirty because the file grew to
-// length, except pages that already have undo data.
+// appended returns the offsets of the pages that are dirty because the file grew to the
+// given length. It omits pages that already have undo data.
 func (c *content) appended(length int64) (pages []int64) {
 	if length <= c.size {
 		return nil

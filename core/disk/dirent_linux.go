@@ -9,8 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// add creates a directory entry and journals how to undo it. first is true for a new inode
-// and false for a hard link.
+// add creates a directory entry and records in the journal how to undo it. The argument
+// `first` is true for a new inode and false for a hard link.
 func (v *volume) add(in *fuse.InHeader, name string, out *fuse.EntryOut, first bool, create func(parent int) error) (*node, error) {
 	v.power.RLock()
 	defer v.power.RUnlock()
@@ -49,8 +49,8 @@ func (v *volume) add(in *fuse.InHeader, name string, out *fuse.EntryOut, first b
 	return n, nil
 }
 
-// removeAll removes an entry recursively, including any files created in it without going
-// through the disk.
+// removeAll removes an entry recursively, including any files that were created directly
+// in the underlying directory.
 func removeAll(parent *node, name string) error {
 	return os.RemoveAll(parent.path() + "/" + name)
 }

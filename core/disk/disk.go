@@ -60,8 +60,8 @@ type Loss struct {
 // Survival is a policy for choosing the unsynced writes that survive a power loss.
 type Survival string
 
-// The survival policies. The directory changes that survive are always a prefix of those
-// made.
+// The survival policies. Under every policy, directory changes survive in order: if a
+// change survives, so do all earlier ones.
 const (
 	Nothing  Survival = ""      // worst case: only synced data survives
 	InOrder  Survival = "order" // a random prefix of each file's dirty pages
@@ -84,7 +84,7 @@ type Cost struct {
 // Counters holds a disk's statistics since it was mounted.
 type Counters struct {
 	Fsyncs   int64         // successful fsyncs
-	Fsyncing time.Duration // time that the real disk spent on them
+	Fsyncing time.Duration // time that the real disk spent on those fsyncs
 	Writes   int64         // successful writes
 	Written  int64         // bytes written
 	Failed   int64         // requests failed or delayed by a fault

@@ -20,7 +20,7 @@ import (
 // faults holds a disk's active faults.
 type faults struct {
 	mu  sync.Mutex
-	now atomic.Pointer[activeFaults] // nil if there are none, which keeps that path cheap
+	now atomic.Pointer[activeFaults] // nil if no fault is active, which keeps fault-free I/O cheap
 }
 
 // activeFaults is a set of active faults that are healed together.
@@ -54,9 +54,9 @@ func (f *faults) heal() {
 	}
 }
 
-// begin applies the active faults to a request and returns its error, or 0. EINTR means
-// that the caller was killed or the disk lost power in the meantime. begin read-locks
-// v.power, which blocks power loss until the caller unlocks it.
+// begin applies the active faults to a request and returns the request's error, or 0.
+// EINTR means that the caller was killed or the disk lost power in the meantime. It also
+// read-locks v.power, which blocks a power loss until the caller unlocks v.power.
 func (v *volume) begin(what Request, n *node, cancel <-chan struct{}, pid uint32) syscall.Errno {
 	losses := v.losses.Load()
 	errno := v.applyFaults(what, n, cancel, pid)
@@ -111,8 +111,8 @@ func (v *volume) concerns(pattern string, n *node) bool {
 const killedEvery = 20 * time.Millisecond
 
 // wait delays or blocks a request as the fault specifies, and returns false if the caller
-// was killed. Other signals do not interrupt it, because programs do not expect EINTR from
-// disk I/O.
+// was killed. Other signals do not interrupt the wait, because programs do not expect
+// EINTR from disk I/O.
 func (f Fault) wait(healed, cancel <-chan struct{}, pid uint32) bool {
 	if f.Delay == 0 && !f.Hang {
 		return true
@@ -130,7 +130,7 @@ func (f Fault) wait(healed, cancel <-chan struct{}, pid uint32) bool {
 			return true
 		case <-over:
 			return true
-		case <-cancel: // the caller got a signal; FUSE reports only the first, so poll from now on
+		case <-cancel: // the caller got a signal; FUSE reports only the first signal, so poll from now on
 			ticker := time.NewTicker(killedEvery)
 			defer ticker.Stop()
 			cancel, look = nil, ticker.C

@@ -30,7 +30,8 @@ func check(t testing.TB, errs ...error) {
 	}
 }
 
-// steps performs steps in the syntax of rules and returns the last step's error.
+// steps performs steps written in the syntax of the [rules] table, and returns the last
+// step's error.
 func steps(t *testing.T, dir, all string) (last error) {
 	t.Helper()
 	for step := range strings.SplitSeq(all, ", ") {
@@ -66,7 +67,8 @@ func TestInjectedErrors(t *testing.T) {
 	}
 }
 
-// After a failed fsync the next one succeeds, but the data of the failed one is lost.
+// After a failed fsync, the next fsync succeeds, but the data that the failed fsync should
+// have written is lost.
 func TestFailedFsyncLosesDirtyPages(t *testing.T) {
 	for _, c := range []struct{ do, left string }{
 		{"write a new", "a=old"},

@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// mostHeld is the limit on undo data, in bytes. Above it, a write also syncs its file, as
-// the kernel does when there are too many dirty pages.
+// mostHeld is the limit on undo data, in bytes. Above this limit, a write also syncs its
+// file, as the kernel does when there are too many dirty pages.
 var mostHeld int64 = 1 << 30
 
 // Open opens a file.
@@ -43,7 +43,7 @@ func (v *volume) close(n *node) {
 }
 
 // Flush returns ENOSYS, so that the kernel stops calling it on each close. Closing a file
-// guarantees no durability.
+// does not make it durable.
 func (v *volume) Flush(<-chan struct{}, *fuse.FlushIn) fuse.Status { return fuse.ENOSYS }
 
 // Read returns the file's current data, synced or not.
@@ -148,8 +148,8 @@ func (v *volume) Fallocate(_ <-chan struct{}, in *fuse.FallocateIn) fuse.Status 
 	return fuse.ToStatus(unix.Fallocate(int(c.fd.Load()), in.Mode, from, to-from))
 }
 
-// Fsync makes a file durable, together with all directory changes up to the last one that
-// involved it.
+// Fsync makes a file durable, together with all directory changes up to the last change
+// that involved the file.
 func (v *volume) Fsync(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status {
 	n := v.node(in.NodeId)
 	errno := v.begin(Fsync, n, cancel, in.Pid)

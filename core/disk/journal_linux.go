@@ -46,14 +46,14 @@ func (t *tally) of(ino uint64) int {
 	return t.links[ino]
 }
 
-// mostPending is the limit on unsynced directory changes. Above it, the older half is
-// committed without an fsync, as when a filesystem's journal is full.
+// mostPending is the limit on unsynced directory changes. Above this limit, the older half
+// of the changes is committed without an fsync, as when a filesystem's journal is full.
 var mostPending = 1 << 16
 
 // change is an atomic directory change.
 type change struct {
 	undo   func() error
-	settle func()   // frees the resources that undo needs; may be nil
+	settle func()   // frees the resources kept for undoing the change; may be nil
 	about  []uint64 // inodes involved
 	makes  uint64   // inode created, or 0
 	frees  int64    // bytes freed
@@ -82,7 +82,7 @@ func (j *journal) about(ino uint64) mark {
 	return j.marks[ino]
 }
 
-// reached marks all changes with a sequence number below upto as durable.
+// reached marks all changes with a sequence number below `upto` as durable.
 func (j *journal) reached(upto uint64) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -105,7 +105,7 @@ func (j *journal) settle(upto uint64) {
 	}
 }
 
-// undo reverts changes, newest first, until only left changes remain.
+// undo reverts changes, newest first, until the number of remaining changes is `left`.
 func (j *journal) undo(left int) (undone int, err error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -154,7 +154,7 @@ func (j *journal) remove(parent *node, name string, ino uint64, directory bool) 
 		if directory {
 			flags = unix.AT_REMOVEDIR
 		}
-		_ = unix.Unlinkat(j.removed, kept, flags) // leftovers go when the data directory is removed
+		_ = unix.Unlinkat(j.removed, kept, flags) // leftovers are deleted with the data directory
 	}
 	return undo, settle, nil
 }

@@ -12,8 +12,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// cost measures the disk's overhead. It uses a child process, because this process could
-// not serve the disk while blocked on it.
+// cost measures the disk's overhead. A child process does the I/O, because this process
+// could not serve the disk while blocked on its own request.
 func (v *volume) cost(directory string) (c Cost, err error) {
 	fd, err := unix.FcntlInt(uintptr(v.below), unix.F_DUPFD_CLOEXEC, 0) // closed by below.Close
 	if err != nil {

@@ -12,7 +12,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tryRules runs the rules on a real filesystem and prints the files that survive each.
+// tryRules runs the rules on a real filesystem and prints the files that survive under
+// each rule.
 func tryRules(kind, dir string) error {
 	image, copied := filepath.Join(dir, "image"), filepath.Join(dir, "copy")
 	mounted, after := filepath.Join(dir, "real"), filepath.Join(dir, "after")

@@ -13,8 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// others lists the rules for which a real filesystem behaves differently, mapping the
-// steps to the surviving files. ext4 and XFS never keep less than the simulated disk.
+// others lists, for each real filesystem, the rules under which it differs from the
+// simulated disk. Each entry maps a rule's steps to the surviving files. ext4 and XFS
+// never keep less data than the simulated disk.
 var others = map[string]map[string]string{
 	"ext4": {
 		"write t new, rename t a, fsync .":  "a=new", // auto_da_alloc flushes a file that replaces another

@@ -52,7 +52,8 @@ func begin(t testing.TB, disks ...Options) (s *Server, inside string) {
 	return s, fmt.Sprintf("/proc/%d/root", s.cmd.Process.Pid)
 }
 
-// rules specifies what survives a power loss. The files in before are already durable.
+// rules specifies what survives a power loss. The files in the field `before` are already
+// durable.
 var rules = []struct {
 	rule   string
 	before string
@@ -150,7 +151,7 @@ func TestStateAfterPowerLoss(t *testing.T) {
 	}
 }
 
-// put creates files and directories from the format that read returns.
+// put creates files and directories from a listing in the format that [read] returns.
 func put(dir, all string) error {
 	for file := range strings.FieldsSeq(all) {
 		name, content, isFile := strings.Cut(file, "=")

@@ -14,9 +14,9 @@ import (
 
 const service = "Disk"
 
-// Main runs the disk server and exits if this process was started by Start or Command.
-// Otherwise it returns immediately. A program that serves disks must call it first in
-// main.
+// Main runs the disk server and then exits, if this process was started by [Start] or
+// [Command]. Otherwise it returns immediately. A program that serves disks must call Main
+// at the start of its main function.
 func Main() {
 	if filepath.Base(os.Args[0]) != ProcessName {
 		return
@@ -49,7 +49,7 @@ func serveAt(address string) error {
 	return serve(conn, conn)
 }
 
-// serve handles RPC requests until in is closed.
+// serve handles RPC requests until the reader `in` is closed.
 func serve(in io.Reader, out io.WriteCloser) error {
 	unix.Umask(0) // the kernel has already applied the caller's umask
 	c := &control{volumes: map[string]*volume{}}

@@ -31,9 +31,9 @@ type Server struct {
 	foreign bool   // the server has its own user namespace
 }
 
-// Start starts program as a server for the given disks. The program's main function must
-// call Main. An empty program means the current executable. Users other than root need
-// unprivileged user namespaces.
+// Start starts the given program as a server for the disks. The program's main function
+// must call [Main]. An empty program means the current executable. Users other than root
+// need unprivileged user namespaces.
 func Start(program string, disks ...Options) (*Server, error) {
 	cmd := exec.Command(cmp.Or(program, "/proc/self/exe"))
 	cmd.Args, cmd.Stderr = []string{ProcessName}, os.Stderr
@@ -54,20 +54,21 @@ func Start(program string, disks ...Options) (*Server, error) {
 		return nil, fmt.Errorf("create a mount namespace for disk faults: %w%s", err, s.advice(err))
 	}
 	s.pid, s.client = cmd.Process.Pid, rpc.NewClient(pipes{out, in})
-	s.wait = func() { _ = cmd.Wait() } // a killed server takes its disks with it, so the error does not matter
+	s.wait = func() { _ = cmd.Wait() } // the disks disappear with a killed server, so the error does not matter
 	return s, s.mount(disks)
 }
 
-// Command returns a command line that starts a server, for callers that start it
-// themselves, for example on a host in a network namespace. program must be named
-// ProcessName and call Main. The server accepts one client on the Unix socket at address.
+// Command returns a command line that starts a server. It is for callers that start the
+// server themselves, for example on a host in a network namespace. The program must be
+// named [ProcessName] and call [Main]. The server accepts one client on the Unix socket at
+// the given address.
 func Command(program, address string) []string {
 	return []string{"unshare", "--mount", program, address}
 }
 
-// Join mounts disks on a server started with Command. conn is a connection to the server,
-// pid is its process ID on its host, and wait must block until it exits. The disks are for
-// processes on the same host.
+// Join mounts disks on a server started with [Command]. `conn` is a connection to the
+// server, `pid` is the server's process ID on its host, and `wait` must block until the
+// server exits. Only processes on the same host can use the disks.
 func Join(conn io.ReadWriteCloser, pid int, wait func(), disks ...Options) (*Server, error) {
 	s := &Server{pid: pid, client: rpc.NewClient(conn), wait: wait}
 	return s, s.mount(disks)
@@ -120,8 +121,8 @@ func (s *Server) Close() error {
 // Inside wraps a command so that it runs in the disks' mount namespace, with folder as its
 // working directory. The wrapper execs the command, so the process ID stays the same.
 func (s *Server) Inside(directory string, command ...string) []string {
-	// Change directory after entering: nsenter's own working directory is underneath the
-	// mount.
+	// Change directory after entering the namespace, because nsenter's own working
+	// directory is hidden underneath the mount.
 	enter := []string{"nsenter", "--target", strconv.Itoa(s.pid), "--mount", "--", "/bin/sh", "-c", `cd -- "$0" && exec "$@"`, directory}
 	if s.foreign {
 		enter = []string{"/bin/sh", "-c", enterAsUser, directory, strconv.Itoa(s.pid)}
@@ -129,9 +130,9 @@ func (s *Server) Inside(directory string, command ...string) []string {
 	return append(enter, command...)
 }
 
-// enterAsUser also enters the user namespace. Links to another process's open files, such
-// as the link to a plugin's binary, cannot be followed from inside, so the script opens
-// the program first.
+// enterAsUser is a script that enters the server's user namespace as well as its mount
+// namespace. From inside, links to another process's open files cannot be followed, such
+// as the link to a plugin's binary. The script therefore opens the program first.
 const enterAsUser = `folder=$0 server=$1 program=$2
 shift 2
 case $(readlink -- "$program") in /proc/*) exec 9<"$program"; program=/proc/self/fd/9;; esac
@@ -165,7 +166,7 @@ func (d *Disk) tell(method string, o Order, answer any) error {
 // Inject adds a fault to the disk's active faults.
 func (d *Disk) Inject(f Fault) error { return d.tell("Inject", Order{Fault: f}, &struct{}{}) }
 
-// Fill limits the disk's free space to room bytes.
+// Fill limits the disk's free space to the given number of bytes.
 func (d *Disk) Fill(room int64) error { return d.tell("Fill", Order{Room: room}, &struct{}{}) }
 
 // Heal removes all faults and the space limit. Blocked requests continue.
@@ -174,8 +175,8 @@ func (d *Disk) Heal() error { return d.tell("Heal", Order{}, &struct{}{}) }
 // Sync makes all changes durable, as the kernel's writeback does after about 30 seconds.
 func (d *Disk) Sync() error { return d.tell("Sync", Order{}, &struct{}{}) }
 
-// PowerLoss undoes unsynced changes. The disk must not be in use: first kill its processes
-// and wait for them to exit.
+// PowerLoss undoes unsynced changes. The disk must not be in use: first kill the processes
+// that use it and wait for them to exit.
 func (d *Disk) PowerLoss(l Loss) (lost Lost, err error) {
 	return lost, d.tell("PowerLoss", Order{Loss: l}, &lost)
 }

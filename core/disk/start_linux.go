@@ -10,8 +10,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// attributes returns process attributes for a new mount namespace. Without CAP_SYS_ADMIN
-// it adds a user namespace with the same user and group IDs, and foreign is true.
+// attributes returns process attributes for a new mount namespace. Without CAP_SYS_ADMIN,
+// it adds a user namespace with the same user and group IDs, and the result `foreign` is
+// true.
 func attributes() (a *syscall.SysProcAttr, foreign bool, err error) {
 	device, err := os.OpenFile("/dev/fuse", os.O_RDWR, 0)
 	switch {

@@ -15,8 +15,9 @@ import (
 
 // volume is the FUSE filesystem that implements a disk.
 //
-// It never resolves paths. It keeps a descriptor for every file and directory that the
-// kernel knows, so neither renames nor its own mount over the directory get in the way.
+// It never resolves paths. Instead it keeps a descriptor for every file and directory
+// known to the kernel, so it is not affected by renames or by its own mount over the
+// directory.
 type volume struct {
 	fuse.RawFileSystem // returns ENOSYS for unimplemented operations
 	server             *fuse.Server
@@ -233,7 +234,7 @@ func (v *volume) SetAttr(_ <-chan struct{}, in *fuse.SetAttrIn, out *fuse.AttrOu
 	}
 	uid, changesUID := in.GetUID()
 	gid, changesGID := in.GetGID()
-	if changesUID || changesGID { // an ID that does not change is -1
+	if changesUID || changesGID { // an unchanged ID is passed as -1
 		if err := unix.Fchownat(n.fd, "", int(int32(uid)), int(int32(gid)), unix.AT_EMPTY_PATH); err != nil {
 			return fuse.ToStatus(err)
 		}

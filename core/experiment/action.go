@@ -16,7 +16,7 @@ import (
 
 // faultTarget is the store that a run injects faults into.
 type faultTarget struct {
-	cluster Cluster      // nil for an external cluster, which only supports maintenance operations
+	cluster Cluster      // nil for an external cluster, which supports only maintenance operations
 	setup   driver.Setup // includes the endpoints
 	plugin  Loader
 	links   *links // network between the nodes and the load generator; nil unless emulated
@@ -34,25 +34,26 @@ func (v faultTarget) names() []string {
 	return names
 }
 
-// runs reports whether a node is running. External nodes are assumed to be.
+// runs reports whether a node is running. External nodes are assumed to be running.
 func (v faultTarget) runs(name string) bool {
 	return v.cluster == nil || slices.Contains(v.cluster.Running(), name)
 }
 
 // faultHandler is the handler of a fault action.
 type faultHandler struct {
-	// do injects the fault. It returns the affected nodes and a function that removes the
-	// fault and waits until they are ready again. end is nil if the action has already
-	// finished.
+	// do injects the fault. It returns the affected nodes and a function, `end`, that
+	// removes the fault and waits until the nodes are ready again. That function is nil if
+	// the action has already finished.
 	do func(ctx context.Context, v faultTarget, f load.Fault, nodes []string) (affected []string, end func(context.Context) error, err error)
-	// away is set if the nodes are down, or may go down, during the fault.
+	// takesDown is set if the nodes are down, or may go down, during the fault.
 	takesDown bool
-	// operator marks a maintenance operation, which the driver performs if it has the
-	// capability of the same name. It also works on external clusters, unless away is set.
+	// operator marks a maintenance operation. The driver performs the operation if it has
+	// the capability with the action's name. Maintenance operations also work on external
+	// clusters, unless takesDown is set.
 	operator bool
 	// lacks returns why the fault cannot be injected into a node and how to fix that, or
-	// "" if it can. If lacks is set, nodes inside the plugin are always rejected. If it is
-	// nil, all nodes are accepted.
+	// "" if it can. If this field is set, nodes that run inside the plugin are always
+	// rejected. If it is nil, all nodes are accepted.
 	lacks func(n driver.Node) string
 }
 
@@ -85,8 +86,8 @@ var faultHandlers = map[load.Action]faultHandler{
 // inside the plugin.
 const processes = "processes"
 
-// lacksFor applies the lacks check of a handler to a node. It returns why the node is
-// unsuitable and how to fix that, or "".
+// lacksFor applies a handler's `lacks` check to a node. It returns why the node is
+// unsuitable and how to fix that, or "" if the node is suitable.
 func lacksFor(lacks func(driver.Node) string, n driver.Node, plugin protocol.Description) string {
 	switch {
 	case lacks == nil:
@@ -134,7 +135,8 @@ func lacksDisk(n driver.Node) string {
 	return ""
 }
 
-// toEach returns a handler that applies do, and later undo, to all nodes concurrently.
+// toEach returns a handler that applies the function `do` to all nodes concurrently, and
+// later applies `undo` in the same way.
 func toEach(do, undo func(Cluster, context.Context, string) error) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
 	return func(ctx context.Context, v faultTarget, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 		affected, err := all(nodes, func(name string) error { return do(v.cluster, ctx, name) })
@@ -181,7 +183,8 @@ func operate(ctx context.Context, v faultTarget, f load.Fault, nodes []string) (
 	return done, nil, err
 }
 
-// all calls do for all nodes concurrently and returns the nodes for which it succeeded.
+// all calls the function `do` for all nodes concurrently and returns the nodes for which
+// the call succeeded.
 func all(nodes []string, do func(name string) error) (done []string, err error) {
 	errs := make([]error, len(nodes))
 	var doing sync.WaitGroup

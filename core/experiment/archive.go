@@ -11,7 +11,8 @@ import (
 
 // Archive stores experiments.
 type Archive interface {
-	// Environment and Workload store records that runs refer to, without duplicates.
+	// The methods Environment and Workload store records that runs refer to. Identical
+	// records are stored once.
 	Environment(ctx context.Context, e record.Environment) (id int64, err error)
 	Workload(ctx context.Context, w record.Workload) error
 	BeginExperiment(ctx context.Context, e record.Experiment) (id int64, err error)
@@ -25,11 +26,12 @@ type RunWriter interface {
 	ID() int64
 	LoadWriter
 	NoteWriter
-	// Finish archives how the run ended; failure is empty unless it failed.
+	// Finish archives how the run ended. The argument `failure` is empty unless the run
+	// failed.
 	Finish(ctx context.Context, state record.State, failure string) error
 }
 
-// LoadWriter stores the output of a load. Times are relative to the run start (zero).
+// LoadWriter stores the output of a load. Times are relative to the run start.
 type LoadWriter interface {
 	Started(zero time.Time, storeVersion string) error
 	PhaseStarted(phase int, at time.Duration) error

@@ -15,7 +15,7 @@ import (
 )
 
 // CheckFaults rejects a run whose faults cannot be injected into the nodes of its setup.
-// It starts nothing. Each node needs the given number of ports.
+// It does not start any node. `ports` is the number of ports that each node needs.
 func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	var described []driver.Node
 	describe := func() (err error) {
@@ -68,8 +68,8 @@ func (r Run) needsDisks() bool {
 	return false
 }
 
-// impossible returns why a fault cannot be injected into a setup regardless of how its
-// nodes are provisioned, or "".
+// impossible returns why a fault cannot be injected into a setup, however the nodes are
+// provisioned. It returns "" if there is no such reason.
 func (r Run) impossible(f load.Fault, plugin protocol.Description, setup driver.Setup) string {
 	needs, _ := f.Do.Needs()
 	operator := faultHandlers[f.Do].operator
@@ -105,8 +105,8 @@ func (r Run) impossible(f load.Fault, plugin protocol.Description, setup driver.
 	return ""
 }
 
-// lacking returns why a fault cannot be injected into n, in a cluster with the given
-// number of nodes, or "".
+// lacking returns why a fault cannot be injected into node n of a cluster with the given
+// number of nodes. It returns "" if the fault can be injected.
 func lacking(f load.Fault, n driver.Node, nodes int, plugin protocol.Description) string {
 	if asks := f.To == load.ToLeader || f.To == load.ToFollower; asks && nodes > 1 && n.Leads.Address == "" {
 		return "the plugin cannot identify the leader: use the target \"any\" or a node number"
@@ -117,8 +117,8 @@ func lacking(f load.Fault, n driver.Node, nodes int, plugin protocol.Description
 	return ""
 }
 
-// LackingFaults returns the distinct fault actions of a load that the plugin does not
-// support on any setup.
+// LackingFaults returns those of a load's fault actions that the plugin cannot support on
+// any setup, without duplicates.
 func LackingFaults(l *load.Load, plugin protocol.Description) (lacks []string) {
 	for _, phase := range l.Phases {
 		for _, f := range phase.Faults {

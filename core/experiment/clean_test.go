@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// A run removes its keys from an external cluster however it ends, and reports any that it
-// cannot remove.
+// A run removes its keys from an external cluster no matter how the run ends, and reports
+// any keys that it cannot remove.
 func TestRunRemovesItsKeysFromExternalCluster(t *testing.T) {
 	const (
 		clean   = "clean /benchctl/1"

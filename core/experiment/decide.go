@@ -21,15 +21,16 @@ const MostBlocks = 40
 
 // Decider performs the interim analyses of an experiment that runs until decided.
 type Decider interface {
-	// Undecided returns the plan's pairs that the archived runs do not decide yet.
+	// Undecided returns the plan's pairs that the archived runs are not yet enough to
+	// decide.
 	Undecided(ctx context.Context, experiment int64) ([]Pair, error)
 }
 
 // Pair is two combinations of a plan to compare. A is the baseline.
 type Pair struct {
-	A, B             Run    // their runs in the first block
+	A, B             Run    // each combination's run in the first block
 	NameOfA, NameOfB string // built from the settings that differ
-	Both             string // the settings that they share
+	Both             string // the settings that A and B share
 }
 
 // ParseMargin parses a percentage within which two results count as equal, and returns it
@@ -61,7 +62,7 @@ func (s Spec) checkDecided() error {
 // ErrNoPair matches the error for a plan that has no pair to decide.
 var ErrNoPair = errors.New("no pair to compare")
 
-// maxPairs keeps the time of an interim analysis negligible.
+// maxPairs limits the number of pairs, so that an interim analysis takes negligible time.
 var maxPairs = limits.Pairs.Int()
 
 func (p *Plan) checkPairs() error {
@@ -92,7 +93,7 @@ func (p *Plan) Looks() (stats.Looks, error) {
 }
 
 // compared groups the plan's combinations by workload, parameters, threads and nodes. It
-// also returns the keys that distinguish all combinations.
+// also returns the selection keys that are needed to tell all combinations apart.
 func (p *Plan) compared() (groups [][]planned, keys []string) {
 	var first []planned
 	for _, run := range p.Runs {
@@ -118,8 +119,8 @@ func (p *Plan) compared() (groups [][]planned, keys []string) {
 	return groups, keys
 }
 
-// Pairs returns the comparisons made while the plan executes: every two combinations with
-// the same workload, parameters, threads and nodes.
+// Pairs returns the comparisons that are made while the plan executes. There is a pair for
+// any two combinations with the same workload, parameters, threads and nodes.
 func (p *Plan) Pairs() []Pair {
 	var pairs []Pair
 	groups, keys := p.compared()
@@ -164,8 +165,8 @@ func pairOf(a, b planned, keys []string) Pair {
 	return pair
 }
 
-// nameAmong names a combination by its distinguishing keys. If they are all unset, it
-// falls back to the endpoints or "default".
+// nameAmong names a combination by the keys that distinguish it from the others. If none
+// of those keys is set, the name is the endpoints or "default".
 func (p planned) nameAmong(keys, values []string) string {
 	switch name := selection.Name(keys, values); {
 	case name != "":
@@ -176,8 +177,9 @@ func (p planned) nameAmong(keys, values []string) string {
 	return "default"
 }
 
-// Needed filters runs down to those that one of the pairs needs. A paired round keeps all
-// its sides, so that all rounds of a comparison are measured under the same conditions.
+// Needed returns only the runs that at least one of the pairs needs. A paired round keeps
+// all its sides, so that all rounds of a comparison are measured under the same
+// conditions.
 func (p *Plan) Needed(runs []Run, pairs []Pair) []Run {
 	wanted := map[string]bool{}
 	for _, pair := range pairs {
@@ -192,7 +194,8 @@ type remaining struct {
 	failed []Run
 }
 
-// look runs an interim analysis and skips the runs that no undecided pair needs.
+// look runs an interim analysis, and skips all runs except those that an undecided pair
+// still needs.
 func (e *execution) look(ctx context.Context, outcome *Outcome, left *remaining) error {
 	undecided, err := e.executor.Decider.Undecided(ctx, outcome.Experiment)
 	if err != nil {

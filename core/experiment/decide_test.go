@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// fakeDecider decides a pair once it has the number of blocks given in after, which is
-// keyed by the names of the two sides.
+// fakeDecider decides a pair once the pair has the number of blocks given in the map
+// `after`. That map is keyed by the names of the two sides.
 type fakeDecider struct {
 	*world
 	plan    *Plan

@@ -79,8 +79,8 @@ func (d *deployment) close(keepData bool) error {
 	return err
 }
 
-// deployments manages an experiment's deployments. Each run gets a fresh one, unless
-// clusters are reused, in which case compatible runs share one.
+// deployments manages an experiment's deployments. Each run gets a fresh deployment. If
+// clusters are reused, compatible runs share a deployment instead.
 type deployments struct {
 	launcher Launcher
 	hosts    func(ctx context.Context, names []string) ([]host.Host, error)
@@ -152,8 +152,8 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 	return err
 }
 
-// release closes a deployment after a run, or keeps it for reuse. It is never reused after
-// a failed run.
+// release closes a deployment after a run, or keeps it for reuse. A deployment is never
+// reused after a failed run.
 func (k *deployments) release(d *deployment, r Run, failed bool) error {
 	if k.terms.ReuseClusters && !failed {
 		k.kept[r.Deployment()] = d

@@ -37,7 +37,7 @@ func TestExamplesInTheDocs(t *testing.T) {
 	}
 	examples := blocks(t, "experiments.md", "yaml")
 	runs := []int{
-		6 * ((2*3+2*1)*3*4 - 3*4 - 7*1), // minus zookeeper on 5 nodes, and one load with 50 threads on the other setups
+		6 * ((2*3+2*1)*3*4 - 3*4 - 7*1), // excluded: zookeeper on 5 nodes, and one load with 50 threads on the other setups
 		2 * 3,
 		2,
 	}

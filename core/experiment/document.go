@@ -37,8 +37,8 @@ var ErrOldPlan = errors.New("the archived plan is incomplete")
 // ErrPlan matches errors for an invalid archived plan.
 var ErrPlan = errors.New("the archived plan cannot be read")
 
-// ParsePlan reads an archived plan. archived returns the definition that was
-// archived as name@version.
+// ParsePlan reads an archived plan. The function `archived` returns the workload
+// definition that was archived as name@version.
 func ParsePlan(document []byte, archived func(ref string) (*workload.Definition, error)) (*Plan, error) {
 	if bytes.HasPrefix(bytes.TrimSpace(document), []byte("[")) {
 		return nil, ErrOldPlan

@@ -37,8 +37,8 @@ type Executor struct {
 	Watch   func(groups ...string) func() *record.Surroundings      // default: machine.Watch
 	// CountsWrites defaults to machine.CountsWrites.
 	CountsWrites func(dataDir string) bool
-	// Sample reports the resource usage of a cluster (which may be nil) and of the client
-	// processes on a host, every second until ctx is done.
+	// Sample reports resource usage every second until ctx is done. It covers a cluster
+	// (which may be nil) and the client processes on a host.
 	Sample func(ctx context.Context, zero time.Time, c Cluster, on host.Host, client []int, report func(record.NodeSecond))
 }
 
@@ -140,7 +140,7 @@ type execution struct {
 	dataDir        string
 	environment    record.Environment
 	machines       map[string]record.Environment // remote hosts, by name
-	writesAccurate bool                          // the kernel counts bytes written to the data directory accurately
+	writesAccurate bool                          // the kernel accurately counts the bytes written to the data directory
 	deployments    *deployments
 	networkCost    *network.Cost // nil until measured
 }

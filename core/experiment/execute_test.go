@@ -15,7 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// planOf returns a plan with one run of store a on three nodes, as modified by change.
+// planOf returns a plan with one run of store "a" on three nodes. The function `change`
+// can modify the spec first.
 func planOf(t *testing.T, change func(*Spec)) *Plan {
 	t.Helper()
 	s := spec(t)

@@ -41,7 +41,8 @@ type world struct {
 	sha256      string
 	load        func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error
 	machine     record.Environment
-	// The interference in every phase, and whether written bytes are counted inaccurately.
+	// These fields set the interference in every phase, and whether written bytes are
+	// counted inaccurately.
 	interference *record.Surroundings
 	foldsWrites  bool
 	external     bool        // the cluster is external

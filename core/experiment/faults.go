@@ -23,7 +23,7 @@ type faults struct {
 	writer  RunWriter
 	back    time.Duration // timeout for a node to become ready again
 	running context.Context
-	freed   func() // called when nodes that a fault took down are back or lost
+	freed   func() // called when the nodes that a fault took down have either recovered or been lost
 
 	zero time.Time // run start
 
@@ -71,7 +71,8 @@ func (f *faults) end() []record.Warning {
 	return f.warnings
 }
 
-// holds reports whether a fault has taken down nodes that it will restart.
+// holds reports whether any nodes are down because of a fault and will be restarted when
+// that fault ends.
 func (f *faults) holds() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -99,7 +100,8 @@ type due struct {
 // pick their targets in the order of definition.
 func (f *faults) follow(stage load.Stage, began time.Time) {
 	if slices.ContainsFunc(stage.Faults, load.Fault.NeedsDisk) {
-		// Otherwise a newly created store could lose its initial files.
+		// Sync the disks first. Otherwise a newly created store could lose its initial
+		// files.
 		if err := f.store.cluster.SyncDisks(); err != nil {
 			f.warn(warning.DiskSyncFailed.New(warning.Detail(err.Error())))
 		}
@@ -248,8 +250,9 @@ func (f *faults) record(r record.Fault) record.Fault {
 	return r
 }
 
-// choose picks the target nodes of a fault and marks them as faulty, or returns why there
-// are none. before is the number of earlier injections of this fault.
+// choose picks the target nodes of a fault and marks them as faulty. If no node can be
+// picked, it returns the reason. The argument `before` is the number of earlier injections
+// of this fault.
 func (f *faults) choose(fault load.Fault, names []string, leader string, order []int, before int) (nodes []string, why string) {
 	if fault.To == "" {
 		return nil, ""
@@ -319,7 +322,8 @@ func sleepUntil(ctx context.Context, moment time.Time) bool {
 	}
 }
 
-// Faults describes the run's faults for display, one line per phase that has any.
+// Faults describes the run's faults for display, with one line for each phase that has
+// faults.
 func (r Run) Faults() []string {
 	var lines []string
 	for _, phase := range r.load.Phases {

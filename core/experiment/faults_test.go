@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// withFaults returns a workload with a ten-second phase with the given faults, followed by
-// a one-second phase without.
+// withFaults returns a workload with two phases: ten seconds with the given faults, and
+// then one second without faults.
 func withFaults(t *testing.T, faults string) *workload.Definition {
 	t.Helper()
 	d, err := workload.Parse("w.yaml", []byte("name: w\nversion: 1\nsummary: s\nsource: t\nkeys: {space: thread}\nvalues: {size: 1}\nphases:\n"+
@@ -196,7 +196,8 @@ func (c *fakeCluster) elect(name string, after time.Duration) {
 	})
 }
 
-// Every store gets the same targets within a repeat, and different ones in another repeat.
+// Within a repeat, every store gets the same fault targets. Another repeat gets different
+// targets.
 func TestSeedDeterminesFaultTargets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)

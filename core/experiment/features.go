@@ -13,8 +13,9 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// CheckFeatures rejects a run that needs a protocol feature that its plugin does not
-// implement. It starts nothing. Each node needs the given number of ports.
+// CheckFeatures rejects a run if the run's plugin does not implement a protocol feature
+// that the run needs. It does not start any node. `ports` is the number of ports that each
+// node needs.
 func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	refuse := func(feature string) error {
 		return &Refused{fmt.Sprintf("plugin %s does not support %s: rebuild it with the current SDK", r.Store, feature)}

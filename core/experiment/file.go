@@ -48,8 +48,8 @@ func IsFile(source []byte) bool {
 	return found
 }
 
-// ParseFile parses an experiment file. Every error is a *workload.Error that names path.
-// find resolves a workload name or file to its definition.
+// ParseFile parses an experiment file. Every error is a *workload.Error that includes the
+// file's path. The function `find` resolves a workload name or file to its definition.
 func ParseFile(path string, source []byte, find func(ref string) (*workload.Definition, error)) (Spec, error) {
 	p := &reading{
 		File: &yamlfile.File{Path: path, Holds: "an experiment", Begins: "name: and workloads:"},
@@ -343,7 +343,7 @@ func (p *reading) workload(item yamlfile.Entry) Workload {
 		}
 	}
 	p.swept += choices(w.Params)
-	if err := checkRunCount(p.swept); err != nil { // check first: binding allocates for every combination
+	if err := checkRunCount(p.swept); err != nil { // check the count first, because binding allocates memory for every combination
 		p.Fail(item.At, "%v", err)
 	}
 	if _, err := w.bind(); err != nil {

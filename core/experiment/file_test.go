@@ -89,8 +89,10 @@ func TestParseFileReadsAllFields(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// etcd: (2 durable on 3 nodes + 1 unnamed) × 2 threads + loose with 2 heartbeats × 1
-	// thread. raftembed: (4 + 1) × 2 + 1. Each has 4 loads and 2 repeats.
+	// For etcd, the setup "durable" on 3 nodes has 2 combinations and the unnamed setup
+	// has 1, each with 2 thread counts. The setup "loose" adds 2 heartbeats with 1 thread
+	// count. For raftembed, the same sum is (4 + 1) × 2 + 1. Every combination has 4 loads
+	// and 2 repeats.
 	if want := ((3*2 + 2) + (5*2 + 1)) * 4 * 2; len(plan.Runs) != want {
 		t.Errorf("%d runs, want %d", len(plan.Runs), want)
 	}

@@ -44,8 +44,9 @@ func (t Terms) checkDivided(r Run) error {
 	return r.CheckGenerators(len(t.Hosts))
 }
 
-// CheckGenerators rejects a run with fewer threads than its n load generators. n can
-// exceed the number of host names in the plan, because several pods share one name.
+// CheckGenerators rejects a run that has fewer threads than load generators. The number of
+// load generators, n, can exceed the number of host names in the plan, because several
+// pods share one name.
 func (r Run) CheckGenerators(n int) error {
 	if r.Threads < n {
 		return hint.With(hint.FewerHosts, errkind.Errorf(ErrHosts, "%s cannot be divided among %d load generators", count(r.Threads, "thread"), n))
@@ -53,8 +54,9 @@ func (r Run) CheckGenerators(n int) error {
 	return nil
 }
 
-// CheckReach rejects a run whose store some load generator cannot reach, because it runs
-// inside another load generator or listens on another machine's loopback interface.
+// CheckReach rejects a run if any load generator cannot reach the store. That happens if
+// the store runs inside another load generator, or listens on another machine's loopback
+// interface.
 func (p *Plan) CheckReach(r Run, g driver.Guarantees) error {
 	refuse := func(format string, args ...any) error {
 		return errkind.Errorf(ErrHosts, "%w", &Refused{fmt.Sprintf(format, args...)})
@@ -115,7 +117,8 @@ func eachOf(name string, hosts []host.Host) []string {
 	return names
 }
 
-// addHere adds a load generator on this machine. The first is the deployment's plugin.
+// addHere adds a load generator on this machine. The first local load generator is the
+// deployment's main plugin.
 func (k *deployments) addHere(ctx context.Context, d *deployment, r Run) (err error) {
 	g := loadGenerator{Plugin: d.plugin, host: Local, on: host.This, own: true}
 	if slices.ContainsFunc(d.generators, func(other loadGenerator) bool { return other.own }) {
@@ -139,7 +142,8 @@ func (d *deployment) closeGenerators() error {
 	return errors.Join(errs...)
 }
 
-// execute runs the load on one load generator, or on several and merges their output.
+// execute runs the load on the load generators. If there are several, it merges their
+// output.
 func (r *running) execute(ctx context.Context, request protocol.RunRequest, into protocol.Sink) error {
 	d := r.deployment
 	if r.side != nil {

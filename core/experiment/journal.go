@@ -8,8 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// journal archives the node events of a run, with times relative to the run start. Earlier
-// events are buffered until the start is known, and get negative times.
+// journal archives the node events of a run, with times relative to the run start. Events
+// that occur before the start are buffered until the start time is known, and get negative
+// times.
 type journal struct {
 	mu    sync.Mutex
 	into  NoteWriter

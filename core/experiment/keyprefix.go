@@ -42,7 +42,8 @@ func ParseKeyPrefix(text string) (string, error) {
 	return prefix, nil
 }
 
-// checkKeyPrefix rejects an invalid prefix, and one that makes the keys of a run too deep.
+// checkKeyPrefix rejects a prefix that is invalid or that gives a run's keys too many
+// parts.
 func (t Terms) checkKeyPrefix(runs []Run) error {
 	if t.KeyPrefix == "" {
 		return nil
@@ -62,8 +63,9 @@ func (t Terms) checkKeyPrefix(runs []Run) error {
 	return nil
 }
 
-// keyPrefix returns the prefix of a run's keys. On an external cluster it includes the
-// time, because a run with the same number in another archive may have left keys there.
+// keyPrefix returns the prefix of a run's keys. On an external cluster the prefix includes
+// the current time, because a run with the same number in another archive may have left
+// keys on that cluster.
 func keyPrefix(setup driver.Setup, run int64) string {
 	if setup.External {
 		return fmt.Sprintf("%s/%d-%x", setup.Root(), run, time.Now().Unix())

@@ -110,8 +110,9 @@ type severed struct {
 	direction load.Way
 }
 
-// sever returns the groups that a fault on the befallen nodes separates. The targets can
-// still reach each other, unless the fault targets all nodes, which isolates each one.
+// sever returns the groups that a fault separates, given the fault's target nodes
+// (targetNodes). The targets can still reach each other. The exception is a fault that
+// targets all nodes, which isolates every node.
 func sever(f load.Fault, targetNodes []int, nodes int) severed {
 	s := severed{nodes: targetNodes, direction: f.Way}
 	for i := range nodes {

@@ -66,8 +66,8 @@ func send(t *testing.T, l *links, datagrams int) map[network.Way]network.Traffic
 	return after
 }
 
-// silent lists the link directions on which nothing was delivered. "c" is the load
-// generator.
+// silent lists the link directions on which nothing was delivered. In the list, "c" stands
+// for the load generator.
 func silent(l *links, traffic map[network.Way]network.Traffic) string {
 	var directions []string
 	for from := range l.load() + 1 {

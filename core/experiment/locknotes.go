@@ -11,7 +11,7 @@ import (
 )
 
 // lockNotes describes whether a load's locks and elections use the store's native
-// primitive or the generic recipe, which can need twice as many writes.
+// primitive or the generic recipe. The recipe can need twice as many writes.
 func lockNotes(l *load.Load, plugin protocol.Description) []string {
 	primitives := map[sample.Op]driver.Capability{
 		sample.OpLock:     driver.CapabilityNativeLock,

@@ -31,8 +31,9 @@ func (r Run) Networked() bool { return slices.Contains(r.NodeHosts, selection.On
 // Here reports whether the nodes that benchctl starts for the run are on this machine.
 func (r Run) Here() bool { return len(r.NodeHosts) == 0 || r.Networked() }
 
-// onNetwork puts the run on an emulated network if its distance or faults need one and it
-// specifies neither node hosts nor endpoints.
+// onNetwork puts the run on an emulated network if the run's distance (round-trip time) or
+// faults need such a network. It does not do so for a run that specifies node hosts or
+// endpoints.
 func (r Run) onNetwork() Run {
 	if asks := r.Distance != "" || r.load.NeedsNetwork(); asks && len(r.NodeHosts)+len(r.Endpoints) == 0 {
 		r.NodeHosts = []string{selection.OnNetwork}
@@ -43,8 +44,8 @@ func (r Run) onNetwork() Run {
 // ErrNetwork matches errors for a setup that cannot use an emulated network.
 var ErrNetwork = errors.New("cannot use an emulated network")
 
-// checkNetwork rejects a setup that mixes the emulated network with other hosts, or sets a
-// distance for nodes that are not on it.
+// checkNetwork rejects a setup that mixes the emulated network with other hosts, or that
+// sets a distance (round-trip time) for nodes outside the emulated network.
 func (s Setup) checkNetwork() error {
 	networked := slices.Contains(s.NodeHosts, selection.OnNetwork)
 	switch {
@@ -65,8 +66,8 @@ func (s Setup) checkNetwork() error {
 	return nil
 }
 
-// launchOnNetwork creates an emulated network with one host per node and a last one for
-// the plugin, and launches the plugin there.
+// launchOnNetwork creates an emulated network with one host per node and an extra host for
+// the plugin, and launches the plugin on that last host.
 func (k *deployments) launchOnNetwork(ctx context.Context, r Run) (*deployment, error) {
 	names := make([]string, r.Nodes+1)
 	for i := range names {
@@ -107,8 +108,8 @@ func (e *execution) costOfDistance(ctx context.Context) (record.Warning, error) 
 	return warning.EmulatedNetwork.New(warning.Duration("base_ns", c.Link.RoundTrip), warning.Duration("overhead_ns", added)), nil
 }
 
-// hosts returns the hosts for the nodes: those of the emulated network if there is one,
-// otherwise those of the site.
+// hosts returns the hosts for the nodes. These are the emulated network's hosts if there
+// is such a network, and otherwise the site's hosts.
 func (d *deployment) hosts(at site) []host.Host {
 	if d.links == nil {
 		return at.hosts

@@ -10,9 +10,10 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// losses tracks nodes that exit unexpectedly during the load or are unresponsive after it.
-// The latter covers hung nodes and nodes inside the plugin, whose exit is not reported.
-// After a loss, the results describe a smaller cluster than was requested.
+// losses tracks lost nodes. A node is lost if it exits unexpectedly during the load, or is
+// unresponsive after the load. The second check finds hung nodes, and nodes inside the
+// plugin, whose exit is not reported. After a loss, the results describe a smaller cluster
+// than was requested.
 type losses struct {
 	mu     sync.Mutex
 	on     bool // the load is running
@@ -46,8 +47,8 @@ func (l *losses) phase(name string, at time.Duration) {
 	l.phases = append(l.phases, begun{name, at})
 }
 
-// add records a node's exit and returns the number of lost nodes. counts is false if the
-// load is not running or the node was already lost.
+// add records a node's exit and returns the number of lost nodes. The result `counts` is
+// false if the load is not running or the node was already lost.
 func (l *losses) add(e node.Event) (n int, counts bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -63,7 +64,7 @@ func (l *losses) known(name string) bool {
 }
 
 // silent records nodes that were unresponsive after the load, and returns the number of
-// lost nodes. counts is false if all of them were already lost.
+// lost nodes. The result `counts` is false if all the named nodes were already lost.
 func (l *losses) silent(names []string) (n int, counts bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -92,7 +93,8 @@ func (l *losses) warnings() []record.Warning {
 	return warnings
 }
 
-// phaseAt returns the phase at a time and the offset into it. Before the load, the name is empty.
+// phaseAt returns the name of the phase that was running at the given time, and the offset
+// into that phase. For a time before the load, the name is empty.
 func (l *losses) phaseAt(at time.Time) (name string, offset time.Duration) {
 	if l.zero.IsZero() || at.Before(l.zero) || len(l.phases) == 0 {
 		return "", 0

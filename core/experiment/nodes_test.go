@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// lasting returns a ten-second load that calls happens after four seconds.
+// lasting returns a ten-second load that calls the function `happens` after four seconds.
 func lasting(happens func()) func(context.Context, protocol.RunRequest, protocol.Sink) error {
 	return func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 		if err := steady(ctx, r, sink); err != nil {

@@ -9,7 +9,7 @@ import (
 
 // Observer receives the progress of an experiment for display.
 type Observer interface {
-	ExperimentStarted(experiment int64, runs []Run) // runs are those to be executed
+	ExperimentStarted(experiment int64, runs []Run) // `runs` lists the runs to be executed
 	RunStarted(run Run)
 	RunEnded(run Run, id int64, state record.State, took time.Duration, failure error)
 	Looked(runs []Run) // called after each interim analysis with the runs that remain

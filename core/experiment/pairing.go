@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
-// maxSides limits the clusters of a round. Idle clusters use memory and CPU, and every
-// further side moves the slices of two sides further apart.
+// maxSides limits the number of clusters in a round. Idle clusters use memory and CPU, and
+// each additional side increases the time between the slices of any two sides.
 var maxSides = limits.PairedSides.Int()
 
 // comparison returns a key that is equal for runs that are compared with each other.
@@ -32,7 +32,8 @@ func gather(block []Run) []Run {
 	return slices.Concat(groups...)
 }
 
-// firstRound returns the leading runs that are executed together: one, unless the plan is paired.
+// firstRound returns the leading runs that are executed together. Unless the plan is
+// paired, that is a single run.
 func (p *Plan) firstRound(runs []Run) []Run {
 	n := 1
 	for p.Paired && n < len(runs) && runs[n].Repeat == runs[0].Repeat && runs[n].comparison() == runs[0].comparison() {
@@ -41,8 +42,8 @@ func (p *Plan) firstRound(runs []Run) []Run {
 	return runs[:n]
 }
 
-// Rounds divides runs of the plan into those that are executed together. Unless the plan
-// is paired, every round has one run.
+// Rounds divides the plan's runs into rounds, which are groups of runs that are executed
+// together. Unless the plan is paired, every round has one run.
 func (p *Plan) Rounds(runs []Run) (rounds [][]Run) {
 	for len(runs) > 0 {
 		round := p.firstRound(runs)
@@ -105,7 +106,7 @@ func unsliceable(p load.Phase) string {
 	case p.Until != nil:
 		return "searches for a rate, and pauses would let the store sustain a rate that it cannot"
 	case p.Warmup:
-		return "" // it is not sliced
+		return "" // the phase is not sliced
 	case p.Rate > 0:
 		return "is an open loop, and pauses would hide the queueing that it measures"
 	case p.Think > 0:

@@ -75,8 +75,8 @@ func (r *running) placedNodes(at site) (all []*placed) {
 const roundTripsWithin = 10 * time.Second
 
 // measureRoundTrips measures the round-trip time from each process to the nodes on other
-// hosts. It probes an unused port from the nodes' port range, which other hosts can reach
-// and where the probe disturbs no node.
+// hosts. It probes an unused port in the nodes' port range, because other hosts can reach
+// that range and an unused port disturbs no node.
 func measureRoundTrips(ctx context.Context, from, nodes []*placed) {
 	ctx, cancel := context.WithTimeout(ctx, roundTripsWithin)
 	defer cancel()

@@ -29,7 +29,7 @@ type Terms struct {
 	Name    string            `json:"name,omitempty"`    // optional
 	Summary string            `json:"summary,omitempty"` // one line
 	Source  string            `json:"source,omitempty"`  // original text of the experiment file
-	Seed    uint64            `json:"seed"`              // seeds the run order; each run's seed is Seed plus its repeat
+	Seed    uint64            `json:"seed"`              // seeds the run order; each run's seed is Seed plus its repeat number
 	Labels  map[string]string `json:"labels,omitempty"`
 	Timeout time.Duration     `json:"timeout_ns"` // per operation
 	// ReadyTimeout is how long a node may take to become ready. 0 means one minute.
@@ -42,8 +42,8 @@ type Terms struct {
 	// DataDir is the directory for the nodes' data during a run. If it is empty, the
 	// system's temporary directory is used.
 	DataDir string `json:"data_dir,omitempty"`
-	// Hosts lists the load generator hosts, which divide the threads among them. If it is
-	// empty, there is one local load generator.
+	// Hosts lists the load generator hosts. The threads are divided among these hosts. If
+	// the list is empty, there is one local load generator.
 	Hosts []string `json:"hosts,omitempty"`
 	// KeepData keeps the nodes' data and logs after a run.
 	KeepData bool `json:"keep_data,omitempty"`
@@ -54,8 +54,8 @@ type Terms struct {
 	// Combinations are repeated until every pair is decided. If it is 0, all runs are
 	// executed.
 	UntilDecided float64 `json:"until_decided,omitempty"`
-	// Paired deploys the sides of each comparison together, and alternates their measured
-	// phases in short slices.
+	// Paired deploys the sides of each comparison together. The sides then take turns
+	// running their measured phases in short time slices.
 	Paired bool `json:"paired,omitempty"`
 }
 
@@ -71,7 +71,8 @@ type Spec struct {
 	Exclude   []*selection.Expression
 }
 
-// Setup describes how stores are deployed. Its lists are part of the product too.
+// Setup describes how stores are deployed. Its lists are also part of the Cartesian
+// product of a [Spec].
 type Setup struct {
 	Name      string // optional; archived as the label "setup"
 	Nodes     []int
@@ -85,7 +86,7 @@ type Setup struct {
 	Distance []time.Duration
 }
 
-// Workload is a definition with the values of its parameters to sweep.
+// Workload is a workload definition together with the parameter values to sweep.
 type Workload struct {
 	Definition *workload.Definition
 	Params     map[string][]string

@@ -24,7 +24,7 @@ type Plugin struct {
 	Setups   Preparer
 	Nodes    Provisioner
 	Loads    Loader
-	Own      *host.Program // the plugin binary, for nodes that run it; if nil, their command's path is used
+	Own      *host.Program // the plugin binary, for nodes that run it; if nil, the path in the node's command is used
 	Close    func() error  // stops the plugin process
 }
 
@@ -53,7 +53,8 @@ type Provisioner interface {
 
 // TurnTaker is a Loader that can execute paired runs.
 type TurnTaker interface {
-	// Turn lets the paired run in progress take its next step, and waits until it has.
+	// Turn lets the paired run in progress take its next step, and waits until that step
+	// is complete.
 	Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error)
 }
 

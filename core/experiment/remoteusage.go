@@ -29,7 +29,7 @@ type remoteUsage struct {
 type otherMachine struct {
 	place
 	on     host.Host
-	before chan machine.Activity // counters at the start of the phase; closed empty on failure
+	before chan machine.Activity // counters at the start of the phase; closed without a value on failure
 }
 
 // remoteUsage returns a monitor for the run's distinct remote machines. Hosts that share

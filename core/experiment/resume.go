@@ -18,12 +18,12 @@ import (
 type Earlier struct {
 	Experiment int64
 	Complete   []Completed
-	// AllowChangedPlugin accepts a plugin binary that differs from the one that the
-	// store's completed runs used. Each affected run gets a warning.
+	// AllowChangedPlugin accepts a plugin binary that differs from the binary used by the
+	// store's completed runs. Each affected run gets a warning.
 	AllowChangedPlugin bool
 }
 
-// Completed is a run that is not executed again.
+// Completed is a run that has already completed and is not executed again.
 type Completed struct {
 	Position    int // in the plan
 	Store       string
@@ -41,12 +41,12 @@ func (e Earlier) Missing(plan *Plan) []Run {
 	return plan.wholeRounds(plan.Runs, func(run Run) bool { return !complete[run.Position] })
 }
 
-// ErrChangedPlugin matches the error for a plugin binary that differs from the one that
-// completed runs used.
+// ErrChangedPlugin matches the error for a plugin binary that differs from the binary used
+// by completed runs.
 var ErrChangedPlugin = errors.New("changed plugin")
 
-// CheckPlugin compares a plugin's binary with those that the store's completed runs used.
-// A mismatch is an error, or a warning line if AllowChangedPlugin is set.
+// CheckPlugin compares a plugin's binary with the binaries used by the store's completed
+// runs. A mismatch is an error, or a warning line if AllowChangedPlugin is set.
 func (e Earlier) CheckPlugin(store string, identity Identity) (line string, err error) {
 	warnings, err := e.checkPlugin(store, identity)
 	return strings.Join(warning.Lines(warnings), "\n"), err

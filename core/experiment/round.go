@@ -18,8 +18,9 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// round is one repeat of a paired comparison: its sides are deployed together and take turns.
-// Either all of its runs are complete or none is, so a complete run was always paired.
+// round is one repeat of a paired comparison: its sides are deployed together and take
+// turns. Either all runs of a round are complete or none is, so every complete run has
+// complete counterparts.
 type round struct {
 	execution *execution
 	sides     []*side
@@ -128,7 +129,8 @@ func (r *round) load(ctx context.Context) bool {
 	return err == nil
 }
 
-// start deploys the side, and returns when it waits for its first turn or has failed.
+// start deploys the side. It returns once the side is waiting for its first turn or has
+// failed.
 func (s *side) start(ctx context.Context) {
 	alive, returned := context.WithCancel(context.Background())
 	s.alive = alive
@@ -139,7 +141,7 @@ func (s *side) start(ctx context.Context) {
 			return
 		}
 		s.failure = err
-		if !s.closing.Load() { // once closing, let the others finish: they may have violations to report
+		if !s.closing.Load() { // after the last turn, let the other sides finish: they may have violations to report
 			s.round.abort()
 		}
 	}()
@@ -199,8 +201,8 @@ func (s *side) onClock(e node.Event) node.Event {
 	return e
 }
 
-// cgroups returns the cgroups of the run's nodes, or in a paired round those of all sides.
-// Their CPU time does not count as background load.
+// cgroups returns the cgroups of the run's nodes or, in a paired round, the cgroups of all
+// sides. The CPU time of these cgroups does not count as background load.
 func (r *running) cgroups() (groups []string) {
 	runs := []*running{r}
 	if r.side != nil {
@@ -217,8 +219,9 @@ func (r *running) cgroups() (groups []string) {
 	return groups
 }
 
-// prorate scales the interference over a whole paired phase, which started at the wall
-// time began, down to the duration of the run's own slices.
+// prorate scales the interference measured over a whole paired phase down to the duration
+// of the run's own slices. The argument `began` is the wall time at which the phase
+// started.
 func prorate(s *record.Surroundings, own time.Duration, began time.Time) {
 	if s == nil {
 		return
@@ -248,7 +251,8 @@ func (p *Plan) sideNames(runs []Run) []string {
 	return names
 }
 
-// sideObserver shows the warm-up of a side. The schedule shows measured phases, of all sides together.
+// sideObserver shows only the warm-up of a side. Measured phases are shown by the
+// [schedule], for all sides together.
 type sideObserver struct {
 	RunObserver
 	name string

@@ -82,7 +82,8 @@ type planned struct {
 
 func (r Run) planned(labels map[string]string) planned { return planned{r, r.labels(labels)} }
 
-// Value returns the run's value of a key that is known before it is executed.
+// Value returns the run's value for a selection key. Only values that are known before the
+// run is executed are available.
 func (p planned) Value(key string) string {
 	switch key {
 	case "store":

@@ -64,7 +64,8 @@ func (e *execution) executeRun(ctx context.Context, experiment int64, run Run) (
 }
 
 // begin launches the run's plugin and archives the start of the run. If the plugin fails,
-// the run is still archived with the information available, and failure is set.
+// the run is still archived with the information available, and the result `failure` holds
+// the plugin's error.
 func (r *running) begin(ctx context.Context, experiment int64) (p prepared, failure, err error) {
 	r.execution.executor.Observer.Doing("launching the plugin")
 	d, replaced, err := r.execution.deployments.take(ctx, r.run)
@@ -241,7 +242,7 @@ func (r *running) hide(text string) string {
 	return strings.ReplaceAll(text, r.deployment.cluster.Secret(), "(secret)")
 }
 
-// lingering returns a context that is canceled a given time after ctx is.
+// lingering returns a context that is canceled a given time after ctx is canceled.
 func lingering(ctx context.Context, while time.Duration) (context.Context, context.CancelFunc) {
 	longer, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
@@ -288,8 +289,8 @@ func (r *running) nodeEvent(e node.Event) {
 	}
 }
 
-// exitExpected reports whether a node's exit is expected because of an active fault, which will
-// restart the node.
+// exitExpected reports whether a node's exit is expected because of an active fault. Such
+// a node is restarted when the fault ends.
 func (r *running) exitExpected(name string) bool {
 	r.mu.Lock()
 	faults := r.faults
@@ -297,7 +298,7 @@ func (r *running) exitExpected(name string) bool {
 	return faults != nil && faults.mayEnd(name)
 }
 
-// endWithoutNodes stops the load after lastFailures if no node is left.
+// endWithoutNodes stops the load after the delay lastFailures if no node is left running.
 func (r *running) endWithoutNodes() {
 	r.mu.Lock()
 	stop := r.stop
@@ -311,7 +312,8 @@ func (r *running) endWithoutNodes() {
 	}
 }
 
-// noneRuns reports whether all deployed nodes have exited and no fault will restart one.
+// noneRuns reports whether all deployed nodes have exited and none will be restarted at
+// the end of a fault.
 func (r *running) noneRuns() bool {
 	r.mu.Lock()
 	faults := r.faults

@@ -16,8 +16,9 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Shorter slices cancel more of a machine's noise. But a slice starts and ends with fewer
-// operations in flight for about one latency, so it has to last many latencies.
+// Shorter slices cancel out more of a machine's noise. However, fewer operations are in
+// flight at the start and end of a slice, for about the latency of one operation. A slice
+// must therefore be many times longer than that latency.
 const (
 	shortestSlice    = 50 * time.Millisecond
 	longestSlice     = time.Second
@@ -34,8 +35,9 @@ const (
 // SlicesEvent is the kind of event that describes the slices of a phase of a paired run.
 const SlicesEvent = "slices"
 
-// schedule gives the sides of a round their turns, one side at a time. All sides finish
-// a step before any starts the next, and the order is shuffled for every step and slice.
+// schedule gives the sides of a round their turns, one side at a time. All sides finish a
+// step before any side starts the next step. The order of the sides is shuffled for every
+// step and slice.
 type schedule struct {
 	*round
 	order *rand.Rand
@@ -98,7 +100,8 @@ type tally struct {
 	cpuSoFar float64
 }
 
-// measure executes a phase in cycles, in each of which every side has one slice of the same length.
+// measure executes a phase in cycles. In each cycle, every side gets one slice of the same
+// length.
 func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	tallies := make([]*tally, len(c.sides))
 	for i, s := range c.sides {
@@ -111,7 +114,8 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	for slices.ContainsFunc(tallies, func(t *tally) bool { return !t.over }) {
 		turn = nextSlice(slowest(tallies), turn.Slice, phase.For, granted)
 		if phase.For > 0 && slices.ContainsFunc(tallies, over) {
-			// A side has run out of keys. Further slices of the others would not be paired.
+			// A side has run out of keys. Further slices of the other sides would have no
+			// counterpart.
 			turn = protocol.Turn{Last: true}
 		}
 		granted += turn.Slice
@@ -137,10 +141,10 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	return nil
 }
 
-// nextSlice chooses the next slice from the slowest side's mean latency. length is the
-// phase's duration (0 if it is not timed) and granted is the time used so far. Slices at
-// most double, so that one early stall does not turn the rest of the phase into a few long
-// slices.
+// nextSlice chooses the length of the next slice from the slowest side's mean latency.
+// `length` is the phase's duration (0 if the phase is not timed) and `granted` is the time
+// used so far. A slice is at most twice as long as the previous slice, so that one early
+// stall does not turn the rest of the phase into a few long slices.
 func nextSlice(latency, previous, length, granted time.Duration) protocol.Turn {
 	slice := max(min(latenciesInSlice*latency, 2*previous, longestSlice), shortestSlice)
 	if left := length - granted; length > 0 && left < slice*3/2 { // avoid a very short last slice
@@ -184,7 +188,7 @@ func (t *tally) pause(ctx context.Context) {
 	}
 }
 
-// resume adds the CPU time that the side has used since pause.
+// resume adds the CPU time that the side has used since the call to [tally.pause].
 func (t *tally) resume(ctx context.Context) {
 	paused := t.paused
 	if paused.IsZero() {

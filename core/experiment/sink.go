@@ -98,7 +98,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	}
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
-	closed := p.Rate == 0 && p.Active == 0 && !p.Faulty // otherwise a rate, ramp or fault explains throughput changes
+	closed := p.Rate == 0 && p.Active == 0 && !p.Faulty // with a rate, ramp or fault, throughput is expected to change
 	if !p.Warmup && closed && s.trend.rising(at, samples) {
 		s.warn(warning.ThroughputRising.New(warning.Phase(p.Name)))
 		if err := s.writer.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + p.Name}); err != nil {
@@ -114,9 +114,9 @@ func (s *sink) Failure(phase int, f record.Failure) error {
 	return s.writer.Failure(phase, f)
 }
 
-// succeeded checks that at least one operation of a phase succeeded. If none did in a
-// measured phase, there is no result and the run fails. Steps of a rate search are exempt,
-// because the search reports them itself.
+// succeeded checks that at least one operation of a phase succeeded. If no operation of a
+// measured phase succeeded, there is no result and the run fails. Steps of a rate search
+// are exempt, because the search reports such steps itself.
 func (s *sink) succeeded(p load.Stage, samples int64) {
 	failed := int64(0)
 	for _, f := range s.failed {
@@ -156,7 +156,8 @@ func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
 	s.observer.Progress(s.stages[phase].Phase, at, ops, failures)
 }
 
-// Incident archives an incident, and shows the space that a run left in use.
+// Incident archives an incident. If the incident is about space that a run left in use, it
+// is also shown to the user.
 func (s *sink) Incident(at time.Duration, i driver.Incident) error {
 	if i.Kind == protocol.SpaceLeft {
 		s.observer.Left(fmt.Sprintf("%s: %s", s.run, i.Detail))

@@ -69,7 +69,8 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 	return s, err
 }
 
-// machineNotes groups host locations by hardware description.
+// machineNotes maps each hardware description to the names and addresses of the hosts that
+// have that hardware.
 type machineNotes map[string][]string
 
 func (m machineNotes) add(about host.About, e record.Environment) {
@@ -90,8 +91,8 @@ func (m machineNotes) of(there string) (notes []string) {
 	return notes
 }
 
-// DataHere returns the local data directory for nodes. It is the temporary directory if
-// none is configured or all nodes are remote.
+// DataHere returns the local data directory for nodes. It returns the temporary directory
+// if no data directory is configured or all nodes are remote.
 func (p *Plan) DataHere() string {
 	here := slices.ContainsFunc(p.Runs, Run.Here)
 	if !here || p.DataDir == "" {
@@ -111,8 +112,8 @@ func (s *site) warnOfMemory(on, filesystem string) {
 	}
 }
 
-// known wraps report so that written bytes are omitted unless the system counts them
-// accurately.
+// known wraps the callback `report` so that written bytes are omitted unless the system
+// counts them accurately.
 func (s *site) known(report func(record.NodeSecond)) func(record.NodeSecond) {
 	return func(second record.NodeSecond) {
 		if !s.writesAccurate {

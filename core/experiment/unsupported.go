@@ -10,14 +10,14 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Lack is an operation that a load needs and a setup cannot execute.
+// Lack is an operation that a load needs but that a setup cannot execute.
 type Lack struct {
 	What string // such as "transaction" or "set with values of 2 MiB"
 	But  string // such as "does not support it" or "accepts at most 1 MiB"
 }
 
-// roomForKey is the number of bytes that each key of a transaction counts towards
-// LargestValue.
+// roomForKey is the size in bytes that is assumed for each key when a transaction is
+// checked against LargestValue.
 const roomForKey = 250
 
 // Lacking returns the operations that a load needs and a setup does not support, each at

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Fractions of the available cores above which CPU, rather than the store, may be limiting
-// throughput.
+// These are fractions of the available cores. Above them, the CPU rather than the store
+// may be limiting throughput.
 const (
 	clientBusy  = 0.9  // used by the load generator alone
 	machineBusy = 0.95 // used by all processes of the run
@@ -55,7 +55,7 @@ func (u *usage) add(s record.NodeSecond) {
 			u.nodes += s.CPUSeconds
 		}
 		return
-	case s.Node == record.ClientNode: // count time once: other load generators cover the same seconds
+	case s.Node == record.ClientNode: // count the time only once, because other load generators cover the same seconds
 		u.seconds += s.Seconds
 	}
 	u.client += s.CPUSeconds
@@ -95,7 +95,7 @@ type sampling struct {
 	done sync.WaitGroup
 }
 
-// begin runs sample in the background until end is called.
+// begin runs the function `sample` in the background until [sampling.end] is called.
 func (s *sampling) begin(into NoteWriter, sample func(context.Context, func(record.NodeSecond))) {
 	ctx, cancel := context.WithCancel(context.Background())
 	s.stop = cancel

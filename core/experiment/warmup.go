@@ -32,7 +32,8 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	p.run.load = l
 }
 
-// fixedFor returns the total duration, in fixed, of the phases that are automatic in auto.
+// fixedFor returns the total duration of the fixed warm-up phases that replace automatic
+// ones. `auto` is the load before the replacement, and `fixed` is the load after it.
 func fixedFor(auto, fixed *load.Load) (total time.Duration) {
 	for i, phase := range auto.Phases {
 		if phase.Auto != nil {

@@ -15,8 +15,9 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// paced returns a load with one phase. rates gives the operations that it reports in equal
-// parts of the phase, and unstarted the arrivals left at its end.
+// paced returns a load with one phase. `rates` gives the number of operations that the
+// load reports in each equal part of the phase. `unstarted` is the number of arrivals left
+// at the end of the phase.
 func paced(phase int, unstarted int64, rates ...int64) func(context.Context, protocol.RunRequest, protocol.Sink) error {
 	return func(_ context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 		err := errors.Join(sink.Started(time.Now(), ""), sink.PhaseStarted(phase, 0))
@@ -202,7 +203,7 @@ func TestPhaseWithoutSuccessFailsRun(t *testing.T) {
 	}
 }
 
-// If several phases have no successful operation, the error names the first.
+// If several phases have no successful operation, the error names the first such phase.
 func TestPhasesWithoutASuccess(t *testing.T) {
 	w := newWorld(t)
 	w.load = func(_ context.Context, r protocol.RunRequest, sink protocol.Sink) error {

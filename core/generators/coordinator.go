@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	probes     = 8           // per clock, between phases
-	probeEvery = time.Second // during a phase, so that drift does not widen the bounds
+	probes     = 8           // probes per clock between phases
+	probeEvery = time.Second // probe interval during a phase, so that drift does not widen the bounds
 
 	// A phase's start is scheduled far enough ahead for every member to receive the
 	// request and wake its threads.
@@ -23,7 +23,7 @@ const (
 	startsInTrips   = 4 // round trips
 	startsInThreads = 5 * time.Microsecond
 
-	spreadMost = 0.01 // fraction of a phase above which start or stop skew triggers a warning
+	spreadMost = 0.01 // start or stop skew above this fraction of a phase triggers a warning
 )
 
 // coordinator coordinates the members through the phases.
@@ -73,7 +73,7 @@ func (c *coordinator) conduct(ctx context.Context) error {
 	return nil
 }
 
-// each calls do for all members concurrently.
+// each calls the function `do` for all members concurrently.
 func (c *coordinator) each(do func(i int, m Member) error) error {
 	var group errgroup.Group
 	for i, m := range c.Members {
@@ -96,9 +96,9 @@ func (c *coordinator) probe(ctx context.Context, times int) error {
 	})
 }
 
-// ready waits until all members are ready for a phase. The first member receives the
-// others' verification state from the previous phase and verifies the store for all of
-// them.
+// ready waits until all members are ready for a phase. The first member receives the other
+// members' verification state from the previous phase, and verifies the store on behalf of
+// all members.
 func (c *coordinator) ready(ctx context.Context, phase int) error {
 	memories := make([]protocol.Memory, len(c.Members))
 	err := c.each(func(i int, m Member) (err error) {
@@ -188,7 +188,8 @@ func (c *coordinator) end(ctx context.Context, phase, but int) error {
 	})
 }
 
-// every calls do at an interval until on is done. A call in progress is not interrupted.
+// every calls the function `do` at an interval until the context `on` is done. A call in
+// progress is not interrupted.
 func every(on context.Context, interval time.Duration, do func() error) error {
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
@@ -204,8 +205,8 @@ func every(on context.Context, interval time.Duration, do func() error) error {
 	}
 }
 
-// account updates each member's maximum timestamp error after a phase that started at
-// local time from and used the given clock offsets.
+// account updates each member's maximum timestamp error after a phase. The phase started
+// at the local time `from` and used the given clock offsets.
 func (c *coordinator) account(from time.Duration, offsets []time.Duration) {
 	now := clock.Now()
 	for i := range c.clocks {

@@ -1,8 +1,8 @@
-// Package generators distributes one load over several load generators. Each runs a subset
-// of the threads, and together they execute the same operations as a single generator
-// would. They start every phase at the same time, translated to each generator's clock,
-// and their samples are merged into one run. During a phase, the only data that they
-// exchange is the acknowledged writes that watchers need.
+// Package generators distributes one load over several load generators. Each generator
+// runs a subset of the threads, and together they execute the same operations as a single
+// generator would. The generators start every phase at the same time, translated to each
+// generator's clock, and their samples are merged into one run. During a phase, they
+// exchange only the acknowledged writes that watchers need to know about.
 package generators
 
 import (
@@ -48,9 +48,9 @@ type Clock struct {
 	RoundTrip time.Duration  // shortest round-trip time to the member so far
 }
 
-// Run executes one run like a single load generator. If ctx is cancelled, it delivers the
-// samples measured so far and returns ctx's error. If a member fails, the others are
-// stopped and the sink keeps the samples of all members.
+// Run executes one run, behaving like a single load generator. If ctx is cancelled, it
+// delivers the samples measured so far and returns ctx's error. If a member fails, the
+// other members are stopped and the sink keeps the samples of all members.
 func (l *Load) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	if why := r.Load.Undivided(); why != "" {
 		return errors.New(why)

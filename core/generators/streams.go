@@ -200,7 +200,8 @@ func (s *stream) Incident(at time.Duration, i driver.Incident) error {
 	return s.sink.Incident(at, i)
 }
 
-// Verdict forwards the verification result, which the first member computes for all.
+// Verdict forwards the verification result, which the first member computes on behalf of
+// all members.
 func (s *stream) Verdict(phase int, v record.Verdict) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

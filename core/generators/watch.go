@@ -20,9 +20,9 @@ const (
 	worthClocks = 0.1
 )
 
-// relay exchanges the writes that each member has had acknowledged since the last call, in
-// a phase with watchers. It is called twice at the end of a phase: once to collect the
-// last writes and once to deliver them.
+// relay sends each member's newly acknowledged writes to the other members, in a phase
+// with watchers. It is called twice at the end of a phase: once to collect the last writes
+// and once to deliver them.
 func (c *coordinator) relay(ctx context.Context, phase int, over bool) error {
 	replies := make([][]byte, len(c.Members))
 	err := c.each(func(i int, m Member) (err error) {

@@ -21,8 +21,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// remoteHost simulates a remote load generator whose clock is offset by ahead. Its probe
-// requests take 2*off longer than the responses, so the estimated offset is wrong by off.
+// remoteHost simulates a remote load generator whose clock offset is `ahead`. Its probe
+// requests take twice `off` longer than the responses, so the estimated offset is wrong by
+// `off`.
 type remoteHost struct {
 	generators.Generator
 	ahead, off time.Duration
@@ -164,8 +165,8 @@ var watched = &load.Load{
 	},
 }
 
-// Watchers receive the writes of all threads with plausible delays, regardless of the
-// writing load generator and its clock offset.
+// Watchers receive the writes of all threads with plausible delays, whichever load
+// generator made the write and whatever that generator's clock offset is.
 func TestWatchersAcrossGenerators(t *testing.T) {
 	for n := range 4 {
 		t.Run(fmt.Sprint(n+1), func(t *testing.T) {

@@ -43,7 +43,7 @@ type Host interface {
 type About struct {
 	Name    string // display name; empty for the local machine
 	Address string // IP address at which the cluster's other hosts reach this host
-	Here    bool   // the host shares the local CPUs and files, but maybe not the network
+	Here    bool   // the host shares the local CPUs and files, but may have its own network
 	// Made describes the kind of a temporary host created for this process, such as a pod,
 	// whose name and address will not be reused. It is empty for a permanent host.
 	Made string
@@ -53,7 +53,7 @@ type About struct {
 type Machine struct {
 	record.Environment
 	Fsync        time.Duration `json:"fsync_ns"`      // median latency of a small write and fsync in the data directory
-	CountsWrites bool          `json:"counts_writes"` // the kernel counts the bytes written there accurately
+	CountsWrites bool          `json:"counts_writes"` // the kernel accurately counts the bytes written to the data directory
 }
 
 // ErrLost matches errors from a host that is no longer reachable.
@@ -62,7 +62,7 @@ var ErrLost = errors.New("host lost")
 // Lost reports whether a host is unreachable. It blocks until the host responds or is
 // declared lost.
 func Lost(ctx context.Context, h Host) bool {
-	return errors.Is(h.CheckPorts(ctx), ErrLost) // with no ports, this is a ping
+	return errors.Is(h.CheckPorts(ctx), ErrLost) // with no ports, CheckPorts acts as a ping
 }
 
 // Files manages directories, files and programs on a host.
@@ -74,20 +74,20 @@ type Files interface {
 	// WriteFile writes a small file that only the user can read, creating parent
 	// directories as needed.
 	WriteFile(ctx context.Context, path string, content []byte) error
-	// ReadFile returns a file's data after offset from. If there are more than most bytes,
-	// it returns the last most bytes.
+	// ReadFile returns a file's data, starting at the offset `from`. If that data is
+	// longer than `most` bytes, only the last `most` bytes are returned.
 	ReadFile(ctx context.Context, path string, from int64, most int) ([]byte, error)
 	// PlaceProgram makes a local program available at path on the host. Uploads are cached
 	// by SHA-256.
 	PlaceProgram(ctx context.Context, p *Program, path string) error
 }
 
-// Folder describes a directory to create. Its name starts with "benchctl-" followed by
-// Name.
+// Folder describes a directory to create. The directory's name starts with "benchctl-"
+// followed by the Name field.
 type Folder struct {
 	In    string // parent directory
 	Name  string
-	Keep  bool     // do not remove it automatically
+	Keep  bool     // do not remove the directory automatically
 	Below []string // subdirectories to create
 }
 
@@ -105,10 +105,12 @@ type Ports interface {
 type Processes interface {
 	Start(ctx context.Context, c Command) (Process, error)
 	// Usage returns the resource usage of the given processes, including their
-	// descendants, and of the given cgroups. It omits those that no longer exist.
+	// descendants, and of the given cgroups. It omits processes and cgroups that no longer
+	// exist.
 	Usage(ctx context.Context, processes []int, groups []string) (Usage, error)
 	// Activity returns the host's cumulative CPU activity. Processes started through this
-	// host and those in the given cgroups count as the benchmark's own.
+	// host, and processes in the given cgroups, count as part of the benchmark and not as
+	// background load.
 	Activity(ctx context.Context, groups []string) (machine.Activity, error)
 }
 
@@ -132,7 +134,8 @@ type Process interface {
 	Logged() int64 // size of the log when the process started
 	// Signal sends a signal to the process group, unless the process has exited.
 	Signal(s syscall.Signal)
-	// Ended is closed once the process group is gone and Finally has run.
+	// Ended returns a channel that is closed once the process group is gone and
+	// [Command.Finally] has run.
 	Ended() <-chan struct{}
 	// How returns the exit status in the format of os.ProcessState, such as "exit status
 	// 3".

@@ -11,8 +11,9 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// janitor is a helper process that runs a cleanup command if this process exits without
-// dismissing it, for example after SIGKILL. It detects the exit as EOF on its stdin.
+// janitor is a helper process that runs a cleanup command if its parent exits without
+// dismissing it, for example after SIGKILL. The janitor detects the parent's exit as EOF
+// on stdin.
 type janitor struct {
 	stdin *os.File
 	cmd   *exec.Cmd
@@ -32,12 +33,12 @@ done
 for group in $groups; do kill -9 "-$group"; done 2>/dev/null
 exec "$@"`
 
-// removal is a script that removes directories. It repeats because dying nodes may still
-// write to them.
+// removal is a script that removes directories. It repeats the removal because dying nodes
+// may still be writing files.
 const removal = `for try in 1 2 3 4 5 6 7 8 9 10; do rm -rf -- "$@"; sleep 0.1; done`
 
-// hire starts a janitor for a command. If waits is not nil, that janitor does not start
-// its own cleanup until the new one has exited.
+// hire starts a new janitor for a command. If `waits` is not nil, the janitor `waits`
+// delays its own cleanup until the new janitor has exited.
 func hire(dir string, env, command []string, waits *janitor) (*janitor, error) {
 	stdin, input, err := os.Pipe()
 	if err != nil {
@@ -82,6 +83,6 @@ func (j *janitor) dismiss() {
 	})
 }
 
-// survivor puts a process in its own session, so that neither Ctrl-C nor a terminal hangup
-// reaches it.
+// survivor returns attributes that put a process in its own session, so that neither
+// Ctrl-C nor a terminal hangup reaches the process.
 func survivor() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setsid: true} }

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// This is the local machine, with nodes listening on the loopback interface.
+// This is the Host for the local machine. Its nodes listen on the loopback interface.
 var This = NewLocal(About{Address: "127.0.0.1", Here: true})
 
 // local is the machine that this process runs on.
@@ -133,7 +133,7 @@ func (l *local) MakeFolder(ctx context.Context, f Folder) (string, error) {
 	return made.Path, nil
 }
 
-// own creates a directory that is removed however this process exits.
+// own creates a directory that is removed when this process exits, even if it is killed.
 func (l *local) own(in, name string) (*owned.Folder, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -161,7 +161,7 @@ func (l *local) RemoveFolder(_ context.Context, path string) error {
 	mine := l.dirs[path]
 	delete(l.dirs, path)
 	l.mu.Unlock()
-	if mine == nil { // created with Keep
+	if mine == nil { // the directory was created with Folder.Keep
 		return os.RemoveAll(path)
 	}
 	defer mine.janitor.dismiss()

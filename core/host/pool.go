@@ -10,8 +10,8 @@ import (
 
 // Pool caches connected hosts by name for as long as they respond.
 type Pool struct {
-	// Reach connects to the host or hosts that a name stands for. It is called on first
-	// use, and again after one of them was lost.
+	// Reach connects to the host or hosts that a name stands for. It is called when a name
+	// is first used, and again after one of that name's hosts was lost.
 	Reach func(ctx context.Context, name string) ([]Host, error)
 
 	mu      sync.Mutex

@@ -44,7 +44,7 @@ func release(ports ...int) {
 	defer given.Unlock()
 	for _, port := range ports {
 		if claimed := given.claims[port]; claimed != nil {
-			_ = claimed.Close() // only a marker, so no data can be lost
+			_ = claimed.Close() // the socket only marks a reservation, so no data can be lost
 			delete(given.claims, port)
 		}
 	}
@@ -67,8 +67,8 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 	var ports []int
 	for tries := 0; len(ports) < n; tries++ {
 		if end := firstOutgoing(); tries < 10*n+100 && end > firstPort+10*n {
-			// Reserve before listening, so that another process's port is never bound,
-			// even briefly.
+			// Reserve the port before listening on it, so that this process never binds a
+			// port reserved by another process, even briefly.
 			port := firstPort + rand.IntN(end-firstPort)
 			if !give(port) {
 				continue
@@ -86,7 +86,7 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 			release(ports...)
 			return nil, l.unlistenable(err)
 		}
-		listeners = append(listeners, listener) // keep it open even if reserved elsewhere, so that the next port differs
+		listeners = append(listeners, listener) // keep it open even if the port is reserved, so that the kernel picks another
 		if port := listener.Addr().(*net.TCPAddr).Port; give(port) {
 			ports = append(ports, port)
 		}

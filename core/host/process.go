@@ -32,8 +32,8 @@ type process struct {
 	ended   chan struct{} // closed once cleanup is complete
 }
 
-// Start starts a process from a thread that stays alive as long as the process, because
-// Linux sends the parent-death signal when that thread exits.
+// Start starts a process from an OS thread that stays alive as long as the process,
+// because Linux sends the parent-death signal when the starting thread exits.
 func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
 	cmd.Dir, cmd.Env = c.Dir, append(variables.Make(nil), c.Env...)

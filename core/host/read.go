@@ -27,8 +27,8 @@ func (l *local) ReadFile(_ context.Context, path string, from int64, most int) (
 	return content, nil
 }
 
-// forgotten is how long cached process information stays valid, given that process IDs are
-// reused.
+// forgotten is how long cached process information stays valid. The cache must expire
+// because process IDs are reused.
 const forgotten = 5 * time.Second
 
 func (l *local) Usage(_ context.Context, processes []int, groups []string) (Usage, error) {

@@ -6,9 +6,9 @@ import (
 	"net"
 )
 
-// claim reserves a port against other benchctl processes on this machine, until the result
-// is closed or this process exits. The reservation is an abstract Unix socket, so it
-// leaves no file behind.
+// claim reserves a port so that no other benchctl process on this machine takes it. The
+// reservation lasts until the returned Closer is closed or this process exits. It is an
+// abstract Unix socket, so it leaves no file behind.
 func claim(port int) (io.Closer, error) {
 	return net.Listen("unix", fmt.Sprintf("@benchctl/port/%d", port))
 }

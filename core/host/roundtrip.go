@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// RoundTrip times a TCP handshake, which the remote kernel answers directly and which,
-// unlike ping, needs no privileges. It returns the fastest of several tries, which has the
-// least scheduling delay.
+// RoundTrip times a TCP handshake, because the remote kernel answers a handshake directly
+// and, unlike ping, it needs no privileges. RoundTrip returns the fastest of several
+// tries, which has the least scheduling delay.
 func (l *local) RoundTrip(ctx context.Context, address string) (time.Duration, error) {
 	var tries [5]time.Duration
 	for i := range tries {

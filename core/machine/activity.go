@@ -21,8 +21,9 @@ type Activity struct {
 	Unused     float64       `json:"unused"` // idle time, and interrupts, which belong to no process
 	Stolen     float64       `json:"stolen"`
 	Own        float64       `json:"own"` // used by the calling process and its descendants
-	// Kernel holds the CPU time of each kernel thread by process ID. A sum would not work,
-	// because the time of exited threads is not recorded anywhere.
+	// Kernel holds the CPU time of each kernel thread by process ID. A single total would
+	// drop whenever a thread exits, because the time of exited threads is not recorded
+	// anywhere.
 	Kernel    map[int]float64 `json:"kernel"`
 	Throttled time.Duration   `json:"throttled_ns"`
 	Pressure  time.Duration   `json:"pressure_ns"`
@@ -30,8 +31,8 @@ type Activity struct {
 
 var began = time.Now()
 
-// Look returns the machine's current Activity. This process, its descendants and the given
-// cgroups count as Own.
+// Look returns the machine's current Activity. The CPU time of this process, its
+// descendants and the given cgroups counts towards [Activity.Own].
 func Look(groups ...string) Activity {
 	a := here.activity(os.Getpid(), time.Since(began))
 	for _, group := range groups {

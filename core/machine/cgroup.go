@@ -28,7 +28,7 @@ func (s system) groupUsage(path string) (u Usage, ok bool) {
 	}
 	memory := read("memory.stat", "", "memory")
 	for _, name := range []string{"anon", "file_mapped", "total_rss", "total_mapped_file"} {
-		bytes, _ := entry(memory, name) // only the entries of one cgroup version exist
+		bytes, _ := entry(memory, name) // each entry exists in only one cgroup version, so ignore missing ones
 		u.RSSBytes += int64(bytes)
 	}
 	traffic, written := read("io.stat", ""), int64(0)

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// filesystem returns the type of the filesystem that holds dir. It uses the mount with the
-// same device in this process's mount namespace, and falls back to statfs.
+// filesystem returns the type of the filesystem that holds dir. It looks for a mount of
+// dir's device in this process's mount namespace, and falls back to statfs.
 func filesystem(dir string) (string, error) {
 	var stat unix.Stat_t
 	if err := unix.Stat(dir, &stat); err != nil {

@@ -112,8 +112,9 @@ func KeptInMemory(filesystem string) bool {
 
 var inMemory = []string{"tmpfs", "ramfs", "devtmpfs", "rootfs", "hugetlbfs"}
 
-// Fsync returns the median latency of a small write and fsync in dir. It writes its file
-// to probe, which is dir or a subdirectory, and does not remove it.
+// Fsync returns the median latency of a small write and fsync in dir. It writes a file in
+// the directory `probe`, which is dir or a subdirectory of dir, and does not remove that
+// file.
 func Fsync(dir, probe string) (time.Duration, error) {
 	file, err := os.Create(filepath.Join(probe, "probe"))
 	if err != nil {

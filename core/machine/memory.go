@@ -17,7 +17,7 @@ func Used() int64 {
 }
 
 // WithMemory returns a context that is cancelled when this process's resident memory,
-// including SQLite's, exceeds most bytes. 0 means no limit.
+// including SQLite's, exceeds `most` bytes. 0 means no limit.
 func WithMemory(ctx context.Context, most int64) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	stop := func() { cancel(nil) }

@@ -19,8 +19,8 @@ type process struct {
 	used              float64 // CPU seconds, including those of reaped children
 }
 
-// processes reads the process table entries whose IDs are wanted. It runs during
-// measurement, so it opens as few files as possible.
+// processes reads the process table entries for which `wanted` returns true. It runs
+// during measurement, so it opens as few files as possible.
 func (s system) processes(wanted func(id int) bool) (all []process) {
 	dir, err := os.Open(filepath.Join(string(s), "proc"))
 	if err != nil {
@@ -34,7 +34,7 @@ func (s system) processes(wanted func(id int) bool) (all []process) {
 			continue
 		}
 		n, err := readInto(buffer, dir, name+"/stat")
-		if p, ok := parseProcess(string(buffer[:n])); err == nil && ok { // otherwise the process has exited
+		if p, ok := parseProcess(string(buffer[:n])); err == nil && ok { // on failure, the process has exited
 			all = append(all, p)
 		}
 	}
@@ -52,8 +52,9 @@ func readInto(buffer []byte, dir *os.File, path string) (int, error) {
 	return max(n, 0), err
 }
 
-// families maps each process to its nearest ancestor among roots, also following process
-// groups. It ignores the process group of self, which may contain unrelated processes.
+// families maps each process to its nearest ancestor in `roots`, following both parents
+// and process groups. It ignores the process group of the process `self`, because that
+// group may contain unrelated processes.
 func families(all []process, roots []int, self int) map[int]int {
 	of := map[int]int{}
 	for _, root := range roots {

@@ -164,7 +164,7 @@ func TestUnrelatedProcessCountsAsBackgroundLoad(t *testing.T) {
 			t.Fatal("it has not ended")
 		}
 	}
-	fields := strings.Fields(string(times)) // the first is the shell's user time, such as 0m1.230s
+	fields := strings.Fields(string(times)) // the first field is the shell's user time, such as 0m1.230s
 	user, err := time.ParseDuration(fields[0])
 	if err != nil {
 		t.Fatal(err)

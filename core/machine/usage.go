@@ -9,7 +9,7 @@ type Usage struct {
 	HandedBytes  *int64 // bytes passed to write calls on files and sockets; nil if unknown
 }
 
-// Add adds other to u. A value that is unknown in either is unknown in the sum.
+// Add adds `other` to u. A value that is unknown in either operand is unknown in the sum.
 func (u *Usage) Add(other Usage) {
 	u.CPUSeconds += other.CPUSeconds
 	u.RSSBytes += other.RSSBytes

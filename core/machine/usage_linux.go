@@ -19,11 +19,12 @@ type Processes struct {
 func NewProcesses() *Processes { return &Processes{system: here, self: os.Getpid()} }
 
 // Usage returns the usage of each root process and its descendants, by process ID.
-// Descendants are found by parent, or by process group if they are orphaned. A root that
-// descends from another root is counted only under its own ID. Roots that have exited are
-// omitted.
+// Descendants are found through their parent or, if they are orphaned, through their
+// process group. If one root descends from another, its usage is reported under its own ID
+// and is not added to the other root's. Roots that have exited are omitted.
 //
-// The usage of an exited process is lost unless another process in its tree reaped it.
+// The usage of an exited process is lost unless another process in the same tree reaped
+// it.
 func (p *Processes) Usage(roots ...int) map[int]Usage {
 	living := map[int]bool{} // true for unrelated processes
 	all := p.system.processes(func(id int) bool {

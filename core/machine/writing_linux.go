@@ -17,8 +17,8 @@ const (
 )
 
 // CountsWrites reports whether the kernel accurately counts the bytes that a process
-// writes to storage in dir. With large folios in the page cache, it charges a whole folio
-// for each small synced write.
+// writes to storage in dir. With large folios in the page cache, the kernel overcounts: it
+// charges a whole folio for each small synced write.
 func CountsWrites(dir string) bool {
 	file, err := os.CreateTemp(dir, "benchctl-written-*")
 	if err != nil {

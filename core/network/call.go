@@ -17,9 +17,10 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
-// Each request to the hub has its own socket pair. One end is sent with the request over
-// the control socket, which lives as long as the network. Requests therefore do not block
-// each other, and the caller cancels one by closing its socket.
+// Each request to the hub has its own socket pair. One end of the pair is sent with the
+// request over the control socket, which lives as long as the network. Requests therefore
+// do not block each other, and the caller cancels a request by closing its own end of the
+// pair.
 
 // request is a request to the hub. Exactly one field is set.
 type request struct {

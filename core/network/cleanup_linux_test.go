@@ -33,8 +33,8 @@ func caller() error {
 	select {}
 }
 
-// marked returns the network namespace of every process that has variable in its
-// environment, by process ID.
+// marked returns the network namespace of every process whose environment contains the
+// given variable, by process ID.
 func marked(t *testing.T, variable string) map[int]string {
 	t.Helper()
 	found := map[int]string{}
@@ -110,7 +110,7 @@ func TestCleansUpWhenCallerIsKilledAtAnyTime(t *testing.T) {
 		must(t, cmd.Start())
 		time.Sleep(rand.N(100 * time.Millisecond)) // kill it at a random point during or after setup
 		must(t, cmd.Process.Kill())
-		_ = cmd.Wait() // it was killed
+		_ = cmd.Wait() // the process was killed
 		for len(marked(t, mark)) > 0 {
 			time.Sleep(5 * time.Millisecond)
 		}
@@ -132,8 +132,9 @@ func TestAsAnOrdinaryUser(t *testing.T) {
 	must(t, err)
 }
 
-// refused simulates a machine that denies user namespaces. As root of a user namespace it
-// sets the limit to 0, and then runs Check as another user.
+// refused simulates a machine that denies user namespaces. As root of a user namespace, it
+// sets the limit on further user namespaces to 0, and then runs [network.Check] as another
+// user.
 func refused() error {
 	if os.Getuid() == 0 {
 		if err := os.WriteFile("/proc/sys/user/max_user_namespaces", []byte("0"), 0); err != nil {

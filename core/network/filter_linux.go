@@ -81,7 +81,8 @@ func (f *filter) elements(directions []Way) (all []nftables.SetElement) {
 	return all
 }
 
-// stop atomically sets whether the bridge drops frames in each of the given directions.
+// stop sets, for each of the given directions, whether the bridge drops its frames. The
+// update is atomic.
 func (f *filter) stop(stopped map[Way]bool) error {
 	var begin, end []Way
 	for w, stop := range stopped {

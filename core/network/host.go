@@ -42,7 +42,8 @@ func (h *Host) Dial(ctx context.Context, network, address string) (net.Conn, err
 	return net.FileConn(f)
 }
 
-// Listen listens on the host, so that hosts can connect to this process.
+// Listen opens a listener on the host, so that the network's hosts can connect to this
+// process.
 func (h *Host) Listen(ctx context.Context, network, address string) (net.Listener, error) {
 	f, err := h.open(ctx, request{Listen: &socket{h.number, network, address}})
 	if err != nil {
@@ -79,7 +80,7 @@ func (h *Host) given(ctx context.Context, c *conversation) (*os.File, error) {
 type Command struct {
 	Args []string // program (a path, or a name on PATH) and arguments
 	Env  []string // KEY=value; nil inherits this process's environment
-	Dir  string   // working directory; empty inherits this process's
+	Dir  string   // working directory; empty means that of this process
 	// Files are the process's descriptors, starting with stdin, stdout and stderr. Nil
 	// entries and missing standard streams become /dev/null. The caller's copies stay
 	// open.

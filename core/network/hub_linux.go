@@ -14,9 +14,9 @@ import (
 	"time"
 )
 
-// Main runs the hub or a host's init process and exits, if this package started the
+// Main runs the hub or a host's init process and then exits, if this package started the
 // current process. Otherwise it returns immediately. A program that can act as a hub must
-// call it first in main.
+// call Main at the start of its main function.
 func Main() {
 	var err error
 	switch os.Args[0] {
@@ -51,7 +51,7 @@ func serve() error {
 	if err != nil {
 		return err
 	}
-	runtime.GOMAXPROCS(max(2, runtime.GOMAXPROCS(0))) // the shaper occupies one P
+	runtime.GOMAXPROCS(max(2, runtime.GOMAXPROCS(0))) // the shaper occupies one of the Go scheduler's Ps
 	h := &hub{}
 	for {
 		var r request
@@ -140,8 +140,8 @@ func (h *hub) build(hosts int) error {
 	return err
 }
 
-// run starts a command's init process, which takes over the conversation, and waits for it
-// to exit.
+// run starts a command's init process and waits for that process to exit. The init process
+// takes over the connection c to the caller.
 func (h *hub) run(c *conversation, r run, files []*os.File) {
 	cmd, err := h.start(c, r, files)
 	closeAll(files)
@@ -182,7 +182,7 @@ func (n *namespace) dial(ctx context.Context, network, address string) (files []
 	return files, err
 }
 
-// dial tries each of a name's addresses in turn. net.Dialer would try them from several
+// dial tries each address of a host name in turn. net.Dialer would try them from several
 // threads, but only this thread is in the host's namespace.
 func dial(ctx context.Context, network, address string) (c net.Conn, err error) {
 	var dialer net.Dialer

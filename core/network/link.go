@@ -9,7 +9,7 @@ import (
 // Way is one direction of a link. From and To are indexes into Network.Hosts.
 type Way struct{ From, To int }
 
-// Ways returns the link directions from every host in from to every host in to.
+// Ways returns the link directions from every host in `from` to every host in `to`.
 func Ways(from, to []int) (directions []Way) {
 	for _, a := range from {
 		for _, b := range to {
@@ -30,8 +30,8 @@ type Shape struct {
 	Delay  time.Duration // added to each frame
 	Jitter time.Duration // maximum deviation from Delay, uniformly distributed
 	Loss   float64       // fraction of frames dropped at random, from 0 to 1
-	// Rate is the bandwidth in bits of IP packets per second; 0 means unlimited. Frames
-	// that would queue for more than 100 ms are dropped.
+	// Rate is the bandwidth in bits per second, counting only the bytes of IP packets. 0
+	// means unlimited. Frames that would queue for more than 100 ms are dropped.
 	Rate float64
 }
 
@@ -55,8 +55,8 @@ type change struct {
 	Shape *Shape `json:",omitempty"`
 }
 
-// Cut silently drops all traffic in the given directions from the time it returns,
-// including frames in flight.
+// Cut makes the given directions silently drop all traffic, including frames in flight.
+// The cut is in effect when Cut returns.
 func (n *Network) Cut(ctx context.Context, directions ...Way) error {
 	cut := true
 	return n.change(ctx, change{Ways: directions, Cut: &cut})
@@ -86,8 +86,8 @@ func (n *Network) change(ctx context.Context, c change) error {
 	return err
 }
 
-// Count counts frames and the bytes of the IP packets in them. TCP segments that the
-// kernel forwards as one GSO frame count as one frame.
+// Count is a number of frames and the total bytes of the IP packets in them. Several TCP
+// segments that the kernel forwards as one GSO frame count as one frame.
 type Count struct{ Frames, Bytes uint64 }
 
 func (c Count) plus(d Count) Count  { return Count{c.Frames + d.Frames, c.Bytes + d.Bytes} }

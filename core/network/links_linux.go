@@ -9,8 +9,8 @@ import (
 )
 
 // links connects the hosts through a bridge in the hub's namespace, with one port per
-// host. The bridge forwards frames, and the filter counts and drops them. Shaped traffic
-// bypasses the bridge through the shaper.
+// host. The bridge forwards frames, and the [filter] counts and drops them. Shaped traffic
+// goes through the [shaper] instead of the bridge.
 type links struct {
 	hosts  []*namespace
 	ports  []int // interface indexes of the bridge ports
@@ -170,8 +170,8 @@ func (l *links) change(c change) error {
 // frame.
 const asMany = 65535
 
-// cutIntoFrames disables segmentation offload on a host while any link from it has loss or
-// a rate limit, so that these apply to individual frames.
+// cutIntoFrames disables segmentation offload on a host while any of its outgoing links
+// has loss or a rate limit, so that the loss and the limit apply to individual frames.
 func (l *links) cutIntoFrames(host int) error {
 	segments := asMany
 	for w, s := range l.state {
@@ -190,7 +190,7 @@ func (l *links) cutIntoFrames(host int) error {
 }
 
 // traffic returns the counters of all link directions. It reads the sent counters last, so
-// that they are never below delivered plus in-flight.
+// that they are never lower than the sum of the delivered and in-flight counters.
 func (l *links) traffic() ([]passage, error) {
 	passed, err := l.filter.count(l.filter.passed)
 	if err != nil {

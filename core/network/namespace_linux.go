@@ -27,8 +27,8 @@ func newNamespace() (*namespace, error) {
 	})
 }
 
-// inside calls do on a thread in the host's namespace. Sockets and processes created there
-// belong to that namespace.
+// inside calls the function `do` on a thread in the host's namespace. Sockets and
+// processes created on that thread belong to the namespace.
 func (n *namespace) inside(do func() error) error {
 	return aside(func() error {
 		if err := unix.Setns(n.descriptor, unix.CLONE_NEWNET); err != nil {
@@ -38,7 +38,7 @@ func (n *namespace) inside(do func() error) error {
 	})
 }
 
-// aside calls do on a thread that is discarded afterwards.
+// aside calls the function `do` on a thread that is discarded afterwards.
 func aside(do func() error) error {
 	done := make(chan error)
 	go func() {

@@ -22,8 +22,8 @@ import (
 // Most is the maximum number of hosts in a network.
 const Most = 32
 
-// ErrImpossible matches errors that mean the current user cannot create a network on this
-// machine.
+// ErrImpossible matches the errors returned when the current user cannot create a network
+// on this machine.
 var ErrImpossible = errors.New("cannot create a virtual network on this machine")
 
 // Options configures a network.

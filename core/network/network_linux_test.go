@@ -104,7 +104,8 @@ func expectWord(t *testing.T, c net.Conn, word string) {
 	}
 }
 
-// traffic polls the traffic of a link direction until expected returns true.
+// traffic polls the traffic of a link direction until the function `expected` returns
+// true.
 func traffic(t *testing.T, n *network.Network, w network.Way, expected func(network.Traffic) bool) network.Traffic {
 	t.Helper()
 	for {
@@ -239,7 +240,7 @@ func TestBandwidthLimit(t *testing.T) {
 	}
 }
 
-// datagrams prints the UDP datagrams that it receives, until one reads "last".
+// datagrams prints the UDP datagrams that it receives, until a datagram contains "last".
 func datagrams() error {
 	c, err := net.ListenPacket("udp4", ":7")
 	if err != nil {

@@ -21,7 +21,7 @@ type Cost struct {
 
 // Passage is the performance of one connection.
 type Passage struct {
-	RoundTrip  time.Duration // median for one byte
+	RoundTrip  time.Duration // median round-trip time of one byte
 	Throughput float64       // bytes per second
 }
 
@@ -37,7 +37,7 @@ func (c Cost) String() string {
 }
 
 const (
-	rounds  = 10  // per connection, interleaved so that background load affects all equally
+	rounds  = 10  // per connection; interleaved, so that background load affects all connections equally
 	trips   = 100 // per round
 	stream  = 20 * time.Millisecond
 	delayed = 200 * time.Microsecond

@@ -49,7 +49,7 @@ func first() error {
 	}
 }
 
-// obey forwards signals to the command, and exits when the conversation is closed.
+// obey forwards signals to the command, and exits when the caller closes the connection c.
 func obey(c *conversation, command int) {
 	for {
 		var s syscall.Signal

@@ -28,7 +28,7 @@ type shaper struct {
 
 	mu     sync.Mutex
 	taps   []*tap
-	polled []unix.PollFd // woken, then the taps' sockets; rebuilt whenever the taps change
+	polled []unix.PollFd // the eventfd `woken`, then the taps' sockets; rebuilt whenever the taps change
 	pipes  map[Way]*pipe
 
 	frame, control []byte // read buffers
@@ -53,7 +53,7 @@ type held struct {
 
 const (
 	virtual       = 10                     // size of a virtio_net_hdr
-	header        = virtual + 14           // plus the Ethernet header; like the bridge, count only the payload
+	header        = virtual + 14           // adds the Ethernet header; like the bridge, the shaper counts only the payload
 	large         = 68 << 10               // maximum size of a GSO frame
 	mostHeld      = 32 << 20               // maximum queued bytes per direction
 	maxQueueDelay = 100 * time.Millisecond // maximum queueing delay under a rate limit
@@ -103,8 +103,8 @@ func (s *shaper) take(w Way, shape Shape) error {
 	return nil
 }
 
-// leave stops shaping a link direction. Queued frames are dropped, or else sent
-// immediately.
+// leave stops shaping a link direction. Queued frames are dropped if `drop` is set, and
+// otherwise sent immediately.
 func (s *shaper) leave(w Way, drop bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -151,7 +151,7 @@ func (s *shaper) run() {
 		if polled[0].Revents != 0 {
 			_, _ = unix.Read(s.woken, s.control[:8]) // only resets the eventfd
 		}
-		if &polled[0] == &s.polled[0] { // otherwise the taps have changed
+		if &polled[0] == &s.polled[0] { // the taps have not changed since the poll began
 			for i, t := range s.taps {
 				if polled[i+1].Revents != 0 {
 					s.read(t)
@@ -178,11 +178,13 @@ func (s *shaper) next() ([]unix.PollFd, time.Duration) {
 	return s.polled, max(0, wait)
 }
 
-// await waits until a file is readable or atMost has passed. It uses a raw system call
-// because the Go scheduler would otherwise check the thread every 20 µs and hand off its
-// P, which accounts for a quarter of the cost per frame. The scheduler can still preempt
-// the thread with a signal; if GODEBUG disables that, the wait is capped at moment. While
-// nothing is shaped, await uses an ordinary system call.
+// await waits until a file is readable or atMost has passed.
+//
+// It uses a raw system call. Otherwise the Go scheduler would check the thread every 20 µs
+// and hand off its P, which accounts for a quarter of the cost per frame. The scheduler
+// can still preempt the thread with a signal. If GODEBUG disables such preemption, the
+// wait is capped at the duration `moment`. While no link is shaped, await uses an ordinary
+// system call.
 func await(files []unix.PollFd, atMost time.Duration) syscall.Errno {
 	if atMost == forever && len(files) == 1 {
 		_, _ = unix.Ppoll(files, nil, nil) // fails only with EINTR
@@ -264,7 +266,7 @@ func (s *shaper) deliver(now time.Time) {
 
 // send sends a frame to its destination host.
 func (s *shaper) send(p *pipe, frame []byte) {
-	if unix.Sendto(s.out, frame, 0, p.port) == nil { // otherwise it is dropped, as by a switch with a full buffer
+	if unix.Sendto(s.out, frame, 0, p.port) == nil { // on an error the frame is dropped, as by a switch with a full buffer
 		p.delivered = p.delivered.plus(sizeOf(frame))
 	}
 }

@@ -39,8 +39,8 @@ func (t *tap) open(port int) (err error) {
 	return nil
 }
 
-// choose attaches a BPF filter that passes only frames for the tap's pipes, matched by the
-// last byte of the destination MAC address, and multicast frames.
+// choose attaches a BPF filter that passes only multicast frames and frames for the tap's
+// pipes. A frame is matched to a pipe by the last byte of its destination MAC address.
 func (t *tap) choose() error {
 	program := []bpf.Instruction{
 		bpf.LoadAbsolute{Off: 0, Size: 1},
@@ -80,8 +80,9 @@ func packetSocket() (int, error) {
 	return socket, nil
 }
 
-// sentAt returns the kernel's timestamp of a frame, so that this thread's scheduling
-// latency counts towards the configured delay.
+// sentAt returns the kernel's timestamp of a frame. Measuring from that timestamp makes
+// this thread's scheduling latency part of the configured delay instead of an addition to
+// it.
 func sentAt(control []byte) time.Time {
 	now := time.Now()
 	h, data, _, err := unix.ParseOneSocketControlMessage(control)

@@ -69,9 +69,9 @@ type Controller interface {
 	KillNode(ctx context.Context, node string) error  // stops abruptly, like SIGKILL
 }
 
-// NewCluster returns a local cluster, not yet started, whose directories are in dir.
-// inside controls the nodes that have no command. report is called for every event, from
-// any goroutine.
+// NewCluster returns a local cluster that is not yet started. The nodes' directories are
+// in dir. The controller `inside` runs the nodes that have no command. The callback
+// `report` is called for every event, from any goroutine.
 func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(Event)) (*Cluster, error) {
 	return newCluster(here(dir, places), nodes, inside, report)
 }
@@ -163,7 +163,7 @@ func (c *Cluster) Start(ctx context.Context) error {
 		return err
 	}
 	type outcome struct {
-		known  chan struct{} // closed once serves is set
+		known  chan struct{} // closed once the field `serves` is set
 		serves bool
 	}
 	outcomes := map[*member]*outcome{}

@@ -97,8 +97,8 @@ func (e *events) wait(t *testing.T, want string) {
 	}
 }
 
-// one creates a single-node cluster. The node runs command, or the test server if there is
-// no command.
+// one creates a single-node cluster. The node runs the given command or, if none is given,
+// the test server.
 func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "cluster")

@@ -32,11 +32,11 @@ type Deployment struct {
 	Ports int // per node
 	// Provision returns how to start each node.
 	Provision func(context.Context, driver.Setup, []driver.Place) ([]driver.Node, error)
-	// Own is the plugin's binary, which is placed on the hosts of nodes that run it. If
-	// Own is nil, commands use their paths unchanged.
+	// Own is the plugin's binary. It is placed on the host of each node that runs this
+	// binary. If Own is nil, the nodes' commands use their paths unchanged.
 	Own *host.Program
-	// Initiate forms the cluster once all nodes are ready. It is nil if that is not
-	// needed.
+	// Initiate forms the cluster once all nodes are ready. It is nil if the store needs no
+	// such step.
 	Initiate func(context.Context, driver.Setup, []driver.Place) error
 	Inside   Controller // see NewCluster
 	Report   func(Event)
@@ -139,8 +139,9 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 	return c, c.layDisks(ctx)
 }
 
-// placeOwn links the plugin's binary into the directory of each node that runs it. The
-// nodes then run the same bytes as the plugin, even if the original file is replaced.
+// placeOwn links the plugin's binary into the directory of each node that runs this
+// binary. The nodes then run the same build as the plugin, even if the original file is
+// replaced.
 func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 	var placed errgroup.Group
 	for _, m := range c.nodes {

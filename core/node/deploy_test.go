@@ -15,7 +15,7 @@ import (
 )
 
 // server returns a test server process that listens on one of a place's ports. The
-// addresses in needs must be reachable when it starts.
+// addresses in `needs` must be reachable when the server starts.
 func server(t *testing.T, name string, place driver.Place, port int, needs ...string) driver.Process {
 	t.Helper()
 	self, err := os.Executable()
@@ -166,8 +166,8 @@ func TestClusterIsInitiated(t *testing.T) {
 	}
 }
 
-// The secret must be redacted from archived logs, and rejected in command lines, which
-// other users can see.
+// The secret must be redacted from archived logs. A command line that contains the secret
+// must be rejected, because other users can see command lines.
 func TestSecretIsNotDisclosed(t *testing.T) {
 	c, _, err := deploy(t, 1, func(setup driver.Setup, places []driver.Place) []driver.Node {
 		return []driver.Node{{Name: "a", Command: []string{"/bin/sh", "-c", "echo my password is $PASSWORD; exit 1"}, Env: []string{"PASSWORD=" + setup.Secret}, Ready: driver.Probe{Address: places[0].Address(0)}}}
@@ -192,8 +192,8 @@ func TestSecretIsNotDisclosed(t *testing.T) {
 	}
 }
 
-// Finally kills processes that a service started for a node outside the node's process
-// group.
+// A service may start processes for a node outside the node's process group. The node's
+// Finally command must kill them.
 func TestLeftoverProcessesAreKilled(t *testing.T) {
 	c, _, err := deploy(t, 1, func(driver.Setup, []driver.Place) []driver.Node {
 		return []driver.Node{{

@@ -16,7 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
-// ErrNoDisks matches errors that mean disk fault injection is not available on a machine.
+// ErrNoDisks matches the errors returned when disk fault injection is not available on a
+// machine.
 var ErrNoDisks = errors.New("disk faults are unavailable")
 
 // maxReason is the maximum number of bytes of the disk server's log to show in an error.
@@ -68,8 +69,8 @@ func (c *Cluster) closeDisks() error {
 	return errors.Join(errs...)
 }
 
-// serveDisks starts a disk server for a host's nodes. It must run on that host, so that
-// the nodes can enter its mount namespace.
+// serveDisks starts a disk server for a host's nodes. The server must run on that host, so
+// that the nodes can enter the server's mount namespace.
 func serveDisks(ctx context.Context, on host.Host, disks []disk.Options) (*disk.Server, error) {
 	if on == host.This {
 		return disk.Start("", disks...)

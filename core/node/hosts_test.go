@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// other returns a host on a loopback address that is served by an agent, and a function
-// that cuts its connection.
+// other returns an agent-backed host on a loopback address, and a function that cuts the
+// connection to the agent.
 func other(t *testing.T, name, address string) (h host.Host, cut func()) {
 	t.Helper()
 	near, far := net.Pipe()

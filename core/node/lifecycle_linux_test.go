@@ -54,8 +54,9 @@ func TestNodesDieWithTheirController(t *testing.T) {
 	}
 }
 
-// Linux sends the parent-death signal when the starting thread exits, not the process, so
-// that thread must outlive the caller of StartNode.
+// Linux sends the parent-death signal when the thread that started a child exits, even if
+// the parent process keeps running. That thread must therefore outlive the caller of
+// StartNode.
 func TestNodeOutlivesStartingThread(t *testing.T) {
 	c, _, _ := one(t)
 	thread := make(chan string)
@@ -81,8 +82,8 @@ func TestNodeOutlivesStartingThread(t *testing.T) {
 	}
 }
 
-// Processes that a service such as a container runtime starts for a node are not the
-// node's children, so they are sampled through its cgroup.
+// A service such as a container runtime may start processes for a node. Those processes
+// are not the node's children, so they are sampled through the node's cgroup.
 func TestCgroupIsSampled(t *testing.T) {
 	testenv.NeedRoot(t)
 	group := ""

@@ -62,8 +62,9 @@ func control(dir string) {
 	time.Sleep(time.Hour)
 }
 
-// script returns a node command that runs first, starts a child, prints both process IDs,
-// and then runs rest. Setup that must be complete when the IDs appear belongs in first.
+// script returns a node command that runs the shell code `first`, starts a child, prints
+// both process IDs, and then runs the shell code `rest`. Put any setup that must be
+// complete before the IDs appear in `first`.
 func script(first, rest string) []string {
 	return []string{"/bin/sh", "-c", first + " sleep 60 & echo $$ $!; " + rest}
 }

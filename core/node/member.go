@@ -75,7 +75,7 @@ func (m *member) add(p *process) error {
 }
 
 // lose records that a process exited unexpectedly and returns the node's remaining
-// processes. first is false if the node had already ended.
+// processes. The result `first` is false if the node had already ended.
 func (m *member) lose(p *process) (left []*process, first bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

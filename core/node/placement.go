@@ -80,8 +80,8 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 	return g, nil
 }
 
-// checkAddresses rejects a mix of loopback and other addresses, because such hosts cannot
-// all reach each other.
+// checkAddresses rejects a mix of loopback and non-loopback addresses, because such hosts
+// cannot all reach each other.
 func checkAddresses(hosts []host.Host) error {
 	var near, far []host.About
 	for _, on := range hosts {
@@ -117,7 +117,7 @@ func (g *allocation) leave(keep bool) error {
 	return errors.Join(errs...)
 }
 
-// here returns the ground of a local cluster in dir.
+// here returns the directories and ports of a local cluster in dir.
 func here(dir string, places []driver.Place) *allocation {
 	return &allocation{places: places, hosts: slices.Repeat([]host.Host{host.This}, len(places)), hostDirs: []hostDir{{host.This, dir}}}
 }

@@ -191,8 +191,8 @@ func (a asker) http(ctx context.Context, p driver.Probe, secure *tls.Config) err
 	return nil
 }
 
-// expectField looks up a dot-separated path of keys and indexes in a JSON document, and
-// compares the value with want unless want is empty.
+// expectField looks up a dot-separated path of keys and indexes in a JSON document. If
+// `want` is not empty, the value found must equal it.
 func expectField(document []byte, path, want string) error {
 	var value any
 	decoder := json.NewDecoder(bytes.NewReader(document))

@@ -67,8 +67,8 @@ func (m *member) readEnd(process string, from int64) (string, error) {
 	return strings.ToValidUTF8(strings.TrimSpace(string(content)), "?"), err
 }
 
-// readLog returns the tails of the logs of a node's processes, labelled by name if there
-// are several. started is false if no process was ever started.
+// readLog returns the tails of the logs of a node's processes, labelled by process name if
+// there are several. The result `started` is false if no process was ever started.
 func (m *member) readLog() (text string, started bool) {
 	var parts []string
 	for _, p := range append(slices.Clone(m.Helpers), driver.Process{Name: mainProcess}) {

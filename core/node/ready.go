@@ -33,7 +33,7 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready d
 			who = "its process " + p.name
 		}
 	}
-	var last error // error of the last attempt that ctx did not interrupt
+	var last error // error of the last attempt that was not interrupted by ctx
 	for {
 		err := m.probe(ctx, ready)
 		if err == nil {

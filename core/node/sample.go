@@ -13,17 +13,19 @@ import (
 // usage is a node's resource usage since it started.
 type usage struct {
 	machine.Usage
-	group machine.Usage // the cgroup's part, which persists across restarts
+	group machine.Usage // usage of the node's cgroup, which persists across restarts
 	pid   int
 	at    time.Duration // sample time, relative to run start
 
 	sent, received *int64 // the host's counters, which persist across restarts
 }
 
-// Sample reports, once per second until ctx is done, the resource usage of a cluster
-// (which may be nil) and of the client processes on a host, including their descendants.
-// zero is the run start. The final partial second is reported too. Each report states the
-// time that it covers: less than a second if a process or the run started or ended in it,
+// Sample reports resource usage once per second until ctx is done. It covers a cluster
+// (which may be nil) and the client processes on a host, including their descendants.
+// `zero` is the run start.
+//
+// The final partial second is reported too. Each report states how much time it covers.
+// That is less than a second if a process or the run started or ended during that second,
 // and more if the machine was too busy to sample on time.
 func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	// Read the wall clock only once, because it may be set during the run.
@@ -35,7 +37,8 @@ func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host,
 const stoppedClockPoll = 10 * time.Millisecond
 
 // SampleBy is like Sample but uses the run's clock, which may stop, as it does in a paired
-// run. Usage while the clock is stopped counts towards the second in which it stopped.
+// run. Resources used while the clock is stopped count towards the second in which the
+// clock stopped.
 func SampleBy(ctx context.Context, elapsed func() time.Duration, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	last := map[string]usage{}
 	look := func(second int) {
@@ -77,7 +80,8 @@ func SampleBy(ctx context.Context, elapsed func() time.Duration, cluster *Cluste
 	}
 }
 
-// sleepUntil waits until elapsed reaches at. It returns false if ctx is done first.
+// sleepUntil waits until the clock `elapsed` reaches the time `at`. It returns false if
+// ctx is done first.
 func sleepUntil(ctx context.Context, elapsed func() time.Duration, at time.Duration) bool {
 	timer := time.NewTimer(at - elapsed())
 	defer timer.Stop()
@@ -108,7 +112,7 @@ func withClient(cluster *Cluster, on host.Host, client []int) map[string]started
 }
 
 // CPUSeconds returns the CPU time that a cluster (which may be nil) and the client have
-// used so far. known is false if the CPU time of any process cannot be read.
+// used so far. The result `known` is false if the CPU time of any process cannot be read.
 func CPUSeconds(ctx context.Context, cluster *Cluster, on host.Host, client []int) (seconds float64, known bool) {
 	nodes := withClient(cluster, on, client)
 	used := ask(ctx, nodes)
@@ -166,7 +170,8 @@ func ask(ctx context.Context, nodes map[string]started) map[host.Host]host.Usage
 // nothing returns the usage of a process that has just started.
 func nothing() machine.Usage { return machine.Usage{WrittenBytes: new(int64), HandedBytes: new(int64)} }
 
-// usage sums the usage of a node's processes. lives is false if any of them has exited.
+// usage sums the usage of a node's processes. The result `lives` is false if any of the
+// processes has exited.
 func (s started) usage(used host.Usage) (u usage, lives bool) {
 	u = usage{Usage: nothing(), group: nothing(), pid: s.pid, sent: used.SentBytes, received: used.ReceivedBytes}
 	for _, pid := range s.processes {
@@ -183,8 +188,9 @@ func (s started) usage(used host.Usage) (u usage, lives bool) {
 	return u, true
 }
 
-// since returns a counter's increase, or nil if it is unknown. The result is clamped at 0,
-// because the counter drops when a process exits without being reaped in its tree.
+// since returns a counter's increase, or nil if it is unknown. The result is never
+// negative, although the counter drops when an exited process is not reaped by another
+// process in the same tree.
 func since(now, before *int64) *int64 {
 	if now == nil || before == nil {
 		return nil

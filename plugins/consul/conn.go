@@ -112,7 +112,7 @@ func (c *connection) connect(ctx context.Context) error {
 		var host string
 		if conn, host, err = c.store.dial(ctx, endpoint); err != nil {
 			c.number++
-			if ctx.Err() != nil { // skipping the others too would lead back to this endpoint
+			if ctx.Err() != nil { // stop here, or the loop would cycle back to the endpoint that just failed
 				break
 			}
 			continue

@@ -100,8 +100,8 @@ func server(setup driver.Setup) (string, error) {
 	return setup.Installed(name, "binary", "install it from https://releases.hashicorp.com/consul or conda-forge", "consul")
 }
 
-// firstWithGRPCTLS is the first version with the port grpc_tls. Earlier versions reject a
-// configuration that sets it.
+// firstWithGRPCTLS is the first Consul version that has the grpc_tls port setting. Earlier
+// versions reject a configuration that contains this setting.
 const firstWithGRPCTLS = "v1.14.0"
 
 // versionOf runs a Consul binary to get its version, such as v1.7.3.

@@ -20,7 +20,8 @@ import (
 	"github.com/benchctl/benchctl/internal/enginetest"
 )
 
-// leastPrivilege runs with tokens that cover only the key prefix. admin has the management token.
+// leastPrivilege runs tests with tokens that cover only the key prefix. The setup `admin`
+// has the management token.
 func leastPrivilege(t *testing.T, admin driver.Setup) {
 	s, err := newStore(admin)
 	if err != nil {

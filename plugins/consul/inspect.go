@@ -21,13 +21,13 @@ import (
 // readyTimeout is how long an agent has to respond before the next one is tried.
 const readyTimeout = 3 * time.Second
 
-// errConnectionClosed is how most non-HTTP servers react to an HTTP request. A proxy in
-// front of a stopped agent does the same, so the error is final only if every endpoint
-// returns it.
+// errConnectionClosed reports a connection that was closed without a response, which is
+// how most non-HTTP servers react to an HTTP request. A proxy in front of a stopped agent
+// does the same, so the error is final only if every endpoint returns it.
 var errConnectionClosed = errors.New("the server closed the connection without an HTTP response: use the HTTP port of a Consul agent")
 
-// probePath returns the URL path of a key below the root that is never written. Workload
-// keys contain no tilde.
+// probePath returns the URL path of a key that is below the root and is never written. The
+// key cannot collide with workload keys, because they contain no tilde.
 func (s *store) probePath() string { return "/v1/kv" + s.setup.Root() + "/~probe" }
 
 // checkReady finds a ready endpoint and records it as the first choice for one-off
@@ -149,9 +149,9 @@ func (s *store) mayWrite(ctx context.Context) error {
 // ttlRange extracts session_ttl_min from the error for an invalid session TTL.
 var ttlRange = regexp.MustCompile(`must be between \[([^=]+)=`)
 
-// checkSessions requests a session with a TTL that no server grants. The error shows
-// whether the token may create sessions and what the minimum TTL is, without needing
-// agent:read.
+// checkSessions requests a session with a TTL that every server rejects. The resulting
+// error shows whether the token may create sessions and what the minimum TTL is. This
+// check does not need the agent:read permission.
 func (s *store) checkSessions(ctx context.Context, g *driver.Guarantees) error {
 	l := connection{store: s}
 	defer l.close()

@@ -10,8 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// counterOf returns the key that counts the sequential keys of a prefix. It is below the
-// root, but outside every run's directory, so that no list or watch of a run shows it.
+// counterOf returns the counter key for the sequential keys of a prefix. The counter key
+// is below the root but outside every run's directory, so a run's lists and watches never
+// see it.
 func (s *store) counterOf(prefix []byte) string {
 	return s.setup.Root() + "/~sequences" + strings.TrimPrefix(string(prefix), s.setup.Root())
 }

@@ -54,9 +54,9 @@ func (s *session) send(ctx context.Context, method, path string, body []byte) (a
 	return a, err
 }
 
-// nonce returns a random number to store in a key's flags. Consul ignores a write that
-// changes nothing: the version would stay the same and no watch would fire. The number is
-// below 2^53 because Consul parses JSON numbers as floats.
+// nonce returns a random number to store in a key's flags, so that every write changes the
+// key. Consul ignores a write that changes nothing: the version would stay the same and no
+// watch would fire. The number is below 2^53 because Consul parses JSON numbers as floats.
 func nonce() uint64 { return rand.Uint64N(1 << 53) }
 
 // write puts a value under an optional condition, and reports whether it was written.

@@ -31,8 +31,8 @@ type blockingQuery struct {
 }
 
 // next blocks until something has changed since the previous call, and returns all current
-// entries. It may also return without a change: the query has a time limit, so that an
-// unresponsive agent can be distinguished from an idle one.
+// entries. It may also return without a change, because the query has a time limit. That
+// limit distinguishes an unresponsive agent from an idle agent.
 func (v *blockingQuery) next(ctx context.Context) (entries []entry, err error) {
 	timeout := v.connection.store.setup.Timeout
 	wait := max(timeout, time.Second)

@@ -42,7 +42,8 @@ func (c *connection) abort() {
 	c.conn.Close()
 }
 
-// runAndClose calls requests, aborts it if ctx is cancelled, and closes the connection.
+// runAndClose calls the function `requests` and then closes the connection. If ctx is
+// cancelled, the request in flight is aborted.
 func (c *connection) runAndClose(ctx context.Context, requests func(*connection) error) error {
 	defer c.abort()
 	defer context.AfterFunc(ctx, c.abort)()
@@ -69,8 +70,8 @@ func (c *connection) call(r request) (response, error) {
 	return response{}, resp.code
 }
 
-// errReadOnly comes from a server that only follows the cluster. A new server does so
-// until it has claimed a slot in /ctl/cal.
+// errReadOnly comes from a server that is a read-only follower of the cluster. A new
+// server is such a follower until it has claimed a slot in /ctl/cal.
 var errReadOnly = driver.Classed(driver.Unavailable, errors.New("the server is read-only: it has no slot in /ctl/cal"))
 
 func (c *connection) exchange(resp *response) error {
@@ -105,9 +106,9 @@ func (c *connection) exchange(resp *response) error {
 }
 
 // catchUp returns once the server has applied every previously acknowledged write. Writes
-// are totally ordered, so it sends a write with no effect: the deletion of a file that
-// never exists. A NOP would not work, because a server may mistake another server's NOP
-// for its own.
+// are totally ordered, so it is enough to send a write with no effect: the deletion of a
+// file that never exists. A NOP would not work, because a server may mistake another
+// server's NOP for its own.
 func (c *connection) catchUp() error {
 	_, err := c.call(request{verb: verbDel, path: c.never, rev: clobber})
 	return err
@@ -120,8 +121,8 @@ func (c *connection) revision() (int64, error) {
 }
 
 // walk visits each file below a directory at the given revision. Each request returns one
-// directory entry. The only way to learn whether that entry is a directory is to request
-// its first entry.
+// directory entry. The only way to learn whether an entry is itself a directory is to
+// request the entry's first child.
 func (c *connection) walk(dir string, rev int64, visit func(path string)) error {
 	for offset := 0; ; offset++ {
 		entry, err := c.call(request{verb: verbGetdir, path: []byte(dir), rev: rev, offset: offset})

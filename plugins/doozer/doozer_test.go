@@ -37,8 +37,8 @@ func TestConformanceOfThree(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3}, drivertest.EveryRead...)
 }
 
-// The test kills one of three servers. Its sessions, waits and watches must resume on
-// another server, which must have every acknowledged write.
+// The test kills one of three servers. That server's sessions, waits and watches must
+// resume on another server, which must have every acknowledged write.
 func TestSessionSurvivesServerFailure(t *testing.T) {
 	needsServer(t)
 	const keys = 50

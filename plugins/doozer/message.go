@@ -81,7 +81,7 @@ type response struct {
 	path   []byte
 	value  []byte
 	code   errorCode // 0 on success
-	detail []byte    // error text, if code is other
+	detail []byte    // error text, if the error code is `other`
 }
 
 // wasSet is the flag that marks a change as a write rather than a deletion.

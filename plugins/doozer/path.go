@@ -38,7 +38,7 @@ func dirOf(prefix []byte) string {
 // The driver's own files. Their unescaped dots distinguish them from keys.
 const (
 	never   = "/.never"   // in the root directory; catchUp deletes it, and nothing creates it
-	counter = "/.counter" // next to sequential keys; written to obtain a new revision
+	counter = "/.counter" // in the directory of sequential keys; written to obtain a new revision
 )
 
 func isKey(path string) bool {

@@ -92,7 +92,7 @@ func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, ver
 }
 
 // CompareAndSet writes a file conditional on its revision. An absent file would also
-// satisfy that condition, so it first checks that the file exists.
+// satisfy that condition, so CompareAndSet first checks that the file exists.
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (written int64, err error) {
 	err = s.do(ctx, key, func(l *connection) error {
 		if err := s.present(l); err != nil {
@@ -142,8 +142,8 @@ func (s *session) Sync(ctx context.Context) error {
 	return s.do(ctx, nil, (*connection).catchUp)
 }
 
-// write sets a file unless its revision is later than condition, and returns the new
-// revision.
+// write sets a file unless the file's revision is later than the revision `condition`. It
+// returns the new revision.
 func write(l *connection, path, value []byte, condition int64) (int64, error) {
 	if err := fits(path, value); err != nil {
 		return 0, err
@@ -161,9 +161,10 @@ func onMismatch(err, replacement error) error {
 	return err
 }
 
-// present checks that the operation's file exists, because Doozer has no such write
-// condition. A delete between the check and the write goes undetected. If the file is
-// missing, the replica may be stale, so present catches up and checks again.
+// present checks that the operation's file exists, because Doozer cannot make a write
+// conditional on existence. A delete between the check and the write goes undetected. If
+// the file is missing, the replica may be stale, so the method makes the server catch up
+// and checks again.
 func (s *session) present(l *connection) error {
 	found, err := l.call(request{verb: verbGet, path: s.path, rev: latest})
 	if err == nil && found.rev == absent && len(s.store.setup.Endpoints) > 1 {
@@ -211,7 +212,7 @@ func (s *session) connected(ctx context.Context) (*connection, error) {
 		return nil, err
 	}
 	s.connection.Store(next)
-	if err := ctx.Err(); err != nil { // the guard may have aborted the old connection instead of this one
+	if err := ctx.Err(); err != nil { // the guard may have aborted the old connection instead of the new one
 		next.abort()
 		return nil, err
 	}

@@ -31,7 +31,7 @@ func (s *store) await(ctx context.Context) error {
 	return s.setup.Await(ctx, name, "writable doozerd", func(ctx context.Context) error {
 		for _, node := range s.setup.Endpoints {
 			reached, err := s.reach(ctx, node)
-			if s.setup.External && errors.Is(err, errReadOnly) { // a deployed server will claim its slot soon, an external one will not
+			if s.setup.External && errors.Is(err, errReadOnly) { // a deployed server will claim its slot soon, but an external server will not
 				err = driver.Refused(err)
 			}
 			if err != nil {
@@ -43,7 +43,7 @@ func (s *store) await(ctx context.Context) error {
 	})
 }
 
-// reach connects to a server, and returns once that has caught up with the others.
+// reach connects to a server, and returns once that server has caught up with the others.
 func (s *store) reach(ctx context.Context, node string) (*connection, error) {
 	l, err := s.dial(ctx, node)
 	if err != nil {
@@ -82,7 +82,8 @@ func (s *store) reachAny(ctx context.Context, index int) (l *connection, next in
 
 func (s *store) node(index int) string { return s.setup.Endpoints[index%len(s.setup.Endpoints)] }
 
-// withConnection calls requests on a new connection, which is closed if ctx is cancelled.
+// withConnection calls the function `requests` on a new connection. The connection is
+// closed if ctx is cancelled.
 func (s *store) withConnection(ctx context.Context, index int, requests func(*connection) error) error {
 	l, _, err := s.reachAny(ctx, index)
 	if err != nil {
@@ -156,7 +157,8 @@ func (s *store) Version(ctx context.Context) (version string, err error) {
 }
 
 // Clean deletes the keys below prefix and their sequence counters. It spreads the deletes
-// over all servers, because servers propose in turn and an idle server delays the others.
+// over all servers, because the servers take turns proposing changes and an idle server
+// delays the others.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	var files []string
 	err := s.withConnection(ctx, 0, func(l *connection) (err error) {

@@ -87,7 +87,7 @@ func replay(t *testing.T) string {
 			if err != nil {
 				return
 			}
-			if bytes.Equal(recorded.request, syncAt(never)) { // the recording has this file at the top level
+			if bytes.Equal(recorded.request, syncAt(never)) { // the recording has this file at the top level, not below the key prefix
 				recorded.request = syncAt(driver.DefaultKeyPrefix + never)
 			}
 			if !bytes.Equal(request, recorded.request) {

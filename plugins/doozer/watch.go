@@ -74,8 +74,8 @@ func (s *session) listForWatch(ctx context.Context, dir string) (l *connection, 
 	return l, files, rev, err
 }
 
-// eventOf converts a change to a watch event and updates present. It returns false for the
-// driver's own files and for the deletion of an absent file.
+// eventOf converts a change to a watch event and updates the set `present`. It returns
+// false for the driver's own files and for the deletion of an absent file.
 func eventOf(change response, present map[string]bool) (event driver.WatchEvent, ok bool) {
 	path := string(change.path)
 	event = driver.WatchEvent{Type: driver.Changed, Key: keyOf(path)}

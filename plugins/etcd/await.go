@@ -23,8 +23,8 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 }
 
 // await opens a watch first and then reads the key, so that no change is missed in
-// between. Reading first and watching from that revision would be slower: any other write
-// makes such a watch unsynced, and etcd serves unsynced watches only every 100 ms.
+// between. Reading first and watching from that revision would be slower: any write in
+// between puts the watch in etcd's "unsynced" group, which etcd serves only every 100 ms.
 func (s *session) await(ctx context.Context, key []byte, present bool, filter clientv3.OpOption) error {
 	watching, cancel := s.sessionContext(ctx)
 	defer cancel()

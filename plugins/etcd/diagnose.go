@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// errConnectionClosed is not marked with driver.Refused, so Open keeps trying: a proxy
-// behaves the same way while its backends start.
+// errConnectionClosed is not marked with driver.Refused, so Open keeps trying. The error
+// may be temporary, because a proxy also closes connections while its backends start.
 var errConnectionClosed = errors.New("the server accepts connections and then closes them: it has reached its connection limit, or is not etcd")
 
 // simplify strips gRPC's wrapping from an error, and marks errors that a retry cannot fix
@@ -66,9 +66,9 @@ func (s *store) explain(err error) error {
 	return simplify(err)
 }
 
-// diagnose is like simplify, for the first request to an endpoint. A TLS server closes a
-// plaintext connection without a response, so diagnose tries a TLS handshake to detect
-// that case.
+// diagnose is like [simplify], but is meant for the first request to an endpoint. A TLS
+// server closes a plaintext connection without a response, so diagnose tries a TLS
+// handshake to detect that case.
 func (s *store) diagnose(ctx context.Context, index int, err error) error {
 	err = simplify(err)
 	address, plaintext := strings.CutPrefix(s.from(index)[0], "http://")

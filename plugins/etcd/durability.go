@@ -81,9 +81,9 @@ func probeDurability(ctx context.Context, setup driver.Setup) (durability driver
 }
 
 // syncs reports whether a member fsyncs its WAL. Even with fsync disabled, etcd counts one
-// or two fsyncs when it creates the WAL and one for each segment. So syncs sends writes
-// until the count exceeds that baseline, or until enough writes were sent that it should
-// have.
+// or two fsyncs when it creates the WAL, and one for each segment. This method therefore
+// sends writes until the fsync count exceeds that baseline. It gives up after enough
+// writes to have exceeded the baseline on a member that does fsync.
 func (s *store) syncs(ctx context.Context, endpoint string, write func() error) (metrics, bool, error) {
 	m, err := s.metrics(ctx, endpoint)
 	for wrote := 0; err == nil; {

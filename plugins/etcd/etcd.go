@@ -20,7 +20,7 @@ import (
 const (
 	name          = "etcd"
 	driverVersion = "0.1.0"
-	maxQuota      = 1 << 20 // in GiB; larger than any disk, yet does not overflow in bytes
+	maxQuota      = 1 << 20 // in GiB; larger than any disk, but does not overflow when converted to bytes
 
 	maxElection = 50 * time.Second
 

@@ -100,7 +100,8 @@ func TestSessionFailsOverFromUnresponsiveNode(t *testing.T) {
 		t.Fatal("the watch did not resume")
 	}
 
-	// A wait whose watch cannot be opened moves too, here from the last endpoint to the first.
+	// A wait also fails over if its watch cannot be opened. Here it moves from the last
+	// endpoint to the first.
 	first.silent.Store(false)
 	second.silent.Store(true)
 	if err := s.AwaitPresent(t.Context(), []byte("/e")); err != nil || s.at.String() != first.address {

@@ -24,7 +24,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/etcd/etcdtest"
 )
 
-// withFlags returns a driver whose servers get more flags, which override the driver's.
+// withFlags returns a driver whose servers get extra flags, which override the driver's
+// own flags.
 func withFlags(flags ...string) driver.Driver {
 	return drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)

@@ -22,7 +22,7 @@ const defaultTxnOps = 128
 // limits are the server settings that restrict a workload.
 type limits struct {
 	transaction int   // maximum number of keys per transaction
-	lease       int64 // shortest TTL in seconds, if above the session timeout; 0: unknown
+	lease       int64 // server's minimum TTL in seconds, if above the session timeout; 0 if unknown
 }
 
 func deployedLimits(setup driver.Setup) limits {
@@ -90,7 +90,8 @@ func (s *store) inspectMember(ctx context.Context, endpoint string) member {
 	return member{cluster: list.GetHeader().GetClusterId(), limits: limits{s.largestTransaction(ctx, client), s.grantedLease(ctx, client)}}
 }
 
-// largestTransaction finds --max-txn-ops, up to its default, with read-only transactions.
+// largestTransaction finds the server's --max-txn-ops setting by trying read-only
+// transactions. It does not try sizes above the default.
 func (s *store) largestTransaction(ctx context.Context, client *clientv3.Client) int {
 	tooMany := func(keys int) bool {
 		_, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, &pb.TxnRequest{Compare: slices.Repeat(createdAt(s.probeKey(), 0), keys)})

@@ -73,9 +73,10 @@ func (l *lease) acquire(ctx context.Context) (clientv3.LeaseID, error) {
 	return id, nil
 }
 
-// keep consumes keep-alive responses until the lease expires. clientv3 also gives up after
-// one TTL without a response, although a new leader extends all leases. So keep treats the
-// lease as expired only when a server confirms it.
+// keep consumes keep-alive responses until the lease expires. clientv3 also stops renewing
+// after one TTL without a response, but the lease may still be alive then, because a new
+// leader extends all leases. The lease is therefore treated as expired only when a server
+// confirms the expiry.
 func (l *lease) keep(ctx context.Context, id clientv3.LeaseID, alive <-chan *clientv3.LeaseKeepAliveResponse) {
 	for err := error(nil); err == nil; alive, err = l.session.client.KeepAlive(ctx, id) {
 		for range alive {

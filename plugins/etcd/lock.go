@@ -13,9 +13,9 @@ import (
 )
 
 // The methods in this file send the same requests as Mutex and Election in clientv3's
-// package concurrency. Those types would retry reads, and need a lease of their own.
-// Each contender writes one key, named after its lease. The keys' create revisions order
-// the queue and serve as fencing tokens.
+// concurrency package. Those types are not used, because they would retry reads and need a
+// lease of their own. Each contender writes one key, named after the contender's lease.
+// The keys' create revisions order the queue and serve as fencing tokens.
 
 var errLeaseExpired = driver.Classed(driver.Unavailable, errors.New("the lease expired while the session waited for the lock"))
 
@@ -58,7 +58,7 @@ func (s *session) Campaign(ctx context.Context, prefix []byte) (revision int64, 
 // Resign corresponds to Election.Resign.
 func (s *session) Resign(ctx context.Context, prefix []byte) error {
 	key := contender(prefix, s.lease.current())
-	if s.campaign == 0 { // the campaign's write failed, and may have taken effect
+	if s.campaign == 0 { // the campaign's write returned an error, but may have taken effect
 		return s.Delete(ctx, key)
 	}
 	resp, err := s.commit(ctx, &pb.TxnRequest{
@@ -95,7 +95,8 @@ func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.Reques
 	return key, resp.Responses[0].GetResponseRange().Kvs[0].CreateRevision, resp, nil
 }
 
-// awaitTurn blocks until no key below prefix has a create revision lower than revision.
+// awaitTurn blocks until no key below prefix has a create revision lower than the given
+// revision.
 func (s *session) awaitTurn(ctx context.Context, prefix []byte, revision int64) error {
 	predecessor := byCreation(prefix, pb.RangeRequest_DESCEND)
 	predecessor.MaxCreateRevision = revision - 1
@@ -110,8 +111,8 @@ func (s *session) awaitTurn(ctx context.Context, prefix []byte, revision int64) 
 	}
 }
 
-// awaitDelete returns once a key that existed at a revision is deleted, or the server has
-// ended the watch because that revision was compacted.
+// awaitDelete waits for the deletion of a key that existed at the given revision. It also
+// returns if the server ends the watch because that revision was compacted.
 func (s *session) awaitDelete(ctx context.Context, key []byte, revision int64) error {
 	watching, cancel := s.sessionContext(ctx)
 	defer cancel()
@@ -129,7 +130,7 @@ func (s *session) awaitDelete(ctx context.Context, key []byte, revision int64) e
 	return ctx.Err()
 }
 
-// contender returns the key with which the holder of a lease queues below a prefix.
+// contender returns the key that represents a lease's holder in the queue below a prefix.
 func contender(prefix []byte, lease clientv3.LeaseID) []byte {
 	return fmt.Appendf(nil, "%s%x", prefix, lease)
 }
@@ -142,7 +143,8 @@ func byCreation(prefix []byte, order pb.RangeRequest_SortOrder) *pb.RangeRequest
 	}
 }
 
-// createdAt is the condition that a key has a create revision; 0 means that it is absent.
+// createdAt returns the condition that a key has the given create revision. Revision 0
+// means that the key is absent.
 func createdAt(key []byte, revision int64) []*pb.Compare {
 	return []*pb.Compare{{
 		Key: key, Target: pb.Compare_CREATE, Result: pb.Compare_EQUAL,

@@ -34,9 +34,10 @@ func TestNativeLockAndElection(t *testing.T) {
 		for _, native := range []bool{true, false} {
 			before := proposals()
 			o := run(t, setup, "/benchctl/"+op.String(), threads, 1, load.Phase{Name: "contend", Mix: only(op), Ops: each, Native: native})
-			perLock := float64(proposals()-before-2*threads) / (threads * each) // without granting and revoking leases
+			perLock := float64(proposals()-before-2*threads) / (threads * each) // excludes the proposals that grant and revoke leases
 			t.Logf("%s, native %v: %.2f proposals each", op, native, perLock)
-			// The recipe needs more, if only because its threads start with the same counter.
+			// The generic recipe needs more proposals, partly because its threads start
+			// with the same counter value.
 			if native != (perLock < 2.1) || perLock < 2 {
 				t.Errorf("%s, native %v: %.2f proposals each", op, native, perLock)
 			}

@@ -39,8 +39,8 @@ func simplifyOrNil(err error) error {
 	return simplify(err)
 }
 
-// MoveLeader transfers leadership to the member after the leader in the member list. Only
-// the leader accepts this request, so every endpoint is tried.
+// MoveLeader transfers leadership to the member that follows the leader in the member
+// list. Only the leader accepts this request, so every endpoint is tried.
 func (etcd) MoveLeader(ctx context.Context, setup driver.Setup) error {
 	for _, endpoint := range setup.Endpoints {
 		moved, err := moveLeader(ctx, setup, endpoint)
@@ -169,8 +169,8 @@ func memberAt(ctx context.Context, client *clientv3.Client, endpoint string) (*p
 
 // retryUnavailable retries a request while the cluster is unavailable. etcd rejects
 // membership changes until it has a leader and the members have been connected for a few
-// seconds. A request that timed out may have been applied, so the error already counts as
-// success.
+// seconds. A request that timed out may have been applied, so the error passed as
+// `already` counts as success.
 func retryUnavailable(ctx context.Context, already error, ask func() error) error {
 	for {
 		err := ask()

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// The test verifies each operation on the servers: by the leader's identity, the available
-// revisions and the database size.
+// The test verifies each operation on the servers, by checking the leader's identity, the
+// available revisions and the database size.
 func TestMaintenanceOperations(t *testing.T) {
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: map[string]string{"session-timeout": "6s"}})

@@ -15,7 +15,7 @@ import (
 // outcome is a protocol.Sink that keeps a run's verdicts, failures and warnings.
 type outcome struct {
 	version  string
-	verdicts map[string]record.Verdict // the last of each property
+	verdicts map[string]record.Verdict // the last verdict for each property
 	failures []record.Failure
 	warnings []string
 }

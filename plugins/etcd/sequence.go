@@ -22,8 +22,8 @@ func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (s
 
 // createSequential writes the new key and increments the counter in one transaction,
 // conditional on the counter's version. On a conflict, the transaction returns the current
-// version for the retry. The key is attached to lease unless that is 0; the counter never
-// is.
+// version for the retry. The new key is attached to the given lease, unless the lease is
+// 0. The counter is never attached to a lease.
 func (s *session) createSequential(ctx context.Context, prefix, value []byte, lease int64) (string, error) {
 	counter := []byte(s.store.counter(prefix))
 	seen := s.sequences[string(prefix)]

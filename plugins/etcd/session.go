@@ -18,8 +18,8 @@ import (
 type session struct {
 	store      *store
 	connection *connection
-	client     *clientv3.Client // copied from connection
-	at         *dialer          // copied from connection
+	client     *clientv3.Client // copied from the field `connection`
+	at         *dialer          // copied from the field `connection`
 	kv         pb.KVClient
 	guard      *driver.Guard
 	moves      int64 // value of connection.moves when the current request began
@@ -31,7 +31,7 @@ type session struct {
 
 	lease     lease
 	sequences map[string]int64 // last known value of each prefix's sequence counter
-	campaign  int64            // create revision of the key of the last Campaign; 0: unknown
+	campaign  int64            // create revision of the last Campaign's key; 0 if unknown
 
 	closing    sync.Once
 	lifetime   context.Context // cancelled when the session ends

@@ -16,8 +16,8 @@ import (
 const (
 	// memberTimeout limits a request to a single member.
 	memberTimeout = 3 * time.Second
-	// stragglerWait is how long Space waits for more responses after the first. It is
-	// short because the database keeps growing while Space waits for an unresponsive
+	// stragglerWait is how long Space waits for more responses after the first response.
+	// It is short because the database keeps growing while Space waits for an unresponsive
 	// member.
 	stragglerWait = 250 * time.Millisecond
 )
@@ -31,7 +31,7 @@ func (s *store) connectTo(ctx context.Context, endpoint string) (*clientv3.Clien
 
 // Space returns the database size and quota of the endpoint with the least free space,
 // because one member over its quota stops writes in the whole cluster. It skips endpoints
-// that do not respond, and fails only if none does.
+// that do not respond, and fails only if no endpoint responds.
 func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	ctx, cancel := context.WithTimeout(ctx, memberTimeout)
 	defer cancel()
@@ -105,7 +105,7 @@ func (g *gauge) read(ctx context.Context, s *store, endpoint string) (driver.Spa
 	}
 	status, err := pb.NewMaintenanceClient(g.client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
 	switch {
-	case needsUser(err): // some versions answer Status only to root
+	case needsUser(err): // some etcd versions allow Status only for the root user
 		published, err := s.metrics(ctx, endpoint)
 		return driver.Space{Used: int64(published.size), Limit: max(0, int64(published.quota))}, err
 	case err != nil:

@@ -83,7 +83,7 @@ func (s *store) url(endpoint string) string {
 	return "http://" + endpoint
 }
 
-// probeKey returns a key below the root that is never written.
+// probeKey returns a key that is below the root and is never written.
 func (s *store) probeKey() []byte { return []byte(s.setup.Root() + "/open") }
 
 // checkReady checks that one endpoint has a leader and permits writes. It connects without
@@ -130,8 +130,9 @@ func (s *store) noopWrite() *pb.TxnRequest {
 // estimation, which would send a ping for every response.
 const window = 1 << 20
 
-// pickFirst keeps a client on one connection. clientv3's default balancer spreads requests
-// over all endpoints, so consecutive serializable reads could go back in time.
+// pickFirst is a gRPC service config that keeps a client on one connection. clientv3's
+// default balancer spreads requests over all endpoints, so consecutive serializable reads
+// could go back in time.
 const pickFirst = `{"loadBalancingPolicy": "pick_first"}`
 
 // connect connects to the first available endpoint, starting at index. It authenticates if
@@ -189,7 +190,7 @@ func (s *store) Version(ctx context.Context) (string, error) {
 	}
 	defer client.Close()
 	resp, err := pb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
-	if needsUser(err) { // some versions answer Status only to root
+	if needsUser(err) { // some etcd versions allow Status only for the root user
 		published, err := s.metrics(ctx, s.endpoints[0])
 		if err != nil {
 			return "etcd", nil //nolint:nilerr // a run does not need the version

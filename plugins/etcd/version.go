@@ -19,8 +19,8 @@ var (
 	syncsFirst35 = semver.New("3.5.5")
 )
 
-// mayAckBeforeSync reports whether a single node of a version may acknowledge a
-// write just before it is synced.
+// mayAckBeforeSync reports whether a one-node cluster of the given version may acknowledge
+// a write just before the write is synced.
 func mayAckBeforeSync(v *semver.Version) bool {
 	return v.LessThan(*syncsFirst34) || v.Major == 3 && v.Minor == 5 && v.LessThan(*syncsFirst35)
 }

@@ -15,9 +15,9 @@ import (
 // watchBuffer is the capacity of a watch's event channel.
 const watchBuffer = 1024
 
-// Watch reports every change that follows the writes acknowledged before the call. After a
-// lost connection it resumes from the last revision it saw. Revisions that were compacted
-// meanwhile are counted as missed.
+// Watch reports every change made after the last write that was acknowledged before the
+// call. After a lost connection, the watch resumes from the last revision that it saw.
+// Revisions that were compacted meanwhile are counted as missed.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	// The session's node may lag, so get the current revision with a linearizable read.
 	now, err := s.kv.Range(s.begin(ctx), &pb.RangeRequest{Key: s.store.probeKey(), CountOnly: true})

@@ -82,7 +82,7 @@ func (s *store) shard(key []byte) *shard {
 func (s *store) Session(context.Context, int) (driver.Session, error) { return &session{store: s}, nil }
 func (s *store) Close() error                                         { return nil }
 
-// session's only state is the buffer for the value that Get returns.
+// session is one client. Its only state is the buffer for the value that Get returns.
 type session struct {
 	store *store
 	value []byte

@@ -55,7 +55,7 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 }
 
 // removeEmpty deletes a stream if it is empty. It returns an error if the stream holds
-// only foreign messages, whose subjects do not match the filter ours.
+// only foreign messages, that is, messages whose subjects do not match the filter `ours`.
 func (s *session) removeEmpty(ctx context.Context, found jetstream.Stream, ours string) error {
 	info, err := found.Info(ctx, jetstream.WithSubjectFilter(ours))
 	switch {

@@ -28,7 +28,7 @@ type link struct {
 	socket   net.Conn        // the most recently dialled socket
 	dialErr  error           // result of the last dial
 	failures int             // dials that failed since the connection was lost
-	settled  chan struct{}   // open only while operations should wait for a reconnect
+	settled  chan struct{}   // this channel is open only while operations should wait for a reconnect
 	alive    context.Context // cancelled when the connection is lost
 	lose     context.CancelFunc
 }
@@ -60,7 +60,7 @@ func (l *link) settle() {
 	}
 }
 
-// unsettle aborts the operations in flight, and makes later ones wait for the next
+// unsettle aborts the operations in flight, and makes later operations wait for the next
 // connection. The caller holds the lock.
 func (l *link) unsettle() {
 	if l.alive.Err() == nil {
@@ -84,18 +84,18 @@ func (l *link) leave(socket net.Conn) {
 	}
 }
 
-// unblock closes the socket to end a blocked write or handshake, during which the library
-// ignores contexts.
+// unblock closes the socket to end a blocked write or handshake, because the library
+// ignores contexts while it is blocked there.
 func (l *link) unblock(again bool) {
 	if again {
 		l.locked(func() { l.socket.Close() })
 	}
 }
 
-// run waits for a connection, executes an operation, and aborts it if the connection is
-// lost. It returns the socket that the caller should leave if the operation timed out.
-// That is nil if most of the time went into reconnecting, which is not the new server's
-// fault.
+// run waits for a connection and executes an operation, which it aborts if the connection
+// is lost. It returns the socket that the caller should pass to [link.leave] if the
+// operation timed out. The socket is nil if most of the timeout was spent reconnecting,
+// because the new server is then not to blame.
 func (l *link) run(ctx context.Context, operation func(context.Context) error) (net.Conn, error) {
 	l.mu.Lock()
 	settled, socket, alive := l.settled, l.socket, l.alive

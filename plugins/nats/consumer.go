@@ -19,14 +19,14 @@ const (
 	// inactiveThreshold is how long a server keeps an unused consumer that was not
 	// deleted.
 	inactiveThreshold = 10 * time.Second
-	// deleteConsumer, followed by a consumer's name, is the subject that deletes the
-	// consumer.
+	// deleteConsumer is the prefix of the subject that deletes a consumer. The consumer's
+	// name follows the prefix.
 	deleteConsumer = "$JS.API.CONSUMER.DELETE." + stream + "."
 )
 
 // consumer is a push consumer that reads the messages of some subjects in order. A pull
-// consumer would need a second request, which is dropped if the server does not yet know
-// which server hosts the consumer.
+// consumer would need a second request, and the connected server drops that request if it
+// does not yet know which server hosts the consumer.
 type consumer struct {
 	session  *session
 	name     string
@@ -36,7 +36,7 @@ type consumer struct {
 	last     uint64 // revision of the last message read
 }
 
-// consumerName returns a name that is as unique as the inbox.
+// consumerName derives a unique consumer name from an inbox.
 func consumerName(inbox string) string { return "benchctl-" + inbox[len(nats.InboxPrefix):] }
 
 func (s *session) consume(ctx context.Context, config jetstream.ConsumerConfig) (*consumer, error) {

@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/enginetest"
 )
 
-// accounts gives the user "least" the permissions that docs/stores/nats.md lists for an
-// existing bucket with one replica.
+// accounts is a server configuration. It gives the user named "least" the permissions that
+// docs/stores/nats.md lists for an existing bucket with one replica.
 const accounts = `accounts { A { jetstream { max_file: 100000000, max_mem: 10000000 }, users: [
   {user: admin, password: secret}
   {user: creator, password: secret, permissions: {publish: {deny: "$JS.API.STREAM.DELETE.>"}}}

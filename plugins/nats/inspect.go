@@ -50,7 +50,7 @@ func (s *store) reachEach() ([]*session, error) {
 func closeAll(servers []*session) {
 	for _, server := range servers {
 		if server != nil {
-			_ = server.Close() // it cannot fail
+			_ = server.Close() // Close cannot fail
 		}
 	}
 }
@@ -166,13 +166,13 @@ func (s *store) bucketProbes(l *layout) []*nats.Msg {
 	return probes
 }
 
-// bodiless returns a JetStream API request without a body, which creates nothing. Never
-// use it to probe a purge or deletion of something that exists: those requests need no
-// body, and ignore an invalid one.
+// bodiless returns a JetStream API request without a body. Such a request creates nothing.
+// Never use it to probe the permission to purge or delete something that exists: purges
+// and deletions need no body, and ignore an invalid body.
 func bodiless(api string) *nats.Msg { return &nats.Msg{Subject: "$JS.API." + api} }
 
-// impossiblePurge returns a purge that the server rejects, as "seq" and "keep" exclude each
-// other. Its filter matches no message either.
+// impossiblePurge returns a purge request that the server rejects, because "seq" and
+// "keep" are mutually exclusive. The request's filter also matches no message.
 func (s *store) impossiblePurge(name string) *nats.Msg {
 	filter := subject(s.probeKey())
 	if name == counters {
@@ -208,9 +208,10 @@ func (s *session) mayPublish(probes ...*nats.Msg) error {
 	return nil
 }
 
-// permitted calls send and returns an error if the server reports a permission violation.
-// A forbidden request gets no response and would only time out, but the server sends the
-// violation before it responds to the next ping.
+// permitted calls the function `send` and returns an error if the server reports a
+// permission violation. A forbidden request gets no response, so waiting for one would
+// only time out. However, the server reports the violation before it responds to the next
+// ping.
 func (s *session) permitted(send func() error) error {
 	before := s.conn.LastError()
 	if err := cmp.Or(send(), s.conn.FlushTimeout(controlTimeout)); err != nil {

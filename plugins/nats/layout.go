@@ -19,7 +19,7 @@ const (
 	// headerBytes is the space reserved in a message for its headers.
 	headerBytes = 1 << 10
 	// createdFor is the metadata key that marks a stream as created by benchctl. Its value
-	// is the key prefix. A stream without it is never deleted.
+	// is the key prefix. A stream without this mark is never deleted.
 	createdFor = "benchctl-created-for"
 )
 
@@ -32,9 +32,9 @@ type layout struct {
 	maxPayload int                      // the server's max_payload
 }
 
-// newLayout returns the streams that benchctl creates. The bucket is configured as the
-// JetStream clients configure it, with atomic batches enabled in addition. Direct gets are
-// enabled only for stale reads or a single replica.
+// newLayout returns the streams that benchctl creates. The bucket has the same
+// configuration as one created by the JetStream clients, except that atomic batches are
+// enabled. Direct gets are enabled only for stale reads or a single replica.
 func newLayout(setup driver.Setup) layout {
 	replicas := min(setup.Nodes, maxReplicas)
 	l := layout{
@@ -109,8 +109,9 @@ func (l *layout) guarantees(setup driver.Setup, durability driver.Durability) dr
 	return g
 }
 
-// checkExisting rejects a stream that a run would harm, or whose settings would make the
-// results wrong. want is the stream that benchctl would have created.
+// checkExisting rejects an existing stream if a run would harm it, or if its settings
+// would make the results wrong. The argument `want` is the stream that benchctl would have
+// created.
 func checkExisting(c, want jetstream.StreamConfig) error {
 	var reason string
 	switch {

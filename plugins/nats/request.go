@@ -28,7 +28,7 @@ const (
 	directGet = "$JS.API.DIRECT.GET." + stream + "."
 )
 
-// A message with the header operation set to deletion marks a key as deleted.
+// A message marks a key as deleted if its header `operation` has the value `deletion`.
 const (
 	operation = "KV-Operation"
 	deletion  = "DEL"

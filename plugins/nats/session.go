@@ -29,8 +29,8 @@ type session struct {
 }
 
 // Create writes a key conditional on revision 0, which takes one request. A deleted key
-// has the revision of its deletion marker, so in that case Create has to read the revision
-// first.
+// has the revision of its deletion marker, so for a deleted key Create has to read the
+// revision first.
 func (s *session) Create(ctx context.Context, key, value []byte) error {
 	return s.do(ctx, func(ctx context.Context) error {
 		at := subject(key)
@@ -56,9 +56,9 @@ func (s *session) Delete(ctx context.Context, key []byte) error {
 	})
 }
 
-// change writes a key only if its existence matches present. NATS can make a write
-// conditional only on a revision, so change reads the key first, and retries if another
-// client wrote it in between.
+// change writes a key only if it exists or, when `present` is false, only if it does not
+// exist. NATS can make a write conditional only on a revision, so this method reads the
+// key first, and retries if another client wrote the key in between.
 func (s *session) change(ctx context.Context, present bool, message *nats.Msg) error {
 	for {
 		found, err := s.current(ctx, message.Subject)
@@ -76,8 +76,8 @@ func (s *session) change(ctx context.Context, present bool, message *nats.Msg) e
 	}
 }
 
-// current reads the latest acknowledged state of a key, from the only replica or else from
-// the leader.
+// current reads the latest acknowledged state of a key. It reads from the leader, unless
+// the bucket has a single replica that can be read directly.
 func (s *session) current(ctx context.Context, subject string) (entry, error) {
 	if s.store.layout.directIsCurrent() {
 		return s.read(ctx, subject)

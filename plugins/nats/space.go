@@ -47,9 +47,9 @@ func tightest(bucket *jetstream.StreamInfo, account *jetstream.AccountInfo) driv
 	return own
 }
 
-// tierOf returns the account's limits for streams with the given number of replicas. Usage
-// counts every replica but a tier's limits count only one, so the caller must multiply the
-// limits by scale.
+// tierOf returns the account's limits for streams with the given number of replicas. The
+// reported usage counts every replica, but a tier's limits count only one replica. The
+// caller must therefore multiply the limits by the result `scale`.
 func tierOf(account *jetstream.AccountInfo, replicas int) (tier jetstream.Tier, scale int64) {
 	if tier, ok := account.Tiers["R"+strconv.Itoa(replicas)]; ok {
 		return tier, int64(replicas)

@@ -30,7 +30,7 @@ type store struct {
 	created []string // the streams that Open has created on an external cluster
 
 	mu    sync.Mutex
-	gauge *session // Space's connection; nil until it is called
+	gauge *session // connection used by Space; nil until Space is first called
 }
 
 func newStore(setup driver.Setup) (*store, error) {
@@ -109,9 +109,9 @@ func (s *store) adopt(ctx context.Context, server *session) (err error) {
 	return nil
 }
 
-// takesWrites checks that writes reach each stream, by sending one that the stream must
-// reject. A server that has just joined its cluster does not yet know where to route
-// writes.
+// takesWrites checks that writes reach each stream, by sending a write that the stream
+// must reject. The check is needed because a server that has just joined its cluster does
+// not yet know where to route writes.
 func (s *session) takesWrites(ctx context.Context) error {
 	probes := []*nats.Msg{s.store.impossibleWrite()}
 	if s.store.layout.counters != nil {
@@ -127,8 +127,8 @@ func (s *session) takesWrites(ctx context.Context) error {
 	return nil
 }
 
-// probeKey returns a key below the root that is never written. Workload keys contain no
-// equals sign.
+// probeKey returns a key that is below the root and is never written. The key cannot
+// collide with workload keys, because they contain no equals sign.
 func (s *store) probeKey() []byte { return []byte(s.setup.Root() + "/=probe") }
 
 func (s *store) impossibleWrite() *nats.Msg {
@@ -139,8 +139,8 @@ func (s *store) impossibleCount() *nats.Msg {
 	return &nats.Msg{Subject: counterSubject(s.probeKey()), Header: nats.Header{increment: {"nothing"}}}
 }
 
-// Session opens a session. Sessions are spread round-robin over the servers, and fail over
-// to the next server if theirs fails or stops responding.
+// Session opens a session. Sessions are spread round-robin over the servers. A session
+// fails over to the next server if its server fails or stops responding.
 func (s *store) Session(_ context.Context, number int) (driver.Session, error) {
 	first := number % len(s.setup.Endpoints)
 	opened, err := s.session(slices.Concat(s.setup.Endpoints[first:], s.setup.Endpoints[:first]), s.setup.Timeout)
@@ -180,13 +180,13 @@ func (s *store) Version(context.Context) (string, error) {
 	return "nats-server " + opened.conn.ConnectedServerVersion(), nil
 }
 
-// Close removes the streams that Open created and nobody has written to, because Clean is
-// not called for a run that fails before it begins.
+// Close removes any stream that Open created, if nothing was written to it. This is needed
+// because Clean is not called for a run that fails before it begins.
 func (s *store) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.gauge != nil {
-		_ = s.gauge.Close() // it cannot fail
+		_ = s.gauge.Close() // Close cannot fail
 		s.gauge = nil
 	}
 	created := s.created

@@ -14,8 +14,9 @@ import (
 // watchBuffer is the capacity of a watch's event channel.
 const watchBuffer = 1024
 
-// follow returns a consumer for the changes of subjects, starting at revision from. If
-// from is 0, it starts after the last acknowledged write.
+// follow returns a consumer for the changes of the given subjects, starting at the
+// revision `from`. If that revision is 0, the consumer starts after the last acknowledged
+// write.
 func (s *session) follow(ctx context.Context, subjects string, from uint64) (*consumer, error) {
 	if from == 0 {
 		bucket, err := s.js.Stream(ctx, stream) // served by the leader, so LastSeq is current
@@ -96,7 +97,7 @@ func (s *session) resume(ctx context.Context, subjects string, broken *consumer)
 	return broken
 }
 
-// eventOf converts a message to a watch event and updates present.
+// eventOf converts a message to a watch event and updates the set `present`.
 func eventOf(message *nats.Msg, present map[string]bool) driver.WatchEvent {
 	event := driver.WatchEvent{Type: driver.Changed, Key: keyOf(message.Subject), Value: message.Data}
 	switch {

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// BenchmarkOperation measures one session's operations without fsync, which leaves the
-// overhead of the driver, the store and, for separate processes, the sockets.
+// BenchmarkOperation measures one session's operations without fsync. The result is the
+// overhead of the driver, the store and, for nodes in separate processes, the sockets.
 func BenchmarkOperation(b *testing.B) {
 	for _, placement := range []string{embedded, processes} {
 		r := deploy(b, 1, "placement", placement, "sync", "false")

@@ -44,8 +44,8 @@ func TestRestartOfAllNodesKeepsEveryAcknowledgedKey(t *testing.T) {
 	}
 }
 
-// fillWhileRunning creates keys from several sessions until end has stopped the nodes, and
-// returns the acknowledged keys.
+// fillWhileRunning creates keys from several sessions until the function `end` has stopped
+// the nodes. It returns the acknowledged keys.
 func fillWhileRunning(t *testing.T, r *rig, end func()) []string {
 	t.Helper()
 	const sessions, enough = 4, 200
@@ -95,8 +95,8 @@ type registerInput struct {
 	value string
 }
 
-// registerOutput is an operation's result. unknown marks a write whose response was lost,
-// and which may or may not have taken effect.
+// registerOutput is an operation's result. The field `unknown` marks a write whose
+// response was lost. Such a write may or may not have taken effect.
 type registerOutput struct {
 	value   string
 	status  string // "ok", "exists", "not-found"

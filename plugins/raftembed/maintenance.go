@@ -10,8 +10,8 @@ import (
 )
 
 // ReplaceMember waits until the other nodes have acknowledged a write, which proves that
-// they have all earlier writes. The replacement keeps the lost node's name, and receives
-// the data when it joins.
+// those nodes hold every earlier write. The replacement node keeps the lost node's name,
+// and receives the data when it joins.
 func (d *raftembed) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
 	setup.Endpoints = slices.DeleteFunc(slices.Clone(setup.Endpoints), func(other string) bool { return other == endpoint })
 	others, err := d.Open(ctx, setup)

@@ -22,7 +22,7 @@ import (
 // version is the driver's version.
 const version = "0.1.0"
 
-// The values of the option placement.
+// The values of the "placement" option.
 const (
 	embedded  = "embedded"
 	processes = "processes"

@@ -16,13 +16,13 @@ import (
 // default of 512 KiB is meant for many concurrent requests.
 const bufferSize = 32 << 10
 
-// link is a client whose connections can be cut from another goroutine. The client
-// library reconnects on the request after a failure, and the link chooses the server.
+// link is a client whose connections can be cut from another goroutine. After a failure,
+// the client library reconnects on the next request, and the link chooses the server.
 type link struct {
 	rueidis.Client
 	store *store
-	// next returns the server for a new connection, given the previous server. If next is
-	// nil, the link stays with its first server.
+	// next returns the server for a new connection, given the previous server. If this
+	// field is nil, the link stays with its first server.
 	next func(ctx context.Context, previous string) string
 
 	mu      sync.Mutex
@@ -63,7 +63,8 @@ func (s *store) connect(ctx context.Context, address string, next func(context.C
 	return l, nil
 }
 
-// visit calls use with a new connection to one server, which is cut when ctx ends.
+// visit calls the function `use` with a new connection to one server. The connection is
+// cut when ctx ends.
 func (s *store) visit(ctx context.Context, address string, use func(rueidis.Client) error) error {
 	l, err := s.connect(ctx, address, nil)
 	if err != nil {
@@ -111,7 +112,7 @@ func (l *link) dial(context.Context, string, *net.Dialer, *tls.Config) (net.Conn
 	if err != nil {
 		return nil, err
 	}
-	if err := within.Err(); err != nil { // cut ran before this connection was registered
+	if err := within.Err(); err != nil { // link.cut was called before this connection was registered
 		raw.Close()
 		return nil, err
 	}

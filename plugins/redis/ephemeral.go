@@ -14,9 +14,9 @@ import (
 )
 
 // ephemeral tracks a session's ephemeral keys. Redis has expiring keys but no sessions, so
-// the session keeps extending their TTL. Each key has an owner key that holds the
-// session's ID, because the key may have been deleted and created again by another
-// session.
+// the session keeps extending the keys' TTL. Each ephemeral key has a companion owner key
+// that holds the session's ID. The owner key is needed because another session may delete
+// the ephemeral key and create it again.
 type ephemeral struct {
 	session *session
 	id      string // session ID, stored in the owner keys
@@ -81,8 +81,8 @@ func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value [
 
 func (e *ephemeral) milliseconds() string { return strconv.FormatInt(e.timeout.Milliseconds(), 10) }
 
-// keep adds a key to those whose TTL is extended. The first key starts the keep-alive
-// goroutine.
+// keep adds a key to the set of keys whose TTL is extended. Adding the first key starts
+// the keep-alive goroutine.
 func (e *ephemeral) keep(key string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -40,9 +40,9 @@ func (s *store) primaryAfter(ctx context.Context, failed string) string {
 	return s.primary()
 }
 
-// suspectPrimary starts a search for the primary unless one is in progress, and returns a
-// channel that reports its end. It returns nil if no other endpoint can take over:
-// nothing promotes the replicas of a deployed cluster.
+// suspectPrimary starts a search for the primary unless a search is in progress, and
+// returns a channel that reports the end of the search. It returns nil if no other
+// endpoint can take over, as in a deployed cluster, where nothing promotes replicas.
 func (s *store) suspectPrimary() <-chan singleflight.Result {
 	if !s.setup.External || len(s.setup.Endpoints) < 2 {
 		return nil
@@ -50,8 +50,9 @@ func (s *store) suspectPrimary() <-chan singleflight.Result {
 	return s.search.DoChan("", func() (any, error) { return nil, s.findPrimary() })
 }
 
-// findPrimary polls all endpoints concurrently, so that a silent one delays nothing,
-// until one reports that it is the primary or the timeout of an operation has passed.
+// findPrimary polls the endpoints until one of them reports that it is the primary, or the
+// operation timeout has passed. It polls all endpoints concurrently, so that an
+// unresponsive endpoint causes no delay.
 func (s *store) findPrimary() error {
 	ctx, cancel := context.WithTimeout(s.lifetime, s.setup.Timeout)
 	defer cancel()

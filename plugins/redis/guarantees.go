@@ -19,19 +19,20 @@ import (
 // noSyncOnRewrite is the setting that suspends fsync while a server saves in the background.
 const noSyncOnRewrite = "no-appendfsync-on-rewrite"
 
-// replicaWait bounds the WAIT that counts replicas for a user who may not call INFO.
+// replicaWait is the timeout of the WAIT command that is used to count replicas when the
+// user may not call INFO.
 const replicaWait = 500 * time.Millisecond
 
 // replicaSet holds the server settings that determine a setup's guarantees.
 type replicaSet struct {
 	primary  string   // the primary's effective appendfsync; "" if unknown
-	replicas []string // the same for each replica that is listed as an endpoint
+	replicas []string // the effective appendfsync of each replica that is listed as an endpoint
 	online   int64    // number of online replicas, whether listed or not
 }
 
-// Guarantees leaves FailureDetection empty: a deployed cluster has no failover, and the
-// servers of an external cluster do not know the settings of the tool that promotes
-// replicas.
+// Guarantees leaves FailureDetection empty. A deployed cluster has no failover. In an
+// external cluster, a separate tool promotes replicas, and the servers do not know that
+// tool's settings.
 func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchCoalesces: true}
 	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(6379), setup.CheckExternal(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
@@ -69,7 +70,8 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 	return g, nil
 }
 
-// checkAddresses rejects URLs, which CheckEndpoints accepts. Its error omits any password.
+// checkAddresses rejects endpoints that are URLs, although CheckEndpoints accepts them.
+// The returned error omits any password.
 func checkAddresses(setup driver.Setup) error {
 	for _, endpoint := range setup.Endpoints {
 		if !strings.ContainsAny(endpoint, "/@") {
@@ -101,7 +103,8 @@ func (r replicaSet) declareWrites(setup driver.Setup, g *driver.Guarantees) {
 		if setup.Option("wait") == all {
 			g.HeldBy = driver.AllNodes
 		}
-		// Any replica may be among those that acknowledge, so the weakest one decides.
+		// Any replica may be among those that acknowledge a write, so the least durable
+		// replica determines the guarantee.
 		if slices.Contains(r.replicas, no) {
 			fsync = no
 		} else if fsync != no && slices.Contains(r.replicas, "") {
@@ -167,7 +170,8 @@ func inspectExternal(ctx context.Context, setup driver.Setup, g *driver.Guarante
 	return r, nil
 }
 
-// fsync returns the value of appendfsync that a server honours at all times, "" if unknown.
+// fsync returns the value of appendfsync that a server honours at all times, or "" if that
+// is unknown.
 func (n *node) fsync() string {
 	if n.config["appendonly"] == "no" || n.config[noSyncOnRewrite] == "yes" {
 		return no
@@ -176,8 +180,8 @@ func (n *node) fsync() string {
 }
 
 // probePermissions tries the commands of a run on a key that expires after a millisecond.
-// It rejects a user who cannot run any workload, and declares the capabilities that the
-// user or the server's settings rule out.
+// It rejects a user who cannot run any workload. It also records in g the capabilities
+// that are unavailable because of the user's permissions or the server's settings.
 func (s *store) probePermissions(client rueidis.Client, g *driver.Guarantees) error {
 	key := s.private("probe") + "/" + newID()
 	err := firstError(client.DoMulti(background,

@@ -45,7 +45,8 @@ func call(t *testing.T, client rueidis.Client, command string) *rueidis.RedisMes
 	return &reply
 }
 
-// external returns a setup for running servers. A user other than "" has the password pw.
+// external returns a setup for servers that are already running. If a user is given, the
+// password is "pw".
 func external(t *testing.T, user string, endpoints ...string) driver.Setup {
 	t.Helper()
 	given := map[string]string{}

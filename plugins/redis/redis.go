@@ -14,7 +14,7 @@ const (
 	driverVersion = "0.1.0"
 )
 
-// The values of the options appendfsync and wait.
+// The values of the "appendfsync" and "wait" options.
 const (
 	always   = "always"
 	everysec = "everysec"

@@ -19,7 +19,7 @@ import (
 type session struct {
 	store  *store
 	client *link                // connection to the primary
-	reader *link                // connection to any node for stale reads; otherwise the same as client
+	reader *link                // connection to any node for stale reads; otherwise the same as the field `client`
 	active atomic.Pointer[link] // link of the operation in flight, which the guard cuts on a timeout
 	guard  *driver.Guard
 	value  []byte // buffer for the value being written, prefixed with its version
@@ -118,7 +118,7 @@ func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err e
 // scanCount is the number of keys that one SCAN request examines.
 const scanCount = 1000
 
-// scan calls each with batches of the keys that begin with prefix.
+// scan calls the function `each` with batches of the keys that begin with prefix.
 func scan(ctx context.Context, client rueidis.Client, prefix string, each func([]string) error) error {
 	for cursor := uint64(0); ; {
 		found, err := client.Do(ctx, client.B().Scan().Cursor(cursor).Match(prefix+"*").Count(scanCount).Build()).AsScanEntry()
@@ -210,9 +210,9 @@ func (s *session) disconnect(releaseKeys func() error) error {
 	return err
 }
 
-// background is the context for requests. With a cancellable context, the client library
-// would hand each request to another goroutine. On a timeout, the guard cuts the
-// connection instead.
+// background is the context for requests. It cannot be cancelled, because with a
+// cancellable context the client library would hand each request to another goroutine. On
+// a timeout, the guard cuts the connection instead.
 var background = context.Background()
 
 // begin is called before every operation.

@@ -42,16 +42,16 @@ func (n *node) space() driver.Space {
 // headroom returns the bytes that are free below the ceiling.
 func headroom(space driver.Space) int64 { return space.Limit/100*ceilingPercent - space.Used }
 
-// memoryBudget keeps writes below maxmemory between two calls of Space. Redis can accept
-// hundreds of megabytes in that time, and at the limit it silently evicts other clients'
-// keys or rejects their writes.
+// memoryBudget keeps the server's memory usage below maxmemory between two calls of Space.
+// Redis can accept hundreds of megabytes in that time, and at the limit it silently evicts
+// other clients' keys or rejects their writes.
 type memoryBudget struct {
 	left atomic.Int64 // bytes that may be written before the server is asked again
 }
 
-// reserve takes bytes from the budget. When that is spent it is renewed with half of the
-// free memory; the other half covers writes in flight and the allocator's rounding.
-// A nil budget has no limit.
+// reserve takes bytes from the budget. When the budget is spent, it is renewed with half
+// of the server's free memory. The other half covers writes in flight and the allocator's
+// rounding. A nil budget has no limit.
 func (b *memoryBudget) reserve(client rueidis.Client, bytes int64) error {
 	if b == nil || bytes == 0 || b.left.Add(-bytes) >= 0 {
 		return nil

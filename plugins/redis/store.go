@@ -24,7 +24,7 @@ type store struct {
 	counters       string // prefix of the sequence counters
 
 	version  string
-	shared   *link           // to the primary, for keep-alives, subscriptions and cleaning
+	shared   *link           // connection to the primary, for keep-alives, subscriptions and cleaning
 	memory   *memoryBudget   // nil unless an external primary has a known maxmemory
 	lifetime context.Context // cancelled when the store is closed
 	leave    context.CancelFunc
@@ -55,9 +55,9 @@ func (s *store) private(kind string) string { return s.setup.Root() + "/:" + kin
 // isBookkeeping reports whether a key is one of the driver's own.
 func isBookkeeping(key string) bool { return strings.Contains(key, "/:") }
 
-// Open returns once there is a primary. For a deployed cluster it also waits for the
-// replicas that writes need. For an external cluster only Guarantees checks the replicas,
-// so that Clean still works after replicas have failed.
+// Open returns once there is a primary. For a deployed cluster, it also waits for the
+// replicas that must acknowledge writes. For an external cluster, the replicas are checked
+// in Guarantees and not here, so that Clean still works after replicas have failed.
 func (redis) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {

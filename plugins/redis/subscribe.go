@@ -29,8 +29,8 @@ type subscription struct {
 	timeout  time.Duration
 }
 
-// close unsubscribes and returns the connection to the pool, or closes it if the server
-// does not reply.
+// close unsubscribes and returns the connection to the pool. If the server does not reply,
+// the connection is closed instead.
 func (sub *subscription) close() {
 	close(sub.closed)
 	defer time.AfterFunc(sub.timeout, sub.conn.Close).Stop()
@@ -101,9 +101,9 @@ func (s *store) subscribe(ctx context.Context, conn rueidis.DedicatedClient, cha
 	return s.enableNotifications(ctx)
 }
 
-// subscribeBelow subscribes to the notifications of at least the keys below a prefix.
-// An ACL allows a pattern only if it lists that very pattern, so a user who is confined
-// to the root must subscribe to all of it.
+// subscribeBelow subscribes to a pattern that covers at least the keys below a prefix. An
+// ACL allows a pattern only if the ACL lists exactly that pattern, so a user who is
+// confined to the root must subscribe to the whole root.
 func (s *store) subscribeBelow(ctx context.Context, conn rueidis.DedicatedClient, prefix string) error {
 	root := s.setup.Root() + "/"
 	below := strings.HasPrefix(prefix, root)
@@ -117,9 +117,9 @@ func (s *store) subscribeBelow(ctx context.Context, conn rueidis.DedicatedClient
 	return conn.Do(ctx, conn.B().Psubscribe().Pattern(keyspace+root+"*").Build()).Error()
 }
 
-// enableNotifications turns keyspace notifications on at a deployed primary, where they
-// are off until needed because they slow every write. At an external primary it only
-// checks that they are on.
+// enableNotifications turns keyspace notifications on at a deployed primary. They stay off
+// until needed, because they slow every write. At an external primary, it checks that they
+// are on but does not change the setting.
 func (s *store) enableNotifications(ctx context.Context) (err error) {
 	if s.notifies.Load() {
 		return nil

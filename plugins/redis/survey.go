@@ -25,8 +25,9 @@ const (
 	plaintextAfter = 500 * time.Millisecond
 )
 
-// errConnectionClosed is how a TLS server reacts to a plaintext client. A proxy does the
-// same when its backend is down, so the error is final only if no primary is found.
+// errConnectionClosed reports a connection that was closed without a reply, which is how a
+// TLS server reacts to a plaintext client. A proxy does the same when its backend is down,
+// so the error is final only if no primary is found.
 var errConnectionClosed = errors.New("the server closed the connection without a reply: if it requires TLS, set the option redis.tls-ca; otherwise check that it is a Redis server")
 
 // node holds the information that the server at an endpoint reports.
@@ -85,7 +86,8 @@ func (s *store) survey(ctx context.Context) (primary *node, others []*node, err 
 	return nil, nil, failed.err
 }
 
-// at returns a node's error, with its endpoint if there are several.
+// at returns a node's error. If there are several endpoints, the error includes the node's
+// endpoint.
 func (s *store) at(n *node) error {
 	if len(s.setup.Endpoints) == 1 {
 		return n.err
@@ -102,8 +104,8 @@ func noPrimary(replicas []*node) error {
 	return errors.New("every endpoint is a replica: name the primary too")
 }
 
-// inspect queries a server's role and settings. Only HELLO has to succeed, and no ACL can
-// deny that.
+// inspect queries a server's role and settings. Only the HELLO command has to succeed, and
+// no ACL can deny HELLO.
 func (s *store) inspect(ctx context.Context, endpoint string) *node {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -171,7 +173,8 @@ func (n *node) hello(client rueidis.Client) error {
 	return nil
 }
 
-// monitored names the primaries that a Sentinel monitors, if it lists them.
+// monitored returns the names of the primaries that a Sentinel monitors, if the Sentinel
+// lists them.
 func monitored(sentinel rueidis.Client) string {
 	masters, _ := sentinel.Do(background, sentinel.B().Arbitrary("SENTINEL", "MASTERS").Build()).ToArray()
 	var addresses []string
@@ -219,7 +222,8 @@ func (s *store) checkReplicas(online int64) error {
 	return nil
 }
 
-// CheckEndpoint accepts a primary, and a replica unless it reports that its link is down.
+// CheckEndpoint accepts a primary. It also accepts a replica, unless the replica reports
+// that its link to the primary is down.
 func (redis) CheckEndpoint(ctx context.Context, setup driver.Setup, endpoint string) error {
 	s, err := newStore(setup)
 	if err != nil {

@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// keyspace, followed by a key, is the channel of that key's notifications.
+	// keyspace is the prefix of the channel for a key's notifications. The key follows the
+	// prefix.
 	keyspace = "__keyspace@0__:"
 	// watchBuffer is the capacity of a watch's event channel.
 	watchBuffer = 1024
@@ -21,7 +22,7 @@ const (
 
 // Event names in keyspace notifications.
 const (
-	created = "new" // comes before set
+	created = "new" // sent before the "set" event
 	set     = "set"
 )
 
@@ -45,15 +46,16 @@ type watch struct {
 	channel string                        // channel on which values are published
 	pending map[string]*driver.WatchEvent // events that are waiting for their value
 
-	// The keys whose values are to be published. Adding one must never block: the replies
-	// to those requests arrive on the same connection as the notifications, behind them.
+	// The following fields queue the keys whose values are to be published. Adding a key
+	// must never block, because the replies to the publish requests arrive behind the
+	// notifications on the same connection.
 	mu     sync.Mutex
 	queued []string
 	wake   chan struct{}
 }
 
-// Watch receives changes and their values on a connection of its own. If that is lost
-// the watch ends, because the events in between are unknown.
+// Watch receives changes and their values on a connection of its own. If that connection
+// is lost, the watch ends, because the events missed in the meantime are unknown.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	ctx, cancel := s.sessionContext(ctx)
 	w := &watch{prefix: string(prefix), channel: s.store.private("watch") + "/" + newID(), wake: make(chan struct{}, 1), pending: map[string]*driver.WatchEvent{}}

@@ -1,8 +1,8 @@
 package zookeeper
 
 // Abandon drops the connection without closing the ZooKeeper session, and prevents
-// reconnects. The client library stops only when it is closed, but its close request never
-// reaches the server.
+// reconnects. The client library has to be closed to stop it, but the close request that
+// it sends never reaches the server.
 func (s *session) Abandon() error {
 	s.mu.Lock()
 	closed, socket := s.closed, s.socket
@@ -16,7 +16,7 @@ func (s *session) Abandon() error {
 	if socket != nil {
 		socket.cut()
 	}
-	if conn := s.zk(); conn != nil { // otherwise connect closes it when zk.Connect returns
+	if conn := s.zk(); conn != nil { // if there is no connection yet, session.connect closes it when zk.Connect returns
 		conn.Close()
 	}
 	s.disconnect()

@@ -36,9 +36,10 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	})
 }
 
-// await calls check, which reads the znode and sets a watch, until check or the watch
-// reports the awaited state. It checks again if the watch fires for another event or is
-// lost with its session. The client library restores watches after a failover.
+// await waits for a znode to reach the awaited state. It calls the function `check`, which
+// reads the znode and sets a watch, and returns once the read or the watch shows that
+// state. It calls `check` again if the watch fires for another event or is lost with its
+// session. The client library restores watches after a failover.
 func (s *session) await(ctx context.Context, znode string, awaited zk.EventType, check func(string) (bool, <-chan zk.Event, error)) error {
 	for {
 		seen, changed, err := s.checkOnce(ctx, znode, check)
@@ -67,7 +68,7 @@ func (s *session) await(ctx context.Context, znode string, awaited zk.EventType,
 	}
 }
 
-// checkOnce calls check with the session's read consistency.
+// checkOnce calls the function `check` with the session's read consistency.
 func (s *session) checkOnce(ctx context.Context, znode string, check func(string) (bool, <-chan zk.Event, error)) (seen bool, changed <-chan zk.Event, err error) {
 	if err := s.begin(ctx); err != nil {
 		return false, nil, err

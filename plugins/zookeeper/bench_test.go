@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// BenchmarkReadAfterSync counts the reads that follow a sync and still miss a write that
-// another server has just acknowledged. These stale reads are the reason why the driver
-// does not declare reads linearizable.
+// BenchmarkReadAfterSync counts stale reads after a sync. A read is stale if it misses a
+// write that another server has just acknowledged. These stale reads are the reason why
+// the driver does not declare reads linearizable.
 func BenchmarkReadAfterSync(b *testing.B) {
 	deployed := deploy(b, Driver(), driver.Setup{Nodes: 3, Options: quick("session-timeout", "10s")})
 	store := open(b, deployed.Setup)

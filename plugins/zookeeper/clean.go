@@ -103,7 +103,7 @@ func (s *session) removeDirectory(ctx context.Context, dir string) (removed bool
 	if errors.Is(err, driver.ErrConflict) || errors.Is(err, driver.ErrNotFound) { // another client is using the directory
 		return false, nil
 	}
-	if errors.Is(err, zk.ErrNoAuth) && strings.HasPrefix(s.store.setup.Root()+"/", dir+"/") { // its parent is outside the key prefix
+	if errors.Is(err, zk.ErrNoAuth) && strings.HasPrefix(s.store.setup.Root()+"/", dir+"/") { // the directory's parent is outside the key prefix
 		return false, nil
 	}
 	return err == nil, err

@@ -13,13 +13,14 @@ import (
 // readAhead is the size of a connection's read buffer.
 const readAhead = 4 << 10
 
-// connection is the network connection to a server. After cut, writes fail, but reads
-// block until Close, because a read error would make the client library reconnect.
+// connection is the network connection to a server. After a call to [connection.cut],
+// writes fail, but reads block until Close, because a read error would make the client
+// library reconnect.
 //
 // The client library reads a response's length and body separately, and sets and clears a
-// deadline around each request. To save system calls, connection buffers reads, and moves
-// a deadline only if it changes by an eighth of the remaining time. Requests to clear a
-// deadline are ignored, because the library sets a new one before every wait.
+// deadline around each request. To save system calls, this type buffers reads, and moves a
+// deadline only if the change is at least an eighth of the remaining time. Requests to
+// clear a deadline are ignored, because the library sets a new deadline before every wait.
 type connection struct {
 	net.Conn
 	ahead   *bufio.Reader

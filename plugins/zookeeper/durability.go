@@ -91,8 +91,8 @@ func fields(resp string) map[string]string {
 	return m
 }
 
-// query sends a four-letter command. If that is not whitelisted, it sends the equivalent
-// command to the admin server.
+// query sends a four-letter command. If the server does not allow that command, query
+// sends the equivalent command to the admin server.
 func (s *store) query(ctx context.Context, endpoint, word, adminCommand string) (map[string]string, error) {
 	resp, err := s.ask(ctx, endpoint, word)
 	if err != nil {

@@ -12,11 +12,11 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// A server logs the paths of all of a session's ephemeral znodes in the one transaction
-// that closes the session. If that transaction exceeds jute.maxbuffer, the server cannot
+// When a session closes, the server logs the paths of all the session's ephemeral znodes
+// in a single transaction. If that transaction exceeds jute.maxbuffer, the server cannot
 // read its log and no longer starts (ZOOKEEPER-4306). Sessions also end when benchctl is
-// killed, so the size must be bounded at all times. When a session is full, the driver
-// opens extra sessions to own further znodes.
+// killed, so the total size of the paths must stay within the limit at all times. When a
+// session reaches the limit, the driver opens extra sessions to own further znodes.
 
 // sequenceLength is the longest suffix that a server appends to a sequential znode.
 const sequenceLength = len("-2147483648")

@@ -105,16 +105,17 @@ func (s *store) members(ctx context.Context) []member {
 	return members
 }
 
-// checkMembers rejects endpoints that are all unusable, or are not one ensemble.
+// checkMembers returns an error if all endpoints are unusable, or if they do not belong to
+// the same ensemble.
 func checkMembers(members []member) error {
 	var endpoints []string
 	var causes []error
 	for _, m := range members {
 		endpoints, causes = append(endpoints, m.endpoint), append(causes, m.err)
 		for _, other := range members {
-			// Two addresses of one server are fine, and are recognised by their close
-			// session IDs. A server's IDs count up from a base that holds its start time
-			// above the lowest 16 bits.
+			// Two addresses of the same server are allowed. They are recognised by session
+			// IDs that are close together: a server's IDs count up from a base, and the
+			// bits of that base above the lowest 16 hold the server's start time.
 			apart := max(m.sessionID-other.sessionID, other.sessionID-m.sessionID) >= 1<<15
 			if m.mode == "standalone" && m.sessionID != 0 && other.sessionID != 0 && apart {
 				return fmt.Errorf("%s is a standalone server and shares no data with %s: name the servers of one ensemble", m.endpoint, other.endpoint)

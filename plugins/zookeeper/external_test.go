@@ -126,7 +126,7 @@ func TestReportsConnectionLimit(t *testing.T) {
 }
 
 // The declared durability must reflect forceSync in JVM flags and in the environment, not
-// only the option sync.
+// only the "sync" option.
 func TestDurabilityFollowsJVMFlags(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())

@@ -110,7 +110,7 @@ func TestAnExternalServer(t *testing.T) {
 	}
 
 	t.Run("many ephemeral keys leave a log that the server can read", func(t *testing.T) {
-		const keys = 400 // their paths total more than twice jute.maxbuffer, also in a list response
+		const keys = 400 // the paths total more than twice jute.maxbuffer, and so does a list response
 		problems := runAndClean(t, setup, keys, sample.OpCreateEphemeral)
 		if len(problems) != 1 || !strings.Contains(problems[0], " extra session") {
 			t.Errorf("%q", problems)

@@ -116,8 +116,8 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	return b.String()
 }
 
-// These configure the logging libraries of different releases to print only warnings and
-// errors, to standard output.
+// These files configure the logging libraries of different ZooKeeper releases. Each makes
+// the server print only warnings and errors, to standard output.
 const (
 	logback = `<configuration>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">

@@ -12,12 +12,14 @@ import (
 )
 
 // This file applies the policy of driver.ReconnectPause to the client library. The library
-// fails its queued requests only when the host provider reports a failed round of
-// endpoints, and then sleeps for a second. So the provider does not report rounds, and
-// operations wait for a connection in awaitConnection instead of in the library's queue.
+// fails its queued requests only when the host provider reports that a whole round of
+// endpoints has failed, and the library then sleeps for a second. To avoid that sleep, the
+// provider does not report failed rounds. Operations wait for a connection in
+// awaitConnection instead of in the library's queue.
 
 // minAttempt is the minimum time that a server gets to respond to a new connection. It
-// does not shrink with the operation timeout, or a session might never reconnect.
+// does not shrink with the operation timeout, because a session with a very short timeout
+// might then never reconnect.
 const minAttempt = time.Second
 
 // hostProvider gives the client library a session's endpoints in round-robin order.
@@ -34,8 +36,9 @@ func (h *hostProvider) Init([]string) error { return nil }
 // Len returns the number of endpoints.
 func (h *hostProvider) Len() int { return len(h.session.store.setup.Endpoints) }
 
-// Next returns the endpoint to try. flush makes the library fail its queued requests, and
-// is the only way to make it notice that the session is closed.
+// Next returns the endpoint to try. If the result `flush` is true, the library fails its
+// queued requests. This is also the only way to make the library notice that the session
+// is closed.
 func (h *hostProvider) Next() (endpoint string, flush bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -54,8 +57,8 @@ func (h *hostProvider) Next() (endpoint string, flush bool) {
 		endpoint = s.store.setup.Endpoints[h.next]
 		h.next = (h.next + 1) % h.Len()
 		h.tried++
-		// Skip for at most two rounds. They include a pause, during which the probes of
-		// live servers return.
+		// Skip unresponsive endpoints for at most two rounds. Two rounds include a pause,
+		// which gives the probes of live servers time to return.
 		if _, silent := s.store.silent.Load(endpoint); !silent || skipped == 2*h.Len() {
 			return endpoint, flush || s.stuck.Load()
 		}
@@ -94,9 +97,10 @@ func timedOut(err error) bool {
 	return errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded)
 }
 
-// dial connects for the client library. One deadline covers TCP, TLS and the session's
-// handshake, for which the library would wait more than six session timeouts. As in the
-// Java client, all endpoints can be tried within one session timeout.
+// dial connects on behalf of the client library. One deadline covers TCP, TLS and the
+// session handshake. Without it, the library would wait more than six session timeouts for
+// the handshake. As in the Java client, the deadline is short enough to try all endpoints
+// within one session timeout.
 func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 	setup := s.store.setup
 	limit := setup.Duration(driver.OptionSessionTimeout) / time.Duration(len(setup.Endpoints))
@@ -105,7 +109,7 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 		limit = min(limit, setup.Timeout)
 	}
 	if s.socket != nil {
-		s.socket.Close() // the library leaves it open when the session has expired
+		s.socket.Close() // the library leaves the old socket open when the session has expired
 	}
 	deadline := time.Now().Add(max(limit, minAttempt))
 	ctx, cancel := context.WithDeadline(s.life, deadline)
@@ -161,9 +165,10 @@ func (s *session) wakeWaiters() {
 	s.changed = make(chan struct{})
 }
 
-// abort aborts the operation in flight by closing its connection, and the session resumes
-// at the next endpoint. If the guard calls again, the operation was queued just as the
-// connection broke, and only flushing the library's queue releases it.
+// abort aborts the operation in flight by closing its connection. The session then resumes
+// at the next endpoint. If the guard calls abort a second time, the operation was queued
+// just as the connection broke, and only flushing the library's queue releases the
+// operation.
 func (s *session) abort(again bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -32,7 +32,7 @@ type session struct {
 
 	granted atomic.Int64 // the session timeout that the server chose, in nanoseconds
 	owned   ephemerals
-	extra   []*session // own the ephemeral znodes that do not fit in this session; appends need mu
+	extra   []*session // sessions that own the ephemeral znodes that do not fit in this one; appends need mu
 
 	life    context.Context // context of dials and probes; cancelled only after the close request was sent
 	release context.CancelFunc
@@ -180,7 +180,7 @@ func (s *session) pause(ctx context.Context) {
 // errOffline marks an operation that was never sent.
 var errOffline = errors.New("no server accepts the session")
 
-// begin is called before every operation, and end after it.
+// begin is called before every operation, and [session.end] is called after it.
 func (s *session) begin(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -321,8 +321,8 @@ func (s *session) Delete(ctx context.Context, key []byte) error {
 }
 
 // Sync returns once the session's server has applied all previously acknowledged writes.
-// It sends a check-only transaction, because on the leader ZooKeeper's own sync does not
-// wait for writes that a follower has acknowledged.
+// It sends a transaction that contains only a check. ZooKeeper's own sync is not enough:
+// on the leader, it does not wait for writes that a follower has acknowledged.
 func (s *session) Sync(ctx context.Context) error {
 	if err := s.begin(ctx); err != nil {
 		return err
@@ -354,7 +354,8 @@ func (s *session) Close() error {
 	return nil
 }
 
-// disconnect aborts any connection attempt, which closing the client library does not do.
+// disconnect aborts any connection attempt. Closing the client library does not abort such
+// attempts.
 func (s *session) disconnect() {
 	s.release()
 	s.mu.Lock()

@@ -63,9 +63,9 @@ func (zookeeper) Open(ctx context.Context, setup driver.Setup) (driver.Store, er
 	return s, nil
 }
 
-// checkReady opens a session and tries each permission that a run needs on the key prefix.
-// Only this reveals a wrong password: the server accepts any password, as an identity
-// without permissions.
+// checkReady opens a session and, on the key prefix, tries each permission that a run
+// needs. This is the only way to detect a wrong password, because the server accepts any
+// password and treats a wrong one as an identity without permissions.
 func (s *store) checkReady(ctx context.Context) error {
 	opened, err := s.session(ctx, 0)
 	if err != nil {

@@ -123,8 +123,8 @@ func (s *session) list(dir string, keys []string) ([]string, error) {
 	return keys, nil
 }
 
-// visit appends a znode to keys unless it is a directory, and then appends the keys below
-// it.
+// visit appends a znode to `keys` unless the znode is a directory, and then appends the
+// keys below the znode.
 func (s *session) visit(znode string, keys []string) ([]string, error) {
 	value, stat, err := s.zk().Get(znode)
 	if errors.Is(err, zk.ErrNoNode) {

@@ -19,7 +19,8 @@ const watchBuffer = 1024
 // watch follows the znodes below a directory with one-shot watches: one on the children of
 // each directory, and one on the data of each key. After a watch fires, the znode is read
 // again, which sets a new watch. ZooKeeper's child and data versions show how many changes
-// happened between two reads, and those are reported as missed.
+// happened between two reads. Changes that the reads did not observe are reported as
+// missed.
 type watch struct {
 	session *session
 	dirs    map[string]*dirSeen
@@ -47,7 +48,7 @@ type keySeen struct {
 	version int32 // number of data changes since its creation
 }
 
-// Watch reports the changes below a directory that happen after it returns.
+// Watch reports the changes below a directory that happen after the call returns.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	dir := strings.TrimSuffix(string(prefix), "/")
 	w := &watch{
@@ -77,10 +78,10 @@ func (w *watch) end() {
 	delete(w.session.watches, w)
 }
 
-// first creates the directory if it is missing, because only an existing znode can have a
-// child watch, and reads everything below it. That takes one request per key, so each
-// request gets its own operation timeout. Otherwise large directories could not be
-// watched.
+// first does the initial read of everything below the directory. It creates the directory
+// if it is missing, because only an existing znode can have a child watch. The read takes
+// one request per key, and each request gets its own operation timeout. Otherwise large
+// directories could not be watched.
 func (w *watch) first(ctx context.Context, dir string) error {
 	s := w.session
 	if err := s.begin(ctx); err != nil {
@@ -88,7 +89,7 @@ func (w *watch) first(ctx context.Context, dir string) error {
 	}
 	w.prolong = func() error {
 		if s.guard.End() != nil {
-			return zk.ErrConnectionClosed // the guard has closed it
+			return zk.ErrConnectionClosed // the guard has closed the connection
 		}
 		s.guard.Begin(ctx)
 		return nil
@@ -304,7 +305,7 @@ func (w *watch) appeared(znode string, first bool) ([]driver.WatchEvent, error) 
 }
 
 // created returns the events for a new key that has already changed the given number of
-// times. Its initial value is known only if it has not changed.
+// times. The key's initial value is known only if the key has not changed.
 func created(znode string, value []byte, changes int32) []driver.WatchEvent {
 	if changes == 0 {
 		return []driver.WatchEvent{{Type: driver.Created, Key: znode, Value: value}}

@@ -44,8 +44,9 @@ func (zookeeper) Info() driver.Info {
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
 		WatchCoalesces: true, // see Guarantees
-		// HotSpot optimises a method after about 15,000 calls, and each kind of request has
-		// methods of its own. The compiler then needs time too, as it runs in the background.
+		// The JVM's JIT compiler optimises a method after about 15,000 calls, and each
+		// kind of request has methods of its own. The compiler runs in the background, so
+		// the warm-up needs some time as well as operations.
 		MinWarmUp: driver.WarmUp{Time: 15 * time.Second, Ops: 50_000},
 	}
 }
@@ -102,7 +103,8 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		g.Notes = append(g.Notes, "each read is a sync and a read, two requests")
 	}
 	if setup.Reads == driver.Linearizable && !alone {
-		// docs/stores/zookeeper.md has the measurements behind this.
+		// docs/stores/zookeeper.md has the measurements that justify this weaker
+		// guarantee.
 		g.Reads = driver.Sequential
 		g.Notes = append(g.Notes, "reads are not declared linearizable: on the leader, a sync does not wait for writes that a follower has just acknowledged",
 			"--reads sequential gives the same guarantee with one request")
@@ -130,8 +132,8 @@ func synced(setup driver.Setup) bool {
 	return setup.Bool("sync")
 }
 
-// The largest request that servers accept by default, and the largest that the client
-// library can send.
+// These are the sizes of the largest request that servers accept by default, and of the
+// largest request that the client library can send.
 const (
 	defaultMaxRequest = 1<<20 - 1
 	clientMaxRequest  = 1536 << 10

@@ -27,9 +27,9 @@ type remote struct {
 	closed  error
 }
 
-// Connect returns a host with the given name, backed by the agent on stream. If the stream
-// has a Reason() string method, it is used to explain a lost connection. Closing the host
-// closes the stream.
+// Connect returns a host with the given name, backed by the agent at the other end of the
+// stream. If the stream has a Reason() string method, that method is used to explain a
+// lost connection. Closing the host closes the stream.
 func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.Host, error) {
 	session, err := yamux.Client(stream, settings())
 	if err != nil {
@@ -76,8 +76,8 @@ func (l *lost) Error() string {
 	return fmt.Sprintf("host %s is no longer reachable: %s", l.name, l.reason)
 }
 
-// open starts a call. Cancelling ctx interrupts I/O on the call's stream until settle is
-// called.
+// open starts a call. Cancelling ctx interrupts I/O on the call's stream until the
+// returned function `settle` is called.
 func (r *remote) open(ctx context.Context, call string, of any) (stream *yamux.Stream, settle func() bool, err error) {
 	text, err := json.Marshal(of)
 	if err != nil {
@@ -253,7 +253,7 @@ func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error
 	return p, nil
 }
 
-// write forwards a process's output, unless to is nil.
+// write forwards a process's output to the writer `to`, which may be nil.
 func write(to io.Writer, text []byte) {
 	if to != nil && len(text) > 0 {
 		_, _ = to.Write(text)

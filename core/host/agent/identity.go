@@ -13,9 +13,9 @@ import (
 	"time"
 )
 
-// Identity is a key pair generated for one run. It authenticates one side of a connection
-// on a port that anyone can reach. The private key never leaves the process; the peer is
-// given the hash of the public key.
+// Identity is a key pair generated for one run. It authenticates one side of a connection,
+// which is needed because anyone can reach the agent's port. The private key never leaves
+// the process. The peer is given the hash of the public key.
 type Identity struct{ certificate tls.Certificate }
 
 // NewIdentity generates a key pair.

@@ -15,12 +15,12 @@ const (
 	greetWithin = 10 * time.Second // TLS handshake timeout
 )
 
-// Listening is the prefix of the line that an agent prints once it listens. The hash of
-// its key follows.
+// Listening is the prefix of the line that an agent prints once it listens. The rest of
+// the line is the hash of the agent's key.
 const Listening = "benchctl-agent listens, with the key "
 
-// await listens on address until the controller with the given key hash connects, and
-// rejects all other clients. It writes the Listening line to tell.
+// await listens on an address until the controller with the given key hash connects, and
+// rejects all other clients. It writes the [Listening] line to the writer `tell`.
 func await(ctx context.Context, address, controller string, tell io.Writer) (net.Conn, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, comeWithin, fmt.Errorf("no controller with key %s connected within %v", controller, comeWithin))
 	defer cancel()
@@ -57,8 +57,8 @@ func await(ctx context.Context, address, controller string, tell io.Writer) (net
 	}
 }
 
-// greet delivers a connection to came if it is the first to authenticate as the
-// controller.
+// greet sends a connection to the channel `came` if it is the first connection to
+// authenticate as the controller.
 func greet(ctx context.Context, conn *tls.Conn, came chan<- net.Conn) {
 	late, cancel := context.WithTimeout(ctx, greetWithin)
 	defer cancel()

@@ -64,15 +64,16 @@ type (
 		From int64  `json:"from"`
 		Most int    `json:"most"`
 	}
-	// If the reply to program reports a cache miss, the client sends the file. A second
-	// reply follows.
+	// If the reply to a `program` request reports a cache miss, the client sends the file.
+	// A second reply follows.
 	program struct {
 		Name   string `json:"name"`
 		SHA256 string `json:"sha256"`
 		Size   int64  `json:"size"`
 		Path   string `json:"path"` // where to make the program available
 	}
-	// After command, the client sends signals. After its reply, the agent sends news.
+	// After a `command` request, the client may send signals. The agent replies and then
+	// sends `news` messages.
 	command struct {
 		Args    []string `json:"args"`
 		Env     []string `json:"env,omitempty"`
@@ -93,7 +94,7 @@ type (
 		Processes []int    `json:"processes"`
 		Groups    []string `json:"groups,omitempty"`
 	}
-	// After dialled, the stream carries the connection's data.
+	// After a `dialled` request, the stream carries the connection's data.
 	dialled struct {
 		Network string `json:"network"`
 		Address string `json:"address"`

@@ -33,9 +33,9 @@ type server struct {
 	programs *cache
 }
 
-// Serve serves this machine over a stream until the stream ends. programs is the cache
-// directory for uploaded programs. Before returning, Serve kills the processes that it
-// started and removes the directories that it created.
+// Serve serves this machine over a stream until the stream ends. The argument `programs`
+// is the cache directory for uploaded programs. Before returning, Serve kills the
+// processes that it started and removes the directories that it created.
 func Serve(ctx context.Context, stream io.ReadWriteCloser, me host.About, programs string) error {
 	session, err := yamux.Server(stream, settings())
 	if err != nil {
@@ -118,7 +118,7 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 	if err := json.Unmarshal(of, &c); err != nil {
 		return reply(call, nil, err)
 	}
-	spoken := &sync.Mutex{} // held until the reply is sent, so that output follows it
+	spoken := &sync.Mutex{} // held until the reply is sent, so that no output precedes the reply
 	spoken.Lock()
 	told := host.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Log: c.Log, Finally: c.Finally}
 	if c.Log == "" {

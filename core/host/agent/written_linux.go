@@ -8,9 +8,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// awaitWritten waits until no process has a file open for writing, because executing it
-// would fail with ETXTBSY. A child forked while the file was being written holds the
-// descriptor until it calls exec.
+// awaitWritten waits until no process has the file open for writing, because executing the
+// file would fail with ETXTBSY until then. A child that was forked while the file was
+// being written holds the descriptor until the child calls exec.
 func awaitWritten(path string) {
 	file, err := os.Open(path)
 	if err != nil {

@@ -49,7 +49,7 @@ func namespace(t testing.TB) string {
 	return name
 }
 
-// documented returns the YAML block of docs/hosts.md that starts with beginning.
+// documented returns the YAML block of docs/hosts.md that starts with the given text.
 func documented(t testing.TB, beginning string) string {
 	t.Helper()
 	docs, err := os.ReadFile("../../../docs/hosts.md")

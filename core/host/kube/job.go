@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	port     = 7070               // the agent listens on it in its pod
+	port     = 7070               // port on which the agent listens in its pod
 	kept     = 10                 // seconds that a finished Job is kept
 	longest  = 7 * 24 * time.Hour // Job deadline, unless a patch overrides it
 	settling = time.Minute        // timeout for connecting to the agents once all pods run
@@ -72,8 +72,9 @@ func manifest(name, image, controller string, pods int) object {
 	}
 }
 
-// create creates the Job with a short deadline, so that it is cleaned up if benchctl dies
-// before connecting to the agents. It returns the real deadline, for extend.
+// create creates the Job with a short deadline, so that the Job is cleaned up if benchctl
+// dies before connecting to the agents. It returns the real deadline, which the caller
+// later passes to [job.extend].
 func (j *job) create(ctx context.Context, o Options, pods int) (deadline any, err error) {
 	text, err := json.Marshal(manifest(j.name, o.Image, j.me.Hash(), pods))
 	if err != nil {

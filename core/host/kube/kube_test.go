@@ -102,8 +102,9 @@ func TestPodsOfKilledController(t *testing.T) {
 	empty(t, ns)
 }
 
-// refusal returns the error from starting a pod, with the timeout replaced by PATIENCE. It
-// doubles the timeout and retries while a slow cluster has not yet reported a reason.
+// refusal returns the error from starting a pod, with the timeout's value replaced by the
+// word PATIENCE. If a slow cluster has not yet reported a reason, refusal doubles the
+// timeout and retries.
 func refusal(t *testing.T, o kube.Options) string {
 	t.Helper()
 	for ; ; o.Patience *= 2 {

@@ -48,8 +48,8 @@ type state struct {
 // hopeless lists the container waiting reasons that are not transient.
 var hopeless = []string{"ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "CreateContainerConfigError", "CreateContainerError", "RunContainerError"}
 
-// runs reports whether the agent is running. If not, waits explains a temporary delay and
-// err a permanent failure.
+// runs reports whether the agent is running. If it is not, the result `waits` explains a
+// temporary delay, or `err` explains a permanent failure.
 func (p *pod) runs() (runs bool, waits string, err error) {
 	if why := p.ended(); why != "" {
 		return false, "", errors.New(why)
@@ -125,8 +125,8 @@ func (j *job) await(ctx context.Context, pods int, timeout time.Duration) ([]str
 	return nil, fmt.Errorf("the Job %s did not get its %d pods within %v: %s", j.name, pods, timeout, j.complaint(ctx))
 }
 
-// watch calls changed with each pod's current state and every update, until changed
-// reports done or fails.
+// watch calls the function `changed` with each pod's current state and with every update,
+// until that function reports done or fails.
 func (j *job) watch(ctx context.Context, changed func(*pod) (done bool, err error)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -151,7 +151,7 @@ func (j *job) watch(ctx context.Context, changed func(*pod) (done bool, err erro
 		}
 		if done || err != nil {
 			cancel()
-			_ = cmd.Wait() // cancel killed it
+			_ = cmd.Wait() // the call to cancel killed the command
 			return err
 		}
 		if err := cmd.Wait(); ctx.Err() != nil {

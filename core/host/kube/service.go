@@ -12,7 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// service is a long-running kubectl. It exits when it is stopped or this process dies.
+// service is a long-running kubectl process. It exits when it is stopped or when benchctl
+// dies.
 type service struct {
 	input io.Closer
 	ended chan struct{}

@@ -12,7 +12,7 @@ type Program struct {
 	Bytes int64
 }
 
-// clean lists the cache and removes it.
+// clean is a script that lists the cache and removes it.
 const clean = `need wc rm; cd "$cache" 2>/dev/null || { say removed; exit; }; ` +
 	`for file in */*; do [ -f "$file" ] && say file "$(wc -c <"$file")" "$file"; done; ` +
 	`cd / && why=$(rm -rf "$cache" 2>&1) || fail "remove its programs:" $why; say removed`

@@ -17,8 +17,9 @@ import (
 // cheapKeyExchange saves most of the CPU time of a login.
 const cheapKeyExchange = "KexAlgorithms curve25519-sha256\n"
 
-// prepend adds text to the top of one of the server's files until the test ends. "config"
-// is the client configuration, and "authorized" holds the key that the server accepts.
+// prepend adds text to the top of one of the server's files until the test ends. The file
+// "config" is the client configuration, and the file "authorized" holds the key that the
+// server accepts.
 func prepend(t *testing.T, server *sshtest.Server, name, text string) {
 	t.Helper()
 	bin, _, _ := strings.Cut(server.Path, ":")

@@ -20,12 +20,12 @@ import (
 // the same line.
 const marker = "benchctl-host "
 
-// prologue begins every script. It defines say, which prints a reply, and the directory that
-// caches programs. The marker is split so that a shell that echoes its command does not
-// print it.
+// prologue begins every script. It defines the shell function `say`, which prints a reply,
+// and the directory that caches programs. The marker is split in two, so that it does not
+// appear in the output of a shell that echoes its command.
 //
-// The login shell, which may be csh or fish, gets a script in single quotes. A script therefore
-// has no single quote, backslash, line break or exclamation mark.
+// The login shell, which may be csh or fish, gets a script in single quotes. A script must
+// therefore contain no single quote, backslash, line break or exclamation mark.
 const prologue = `say() { echo "benchctl""-host $*"; }; fail() { say error "$*"; exit 1; }; ` +
 	`need() { for tool; do command -v "$tool" >/dev/null || fail "$tool is not on its PATH: install coreutils or busybox"; done; }; ` +
 	`[ -n "$XDG_CACHE_HOME$HOME" ] || fail "neither HOME nor XDG_CACHE_HOME is set there"; ` +
@@ -34,13 +34,13 @@ const prologue = `say() { echo "benchctl""-host $*"; }; fail() { say error "$*";
 // overrides neutralize settings of the user's configuration that suit only interactive logins.
 var overrides = []string{
 	"ClearAllForwardings=yes", "ConnectTimeout=20", "PermitLocalCommand=no", "EscapeChar=none",
-	"ControlMaster=no", // an existing master is used, but no other session may depend on this one
+	"ControlMaster=no", // use an existing control master, but do not become one for other sessions
 	"LogLevel=INFO",    // the last line of standard error must be the reason for a failure
 	"RemoteCommand=none", "SessionType=default", "StdinNull=no", "ForkAfterAuthentication=no",
 }
 
-// silenceTimeout is how long a host may make no progress. It leaves the user time to answer
-// a prompt of ssh. Tests shorten it.
+// silenceTimeout is how long a host may make no progress. It is long enough for the user
+// to answer an ssh prompt. Tests shorten it.
 var silenceTimeout = 2 * time.Minute
 
 // session is a script that ssh runs on a host.
@@ -69,8 +69,9 @@ func open(ctx context.Context, destination, script, arguments string) (*session,
 			return s, reply, nil
 		}
 		err = s.abort(ctx, err)
-		// An older OpenSSH rejects options that it does not know. Such an override is not
-		// needed, so retry without it. IgnoreUnknown would replace the user's own list.
+		// An older OpenSSH rejects options that it does not know. Such an option needs no
+		// override, so retry without it. Setting IgnoreUnknown instead would replace the
+		// user's own IgnoreUnknown list.
 		_, unknown, _ := strings.Cut(s.Reason(), "command-line: line 0: Bad configuration option: ")
 		i := slices.IndexFunc(options, func(o string) bool { return strings.HasPrefix(strings.ToLower(o), unknown+"=") })
 		if i < 0 {
@@ -80,8 +81,9 @@ func open(ctx context.Context, destination, script, arguments string) (*session,
 	}
 }
 
-// start starts ssh. It ignores Ctrl-C, so that benchctl can shut the host down gracefully, and
-// keeps the terminal, where it may have to prompt.
+// start starts ssh. The ssh process ignores Ctrl-C, so that benchctl can shut the host
+// down gracefully. It stays attached to the terminal, because it may have to prompt the
+// user.
 func start(ctx context.Context, destination string, options []string, command string) (*session, error) {
 	program, err := exec.LookPath("ssh")
 	if err != nil {

@@ -40,8 +40,8 @@ func Parse(text string) (Target, error) {
 // uname.
 type Agents func(system, machine string) (*host.Program, error)
 
-// begin reports the host's platform, reads which agent to run, receives that agent unless
-// it is cached, and executes it.
+// begin is a script that reports the host's platform and reads which agent to run. It then
+// receives that agent, unless the agent is cached, and executes it.
 const begin = `need uname sha256sum head mkdir chmod mv rm; say platform "$(uname -s)" "$(uname -m)"; ` +
 	`read -r name sum size || exit; agent="$cache/$sum/$name"; part="$agent.$$"; ` +
 	`is() { [ "$(sha256sum <"$1")" = "$sum  -" ]; }; ` +
@@ -69,8 +69,8 @@ func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
 	return agent.Connect(ctx, t.Destination, s)
 }
 
-// startAgent runs the client side of the begin script. platform is the script's first
-// reply.
+// startAgent runs the client side of the [begin] script. The argument `platform` is the
+// script's first reply.
 func (s *session) startAgent(platform string, agents Agents) error {
 	var system, machine string
 	if _, err := fmt.Sscanf(platform, "platform %s %s", &system, &machine); err != nil {

@@ -17,8 +17,8 @@ type Network struct {
 	hosts []host.Host
 }
 
-// Start creates a network of hosts with the given names. program is the path of
-// benchctl-agent, which serves the hosts and acts as the network's hub.
+// Start creates a network of hosts with the given names. The argument `program` is the
+// path of benchctl-agent, which serves the hosts and acts as the network's hub.
 func Start(ctx context.Context, names []string, program string) (*Network, error) {
 	links, err := network.Start(ctx, network.Options{Hub: program, Hosts: make([]network.HostOptions, len(names))})
 	if err != nil {

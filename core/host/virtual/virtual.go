@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 )
 
-// Connect starts the agent at path program on a network host, and returns it as a host
-// with the given name. The host is lost when the network shuts down.
+// Connect starts the agent binary `program` on a network host, and returns a host with the
+// given name that is backed by this agent. The host is lost when the network shuts down.
 func Connect(ctx context.Context, name string, on *network.Host, program string) (host.Host, error) {
 	s, err := start(ctx, on, program)
 	if err != nil {
@@ -35,9 +35,9 @@ func Connect(ctx context.Context, name string, on *network.Host, program string)
 	return &virtual{served, host.NewLocal(host.About{}), on}, nil
 }
 
-// virtual is a host that shares the local filesystem. This process manages its directories
-// and files, because the kernel kills the agent together with the network, before it could
-// clean up.
+// virtual is a host that shares the local filesystem. The current process, not the agent,
+// manages the host's directories and files. The kernel kills the agent together with the
+// network, so the agent would have no chance to clean up.
 type virtual struct {
 	host.Host
 	here host.Host
@@ -106,7 +106,7 @@ func start(ctx context.Context, on *network.Host, program string) (s *stream, er
 	c := network.Command{Args: []string{program, "-address", on.Address.String()}, Files: make([]*os.File, 3)}
 	defer func() {
 		for _, f := range c.Files {
-			f.Close() // the agent has its own copies if it started
+			f.Close() // if the agent started, it has its own copies of the files
 		}
 		if err != nil {
 			s.close()

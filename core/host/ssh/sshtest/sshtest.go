@@ -30,8 +30,8 @@ type Server struct {
 	ended   <-chan struct{}
 }
 
-// place is where a server runs. start starts a process there with its stderr going to a
-// file.
+// place is where a server runs. Its function `start` starts a process there, with stderr
+// redirected to a file.
 type place struct {
 	address string
 	port    int
@@ -86,7 +86,8 @@ func here(args []string, says *os.File) (kill func(), ended <-chan struct{}, err
 	return func() { _ = cmd.Process.Kill() }, done, nil
 }
 
-// servers starts a server at each place. from is a command prefix for running ssh.
+// servers starts a server at each place. The argument `from` is a command prefix for
+// running ssh.
 func servers(t testing.TB, places []place, from string) []*Server {
 	t.Helper()
 	sshd := testenv.NeedProgram(t, testenv.SSH, "/usr/sbin/sshd")

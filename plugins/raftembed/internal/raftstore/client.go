@@ -52,8 +52,8 @@ func (c *Client) requester(index int) requester {
 // a time, and the result's slices are valid until the next call.
 type requester interface {
 	do(ctx context.Context, c *command) result
-	// watch calls take with the changes below prefix that follow a revision, until ctx is
-	// cancelled.
+	// watch calls the function `take` with the changes below prefix that are newer than
+	// the revision `after`, until ctx is cancelled.
 	watch(ctx context.Context, prefix string, after int64, take func(changes []change, missed int) bool)
 	// await blocks until a node has seen the key in the awaited state, or ctx is
 	// cancelled. It fails over to other nodes.

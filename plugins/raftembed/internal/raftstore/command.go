@@ -6,7 +6,7 @@ import (
 )
 
 // kind is the type of a command. Kinds up to lastWrite change the state and go through the
-// log, which stores their numbers.
+// log. The log stores the numeric values of these kinds.
 type kind byte
 
 const (

@@ -36,8 +36,8 @@ func (d *clientConn) close() {
 	d.conn.Close()
 }
 
-// bind makes the cancellation of ctx close the connection. It returns false if the
-// previously bound context has already closed it.
+// bind ties the connection to ctx, so that cancelling ctx closes the connection. It
+// returns false if the previously bound context has already closed the connection.
 func (d *clientConn) bind(ctx context.Context) bool {
 	if d.bound == ctx {
 		return true

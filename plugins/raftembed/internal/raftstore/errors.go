@@ -12,8 +12,8 @@ type Class byte
 // Success, and the classes of failures.
 const (
 	OK          Class = iota
-	Exists            // the key is present and must not be
-	NotFound          // the key is absent and must be present
+	Exists            // the key exists, but the command requires it to be absent
+	NotFound          // the key is absent, but the command requires it to exist
 	Timeout           // timed out; the command may or may not have taken effect
 	Unavailable       // no node could execute the command, or the connection was lost
 	Conflict          // the key's version does not match

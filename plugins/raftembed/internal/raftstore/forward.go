@@ -53,8 +53,8 @@ func (c *connection) execute(ctx context.Context, command *command, forwarded bo
 	}
 }
 
-// forward sends a command to the leader. done is false if the command was definitely not
-// executed and may be retried.
+// forward sends a command to the leader. The result `done` is false if the command was
+// definitely not executed and may be retried.
 func (c *connection) forward(ctx context.Context, deadline time.Time, command *command) (r result, done bool) {
 	leader, ok := c.node.leader()
 	if !ok || leader.Name == c.node.Name {

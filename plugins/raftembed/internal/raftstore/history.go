@@ -32,8 +32,9 @@ type change struct {
 
 func (c *change) size() int { return len(c.key) + len(c.value) }
 
-// record assigns a change the next revision, adds it to the history, evicting older
-// changes if necessary, and completes the waits for it.
+// record assigns the next revision to a change and adds the change to the history,
+// evicting older changes if necessary. It also completes the waits that the change
+// satisfies.
 func (m *machine) record(c change) {
 	m.revision++
 	c.revision = m.revision
@@ -53,10 +54,11 @@ func (m *machine) record(c change) {
 	}
 }
 
-// changesAfter waits for changes below prefix that follow a revision. It also returns the
-// last revision examined, and an upper bound on the changes that were missed because the
-// history no longer has them. It returns early if stopped reports true; the code that
-// makes stopped true must call wake.
+// changesAfter waits for changes below prefix that are newer than a revision. It also
+// returns the last revision examined, and an upper bound on the number of changes that
+// were missed because the history no longer has them. It returns early if the function
+// `stopped` returns true. Code that makes `stopped` return true must then call
+// [machine.wake].
 func (m *machine) changesAfter(revision int64, prefix string, stopped func() bool) (found []change, upTo int64, missed int) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
@@ -85,8 +87,8 @@ func (m *machine) wake() {
 	m.changed.Broadcast()
 }
 
-// watch passes changes to take until ctx is cancelled, the node stops or take returns
-// false. It returns the last revision delivered.
+// watch passes changes to the function `take` until ctx is cancelled, the node stops, or
+// `take` returns false. It returns the last revision delivered.
 func (n *node) watch(ctx context.Context, prefix string, after int64, take func([]change, int) bool) int64 {
 	defer context.AfterFunc(ctx, n.machine.wake)()
 	over := func() bool { return ctx.Err() != nil || n.stopped.Load() }

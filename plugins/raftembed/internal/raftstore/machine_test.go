@@ -150,7 +150,7 @@ func TestTheHistoryIsBoundedInBytes(t *testing.T) {
 		m.apply(&command{kind: kindPut, key: []byte("/k"), value: big})
 		m.apply(&command{kind: kindOpenSession})
 	}
-	const revisions, gone = 6 * kept, 4*kept - 1 // gone is the revision of the last evicted change
+	const revisions, gone = 6 * kept, 4*kept - 1 // `gone` is the revision of the last evicted change
 	changes, upTo, missed := m.changesAfter(0, "/", func() bool { return false })
 	if len(changes) != kept || missed != gone || upTo != revisions {
 		t.Errorf("%d changes up to %d, %d missed; want %d up to %d, %d missed", len(changes), upTo, missed, kept, revisions, gone)

@@ -165,9 +165,9 @@ func (n *node) kill() error {
 	return errors.Join(n.transport.Close(), n.end())
 }
 
-// end stops the node's own goroutines before it shuts down raft. A request that raft has
-// accepted may never complete after the shutdown, whereas a running raft always responds,
-// if only with an error.
+// end stops the node's own goroutines before it shuts down the Raft library. The order
+// matters: after the library has shut down, a request that it had accepted may never
+// complete. While the library runs, it always responds, at least with an error.
 func (n *node) end() error {
 	close(n.stopping)
 	if n.role != nil {

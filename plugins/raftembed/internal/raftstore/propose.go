@@ -13,7 +13,7 @@ const (
 )
 
 // proposal is a command in flight through the log. Its owner may reuse it after receiving
-// from done.
+// from the channel `done`.
 type proposal struct {
 	command []byte // encoded
 	result  result

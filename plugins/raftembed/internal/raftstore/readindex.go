@@ -23,7 +23,7 @@ type readIndex struct {
 
 	mu      sync.Mutex
 	next    *confirmation
-	begin   chan struct{} // has capacity 1; signals that a read is waiting for next
+	begin   chan struct{} // has capacity 1; signals that a read is waiting for the next confirmation
 	settled uint64        // the latest term whose barrier has completed
 }
 

@@ -107,7 +107,8 @@ func (r *remote) watch(ctx context.Context, prefix string, after int64, take fun
 	}
 }
 
-// stream passes the changes from one node to take until the connection ends.
+// stream passes the changes from one node to the function `take` until the connection
+// ends.
 func (r *remote) stream(ctx context.Context, prefix string, after int64, take func([]change, int) bool) int64 {
 	var forever time.Time
 	if r.conn.send(ctx, forever, &command{kind: kindWatch, key: []byte(prefix), version: after}, 0) != nil {

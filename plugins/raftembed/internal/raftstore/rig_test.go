@@ -17,7 +17,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// How sessions reach the nodes, which always run in the test's process.
+// These constants select how sessions reach the nodes. The nodes always run in the test's
+// process.
 const (
 	called = "called"
 	served = "served" // over TCP

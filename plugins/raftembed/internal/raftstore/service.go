@@ -10,8 +10,8 @@ import (
 )
 
 // Serve runs a node and serves clients at Config.Client until ctx is cancelled or the log
-// becomes unwritable. In that case the node could not acknowledge anything, and has to be
-// restarted.
+// becomes unwritable. A node with an unwritable log cannot acknowledge anything, and has
+// to be restarted.
 func Serve(ctx context.Context, config Config) error {
 	n, err := startNode(config)
 	if err != nil {
@@ -112,7 +112,7 @@ func (s *service) handle(conn net.Conn) {
 }
 
 // await responds when a wait completes. The client sends nothing until then, so a read
-// returns only for its next request or when it disconnects.
+// from the connection returns only when the client sends its next request or disconnects.
 func (s *service) await(ctx context.Context, conn net.Conn, r *bufio.Reader, c *command) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -7,8 +7,9 @@ import (
 	"time"
 )
 
-// A get or list whose version is local plus a revision is served by the session's own
-// node, once that node has reached the revision.
+// local marks a local read. A get or list can set its version field to this constant plus
+// a revision. The session's own node then serves the read, once that node has reached the
+// revision.
 const local = 1
 
 // Session is one client of a cluster. It is not safe for concurrent use. Except for waits
@@ -19,7 +20,7 @@ type Session struct {
 	requester
 	dial    func() requester // opens a separate requester for keep-alives or a watch
 	timeout time.Duration    // the session timeout
-	local   int64            // with local reads, the constant local plus the latest revision seen; otherwise 0
+	local   int64            // with local reads, the constant [local] plus the latest revision seen; otherwise 0
 
 	lifetime context.Context // cancelled when the session ends
 	leave    context.CancelFunc
@@ -167,12 +168,13 @@ func (s *Session) Watch(ctx context.Context, prefix []byte) (iter.Seq[Change], e
 	}, nil
 }
 
-// AwaitPresent returns once a key has existed at any time since the call.
+// AwaitPresent returns once the key exists, or has existed at some point since the call.
 func (s *Session) AwaitPresent(ctx context.Context, key []byte) error {
 	return s.wait(ctx, kindAwaitPresent, key)
 }
 
-// AwaitAbsent returns once a key has been absent at any time since the call.
+// AwaitAbsent returns once the key is absent, or has been absent at some point since the
+// call.
 func (s *Session) AwaitAbsent(ctx context.Context, key []byte) error {
 	return s.wait(ctx, kindAwaitAbsent, key)
 }

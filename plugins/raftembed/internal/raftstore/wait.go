@@ -52,8 +52,8 @@ func (m *machine) drop(key string, which func(*wait) bool) {
 	m.waits[key] = waits
 }
 
-// reach blocks until the machine has reached a revision or stopped reports true. The code
-// that makes stopped true must call wake.
+// reach blocks until the machine has reached a revision or the function `stopped` returns
+// true. Code that makes `stopped` return true must then call [machine.wake].
 func (m *machine) reach(revision int64, stopped func() bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()

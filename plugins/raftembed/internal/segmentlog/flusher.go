@@ -19,7 +19,7 @@ type flusher struct {
 	broken  chan error    // has capacity 1; receives the first write or sync error
 	busy    sync.Mutex    // held while a file is synced; taken after Log.writing
 	written atomic.Uint64 // position of the end of the written records
-	synced  atomic.Uint64 // copy of to.index
+	synced  atomic.Uint64 // copy of the index in the field `to`
 
 	state   sync.Mutex // guards the fields below
 	changed *sync.Cond

@@ -40,7 +40,7 @@ type Log struct {
 	buffer  []byte
 	end     uint32 // offset of the end of the last segment's records
 
-	mu        sync.RWMutex // guards the fields below; writers also hold writing
+	mu        sync.RWMutex // guards the fields below; writers also hold the mutex `writing`
 	segments  []*segment   // oldest first
 	first     uint64       // index of positions[0]
 	positions []position
@@ -76,7 +76,7 @@ func Open(dirPath string, options Options) (*Log, error) {
 
 func (l *Log) path(name string) string { return filepath.Join(l.dirPath, name) }
 
-// add and keep update the in-memory index of entries.
+// The methods add and keep update the in-memory index of entries.
 func (l *Log) add(index uint64, p position) {
 	if len(l.positions) == 0 {
 		l.first = index

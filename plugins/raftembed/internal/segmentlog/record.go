@@ -53,7 +53,8 @@ func paddedSize(payload int) int {
 	return (headSize + payload + alignment - 1) &^ (alignment - 1)
 }
 
-// begin and seal build a record at the end of b; the payload is appended in between.
+// The functions begin and seal build a record at the end of b. The caller appends the
+// payload between the two calls.
 func begin(b []byte) []byte { return append(b, make([]byte, headSize)...) }
 
 func seal(b []byte, start int, segment uint32, k kind, synced uint32) []byte {

@@ -132,9 +132,10 @@ func (l *Log) replayRecord(r record, p position) error {
 	return nil
 }
 
-// isCorrupt distinguishes corruption at offset end from a torn write. It is corruption if
-// a later record says that the offset was already durable. A later record alone proves
-// nothing, because any part of a torn write may be missing, not just its end.
+// isCorrupt reports whether the invalid data at the offset `end` is corruption rather than
+// a torn write. It is corruption if a later record says that this offset was already
+// durable. The mere presence of a later record proves nothing, because any part of a torn
+// write may be missing, not just its end.
 func isCorrupt(content []byte, end int, number uint32) bool {
 	for at := end + alignment; at+headSize <= len(content); at += alignment {
 		synced := int64(binary.LittleEndian.Uint32(content[at+8:]))

@@ -175,9 +175,10 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// appendForEver appends, deletes and overwrites entries, and prints its progress: "t TERM"
-// and "+ INDEX TERM" once those are durable, and "< INDEX" before and "- INDEX" after it
-// deletes the entries from INDEX on.
+// appendForEver appends, deletes and overwrites entries, and prints its progress. It
+// prints "t TERM" once a term is durable, and "+ INDEX TERM" once an entry is durable.
+// When it deletes the entries from INDEX on, it prints "< INDEX" before the deletion and
+// "- INDEX" after it.
 func appendForEver(dir string) {
 	l, err := Open(dir, Options{SegmentBytes: 32 << 10})
 	check := func(err error) {

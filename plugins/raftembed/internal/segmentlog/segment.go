@@ -147,8 +147,8 @@ func (l *Log) takeSpare(number uint32, content []byte) (*segment, error) {
 	return &segment{number, file}, nil
 }
 
-// retire deletes a segment, or keeps its file as the spare, because its blocks are already
-// written.
+// retire either deletes a segment's file or keeps it as the spare. The file makes a good
+// spare because its blocks are already written.
 func (l *Log) retire(s *segment) error {
 	l.spareMu.Lock()
 	defer l.spareMu.Unlock()
