@@ -423,7 +423,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 	}
 }
 
-// TestEveryActionHasAHandler checks that ways matches load.Actions.
+// TestEveryActionHasAHandler checks that faultHandlers matches load.Actions.
 func TestEveryActionHasAHandler(t *testing.T) {
 	for _, name := range load.ActionNames() {
 		if faultHandlers[name].do == nil {
