@@ -109,7 +109,7 @@ func (p *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
 		p.sockets = map[string]net.Conn{}
 	}
 	p.sockets[address] = conn
-	return &dialed{Conn: conn, dialer: p, address: address}, nil
+	return &dialed{Conn: withRawCalls(conn), dialer: p, address: address}, nil
 }
 
 // dialed is a socket that records its address when the server first answers. A dial alone
