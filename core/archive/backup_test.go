@@ -67,7 +67,7 @@ func TestBackupOverwritesOnlyOnRequest(t *testing.T) {
 		replace bool
 		want    string
 	}{
-		{at("taken.db"), false, "is there already"},
+		{at("taken.db"), false, "already exists"},
 		{at("used.db"), true, "SQLite would treat it as part of the backup"},
 		{a.Path(), true, "is the archive itself"},
 		{at("link.db"), true, "is the archive itself"},

@@ -70,7 +70,7 @@ func TestRejectsFileWithoutProvenance(t *testing.T) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
 		}
 	}
-	if _, err := ReadProvenance(io.MultiReader(strings.NewReader("<svg>"), zeros{})); !errors.Is(err, ErrProvenance) || !strings.Contains(err.Error(), "larger") {
+	if _, err := ReadProvenance(io.MultiReader(strings.NewReader("<svg>"), zeros{})); !errors.Is(err, ErrProvenance) || !strings.Contains(err.Error(), "exceeds the limit of 64 MiB") {
 		t.Errorf("a file without end: %v", err)
 	}
 }

@@ -23,7 +23,7 @@ func TestPlanLooks(t *testing.T) {
 		t.Logf("up to %d blocks: level %.4f", most, looks.Level)
 	}
 	for _, most := range []int{-1, 5, 201} {
-		if _, err := PlanLooks(most); err == nil || !strings.Contains(err.Error(), "give from 6, which a verdict takes, to 200") {
+		if _, err := PlanLooks(most); err == nil || !strings.Contains(err.Error(), "want 6 (the minimum for a verdict) to 200") {
 			t.Errorf("up to %d: %v", most, err)
 		}
 	}
