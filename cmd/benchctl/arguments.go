@@ -11,6 +11,7 @@ import (
 var wanted = map[string]string{
 	"benchctl run":             "name one workload or one file, as in `benchctl run read-write`; use flags for everything else",
 	"benchctl show":            "give a run number or \"last\", as in `benchctl show last`",
+	"benchctl explain":         "give one warning code, as in `benchctl explain cpu-steal`",
 	"benchctl plot":            "name the kind of chart first, as in `benchctl plot throughput -o a.svg`",
 	"benchctl sql":             "write the query in quotes, as in `benchctl sql \"select * from runs\"`",
 	"benchctl hosts clean":     "name the hosts, as in `benchctl hosts clean ssh:n1`",

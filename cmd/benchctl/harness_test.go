@@ -160,7 +160,10 @@ func (s *started) ask(query string) string {
 		return string(out)
 	}
 	_, rows, _ := strings.Cut(string(out), "\n")
-	return strings.TrimSpace(rows)
+	if rows = strings.TrimSpace(rows); rows == `""` { // CSV for a row of one null
+		return ""
+	}
+	return rows
 }
 
 // expect runs a query on the archive and checks the result.

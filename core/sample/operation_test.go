@@ -58,7 +58,7 @@ func TestNamesAndNumbers(t *testing.T) {
 		if op.Known() || op.String() != name || op.Needs() != nil || op.TakesValue() {
 			t.Errorf("%d is %s", uint8(op), op)
 		}
-		if _, err := ParseOp(name); err == nil || err.Error() != fmt.Sprintf("no operation %q", name) {
+		if _, err := ParseOp(name); err == nil || err.Error() != fmt.Sprintf("unknown operation %q", name) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
