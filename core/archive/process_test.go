@@ -300,7 +300,7 @@ func TestRunPresumedDeadCanFinish(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The process is presumed dead partway through one of a thread's seconds.
+	// The process is presumed dead when a thread has recorded only part of a one-second interval.
 	samples, encoder := likely(rand.New(rand.NewPCG(1, 2)), 0, 4000, 1e6), sample.NewEncoder()
 	chunk := func(from, to int) error {
 		return w.Chunk(sample.Header{First: int64(from), Count: to - from}, encoder.Append(nil, samples[from:to]))

@@ -26,7 +26,7 @@ func ExternalOptions(store string) []Option {
 		{Name: optionCA, Type: Path, Help: "PEM file with the CA certificates that verify the servers; enables TLS"},
 		{Name: optionCertificate, Type: Path, Help: "PEM file with the client certificate; enables TLS"},
 		{Name: optionKey, Type: Path, Help: "PEM file with the client certificate's private key"},
-		{Name: optionCredentials, Type: Path, Help: "file with user:password on one line; if unset, they are read from $" + CredentialsVariable(store) + " holds them"},
+		{Name: optionCredentials, Type: Path, Help: "file with user:password on one line; if unset, the credentials are read from $" + CredentialsVariable(store)},
 	}
 }
 

@@ -127,7 +127,7 @@ func (o *Outbox) unspill() (*driverpb.RunEvent, error) {
 	if o.read == o.written {
 		o.read, o.written = 0, 0
 		if err := o.file.Truncate(0); err != nil {
-			return nil, fmt.Errorf("empty the file of spilled samples: %w", err)
+			return nil, fmt.Errorf("truncate the sample spill file: %w", err)
 		}
 	}
 	return event, nil

@@ -69,7 +69,7 @@ type Plugin struct {
 	client  *plugin.Client
 	*client.Client
 	stderr  *tail
-	trace   trace
+	trace   *trace
 	address string  // socket address
 	frames  string  // address of a plugin without an engine
 	driver  *Plugin // if this is an engine, the plugin that it drives
@@ -120,11 +120,11 @@ func launch(ctx context.Context, store string, open func(directory string) (*bin
 			return nil, errors.Join(err, socket.remove())
 		}
 	}
-	p := &Plugin{name: store, within: options.StartTimeout, socket: socket, stderr: &tail{}, driver: beside, gone: make(chan struct{})}
+	p := &Plugin{name: store, within: options.StartTimeout, socket: socket, stderr: &tail{}, trace: &trace{}, driver: beside, gone: make(chan struct{})}
 	allowed := &allowance{burst: logBurst, second: logSecond}
 	allowed.spent = func() { p.end(fmt.Sprintf("it flooded its log with more than %d MiB", allowed.burst>>20)) }
 	output := func() io.Writer {
-		r := &router{log: options.Log.Named(store), tail: p.stderr, trace: &p.trace}
+		r := &router{log: options.Log.Named(store), tail: p.stderr, trace: p.trace}
 		return &lines{take: r.take, allowed: allowed}
 	}
 	mark := plugin.EnvUnixSocketDir + "=" + socket.directory

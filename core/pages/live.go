@@ -22,7 +22,7 @@ import (
 const (
 	every   = time.Second
 	seldom  = 10 * time.Second // the longest poll interval, used on a busy machine
-	share   = 100              // polling may take at most one part in this many of the elapsed time
+	share   = 100              // polling may take at most 1/share of the elapsed time
 	viewers = 200
 	give    = 10 * time.Second // the write timeout for one view
 )

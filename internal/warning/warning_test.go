@@ -143,7 +143,7 @@ func newCall(n ast.Node, kinds map[string]*Kind) (kind *Kind, names []string) {
 	}
 	ast.Inspect(call, func(n ast.Node) bool {
 		if value, ok := n.(*ast.CallExpr); ok && member(value.Fun) != "" {
-			name := strings.ToLower(member(value.Fun)) // as with Fraction and Detail
+			name := strings.ToLower(member(value.Fun)) // Fraction fills {fraction}
 			if literal, ok := value.Args[0].(*ast.BasicLit); ok {
 				name = strings.Trim(literal.Value, `"`)
 			}

@@ -170,7 +170,7 @@ func TestAnExternalServer(t *testing.T) {
 	})
 
 	t.Run("TLS to a plain port", func(t *testing.T) {
-		refused(t, "it does not speak TLS", with("tls-ca", drivertest.NewCertificates(t).CA))
+		refused(t, "the server does not speak TLS", with("tls-ca", drivertest.NewCertificates(t).CA))
 	})
 
 	t.Run("missing parents of the key prefix are removed again", func(t *testing.T) {
