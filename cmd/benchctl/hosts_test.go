@@ -29,12 +29,12 @@ func TestNodesOnRemoteHosts(t *testing.T) {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	for query, want := range map[string]string{
-		"select state, setup ->> '$.node_hosts[2]' from runs":                                                                   "complete,ssh:n3",
-		"select group_concat(substr(detail, instr(detail, 'on ')), '; ' order by node) from events where kind = 'node-started'": "on n1 (127.0.0.2); on n2 (127.0.0.3); on n3 (127.0.0.4)",
-		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds where node <> 'client'":                              "3,1",
-		"select group_concat(process || ' on ' || host, '; ' order by process), min(environment ->> 'cores') > 0 from hosts":    "client on local; node-1 on ssh:n1; node-2 on ssh:n2; node-3 on ssh:n3,1",
-		"select count(*), min(value) > 0 from hosts, json_each(round_trips_ns)":                                                 "9,1",
-		"select count(sent_bytes) from node_seconds":                                                                            "0", // the hosts' network is shared, so traffic is not recorded
+		"select state, setup ->> '$.node_hosts[2]' from runs":                                                                    "complete,ssh:n3",
+		"select group_concat(substr(detail, instr(detail, 'on ')), ' / ' order by node) from events where kind = 'node-started'": "on n1 (127.0.0.2) / on n2 (127.0.0.3) / on n3 (127.0.0.4)",
+		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds where node <> 'client'":                               "3,1",
+		"select group_concat(process || ' on ' || host, ' / ' order by process), min(environment ->> 'cores') > 0 from hosts":    "client on local / node-1 on ssh:n1 / node-2 on ssh:n2 / node-3 on ssh:n3,1",
+		"select count(*), min(value) > 0 from hosts, json_each(round_trips_ns)":                                                  "9,1",
+		"select count(sent_bytes) from node_seconds":                                                                             "0", // the hosts' network is shared, so traffic is not recorded
 	} {
 		if got := s.ask(query); got != want {
 			t.Errorf("%s:\n%s, want %s", query, got, want)
@@ -86,7 +86,7 @@ phases:
 	}
 	for query, want := range map[string]string{
 		"select state, generators, guarantees like '%load from n1 at 127.0.0.2, n2 at 127.0.0.3: %' from runs":                                                             "complete,2,1",
-		"select group_concat(process || ' on ' || host || ' ' || coalesce(threads, '-'), '; ' order by process) from hosts":                                                "client on ssh:n1 2; client-2 on ssh:n2 3; node-1 on ssh:n3 -",
+		"select group_concat(process || ' on ' || host || ' ' || coalesce(threads, '-'), ' / ' order by process) from hosts":                                               "client on ssh:n1 2 / client-2 on ssh:n2 3 / node-1 on ssh:n3 -",
 		"select count(*), count(distinct thread) from samples where phase = 'create'":                                                                                      "300,5",
 		"select (select sum(ops + errors) from summaries) = (select count(*) from samples), (select min(result) || max(result) from verdicts)":                             "1,heldheld",
 		"select group_concat(key, ' '), min(value ->> '$.pressure_ns') >= 0 from (select key, value from phases, json_each(phases.hosts) where name = 'set' order by key)": "ssh:n1 ssh:n2 ssh:n3,1",

@@ -203,8 +203,8 @@ func TestManyHostsExecuteOneLoad(t *testing.T) {
 	var one map[int][]string
 	for _, of := range []struct{ store, hosts, parts string }{
 		{"etcd", "ssh:n4", "client 950"},
-		{"etcd", "ssh:n4,ssh:n5", "client 380; client-2 570"},
-		{"zookeeper", "ssh:n4,ssh:n5", "client 380; client-2 570"},
+		{"etcd", "ssh:n4,ssh:n5", "client 380 / client-2 570"},
+		{"zookeeper", "ssh:n4,ssh:n5", "client 380 / client-2 570"},
 	} {
 		t.Run(of.store+" from "+of.hosts, func(t *testing.T) {
 			dir := t.TempDir()
@@ -213,7 +213,7 @@ func TestManyHostsExecuteOneLoad(t *testing.T) {
 				t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 			}
 			s.expect("select state, (select sum(ops + errors) from summaries), (select min(result) || max(result) from verdicts) from runs", "complete,950,heldheld")
-			s.expect(`select group_concat(process || ' ' || n, '; ') from (select process, count(*) as n from hosts
+			s.expect(`select group_concat(process || ' ' || n, ' / ') from (select process, count(*) as n from hosts
 				join samples on thread >= first_thread and thread < first_thread + threads group by process order by process)`, of.parts)
 			s.expectSums()
 			did, at := readNotes(t, dir)
@@ -304,7 +304,7 @@ phases:
 	if code := s.wait(); code != exitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
-	s.expect("select group_concat(property || ' ' || result, '; ' order by property) from verdicts where phase = 'change'", "linearizable held; read-back held; watch held")
+	s.expect("select group_concat(property || ' ' || result, ' / ' order by property) from verdicts where phase = 'change'", "linearizable held / read-back held / watch held")
 	s.expect(`select count(*) = 4 * (select count(*) from samples where phase = 'change' and op = 'set'), count(distinct thread), max(latency_ns) < 60e9
 		from samples where op = 'watch'`, "1,4,1")
 	s.expect("select group_concat(key, ' ' order by key) from phases, json_each(phases.hosts) where name = 'change'", "ssh:n1 ssh:n2 ssh:n3 ssh:n4 ssh:n5")

@@ -26,9 +26,9 @@ func TestNodesAndLoadOnANetwork(t *testing.T) {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	for query, want := range map[string]string{
-		"select state, setup ->> '$.node_hosts[0]', setup ->> '$.distance' from runs":                                           "complete,network,10ms",
-		"select group_concat(substr(detail, instr(detail, 'on ')), '; ' order by node) from events where kind = 'node-started'": "on network-1 (10.0.0.1); on network-2 (10.0.0.2); on network-3 (10.0.0.3)",
-		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds":                                                     "4,1",
+		"select state, setup ->> '$.node_hosts[0]', setup ->> '$.distance' from runs":                                            "complete,network,10ms",
+		"select group_concat(substr(detail, instr(detail, 'on ')), ' / ' order by node) from events where kind = 'node-started'": "on network-1 (10.0.0.1) / on network-2 (10.0.0.2) / on network-3 (10.0.0.3)",
+		"select count(distinct node), sum(rss_bytes) > 0 from node_seconds":                                                      "4,1",
 		// No write is faster than the emulated round-trip time.
 		"select count(*) > 0, min(latency_ns) >= 10000000 from samples where op = 'set' and status = 'ok'":    "1,1",
 		"select count(*), min(value) >= 10000000 from hosts, json_each(round_trips_ns) where threads is null": "6,1",
@@ -38,7 +38,7 @@ func TestNodesAndLoadOnANetwork(t *testing.T) {
 	} {
 		s.expect(query, want)
 	}
-	if !strings.Contains(s.stdout.String(), "more than was asked for") {
+	if !strings.Contains(s.stdout.String(), "beyond the requested RTT") {
 		t.Errorf("it does not say what the distance costs:\n%s", s.stdout.String())
 	}
 	s.verify()

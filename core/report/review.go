@@ -111,7 +111,7 @@ func (r Review) results(page *Page, l *comparison.Workload) error {
 		page.add(Section{Title: "Latency in numbers", Under: true, Text: []string{"Latency of successful operations: the median of the per-run percentiles, with its " + l.Interval + ". A percentile is omitted if any run has too few samples for it."}, Tables: []Named{{Table: t}}})
 	}
 	if t := costs(l); len(t.Rows) > 0 {
-		page.add(Section{Title: "Resource usage", Under: true, Tables: []Named{{Table: t}}, Text: []string{
+		page.add(Section{Title: "Resource usage in numbers", Under: true, Tables: []Named{{Table: t}}, Text: []string{
 			"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory."}})
 	}
 	return nil

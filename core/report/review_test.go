@@ -135,7 +135,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	for _, m := range regexp.MustCompile(`(?m)^##+ (.*)$`).FindAllStringSubmatch(page, -1) {
 		titles = append(titles, m[1])
 	}
-	want := []string{"Answer", "Throughput", "Verdict", "Latency in numbers", "Resource usage", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
+	want := []string{"Answer", "Throughput", "Verdict", "Latency in numbers", "Resource usage in numbers", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
 	if !slices.Equal(titles, want) {
 		t.Errorf("sections %q, want %q", titles, want)
 	}
