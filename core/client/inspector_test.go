@@ -187,8 +187,8 @@ func TestReportsProtocolViolations(t *testing.T) {
 		"an event without a kind":      {0, before, &driverpb.RunEvent{}, "an unknown event came before Started"},
 
 		// samples
-		"a thread that there is not":  {2, instead, chunk(0, 3, 0, ok), "a Chunk of phase write is from thread 3, but the load generator has 3 threads starting at 0"},
-		"a negative thread":           {2, instead, chunk(0, -1, 0, ok), "a Chunk of phase write is from thread -1, but the load generator has 3 threads starting at 0"},
+		"a thread that there is not":  {2, instead, chunk(0, 3, 0, ok), "a Chunk of phase write is from thread 3, but the load generator has 3 threads starting at thread 0"},
+		"a negative thread":           {2, instead, chunk(0, -1, 0, ok), "a Chunk of phase write is from thread -1, but the load generator has 3 threads starting at thread 0"},
 		"samples that are left out":   {2, instead, chunk(0, 0, 7, ok), "a Chunk of phase write, thread 0 begins with sample 7, want sample 0"},
 		"samples that come twice":     {3, before, chunk(0, 0, 0, ok), "a Chunk of phase write, thread 0 begins with sample 0, want sample 3"},
 		"damaged samples":             {2, instead, damaged, "a Chunk of phase write, thread 0 cannot be read: corrupt chunk: checksum is"},

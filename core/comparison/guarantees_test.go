@@ -56,7 +56,7 @@ func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 		t.Errorf("of a single series: %q", got)
 	}
 	unknown = append(unknown, promising("zookeeper", 1, driver.NotKnown, "linearizable", nil))
-	want = []string{"unequal guarantees: etcd, zookeeper: writes acknowledged on a majority, whether after fsync is not known, linearizable reads; unknown guarantees count as unequal"}
+	want = []string{"unequal guarantees: etcd, zookeeper: writes acknowledged on a majority (fsync not known), linearizable reads; unknown guarantees count as unequal"}
 	if diff := cmp.Diff(want, unequal(t, unknown)); diff != "" {
 		t.Error(diff)
 	}

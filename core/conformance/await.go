@@ -11,7 +11,7 @@ import (
 )
 
 // waits is the summary that the await cases report.
-const waits = "waits for one key"
+const waits = "can wait for a single key"
 
 // wait is an await call that runs concurrently with the case.
 type wait struct {
@@ -93,7 +93,7 @@ func awaitMany(t *trial) (string, string) {
 	} {
 		var waiting []wait
 		for _, s := range all {
-			waiting = append(waiting, t.until(t.ctx, fmt.Sprintf("a wait by one of %d sessions for a key %s", sessions, step.what), s, step.await, key))
+			waiting = append(waiting, t.until(t.ctx, fmt.Sprintf("one of %d concurrent waits for a key %s", sessions, step.what), s, step.await, key))
 		}
 		waiting[0].goesOn(quiet)
 		t.must("change of an awaited key", step.change())
@@ -118,7 +118,7 @@ func awaitRecreated(t *trial) (string, string) {
 		time.Sleep(quiet)
 	}
 	w.ended()
-	w = t.until(t.ctx, "a wait for the absence of a key that was created again", s, absent, key)
+	w = t.until(t.ctx, "a wait for the absence of a recreated key", s, absent, key)
 	w.goesOn(quiet)
 	t.must("delete", other.Delete(t.ctx, key))
 	w.ended()
@@ -141,7 +141,7 @@ func awaitCancelled(t *trial) (string, string) {
 		t.want("a wait whose context was cancelled", err, context.Canceled)
 		t.must("operation after a wait that was cancelled", s.Create(t.ctx, t.key(fmt.Sprint(round)), nil))
 	}
-	w := t.until(t.ctx, "a wait after others that were cancelled", s, present, key)
+	w := t.until(t.ctx, "a wait that followed cancelled waits", s, present, key)
 	w.goesOn(quiet)
 	t.must("create", other.Create(t.ctx, key, nil))
 	w.ended()

@@ -70,7 +70,7 @@ func create(t *trial) (string, string) {
 	t.want("create of a present key by another session", other.Create(t.ctx, key, []byte("3")), driver.ErrExists)
 	t.current(other)
 	t.reads(other, key, "1", "creates that failed")
-	return "fails if present", ""
+	return "fails if the key exists", ""
 }
 
 func set(t *trial) (string, string) {
@@ -83,7 +83,7 @@ func set(t *trial) (string, string) {
 		t.must("set", s.Set(t.ctx, key, []byte(v)))
 		t.reads(s, key, v, "a set")
 	}
-	return "fails if absent", ""
+	return "fails if the key is absent", ""
 }
 
 func remove(t *trial) (string, string) {
@@ -97,8 +97,8 @@ func remove(t *trial) (string, string) {
 	t.reads(s, t.key("ab"), "2", "the deletion of another key")
 	t.want("second delete", s.Delete(t.ctx, key), driver.ErrNotFound)
 	t.must("create after delete", s.Create(t.ctx, key, []byte("3")))
-	t.reads(s, key, "3", "it was created again")
-	return "fails if absent", ""
+	t.reads(s, key, "3", "the key was created again")
+	return "fails if the key is absent", ""
 }
 
 func get(t *trial) (string, string) {
@@ -109,7 +109,7 @@ func get(t *trial) (string, string) {
 		t.reads(reader, t.key("a"), "1", "a create")
 	}
 	t.lacks(other, t.key("b"), "the creation of another key")
-	return "fails if absent", ""
+	return "fails if the key is absent", ""
 }
 
 // values checks that values are read back unchanged, even if the driver's buffers are
@@ -146,7 +146,7 @@ func list(t *trial) (string, string) {
 	t.lists(s, t.key("d/"), want, "creations")
 	t.must("delete", s.Delete(t.ctx, []byte(want[3])))
 	t.lists(s, t.key("d/"), append(want[:3:3], want[4:]...), "a deletion")
-	return "whole keys, ascending", ""
+	return "returns full keys in ascending order", ""
 }
 
 func put(t *trial) (string, string) {
@@ -155,8 +155,8 @@ func put(t *trial) (string, string) {
 		t.must("put", s.Put(t.ctx, key, []byte(v)))
 		t.reads(s, key, v, "a put")
 	}
-	t.want("create of a key that was put", s.Create(t.ctx, key, nil), driver.ErrExists)
-	return "present or absent", ""
+	t.want("create of a key that put had written", s.Create(t.ctx, key, nil), driver.ErrExists)
+	return "creates or overwrites the key", ""
 }
 
 func compareAndSet(t *trial) (string, string) {
@@ -164,7 +164,7 @@ func compareAndSet(t *trial) (string, string) {
 	_, err := s.CompareAndSet(t.ctx, key, []byte("0"), 1)
 	t.want("compare-and-set of an absent key", err, driver.ErrNotFound)
 	_, _, err = s.GetVersion(t.ctx, key)
-	t.want("get of the version of an absent key", err, driver.ErrNotFound)
+	t.want("get-version of an absent key", err, driver.ErrNotFound)
 	t.must("create", s.Create(t.ctx, key, []byte("1")))
 	var first int64
 	t.look(s, func() (string, string) {
@@ -176,13 +176,13 @@ func compareAndSet(t *trial) (string, string) {
 		return "", ""
 	})
 	second, err := s.CompareAndSet(t.ctx, key, []byte("2"), first)
-	t.must("compare-and-set on the version read", err)
+	t.must("compare-and-set with the version from get-version", err)
 	_, err = other.CompareAndSet(t.ctx, key, []byte("3"), first)
 	t.want("compare-and-set with a stale version", err, driver.ErrConflict)
 	_, err = other.CompareAndSet(t.ctx, key, []byte("4"), second)
-	t.must("compare-and-set on the version that compare-and-set returned", err)
+	t.must("compare-and-set with the version from the previous compare-and-set", err)
 	t.reads(s, key, "4", "compare-and-set")
-	return "fails if changed", ""
+	return "fails if the key has changed", ""
 }
 
 // compareAndSetContended increments a counter from several sessions and checks that no
@@ -203,7 +203,7 @@ func compareAndSetContended(t *trial) (string, string) {
 			}
 			t.must("get-version", err)
 			count, err := strconv.Atoi(string(text))
-			t.must("reading the count", err)
+			t.must("parsing the counter's value", err)
 			switch _, err = s.CompareAndSet(t.ctx, key, []byte(strconv.Itoa(count+1)), version); driver.Classify(err) {
 			case sample.OK:
 				n++
@@ -214,5 +214,5 @@ func compareAndSetContended(t *trial) (string, string) {
 		}
 	})
 	t.reads(all[0], key, strconv.Itoa(sessions*counts), fmt.Sprintf("%d sessions made %d increments each", sessions, counts))
-	return "fails if changed", fmt.Sprintf("%d increments by %d sessions, none lost", sessions*counts, sessions)
+	return "fails if the key has changed", fmt.Sprintf("%d increments by %d sessions, none lost", sessions*counts, sessions)
 }

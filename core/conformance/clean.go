@@ -24,12 +24,12 @@ func cleans(t *trial) (string, string) {
 		t.must("create-ephemeral", s.CreateEphemeral(t.ctx, t.key("run/ephemeral"), nil))
 	}
 	below := string(t.key("run/"))
-	for _, when := range []string{"clean", "clean of an empty prefix"} {
+	for _, when := range []string{"clean", "cleaning a prefix without keys"} {
 		t.must(when, t.store.Clean(t.ctx, below))
 		t.lists(s, []byte(below), nil, when)
 	}
-	t.reads(s, neighbour, "1", "a clean of a neighbouring prefix")
-	return sound, "deletes all keys under a prefix and no others"
+	t.reads(s, neighbour, "1", "cleaning a neighbouring prefix")
+	return passed, "deletes all keys under a prefix and no others"
 }
 
 // cleanWithin is the timeout for removing a case's keys.

@@ -42,8 +42,8 @@ func counting(t *trial) (string, string) {
 	if samples[sample.OK] != len(want) || len(samples) != 1 {
 		t.failf("want samples for %d creates, got %v", len(want), samples)
 	}
-	t.lists(t.session(), t.key(""), want, "a run of creates that are all recorded as successful")
-	return sound, fmt.Sprintf("%d operations, each with one sample and one key", len(want))
+	t.lists(t.session(), t.key(""), want, "a run in which every create was recorded as successful")
+	return passed, fmt.Sprintf("each of %d creates produced one sample and one key", len(want))
 }
 
 // run executes a workload in the plugin and counts its samples by status.

@@ -29,7 +29,7 @@ func ephemeralVanishes(t *trial) (string, string) {
 	t.gone(observer, mine, vanishWithin, "its session was closed")
 	t.reads(observer, others, "2", "another session was closed")
 	t.reads(observer, lasting, "5", "closing the session that created it as a persistent key,")
-	return "lives as long as its session", "closing a session deletes its ephemeral keys and no others"
+	return "deleted when its session closes", "closing a session deletes its ephemeral keys and no others"
 }
 
 // ephemeralReplaced checks that a key created in place of a deleted ephemeral key is not
@@ -45,7 +45,7 @@ func ephemeralReplaced(t *trial) (string, string) {
 	for name, create := range replaced {
 		t.must("create ephemeral", closing.CreateEphemeral(t.ctx, t.key(name), []byte("1")))
 		t.must("delete of an ephemeral key", observer.Delete(t.ctx, t.key(name)))
-		t.must("create where an ephemeral key was deleted", create(t.key(name)))
+		t.must("create of a key that replaces a deleted ephemeral key", create(t.key(name)))
 	}
 	t.must("create ephemeral", closing.CreateEphemeral(t.ctx, last, nil))
 	t.must("close", closing.Close())
@@ -54,7 +54,7 @@ func ephemeralReplaced(t *trial) (string, string) {
 	for name := range replaced {
 		t.reads(observer, t.key(name), "2", "closing the session that owned an earlier ephemeral key of the same name,")
 	}
-	return "lives as long as its session", "a key that replaces a deleted ephemeral key survives the original session"
+	return "deleted when its session closes", "a key that replaces a deleted ephemeral key survives the original session"
 }
 
 // ephemeralStays checks that an ephemeral key outlives the session timeout, which requires
@@ -103,7 +103,7 @@ func ephemeralSequence(t *trial) (string, string) {
 		t.gone(observer, []byte(key), vanishWithin, "its session was closed")
 	}
 	t.lists(observer, t.key(""), kept, "a session was closed")
-	return "numbered too", fmt.Sprintf("%d keys from two alternating sessions; the closed session's keys were deleted", len(left)+len(kept))
+	return "can also be sequential", fmt.Sprintf("%d keys from two alternating sessions; the closed session's keys were deleted", len(left)+len(kept))
 }
 
 // ephemeralSequenceShared checks that sequence numbers are unique across ephemeral and
@@ -116,7 +116,7 @@ func ephemeralSequenceShared(t *trial) (string, string) {
 		}
 		return s.CreateEphemeralSequential(t.ctx, prefix, nil)
 	})
-	return "numbered too", detail
+	return "can also be sequential", detail
 }
 
 // abandon checks that a dead client's ephemeral keys remain until its session expires.
@@ -124,7 +124,7 @@ func abandon(t *trial) (string, string) {
 	timeout, ok, err := t.claims.sessionTimeout()
 	t.must("session-timeout", err)
 	if !ok {
-		t.failf("the driver must declare the option session-timeout, the lifetime of an abandoned session: see Abandoner")
+		t.failf("the driver must declare the option session-timeout, which sets the lifetime of an abandoned session: see Abandoner")
 	}
 	observer, dying, living, idle := t.session(), t.session(), t.session(), t.session()
 	mine, others := t.key("mine"), t.key("others")
@@ -139,7 +139,7 @@ func abandon(t *trial) (string, string) {
 	t.current(observer)
 	t.must("abandon", dying.Abandon())
 	began := time.Now()
-	t.must("close of an abandoned session", dying.Close())
+	t.must("closing an abandoned session", dying.Close())
 	var stayed time.Duration
 	for ; ; time.Sleep(timeout / 50) {
 		t.sync(observer)
@@ -160,8 +160,8 @@ func abandon(t *trial) (string, string) {
 		t.reads(observer, t.key(name), want, "another session was abandoned")
 	}
 	t.must("operation after another session was abandoned", living.Set(t.ctx, others, []byte("5")))
-	t.must("abandon of a session without ephemeral keys", idle.Abandon())
-	t.must("close of an abandoned session", idle.Close())
-	return "until its timeout if abandoned",
-		fmt.Sprintf("deleted %v after the session was abandoned, with a session timeout of %v", stayed.Round(10*time.Millisecond), timeout)
+	t.must("abandoning a session without ephemeral keys", idle.Abandon())
+	t.must("closing an abandoned session", idle.Close())
+	return "expires if its session is abandoned",
+		fmt.Sprintf("the key was deleted %v after its session was abandoned, with a session timeout of %v", stayed.Round(10*time.Millisecond), timeout)
 }

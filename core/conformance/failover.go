@@ -74,7 +74,7 @@ func failover(t *trial) (string, string) {
 		t.must("close", next.Close())
 	}
 	if len(used) < 2 {
-		panic(notOffered("the driver does not write through several endpoints"))
+		panic(notOffered("the driver does not accept writes through more than one endpoint"))
 	}
 
 	// An ephemeral key survives only if the session timeout is longer than the time for
@@ -92,7 +92,7 @@ func failover(t *trial) (string, string) {
 		t.reads(observer, t.key("ephemeral"), "1", "its session moved to another node")
 	}
 	p.keepsTrying(s)
-	return sound, "a session leaves a silent or stopped node, and reconnects without backing off"
+	return passed, "a session fails over from an unresponsive or stopped node, and reconnects without backing off"
 }
 
 func (p *proxied) open() {

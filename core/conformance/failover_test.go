@@ -119,9 +119,9 @@ func TestFailoverCase(t *testing.T) {
 		verdict conformance.Verdict
 		detail  string
 	}{
-		"":                        {conformance.Passed, "leaves a silent"},
+		"":                        {conformance.Passed, "fails over from an unresponsive"},
 		"predates the policy":     {conformance.Lacking, ""},
-		"has one primary":         {conformance.Lacking, "several endpoints"},
+		"has one primary":         {conformance.Lacking, "more than one endpoint"},
 		"stays on a silent node":  {conformance.Failed, "must move to the next endpoint"},
 		"sleeps after each round": {conformance.Failed, "connection attempts"},
 		"ends its session":        {conformance.Failed, "ephemeral is missing"},

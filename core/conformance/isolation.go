@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// sound is the summary that the cases of the [Conduct] function report.
-const sound = "sound"
+// passed is the summary that the cases of the [Conduct] function report.
+const passed = "passed"
 
 // isolation checks that concurrent sessions do not interfere with each other.
 func isolation(t *trial) (string, string) {
@@ -31,7 +31,7 @@ func isolation(t *trial) (string, string) {
 	for _, s := range all[1:] {
 		t.reads(s, t.key("0"), fmt.Sprintf("0-%d", rounds-1), "the session that wrote it was closed")
 	}
-	return sound, fmt.Sprintf("%d concurrent sessions do not interfere with each other", sessions)
+	return passed, fmt.Sprintf("%d concurrent sessions do not interfere with each other", sessions)
 }
 
 // cancellation checks that cancelling the context ends an operation and leaves the session
@@ -56,19 +56,19 @@ func cancellation(t *trial) (string, string) {
 			t.failf("the session is unusable after operations were cancelled: %v", err)
 		}
 	}
-	return sound, "cancelling the context ends an operation, and the session remains usable"
+	return passed, "cancelling the context ends an operation, and the session remains usable"
 }
 
 func closeTwice(t *trial) (string, string) {
 	s, other := t.session(), t.session()
 	t.must("create", s.Create(t.ctx, t.key("a"), []byte("1")))
 	t.must("close", s.Close())
-	t.must("second close of a session", s.Close())
+	t.must("closing a session for the second time", s.Close())
 	t.reads(other, t.key("a"), "1", "the session that wrote it was closed")
 	t.must("close", other.Close())
-	t.must("close of the store", t.store.Close())
-	t.must("second close of the store", t.store.Close())
-	return sound, "sessions and the store can be closed twice"
+	t.must("closing the store", t.store.Close())
+	t.must("closing the store for the second time", t.store.Close())
+	return passed, "sessions and the store can be closed twice"
 }
 
 // declares checks that the plugin declares the metadata that is archived with every
@@ -77,5 +77,5 @@ func declares(t *trial) (string, string) {
 	if flaw := t.claims.flaw(); flaw != "" {
 		t.failf("%s", flaw)
 	}
-	return sound, t.claims.promise()
+	return passed, t.claims.promise()
 }

@@ -31,7 +31,7 @@ func syncs(t *trial) (string, string) {
 			}
 		}
 	}
-	return "", fmt.Sprintf("%d reads after a sync, all current", sessions*rounds)
+	return "", fmt.Sprintf("none of %d reads after a sync was stale", sessions*rounds)
 }
 
 // consistency checks the read consistency that the driver declares.
@@ -65,7 +65,7 @@ func linearizable(t *trial) (string, string) {
 			switch err := ops[random.IntN(len(ops))](t.ctx, s, key, fmt.Appendf(nil, "%d-%d", i, n)); driver.Classify(err) {
 			case sample.OK, sample.Exists, sample.NotFound:
 			default:
-				t.must("an operation of the history", err)
+				t.must("an operation in the linearizability check", err)
 			}
 		}
 	})
@@ -73,7 +73,7 @@ func linearizable(t *trial) (string, string) {
 	if wrong := decide(asked, within); wrong != nil {
 		panic(wrong)
 	}
-	return "linearizable", fmt.Sprintf("a history of %d operations of %d sessions", len(asked), sessions)
+	return "linearizable", fmt.Sprintf("checked a history of %d operations from %d sessions", len(asked), sessions)
 }
 
 // writing adapts a session method to a function that takes the context first.
@@ -99,7 +99,7 @@ func sequential(t *trial) (string, string) {
 			t.failf("a session wrote %s to %s, but its next get returned %q (%v)", count, key, got, err)
 		}
 	})
-	return "sequential", fmt.Sprintf("%d reads concurrent with one writer", reads)
+	return "sequential", fmt.Sprintf("checked %d reads that ran concurrently with one writer", reads)
 }
 
 // ascends checks that reads are monotonic across keys. One session writes an increasing
@@ -135,7 +135,7 @@ func (t *trial) ascends(readers int, keys [][]byte, write func(writer *client.Se
 			t.must("get", err)
 			count, err := strconv.ParseInt(string(text), 10, 64)
 			if err != nil || count < last {
-				t.failAt(string(key), "a session read %d from %s and then %q from %s", last, from, text, key)
+				t.failAt(string(key), "non-monotonic reads: a session read %d from %s and then %q from %s", last, from, text, key)
 			}
 			last, from = count, key
 			read.Add(1)

@@ -28,7 +28,7 @@ func (n *numbers) next(key string) {
 	case !ok || err != nil:
 		n.trial.failAt(string(n.prefix), "create sequential returned %q: want %s followed by a number", key, n.prefix)
 	case number <= n.last:
-		n.trial.failAt(string(n.prefix), "%s was assigned after the number %d had been acknowledged", key, n.last)
+		n.trial.failAt(string(n.prefix), "the sequential key %s was assigned after the number %d had been acknowledged", key, n.last)
 	case n.digits != 0 && len(digits) != n.digits:
 		n.trial.failAt(string(n.prefix), "%s has a %d-digit sequence number, but an earlier key had %d digits: the keys would not sort in order", key, len(digits), n.digits)
 	}
@@ -47,11 +47,11 @@ func sequence(t *trial) (string, string) {
 		numbers.next(key)
 		t.reads(all[(i+1)%len(all)], []byte(key), strconv.Itoa(i), "its creation")
 	}
-	return "unique and increasing", fmt.Sprintf("%d keys from %d alternating sessions", keys, len(all))
+	return "numbers are unique and increasing", fmt.Sprintf("%d keys from %d alternating sessions", keys, len(all))
 }
 
 func sequenceConcurrent(t *trial) (string, string) {
-	return "unique and increasing", t.crowd(func(s *client.Session, _ int, prefix []byte) (string, error) {
+	return "numbers are unique and increasing", t.crowd(func(s *client.Session, _ int, prefix []byte) (string, error) {
 		return s.CreateSequential(t.ctx, prefix, nil)
 	})
 }
@@ -76,6 +76,6 @@ func (t *trial) crowd(create func(s *client.Session, n int, prefix []byte) (stri
 			t.failAt(string(t.key("s-")), "%s was assigned twice", all[i])
 		}
 	}
-	t.lists(t.session(), t.key(""), all, "creations that were acknowledged")
+	t.lists(t.session(), t.key(""), all, "acknowledged creates")
 	return fmt.Sprintf("%d keys from %d concurrent sessions", sessions*keys, sessions)
 }

@@ -54,7 +54,7 @@ func transaction(t *trial) (string, string) {
 	if t.claims.can(sample.OpCreateEphemeral) {
 		t.ephemeralInTransaction(s, few)
 	}
-	return "all or none", fmt.Sprintf("%d keys; a failed transaction set none", len(keys))
+	return "writes all keys or none", fmt.Sprintf("a transaction set %d keys, and a failed transaction set none", len(keys))
 }
 
 // ephemeralInTransaction checks that an ephemeral key still belongs to its session after a
@@ -76,7 +76,7 @@ func transactionReaders(t *trial) (string, string) {
 	reads, writes := t.ascends(3, keys, func(writer *client.Session, count string) {
 		t.must("transaction", t.setAll(writer, keys, count))
 	})
-	return "all or none", fmt.Sprintf("%d reads concurrent with %d transactions saw no partial transaction", reads, writes)
+	return "writes all keys or none", fmt.Sprintf("%d reads concurrent with %d transactions saw no partial transaction", reads, writes)
 }
 
 // transactionContended checks that after concurrent transactions on the same keys, all
@@ -91,11 +91,11 @@ func transactionContended(t *trial) (string, string) {
 			if i%2 == 1 {
 				slices.Reverse(mine)
 			}
-			t.must("transaction on the same keys as others", t.setAll(s, mine, fmt.Sprintf("%d-%d", round, i)))
+			t.must("one of several concurrent transactions on the same keys", t.setAll(s, mine, fmt.Sprintf("%d-%d", round, i)))
 		})
 		t.alike(all[0], keys, fmt.Sprintf("%d-", round))
 	}
-	return "all or none", fmt.Sprintf("%d rounds of %d concurrent transactions on the same keys", rounds, writers)
+	return "writes all keys or none", fmt.Sprintf("%d rounds of %d concurrent transactions on the same keys", rounds, writers)
 }
 
 // alike fails the case unless all keys have the same value and that value starts with the
@@ -110,7 +110,7 @@ func (t *trial) alike(s *client.Session, keys [][]byte, begins string) {
 			}
 			switch {
 			case err != nil:
-				return string(key), fmt.Sprintf("after transactions on it, get of %s failed: %v", key, err)
+				return string(key), fmt.Sprintf("after concurrent transactions, get of %s failed: %v", key, err)
 			case !bytes.Equal(got, first) || !bytes.HasPrefix(got, []byte(begins)):
 				return string(key), fmt.Sprintf("after concurrent transactions on the same keys, %s has %s and %s has %s: all keys must have the last transaction's value", keys[0], shown(first), key, shown(got))
 			}

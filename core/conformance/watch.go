@@ -40,7 +40,7 @@ func watch(t *trial) (string, string) {
 			t.saw(events, change.kind, key)
 		}
 	}
-	return "", "15 changes, each seen before the next was made"
+	return "", "the watch saw each of 15 changes before the next was made"
 }
 
 // saw fails the case unless the next event is the given change, and returns the event's
@@ -94,7 +94,7 @@ func watchValues(t *trial) (string, string) {
 		carries(driver.Changed, next, writer.Set(t.ctx, key, next))
 		carries(driver.Deleted, nil, writer.Delete(t.ctx, key))
 	}
-	return "with the value", fmt.Sprintf("%d changes, up to %d bytes", 3*len(values), big)
+	return "events include the value", fmt.Sprintf("%d changes with values of up to %d bytes", 3*len(values), big)
 }
 
 // watchBurst makes changes as fast as possible. A driver that declares coalescing watches
@@ -128,7 +128,7 @@ func watchBurst(t *trial) (string, string) {
 			t.failAt(key, "%s", wrong)
 		}
 		t.notMore(made, seen, missed)
-		return "the latest state, counts known gaps", fmt.Sprintf("%d changes: %d seen, %d counted as missed, %d skipped without notice", len(made), len(seen), missed, len(made)-len(seen)-missed)
+		return "reports the latest state and counts known gaps", fmt.Sprintf("%d changes: %d seen, %d counted as missed, %d skipped without notice", len(made), len(seen), missed, len(made)-len(seen)-missed)
 	}
 	seen, missed := t.gather(events, func(seen []driver.WatchEvent, missed int) bool { return len(seen)+missed >= len(made) })
 	for i, change := range made {
@@ -140,7 +140,7 @@ func watchBurst(t *trial) (string, string) {
 		}
 	}
 	t.notMore(made, seen, missed)
-	return "every change, in order", fmt.Sprintf("%d changes", len(made))
+	return "reports every change in order", fmt.Sprintf("%d changes", len(made))
 }
 
 func (t *trial) notMore(made, seen []driver.WatchEvent, missed int) {
@@ -232,11 +232,11 @@ func watchEnds(t *trial) (string, string) {
 	select {
 	case e := <-second:
 		if e.Key != string(t.key("w/a")) {
-			t.failf("the other watch saw %+v", e)
+			t.failf("after one watch was cancelled, the other saw the unexpected event %+v", e)
 		}
 	case <-time.After(eventWithin):
 		t.failf("cancelling one watch also ended the other")
 	}
 	t.must("operation on a watching session", watcher.Set(t.ctx, t.key("w/a"), []byte("1")))
-	return "", "cancelling the context ends one watch, and another continues"
+	return "", "cancelling a watch's context ends only that watch"
 }

@@ -154,7 +154,7 @@ func (s Setup) CheckQuorum(store string) error {
 	if s.External || slices.Contains([]int{1, 3, 5, 7}, s.Nodes) {
 		return nil
 	}
-	return fmt.Errorf("%s runs on 1, 3, 5 or 7 nodes, not %d: an even number tolerates no more failures than the odd one below", store, s.Nodes)
+	return fmt.Errorf("%s runs on 1, 3, 5 or 7 nodes, not %d: an even number of nodes adds no fault tolerance", store, s.Nodes)
 }
 
 // CheckReads returns an error if the setup's read consistency is not among the levels

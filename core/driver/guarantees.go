@@ -133,7 +133,7 @@ func (g Guarantees) Check() error {
 	case !slices.Contains(Consistencies, g.Reads):
 		return fmt.Errorf("invalid read consistency %q: want one of %v", g.Reads, Consistencies)
 	case (g.Durability == DurableInterval) != (g.Window > 0):
-		return fmt.Errorf("durability %s is declared with a window of %v: interval durability requires a window, and the others must not have one", g.Durability, g.Window)
+		return fmt.Errorf("durability %s is declared with a window of %v: interval durability requires a window, and other kinds of durability must not have one", g.Durability, g.Window)
 	}
 	return nil
 }
@@ -150,7 +150,7 @@ func (g Guarantees) Promise() string {
 // consistency.
 func (g Guarantees) PromiseParts() (writes, reads string) {
 	if !g.Reads.known() {
-		return g.writes(), "what reads promise is not known"
+		return g.writes(), "read consistency not known"
 	}
 	return g.writes(), string(g.Reads) + " reads"
 }
@@ -159,7 +159,7 @@ func (g Guarantees) writes() string {
 	nodes := map[Holders]string{AllNodes: "all nodes", Majority: "a majority", Primary: "the primary", OneNode: "one node"}[g.HeldBy]
 	of := func(where, by string) string {
 		if nodes == "" {
-			return "writes acknowledged " + where + ", " + by + " how many nodes is not known"
+			return "writes acknowledged " + where + " " + by + " an unknown number of nodes"
 		}
 		return "writes acknowledged " + where + " " + by + " " + nodes
 	}
@@ -171,9 +171,9 @@ func (g Guarantees) writes() string {
 	case g.Durability == DurableMemory:
 		return of("in memory", "of")
 	case nodes == "":
-		return "where a write is when it is acknowledged is not known"
+		return "write durability not known"
 	}
-	return "writes acknowledged on " + nodes + ", whether after fsync is not known"
+	return "writes acknowledged on " + nodes + " (fsync not known)"
 }
 
 // String returns the text shown with results: the guarantees, the connections and the
@@ -189,7 +189,7 @@ func (g Guarantees) connections() string {
 	}
 	switch {
 	case number < 0:
-		return "connections not known"
+		return "connection count not known"
 	case number == 0:
 		return "no connections"
 	case number == 1:

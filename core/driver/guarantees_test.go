@@ -11,20 +11,20 @@ import (
 
 func TestDescribesGuarantees(t *testing.T) {
 	for want, g := range map[string]Guarantees{
-		"writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread":                      {Durability: DurableFsync, HeldBy: Majority, Reads: Linearizable, Connections: 1},
-		"writes acknowledged after fsync on all nodes, stale reads, no connections":                                     {Durability: DurableFsync, HeldBy: AllNodes, Reads: Stale},
-		"writes acknowledged in memory of the primary, synced every 1s, linearizable reads, no connections":             {Durability: DurableInterval, Window: time.Second, HeldBy: Primary, Reads: Linearizable},
-		"writes acknowledged in memory of one node, synced every 2m, sequential reads, 8 connections for all threads":   {Durability: DurableInterval, Window: 2 * time.Minute, HeldBy: OneNode, Reads: Sequential, SharedConnections: 8},
-		"writes acknowledged in memory of a majority, linearizable reads, 1 connection for all threads; a; b":           {Durability: DurableMemory, HeldBy: Majority, Reads: Linearizable, SharedConnections: 1, Notes: []string{"a", "b"}},
-		"writes acknowledged on a majority, whether after fsync is not known, linearizable reads, no connections":       {Durability: NotKnown, HeldBy: Majority, Reads: Linearizable},
-		"writes acknowledged after fsync, on how many nodes is not known, linearizable reads, no connections":           {Durability: DurableFsync, HeldBy: NotKnown, Reads: Linearizable},
-		"where a write is when it is acknowledged is not known, what reads promise is not known, connections not known": {Durability: NotKnown, HeldBy: NotKnown, Reads: NotKnown, Connections: -1},
-		"where a write is when it is acknowledged is not known, what reads promise is not known, no connections":        {},
+		"writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread":                    {Durability: DurableFsync, HeldBy: Majority, Reads: Linearizable, Connections: 1},
+		"writes acknowledged after fsync on all nodes, stale reads, no connections":                                   {Durability: DurableFsync, HeldBy: AllNodes, Reads: Stale},
+		"writes acknowledged in memory of the primary, synced every 1s, linearizable reads, no connections":           {Durability: DurableInterval, Window: time.Second, HeldBy: Primary, Reads: Linearizable},
+		"writes acknowledged in memory of one node, synced every 2m, sequential reads, 8 connections for all threads": {Durability: DurableInterval, Window: 2 * time.Minute, HeldBy: OneNode, Reads: Sequential, SharedConnections: 8},
+		"writes acknowledged in memory of a majority, linearizable reads, 1 connection for all threads; a; b":         {Durability: DurableMemory, HeldBy: Majority, Reads: Linearizable, SharedConnections: 1, Notes: []string{"a", "b"}},
+		"writes acknowledged on a majority (fsync not known), linearizable reads, no connections":                     {Durability: NotKnown, HeldBy: Majority, Reads: Linearizable},
+		"writes acknowledged after fsync on an unknown number of nodes, linearizable reads, no connections":           {Durability: DurableFsync, HeldBy: NotKnown, Reads: Linearizable},
+		"write durability not known, read consistency not known, connection count not known":                          {Durability: NotKnown, HeldBy: NotKnown, Reads: NotKnown, Connections: -1},
+		"write durability not known, read consistency not known, no connections":                                      {},
 	} {
 		if got := g.String(); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
-		if g.Known() == strings.Contains(want, "is not known") {
+		if g.Known() == strings.Contains(g.Promise(), "known") {
 			t.Errorf("%q: known %v", want, g.Known())
 		}
 	}

@@ -45,7 +45,7 @@ func (x *exclusion) acquired(prefix string, thread int, token int64) {
 	case last.holds:
 		x.violation = fmt.Sprintf("thread %d acquired %s while thread %d held it", thread, prefix, last.thread)
 	case token < last.token:
-		x.violation = fmt.Sprintf("thread %d acquired %s with fencing token %d after thread %d had it with %d", thread, prefix, token, last.thread, last.token)
+		x.violation = fmt.Sprintf("thread %d acquired %s with fencing token %d after thread %d had held it with token %d", thread, prefix, token, last.thread, last.token)
 	}
 	x.locks[prefix] = holder{thread, token, true}
 }
@@ -88,7 +88,7 @@ func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
 	case allThreads:
 		v.Detail = fmt.Sprintf("none of %d acquisitions overlapped with another", x.checked)
 	default:
-		v.Detail = fmt.Sprintf("none of the first load generator's %d acquisitions overlapped with another of its own", x.checked)
+		v.Detail = fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", x.checked)
 	}
 	return v
 }

@@ -69,7 +69,7 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 	verdict := record.Verdict{Property: propertyLinearizable, Result: record.Undecided}
 	switch {
 	case !v.recordsHistories():
-		verdict.Detail = fmt.Sprintf("the driver declares only %s reads, which may be stale, and no write reveals the value that it overwrote, as read-modify-write would", v.guarantees.Reads)
+		verdict.Detail = fmt.Sprintf("the driver declares only %s reads, which may be stale, and the workload has no read-modify-write operation that would reveal the order of writes", v.guarantees.Reads)
 		return verdict
 	case v.keysExpired():
 		verdict.Detail = keysHaveExpired
@@ -90,7 +90,7 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 	case found.Result == history.Held && found.Ends > v.began:
 		verdict.Result = record.Held
 	case found.Ends <= v.began:
-		verdict.Detail += ": the phase began after that, so spread the operations over more keys"
+		verdict.Detail += ": the phase began after the history was full, so spread the operations over more keys"
 	}
 	return verdict
 }

@@ -272,7 +272,7 @@ func TestLinearizableWritesWithStaleReads(t *testing.T) {
 func TestPartialLinearizabilityCheck(t *testing.T) {
 	verdicts, _ := verified(t, memory.Driver(), mixed(5000, 100_000, plain), 2, driver.Linearizable, load.VerifyLinearizable)
 	v := verdicts[1]["linearizable"]
-	if v.Result != record.Held || v.Checked < 10_000 || v.Checked > 64<<10 || !strings.Contains(v.Detail, "(chosen from 25 % of all)") && !strings.Contains(v.Detail, "(chosen from 12.5 % of all)") {
+	if v.Result != record.Held || v.Checked < 10_000 || v.Checked > 64<<10 || !strings.Contains(v.Detail, "(a 25 % sample of all keys)") && !strings.Contains(v.Detail, "(a 12.5 % sample of all keys)") {
 		t.Errorf("many keys: %+v", v)
 	}
 
@@ -285,7 +285,7 @@ func TestPartialLinearizabilityCheck(t *testing.T) {
 		t.Errorf("one key: %+v", v)
 	}
 	v = verdicts[2]["linearizable"]
-	if v.Result != record.Undecided || !strings.HasSuffix(v.Detail, "reached its size limit: the phase began after that, so spread the operations over more keys") {
+	if v.Result != record.Undecided || !strings.HasSuffix(v.Detail, "reached its size limit: the phase began after the history was full, so spread the operations over more keys") {
 		t.Errorf("one key, later: %+v", v)
 	}
 }

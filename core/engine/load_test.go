@@ -248,9 +248,9 @@ func BenchmarkArrivals(b *testing.B) {
 				if err != nil {
 					b.Fatal(err)
 				}
-				before := processorTime()
+				before := processCPUTime()
 				execute(b, memory.Driver(), gets(load.Phase{For: lasts, Rate: rate}), threads, a)
-				used := processorTime() - before
+				used := processCPUTime() - before
 				var late []int64
 				err = a.Samples(b.Context(), 1, func(h sample.Header, samples []sample.Sample) error {
 					for _, s := range samples {
@@ -275,7 +275,7 @@ func BenchmarkArrivals(b *testing.B) {
 	}
 }
 
-func processorTime() time.Duration {
+func processCPUTime() time.Duration {
 	var usage syscall.Rusage
 	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // cannot fail for RUSAGE_SELF
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())

@@ -107,9 +107,9 @@ func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 		verdict.Detail += ": " + v.whyIncomplete()
 	default:
 		verdict.Result = record.Held
-		verdict.Detail += fmt.Sprintf(", and %d of %d prefixes for extra keys", listed, len(totals.Directories))
+		verdict.Detail += fmt.Sprintf(", and searched %d of %d prefixes for unexpected keys", listed, len(totals.Directories))
 		if b.skipped > 0 {
-			verdict.Detail += fmt.Sprintf("; %s that did not change are read after the last phase", format.Count(int(b.skipped), "key"))
+			verdict.Detail += fmt.Sprintf("; %s that did not change will be checked after the last phase", format.Count(int(b.skipped), "key"))
 		}
 		v.passedUntil, v.passedKeys = index+1, b.due+b.skipped
 	}

@@ -198,7 +198,7 @@ func (r *reader) awaitFresh() bool {
 func nameValue(value []byte) string {
 	thread, write, ok := load.ReadStamp(value)
 	if !ok {
-		return fmt.Sprintf("a value of %d bytes that was not written last", len(value))
+		return fmt.Sprintf("a value of %d bytes that is not the latest write", len(value))
 	}
 	return fmt.Sprintf("the value of thread %d's write %d", thread, write)
 }

@@ -141,7 +141,7 @@ func (g *spaceGuard) left(ctx context.Context) string {
 	if !ok || after.Reclaim == "" || after.Used <= g.before.Used {
 		return ""
 	}
-	return fmt.Sprintf("the cluster's storage grew by %s during the run, which removing the keys does not free: %s",
+	return fmt.Sprintf("the cluster's storage grew by %s during the run, and removing the keys does not free that space: %s",
 		format.Size(after.Used-g.before.Used), usageAndAdvice(after))
 }
 

@@ -67,7 +67,7 @@ func TestSpaceGuard(t *testing.T) {
 		"nearly full":       {space: usage("compact it", 80), failure: "the run was not started: 80 B of 100 B (quota) in use; compact it"},
 		"deployed":          {space: usage("compact it", 99), deployed: true},
 		"filling":           {space: usage("compact it", 10, 60), endless: true, failure: "before it could fill the cluster: 60 B of 100 B (quota) in use; compact it", left: "grew by 50 B"},
-		"grown":             {space: usage("compact it", 10, 12), left: "grew by 2 B during the run, which removing the keys does not free: 12 B of 100 B (quota) in use; compact it"},
+		"grown":             {space: usage("compact it", 10, 12), left: "grew by 2 B during the run, and removing the keys does not free that space: 12 B of 100 B (quota) in use; compact it"},
 		"freed by deleting": {space: usage("", 10, 12)},
 		"unchanged":         {space: usage("compact it", 79)},
 		"no permission":     {space: func(int64) (driver.Space, error) { return driver.Space{Used: 1, Limit: 1}, errors.New("denied") }},

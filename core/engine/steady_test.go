@@ -83,10 +83,10 @@ func TestWarmUpOutcome(t *testing.T) {
 		kind, detail string
 		ends         time.Duration
 	}{
-		{load.Auto{Least: 4 * time.Second, Ops: 40}, flat, record.WarmUpSteady, "speed changed by", 10 * time.Second},
-		{load.Auto{Least: 4 * time.Second, Ops: 1000}, flat, record.WarmUpNotSteady, "needs 1,000 operations to warm up, and got 360", load.WarmUpMost},
-		{load.Auto{Least: time.Hour}, flat, record.WarmUpNotSteady, "the minimum is", load.WarmUpMost},
-		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "speed changed by +30 %", load.WarmUpMost},
+		{load.Auto{Least: 4 * time.Second, Ops: 40}, flat, record.WarmUpSteady, "throughput changed by", 10 * time.Second},
+		{load.Auto{Least: 4 * time.Second, Ops: 1000}, flat, record.WarmUpNotSteady, "needs 1,000 operations to warm up, but received only 360", load.WarmUpMost},
+		{load.Auto{Least: time.Hour}, flat, record.WarmUpNotSteady, "the minimum warm-up time is", load.WarmUpMost},
+		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "throughput changed by +30 %", load.WarmUpMost},
 	} {
 		w, at := simulate(1, c.auto, c.curve, 0, 0)
 		if got := w.outcome(at); at != c.ends || string(got.Kind) != c.kind || !strings.Contains(got.Detail, c.detail) {

@@ -111,7 +111,7 @@ func (w *warmUp) ops() int64 { return int64(float64(w.succeeded) * w.weight) }
 // outcome returns the event for a warm-up that ended at the given run time.
 func (w *warmUp) outcome(at time.Duration) driver.Incident {
 	w.advance(at)
-	why := fmt.Sprintf("speed changed by %+.0f %% ± %.0f over the last %s", 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))
+	why := fmt.Sprintf("throughput changed by %+.0f %% ± %.0f over the last %s", 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))
 	kind := driver.IncidentKind(record.WarmUpNotSteady)
 	switch {
 	case w.steady:
@@ -119,9 +119,9 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 	case w.succeeded == 0:
 		why = "no operation succeeded"
 	case w.ops() < w.Ops:
-		why = fmt.Sprintf("the server needs %s to warm up, and got %s", format.Count(int(w.Ops), "operation"), format.Integer(w.ops()))
+		why = fmt.Sprintf("the server needs %s to warm up, but received only %s", format.Count(int(w.Ops), "operation"), format.Integer(w.ops()))
 	case w.judged() < w.Least:
-		why = "the minimum is " + format.ExactDuration(w.Least)
+		why = "the minimum warm-up time is " + format.ExactDuration(w.Least)
 	case math.IsInf(w.slope.err, 0):
 		why = "too few operations to detect a trend"
 	}

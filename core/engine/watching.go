@@ -123,7 +123,7 @@ func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
 		return
 	}
 	if before, ok := w.last[e.Key]; ok && before.thread == thread && before.write >= write && w.disorder == "" {
-		w.disorder = fmt.Sprintf("%s: thread %d's write %d was received after its write %d", e.Key, thread, write, before.write)
+		w.disorder = fmt.Sprintf("%s: thread %d's write %d was received after that thread's write %d", e.Key, thread, write, before.write)
 	}
 	w.last[e.Key] = now
 }

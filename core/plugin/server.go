@@ -310,7 +310,7 @@ func (s *server) plan(message *driverpb.RunRequest) (engine.Plan, error) {
 		return refuse("invalid thread count %d: want 1 to %d", r.Threads, protocol.MaxThreads)
 	}
 	if own := r.Own(); own.First < 0 || own.Threads < 1 || own.First+own.Threads > r.Threads {
-		return refuse("%d threads starting at %d are outside the run's %d threads", own.Threads, own.First, r.Threads)
+		return refuse("%d threads starting at thread %d are outside the run's %d threads", own.Threads, own.First, r.Threads)
 	}
 	if why := r.Load.Undivided(); why != "" && !r.Alone() {
 		return refuse("workload: %s", why)

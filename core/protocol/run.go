@@ -68,7 +68,7 @@ func (r RunRequest) Message() (*driverpb.RunRequest, error) {
 		return nil, fmt.Errorf("invalid thread count %d: want 1 to %d", r.Threads, MaxThreads)
 	}
 	if p := r.Part; p.First < 0 || p.Threads < 0 || p.First+p.Threads > MaxThreads {
-		return nil, fmt.Errorf("%d threads starting at %d exceed the limit of %d threads", p.Threads, p.First, MaxThreads)
+		return nil, fmt.Errorf("%d threads starting at thread %d exceed the limit of %d threads", p.Threads, p.First, MaxThreads)
 	}
 	setup, err := json.Marshal(r.Setup)
 	if err != nil {

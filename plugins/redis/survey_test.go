@@ -97,7 +97,7 @@ func TestExternalReplicas(t *testing.T) {
 	declares("the primary alone", "in memory of the primary, synced every 1s, sequential reads", endpoints[0])
 	declares("an unnamed replica", "in memory of the primary, synced every 1s", endpoints[:2]...)
 	call(t, last, "ACL SETUSER default -config")
-	declares("a replica that cannot be asked", "on a majority, whether after fsync is not known", endpoints...)
+	declares("a replica that cannot be asked", "on a majority (fsync not known)", endpoints...)
 	call(t, last, "ACL SETUSER default +config")
 	call(t, last, "CONFIG SET appendonly no")
 	declares("a replica without a log", "in memory of a majority, sequential reads", endpoints...)

@@ -49,7 +49,7 @@ func ReplacesMembers(t *testing.T, d driver.Driver, setup driver.Setup) {
 	}))
 	lost, err := deployed.Leader(ctx)
 	must("find the leader", err)
-	must("lose the leader", deployed.LoseNode(ctx, lost))
+	must("kill the leader and remove its data", deployed.LoseNode(ctx, lost))
 	at := slices.Index(deployed.Names(), lost)
 	must("replace the lost node", driver.Operate(ctx, d, deployed.Setup, driver.CapabilityReplaceMember, deployed.Endpoints()[at]))
 	must("start the new node", deployed.StartNode(ctx, lost))
