@@ -119,8 +119,8 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 		"exit":     "plugin misbehaving exited during the run (exit status 3)",
 		"leave":    "plugin misbehaving exited during the run (exit status 5)",
 		"flood":    "plugin misbehaving was killed during the run: it flooded its log with more than 16 MiB",
-		"index":    "plugin misbehaving breaks the protocol: PhaseStarted of phase 99 came after 0 of 4 phases: report this to the plugin's author",
-		"total":    "plugin misbehaving breaks the protocol: Finished counts * samples, and * came: report this to the plugin's author",
+		"index":    "plugin misbehaving breaks the protocol: PhaseStarted of phase 99 arrived after 0 of 4 phases: report this to the plugin's author",
+		"total":    "plugin misbehaving breaks the protocol: Finished counts * samples, but * arrived: report this to the plugin's author",
 		"warnings": "plugin misbehaving breaks the protocol: Finished has 20000 warnings, but the limit is 5000: report this to the plugin's author",
 	}
 	dir := t.TempDir()

@@ -135,7 +135,7 @@ func (c *Client) Provision(ctx context.Context, setup driver.Setup, places []dri
 		return nil, err
 	}
 	if len(nodes) != setup.Nodes {
-		return nil, Failf(nil, "plugin %s provisions %d nodes instead of %d", c.store, len(nodes), setup.Nodes)
+		return nil, Failf(nil, "plugin %s provisioned %d nodes instead of %d", c.store, len(nodes), setup.Nodes)
 	}
 	names := map[string]bool{}
 	for _, node := range nodes {

@@ -121,12 +121,12 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 	started := event.GetStarted()
 	switch {
 	case i.finished:
-		return violationf("%s came after Finished", nameOf(event))
+		return violationf("%s arrived after Finished", nameOf(event))
 	case started == nil && !i.started:
-		return violationf("%s came before Started", nameOf(event))
+		return violationf("%s arrived before Started", nameOf(event))
 	case event.GetChunk() == nil:
 		if i.notes++; i.notes > mostNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
-			return violationf("more than %d non-sample events came per second", notesASecond)
+			return violationf("more than %d non-sample events arrived per second", notesASecond)
 		}
 	}
 	switch e := event.Event.(type) {
@@ -156,7 +156,7 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 
 func (i *inspector) start(e *driverpb.Started) error {
 	if i.started {
-		return violationf("Started came twice")
+		return violationf("Started arrived twice")
 	}
 	i.started = true
 	return within("Started", "store_version", e.StoreVersion, mostText)
@@ -168,11 +168,11 @@ func (i *inspector) is(name string, phase int32) error {
 	case int(phase) == i.next && i.on:
 		return nil
 	case int(phase) == i.next && i.next < len(i.stages):
-		return violationf("%s of phase %s came before PhaseStarted", name, i.stages[phase].Name)
+		return violationf("%s of phase %s arrived before PhaseStarted", name, i.stages[phase].Name)
 	case i.on:
-		return violationf("%s of phase %d came while phase %d was running", name, phase, i.next)
+		return violationf("%s of phase %d arrived while phase %d was running", name, phase, i.next)
 	}
-	return violationf("%s of phase %d came, but that phase is not running", name, phase)
+	return violationf("%s of phase %d arrived, but that phase is not running", name, phase)
 }
 
 // comes rejects an event that does not belong to the next phase.
@@ -181,9 +181,9 @@ func (i *inspector) comes(name string, phase int32) error {
 	case i.owed != nil && !i.stopped():
 		return i.owed
 	case i.on:
-		return violationf("%s of phase %d came before the end of phase %d", name, phase, i.next)
+		return violationf("%s of phase %d arrived before the end of phase %d", name, phase, i.next)
 	case int(phase) != i.next || i.next == len(i.stages):
-		return violationf("%s of phase %d came after %d of %d phases", name, phase, i.next, len(i.stages))
+		return violationf("%s of phase %d arrived after %d of %d phases", name, phase, i.next, len(i.stages))
 	}
 	return nil
 }
@@ -196,7 +196,7 @@ func (i *inspector) offer(e *driverpb.Offered) error {
 	bound := record.Bound(e.Bound)
 	switch {
 	case stage.Rate == 0 || i.offered:
-		return violationf("Offered of phase %s came twice, or for a phase without a rate", stage.Name)
+		return violationf("Offered of phase %s arrived twice, or for a phase without a rate", stage.Name)
 	case !(e.Rate > 0 && e.Rate <= load.Limits.Rate.Most*float64(i.threads)): // the negation also rejects NaN
 		return violationf("Offered of phase %s has the invalid rate %g per second", stage.Name, e.Rate)
 	case bound != "" && bound != record.BoundKept && bound != record.BoundBroken:
@@ -211,7 +211,7 @@ func (i *inspector) begin(e *driverpb.PhaseStarted) error {
 		return err
 	}
 	stage := i.stages[i.next]
-	if err := i.moment("PhaseStarted of phase "+stage.Name, e.AtNs, i.since); err != nil {
+	if err := i.checkTime("PhaseStarted of phase "+stage.Name, e.AtNs, i.since); err != nil {
 		return err
 	}
 	i.on = true
@@ -258,7 +258,7 @@ func (i *inspector) failure(e *driverpb.Failure) error {
 		return violationf("%s counts %d %s operations as %s, but the samples have %d", of, e.Count, kind.op, kind.status, i.phase.failed[kind])
 	}
 	i.phase.named[kind] = e.Count
-	return i.moment(of, e.AtNs, i.phase.began)
+	return i.checkTime(of, e.AtNs, i.phase.began)
 }
 
 func (i *inspector) end(e *driverpb.PhaseEnded) error {
@@ -267,31 +267,31 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 			return err
 		}
 		if stage := i.stages[i.next]; stage.Try == 0 || e.Samples != 0 || e.Unstarted != 0 {
-			return violationf("PhaseEnded of phase %s came before PhaseStarted", stage.Name)
+			return violationf("PhaseEnded of phase %s arrived before PhaseStarted", stage.Name)
 		}
 		i.next++
-		return i.moment("PhaseEnded", e.AtNs, i.since)
+		return i.checkTime("PhaseEnded", e.AtNs, i.since)
 	}
 	if err := i.is("PhaseEnded", e.Phase); err != nil {
 		return err
 	}
 	stage, p := i.stages[i.next], &i.phase
 	of := "PhaseEnded of phase " + stage.Name
-	if err := i.moment(of, e.AtNs, p.began); err != nil {
+	if err := i.checkTime(of, e.AtNs, p.began); err != nil {
 		return err
 	}
 	if e.Samples != p.samples {
-		return violationf("%s counts %d samples, and %d came", of, e.Samples, p.samples)
+		return violationf("%s counts %d samples, but %d arrived", of, e.Samples, p.samples)
 	}
 	if most := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > most {
 		return violationf("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, most)
 	}
 	// If the run is stopped early, hung threads are only partly counted, so these
 	// violations are deferred.
-	i.owed = i.moment(of, e.AtNs, p.last-skew)
+	i.owed = i.checkTime(of, e.AtNs, p.last-skew)
 	for kind, n := range p.failed {
 		if p.named[kind] < n {
-			i.owed = violationf("%s came without a Failure for all %d %s operations that ended as %s", of, n, kind.op, kind.status)
+			i.owed = violationf("%s arrived without a Failure for all %d %s operations that ended as %s", of, n, kind.op, kind.status)
 		}
 	}
 	i.samples += p.samples
@@ -321,7 +321,7 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 		return violationf("Progress of phase %d counts %d operations and %d errors", e.Phase, e.Ops, e.Errors)
 	}
 	i.phase.told = max(i.phase.told, e.Ops)
-	return i.moment("Progress", e.AtNs, 0)
+	return i.checkTime("Progress", e.AtNs, 0)
 }
 
 // kinds matches the incident kinds that a plugin may send. Only benchctl creates node
@@ -330,7 +330,7 @@ var kinds = regexp.MustCompile(`^(session|search|space|warm-up)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
 	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+1) {
-		return violationf("more than %d incidents came", mostIncidents)
+		return violationf("more than %d incidents arrived", mostIncidents)
 	}
 	if !kinds.MatchString(e.Kind) {
 		return violationf("an Incident has the invalid kind %.40q", e.Kind)
@@ -338,21 +338,21 @@ func (i *inspector) incident(e *driverpb.Incident) error {
 	if err := within("Incident", "text", e.Node+e.Detail, mostText); err != nil {
 		return err
 	}
-	return i.moment("Incident", e.AtNs, 0)
+	return i.checkTime("Incident", e.AtNs, 0)
 }
 
 var properties = regexp.MustCompile(`^[a-z][a-z-]{0,40}$`)
 
 func (i *inspector) verdict(e *driverpb.Verdict) error {
 	if i.on || int(e.Phase) != i.next-1 {
-		return violationf("a Verdict of phase %d came, but that is not the phase that just ended", e.Phase)
+		return violationf("a Verdict of phase %d arrived, but that is not the phase that just ended", e.Phase)
 	}
 	results := []record.Result{record.Held, record.Violated, record.Undecided}
 	if !properties.MatchString(e.Property) || !slices.Contains(results, record.Result(e.Result)) || e.Checked < 0 {
 		return violationf("a Verdict of phase %s is invalid: property %.40q, result %.40q, %d checks", i.stages[e.Phase].Name, e.Property, e.Result, e.Checked)
 	}
 	if i.phase.verdicts++; i.phase.verdicts > mostVerdicts {
-		return violationf("more than %d verdicts of phase %s came", mostVerdicts, i.stages[e.Phase].Name)
+		return violationf("more than %d verdicts of phase %s arrived", mostVerdicts, i.stages[e.Phase].Name)
 	}
 	if err := within("Verdict", "history", e.History, mostHistory); err != nil {
 		return err
@@ -366,13 +366,13 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 	case i.owed != nil && !stopped:
 		return i.owed
 	case i.on:
-		return violationf("Finished came before the end of phase %s", i.stages[i.next].Name)
+		return violationf("Finished arrived before the end of phase %s", i.stages[i.next].Name)
 	case e.Stopped && !stopped:
 		return violationf("Finished reports that the run was stopped, but no stop was requested")
 	case i.next < len(i.stages) && !stopped:
-		return violationf("Finished came before phase %s", i.stages[i.next].Name)
+		return violationf("Finished arrived before phase %s", i.stages[i.next].Name)
 	case e.Samples != i.samples:
-		return violationf("Finished counts %d samples, and %d came", e.Samples, i.samples)
+		return violationf("Finished counts %d samples, but %d arrived", e.Samples, i.samples)
 	case len(e.Warnings) > mostWarnings:
 		return violationf("Finished has %d warnings, but the limit is %d", len(e.Warnings), mostWarnings)
 	}
@@ -395,9 +395,9 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 	return nil
 }
 
-// moment rejects a timestamp that is earlier than `least` or lies in the future. The upper
+// checkTime rejects a timestamp that is earlier than `least` or lies in the future. The upper
 // bound assumes that the run cannot have started before benchctl requested it.
-func (i *inspector) moment(what string, at, least int64) error {
+func (i *inspector) checkTime(what string, at, least int64) error {
 	switch {
 	case at < least:
 		return violationf("%s is at t=%v, before the preceding event at t=%v", what, time.Duration(at), time.Duration(least))

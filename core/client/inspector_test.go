@@ -160,74 +160,74 @@ func TestReportsProtocolViolations(t *testing.T) {
 		want    string
 	}{
 		// order
-		"a phase before the run":       {0, before, protocol.PhaseStarted(0, 0), "PhaseStarted came before Started"},
-		"samples before the run":       {0, before, chunk(0, 0, 0, ok), "Chunk came before Started"},
-		"an end before the run":        {0, before, end(func(*driverpb.Finished) {}), "Finished came before Started"},
-		"two beginnings":               {1, before, protocol.Started(time.Now(), ""), "Started came twice"},
-		"a phase that there is not":    {1, instead, protocol.PhaseStarted(99, 0), "PhaseStarted of phase 99 came after 0 of 2 phases"},
-		"a phase of a negative number": {1, instead, protocol.PhaseStarted(-1, 0), "PhaseStarted of phase -1 came after 0 of 2 phases"},
-		"a phase that is left out":     {1, instead, protocol.PhaseStarted(1, 0), "PhaseStarted of phase 1 came after 0 of 2 phases"},
-		"a phase within a phase":       {2, before, protocol.PhaseStarted(1, 0), "PhaseStarted of phase 1 came before the end of phase 0"},
-		"a phase twice":                {10, instead, protocol.PhaseStarted(0, 0), "PhaseStarted of phase 0 came after 1 of 2 phases"},
-		"samples of no phase":          {1, instead, chunk(99, 0, 0, ok), "Chunk of phase 99 came, but that phase is not running"},
-		"samples of another phase":     {2, instead, chunk(1, 0, 0, ok), "Chunk of phase 1 came while phase 0 was running"},
-		"samples after their phase":    {8, before, chunk(0, 0, 3, ok), "Chunk of phase 0 came, but that phase is not running"},
-		"the end of no phase":          {1, instead, protocol.PhaseEnded(99, 0, 0, 0), "PhaseEnded of phase 99 came after 0 of 2 phases"},
-		"an end without a beginning":   {1, instead, protocol.PhaseEnded(0, 0, 0, 0), "PhaseEnded of phase write came before PhaseStarted"},
-		"progress of no phase":         {4, instead, protocol.Progress(99, 0, 0, 0), "Progress of phase 99 came while phase 0 was running"},
-		"a failure of no phase":        {6, instead, protocol.Failure(99, 1, 1, record.Failure{Count: 1}), "Failure of phase 99 came while phase 0 was running"},
-		"a verdict of no phase":        {8, instead, protocol.Verdict(99, record.Verdict{}), "a Verdict of phase 99 came, but that is not the phase that just ended"},
-		"a verdict before its phase":   {2, before, protocol.Verdict(0, record.Verdict{}), "a Verdict of phase 0 came, but that is not the phase that just ended"},
-		"a rate of no phase":           {9, instead, protocol.Offered(99, record.Offered{Rate: 1}), "Offered of phase 99 came after 1 of 2 phases"},
-		"a rate of a closed loop":      {1, before, protocol.Offered(0, record.Offered{Rate: 1}), "Offered of phase write came twice, or for a phase without a rate"},
-		"an end within a phase":        {7, instead, end(func(*driverpb.Finished) {}), "Finished came before the end of phase write"},
-		"an end before a phase":        {9, instead, end(func(*driverpb.Finished) {}), "Finished came before phase read"},
-		"something after the end":      {15, before, protocol.Progress(1, 0, 0, 0), "Progress came after Finished"},
-		"two ends":                     {15, before, end(func(*driverpb.Finished) {}), "Finished came after Finished"},
-		"an event without a kind":      {0, before, &driverpb.RunEvent{}, "an unknown event came before Started"},
+		"a phase before the run":       {0, before, protocol.PhaseStarted(0, 0), "PhaseStarted arrived before Started"},
+		"samples before the run":       {0, before, chunk(0, 0, 0, ok), "Chunk arrived before Started"},
+		"an end before the run":        {0, before, end(func(*driverpb.Finished) {}), "Finished arrived before Started"},
+		"two beginnings":               {1, before, protocol.Started(time.Now(), ""), "Started arrived twice"},
+		"a phase that there is not":    {1, instead, protocol.PhaseStarted(99, 0), "PhaseStarted of phase 99 arrived after 0 of 2 phases"},
+		"a phase of a negative number": {1, instead, protocol.PhaseStarted(-1, 0), "PhaseStarted of phase -1 arrived after 0 of 2 phases"},
+		"a skipped phase":              {1, instead, protocol.PhaseStarted(1, 0), "PhaseStarted of phase 1 arrived after 0 of 2 phases"},
+		"a phase within a phase":       {2, before, protocol.PhaseStarted(1, 0), "PhaseStarted of phase 1 arrived before the end of phase 0"},
+		"a phase twice":                {10, instead, protocol.PhaseStarted(0, 0), "PhaseStarted of phase 0 arrived after 1 of 2 phases"},
+		"samples of no phase":          {1, instead, chunk(99, 0, 0, ok), "Chunk of phase 99 arrived, but that phase is not running"},
+		"samples of another phase":     {2, instead, chunk(1, 0, 0, ok), "Chunk of phase 1 arrived while phase 0 was running"},
+		"samples after their phase":    {8, before, chunk(0, 0, 3, ok), "Chunk of phase 0 arrived, but that phase is not running"},
+		"the end of no phase":          {1, instead, protocol.PhaseEnded(99, 0, 0, 0), "PhaseEnded of phase 99 arrived after 0 of 2 phases"},
+		"an end without a beginning":   {1, instead, protocol.PhaseEnded(0, 0, 0, 0), "PhaseEnded of phase write arrived before PhaseStarted"},
+		"progress of no phase":         {4, instead, protocol.Progress(99, 0, 0, 0), "Progress of phase 99 arrived while phase 0 was running"},
+		"a failure of no phase":        {6, instead, protocol.Failure(99, 1, 1, record.Failure{Count: 1}), "Failure of phase 99 arrived while phase 0 was running"},
+		"a verdict of no phase":        {8, instead, protocol.Verdict(99, record.Verdict{}), "a Verdict of phase 99 arrived, but that is not the phase that just ended"},
+		"a verdict before its phase":   {2, before, protocol.Verdict(0, record.Verdict{}), "a Verdict of phase 0 arrived, but that is not the phase that just ended"},
+		"a rate of no phase":           {9, instead, protocol.Offered(99, record.Offered{Rate: 1}), "Offered of phase 99 arrived after 1 of 2 phases"},
+		"a rate of a closed loop":      {1, before, protocol.Offered(0, record.Offered{Rate: 1}), "Offered of phase write arrived twice, or for a phase without a rate"},
+		"an end within a phase":        {7, instead, end(func(*driverpb.Finished) {}), "Finished arrived before the end of phase write"},
+		"an end before a phase":        {9, instead, end(func(*driverpb.Finished) {}), "Finished arrived before phase read"},
+		"something after the end":      {15, before, protocol.Progress(1, 0, 0, 0), "Progress arrived after Finished"},
+		"two ends":                     {15, before, end(func(*driverpb.Finished) {}), "Finished arrived after Finished"},
+		"an event without a kind":      {0, before, &driverpb.RunEvent{}, "an unknown event arrived before Started"},
 
 		// samples
-		"a thread that there is not":  {2, instead, chunk(0, 3, 0, ok), "a Chunk of phase write is from thread 3, but the load generator has 3 threads starting at thread 0"},
+		"an unknown thread":           {2, instead, chunk(0, 3, 0, ok), "a Chunk of phase write is from thread 3, but the load generator has 3 threads starting at thread 0"},
 		"a negative thread":           {2, instead, chunk(0, -1, 0, ok), "a Chunk of phase write is from thread -1, but the load generator has 3 threads starting at thread 0"},
-		"samples that are left out":   {2, instead, chunk(0, 0, 7, ok), "a Chunk of phase write, thread 0 begins with sample 7, want sample 0"},
+		"skipped samples":             {2, instead, chunk(0, 0, 7, ok), "a Chunk of phase write, thread 0 begins with sample 7, want sample 0"},
 		"samples that come twice":     {3, before, chunk(0, 0, 0, ok), "a Chunk of phase write, thread 0 begins with sample 0, want sample 3"},
-		"damaged samples":             {2, instead, damaged, "a Chunk of phase write, thread 0 cannot be read: corrupt chunk: checksum is"},
+		"corrupt samples":             {2, instead, damaged, "a Chunk of phase write, thread 0 cannot be read: corrupt chunk: checksum is"},
 		"more samples than are there": {2, instead, uncounted, "a Chunk of phase write, thread 0 has 1 samples but declares 2"},
-		"a time in 200 years":         {2, instead, with(func(s *sample.Sample) { s.Start += int64(200 * year); s.Intended = s.Start }), "sample 0 of phase write, thread 0 lies ahead of benchctl's clock"},
-		"a latency of 200 years":      {2, instead, with(func(s *sample.Sample) { s.Latency = int64(200 * year) }), "sample 0 of phase write, thread 0 lies ahead of benchctl's clock"},
-		"the greatest numbers":        {2, instead, with(func(s *sample.Sample) { s.Start, s.Latency = math.MaxInt64, math.MaxInt64 }), "sample 0 of phase write, thread 0 lies ahead of benchctl's clock"},
+		"a time in 200 years":         {2, instead, with(func(s *sample.Sample) { s.Start += int64(200 * year); s.Intended = s.Start }), "sample 0 of phase write, thread 0 is in the future by benchctl's clock"},
+		"a latency of 200 years":      {2, instead, with(func(s *sample.Sample) { s.Latency = int64(200 * year) }), "sample 0 of phase write, thread 0 is in the future by benchctl's clock"},
+		"the greatest numbers":        {2, instead, with(func(s *sample.Sample) { s.Start, s.Latency = math.MaxInt64, math.MaxInt64 }), "sample 0 of phase write, thread 0 is in the future by benchctl's clock"},
 		"the least numbers":           {2, instead, with(func(s *sample.Sample) { s.Start, s.Intended = math.MinInt64, math.MinInt64 }), "sample 0 of phase write, thread 0 has an intended start before the phase began"},
 		"a negative latency":          {2, instead, with(func(s *sample.Sample) { s.Latency = -1 }), "sample 0 of phase write, thread 0 ends before it starts"},
 		"a start before its arrival":  {2, instead, with(func(s *sample.Sample) { s.Intended = int64(time.Second) }), "sample 0 of phase write, thread 0 starts before its intended start"},
 		"a start before the phase":    {11, instead, chunk(1, 0, 0, at(17, sample.OpGet, sample.OK)), "sample 0 of phase read, thread 0 has an intended start before the phase began"},
-		"two operations at once":      {2, instead, chunk(0, 0, 0, ok, ok), "sample 1 of phase write, thread 0 overlaps the previous sample"},
+		"overlapping operations":      {2, instead, chunk(0, 0, 0, ok, ok), "sample 1 of phase write, thread 0 overlaps the previous sample"},
 		"an unknown operation":        {2, instead, with(func(s *sample.Sample) { s.Op = 200 }), "sample 0 of phase write, thread 0 has the operation op-200, which the phase does not have"},
 		"an operation not asked for":  {2, instead, with(func(s *sample.Sample) { s.Op = sample.OpSet }), "sample 0 of phase write, thread 0 has the operation set, which the phase does not have"},
 		"a thread that watches":       {2, instead, with(func(s *sample.Sample) { s.Op = sample.OpWatch }), "sample 0 of phase write, thread 0 has the operation watch, which the phase does not have"},
 		"a watcher that writes":       {3, instead, chunk(0, 2, 0, ok), "sample 0 of phase write, thread 2 has the operation create, which the phase does not have"},
 		"an unknown status":           {2, instead, with(func(s *sample.Sample) { s.Status = 99 }), "sample 0 of phase write, thread 0 ended as status-99, which is not a known status"},
-		"more operations than asked":  {2, instead, chunk(0, 0, 0, many...), "5 samples of phase write came from thread 0, which can have executed at most 4"},
+		"more operations than asked":  {2, instead, chunk(0, 0, 0, many...), "5 samples of phase write arrived from thread 0, but that thread can have executed at most 4"},
 
 		// numbers
 		"a phase in 200 years":            {1, instead, protocol.PhaseStarted(0, 200*year), "PhaseStarted of phase write is at t=1752000h0m0s, ahead of benchctl's clock"},
 		"a phase before the one before":   {10, instead, protocol.PhaseStarted(1, time.Millisecond), "PhaseStarted of phase read is at t=1ms, before the preceding event at t=10ms"},
 		"an end before the last sample":   {7, instead, protocol.PhaseEnded(0, 0, 5, 0), "PhaseEnded of phase write is at t=0s, before the preceding event at t=1ms"},
-		"a phase's total":                 {7, instead, protocol.PhaseEnded(0, 10*time.Millisecond, 1e9, 0), "PhaseEnded of phase write counts 1000000000 samples, and 5 came"},
+		"a phase's total":                 {7, instead, protocol.PhaseEnded(0, 10*time.Millisecond, 1e9, 0), "PhaseEnded of phase write counts 1000000000 samples, but 5 arrived"},
 		"fewer arrivals than none":        {12, instead, protocol.PhaseEnded(1, 40*time.Millisecond, 1, -1), "PhaseEnded of phase read counts -1 arrivals that were not started, but at most 1020 were scheduled"},
 		"more arrivals than there can be": {12, instead, protocol.PhaseEnded(1, 40*time.Millisecond, 1, math.MaxInt64), "PhaseEnded of phase read counts 9223372036854775807 arrivals that were not started, but at most 1020 were scheduled"},
 		"arrivals in a closed loop":       {7, instead, protocol.PhaseEnded(0, 10*time.Millisecond, 5, 1), "PhaseEnded of phase write counts 1 arrivals that were not started, but at most 0 were scheduled"},
-		"failures that are kept quiet":    {6, instead, protocol.Progress(0, 0, 0, 0), "PhaseEnded of phase write came without a Failure for all 1 compare-and-set operations that ended as conflict"},
+		"failures that are kept quiet":    {6, instead, protocol.Progress(0, 0, 0, 0), "PhaseEnded of phase write arrived without a Failure for all 1 compare-and-set operations that ended as conflict"},
 		"failures that were not":          {6, instead, failure(int32(sample.OpCreate), int32(sample.Exists), 3), "Failure of phase write counts 3 create operations as exists, but the samples have 0"},
 		"failures of no operation":        {6, instead, failure(256+int32(sample.OpCompareAndSet), int32(sample.Conflict), 1), "Failure of phase write has an invalid or duplicate entry: count 1, operation 265, status 5"},
 		"the same failures twice":         {7, before, failure(int32(sample.OpCompareAndSet), int32(sample.Conflict), 1), "Failure of phase write has an invalid or duplicate entry: count 1, operation 9, status 5"},
-		"a rate that is no number":        {9, instead, protocol.Offered(1, record.Offered{Rate: math.NaN()}), "Offered of phase read has the invalid rate NaN per second"},
+		"a rate that is NaN":              {9, instead, protocol.Offered(1, record.Offered{Rate: math.NaN()}), "Offered of phase read has the invalid rate NaN per second"},
 		"a bound that there is not":       {9, instead, protocol.Offered(1, record.Offered{Rate: 1, Bound: "bent"}), `Offered of phase read has the invalid bound "bent"`},
 		"negative progress":               {4, instead, protocol.Progress(0, 0, -1, 0), "Progress of phase 0 counts -1 operations and 0 errors"},
 		"an event of benchctl's own":      {5, instead, protocol.Incident(0, driver.Incident{Kind: "node-exited"}), `an Incident has the invalid kind "node-exited"`},
 		"a verdict that there is not":     {8, instead, protocol.Verdict(0, record.Verdict{Property: "read-back", Result: "fine"}), `a Verdict of phase write is invalid: property "read-back", result "fine", 0 checks`},
-		"the run's total":                 {14, instead, end(func(f *driverpb.Finished) { f.Samples = 7 }), "Finished counts 7 samples, and 6 came"},
+		"the run's total":                 {14, instead, end(func(f *driverpb.Finished) { f.Samples = 7 }), "Finished counts 7 samples, but 6 arrived"},
 		"a stop that nobody asked for":    {14, instead, end(func(f *driverpb.Finished) { f.Stopped = true }), "Finished reports that the run was stopped, but no stop was requested"},
-		"processor time without end":      {14, instead, end(func(f *driverpb.Finished) { f.CpuSeconds = math.Inf(1) }), "Finished reports an invalid CPU time of +Inf s"},
+		"infinite CPU time":               {14, instead, end(func(f *driverpb.Finished) { f.CpuSeconds = math.Inf(1) }), "Finished reports an invalid CPU time of +Inf s"},
 		"waits that took longer":          {14, instead, end(func(f *driverpb.Finished) { f.StalledNs = int64(time.Hour) }), "Finished reports invalid buffer statistics: 0 stalls, 1h0m0s stalled, 0 bytes spilled"},
 
 		// sizes
@@ -236,7 +236,7 @@ func TestReportsProtocolViolations(t *testing.T) {
 		"a warning without a code":  {14, instead, end(detailed(&driverpb.Warning{})), `Finished has a warning with the invalid code ""`},
 		"an unknown severity":       {14, instead, end(detailed(&driverpb.Warning{Code: "new", Severity: "bad"})), `warning new has the invalid severity "bad"`},
 		"an infinite value": {14, instead, end(detailed(&driverpb.Warning{Code: "new", Severity: "note", Scope: "run", Numbers: map[string]float64{"x": math.Inf(1)}})),
-			`warning new has the value +Inf for "x"`},
+			`warning new has the invalid value +Inf for "x"`},
 		"a warning of 1 MB":   {14, instead, end(func(f *driverpb.Finished) { f.Warnings = []string{strings.Repeat("x", 1e6)} }), "Finished has a warning of 1000000 bytes, more than 65536"},
 		"a version of 1 MB":   {0, instead, protocol.Started(time.Now(), strings.Repeat("x", 1e6)), "Started has a store_version of 1000000 bytes, more than 65536"},
 		"an incident of 1 MB": {5, instead, protocol.Incident(0, driver.Incident{Kind: driver.SessionLost, Detail: strings.Repeat("x", 1e6)}), "Incident has a text of 1000000 bytes, more than 65536"},
@@ -249,7 +249,7 @@ func TestReportsProtocolViolations(t *testing.T) {
 			}
 			_, err := inspect(t, &taken{}, false, events)
 			var broken *violationError
-			if !errors.As(err, &broken) || !strings.HasPrefix(err.Error(), c.want) || c.want != err.Error() && name != "damaged samples" {
+			if !errors.As(err, &broken) || !strings.HasPrefix(err.Error(), c.want) || c.want != err.Error() && name != "corrupt samples" {
 				t.Errorf("\ngot  %v\nwant %s", err, c.want)
 			}
 		})
@@ -257,13 +257,13 @@ func TestReportsProtocolViolations(t *testing.T) {
 	t.Run("samples without end", func(t *testing.T) {
 		events := slices.Concat(sound()[:11], []*driverpb.RunEvent{chunk(1, 0, 0, flood...), chunk(1, 0, sample.MaxCount, flood...)})
 		refused, err := inspect(t, &taken{}, false, events)
-		if want := "131072 samples of phase read came from thread 0, which can have executed at most 65536"; refused != 12 || err.Error() != want {
+		if want := "131072 samples of phase read arrived from thread 0, but that thread can have executed at most 65536"; refused != 12 || err.Error() != want {
 			t.Errorf("event %d: %v", refused, err)
 		}
 	})
 	t.Run("events without end", func(t *testing.T) {
 		events := slices.Concat(sound()[:4], slices.Repeat([]*driverpb.RunEvent{protocol.Progress(0, 0, 0, 0)}, 200_000))
-		if _, err := inspect(t, &taken{}, false, events); err == nil || err.Error() != "more than 1000 non-sample events came per second" {
+		if _, err := inspect(t, &taken{}, false, events); err == nil || err.Error() != "more than 1000 non-sample events arrived per second" {
 			t.Error(err)
 		}
 	})

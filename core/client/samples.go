@@ -49,7 +49,7 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 		most = min(most, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
 	}
 	if thread.samples > most {
-		return violationf("%d samples of phase %s came from thread %d, which can have executed at most %d", thread.samples, name, e.Thread, most)
+		return violationf("%d samples of phase %s arrived from thread %d, but that thread can have executed at most %d", thread.samples, name, e.Thread, most)
 	}
 	return nil
 }
@@ -83,7 +83,7 @@ func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bo
 		case s.Latency < 0:
 			return at, "ends before it starts"
 		case s.Start > now || s.Latency > now-s.Start:
-			return at, "lies ahead of benchctl's clock"
+			return at, "is in the future by benchctl's clock"
 		case watches && s.End() < end, !watches && s.Start < end:
 			return at, "overlaps the previous sample"
 		case watches && s.Op != sample.OpWatch, !watches && !p.ops[s.Op]:

@@ -39,7 +39,7 @@ func checkWarnings(e *driverpb.Finished) error {
 		}
 		for name, x := range w.Numbers {
 			if math.IsNaN(x) || math.IsInf(x, 0) {
-				return violationf("warning %s has the value %v for %.80q", w.Code, x, name)
+				return violationf("warning %s has the invalid value %v for %.80q", w.Code, x, name)
 			}
 		}
 	}

@@ -77,7 +77,7 @@ func set(t *trial) (string, string) {
 	s, key := t.session(), t.key("a")
 	t.want("set of an absent key", s.Set(t.ctx, key, []byte("1")), driver.ErrNotFound)
 	t.current(s)
-	t.lacks(s, key, "a set that failed")
+	t.wantAbsent(s, key, "a set that failed")
 	t.must("create", s.Create(t.ctx, key, []byte("1")))
 	for _, v := range []string{"2", "a longer value", ""} {
 		t.must("set", s.Set(t.ctx, key, []byte(v)))
@@ -93,7 +93,7 @@ func remove(t *trial) (string, string) {
 	t.must("create", s.Create(t.ctx, t.key("ab"), []byte("2")))
 	t.must("delete", s.Delete(t.ctx, key))
 	t.current(s)
-	t.lacks(s, key, "its deletion")
+	t.wantAbsent(s, key, "its deletion")
 	t.reads(s, t.key("ab"), "2", "the deletion of another key")
 	t.want("second delete", s.Delete(t.ctx, key), driver.ErrNotFound)
 	t.must("create after delete", s.Create(t.ctx, key, []byte("3")))
@@ -103,12 +103,12 @@ func remove(t *trial) (string, string) {
 
 func get(t *trial) (string, string) {
 	s, other := t.session(), t.session()
-	t.lacks(s, t.key("a"), "no writes")
+	t.wantAbsent(s, t.key("a"), "no writes")
 	t.must("create", s.Create(t.ctx, t.key("a"), []byte("1")))
 	for _, reader := range []*client.Session{s, other} {
 		t.reads(reader, t.key("a"), "1", "a create")
 	}
-	t.lacks(other, t.key("b"), "the creation of another key")
+	t.wantAbsent(other, t.key("b"), "the creation of another key")
 	return "fails if the key is absent", ""
 }
 

@@ -48,7 +48,7 @@ func transaction(t *trial) (string, string) {
 		for _, key := range few {
 			t.reads(other, key, "before", after)
 		}
-		t.lacks(other, absent, after)
+		t.wantAbsent(other, absent, after)
 	}
 	t.must("operation after transactions that failed", s.Set(t.ctx, few[0], nil))
 	if t.claims.can(sample.OpCreateEphemeral) {

@@ -191,9 +191,9 @@ func (t *trial) reads(s *client.Session, key []byte, want, after string) {
 	})
 }
 
-// lacks fails the case unless the key is absent. The argument `after` names the preceding
+// wantAbsent fails the case unless the key is absent. The argument `after` names the preceding
 // step in the failure message.
-func (t *trial) lacks(s *client.Session, key []byte, after string) {
+func (t *trial) wantAbsent(s *client.Session, key []byte, after string) {
 	t.look(s, func() (string, string) {
 		got, err := s.Get(t.ctx, key)
 		switch {

@@ -24,13 +24,13 @@ func (r *Result) Draw(path string) error {
 	}
 	model := register(f.starts)
 	_, info := porcupine.CheckOperationsVerbose(model, asked(f.judged), 0)
-	var beside []porcupine.Annotation
+	var annotations []porcupine.Annotation
 	for _, o := range f.shown {
 		if !slices.ContainsFunc(f.judged, func(a access) bool { return a.same(o) }) {
-			beside = append(beside, drawn(o))
+			annotations = append(annotations, drawn(o))
 		}
 	}
-	info.AddAnnotations(beside)
+	info.AddAnnotations(annotations)
 	var page bytes.Buffer
 	if err := porcupine.Visualize(model, info, &page); err != nil {
 		return err

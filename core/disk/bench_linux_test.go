@@ -54,7 +54,7 @@ func BenchmarkDisk(b *testing.B) {
 			return again.Close()
 		}},
 	} {
-		for where, directory := range map[string]string{"folder": plain, "disk": filepath.Join(inside, below)} {
+		for where, directory := range map[string]string{"directory": plain, "disk": filepath.Join(inside, below)} {
 			b.Run(c.name+"/"+where, func(b *testing.B) {
 				f, err := os.Create(filepath.Join(directory, "a"))
 				check(b, err)

@@ -95,7 +95,7 @@ func (s *Server) advice(err error) string {
 	case !s.foreign:
 		return ": this machine does not allow mount namespaces even with CAP_SYS_ADMIN"
 	case os.Geteuid() == 0:
-		return ": root lacks CAP_SYS_ADMIN here, and user namespaces are disabled: give the container that capability"
+		return ": root does not have CAP_SYS_ADMIN here, and user namespaces are disabled: give the container that capability"
 	}
 	return ": user namespaces are disabled on this machine: enable them, or run as root"
 }
@@ -118,7 +118,7 @@ func (s *Server) Close() error {
 	return err
 }
 
-// Inside wraps a command so that it runs in the disks' mount namespace, with folder as its
+// Inside wraps a command so that it runs in the disks' mount namespace, with directory as its
 // working directory. The wrapper execs the command, so the process ID stays the same.
 func (s *Server) Inside(directory string, command ...string) []string {
 	// Change directory after entering the namespace, because nsenter's own working
@@ -133,10 +133,10 @@ func (s *Server) Inside(directory string, command ...string) []string {
 // enterAsUser is a script that enters the server's user namespace as well as its mount
 // namespace. From inside, links to another process's open files cannot be followed, such
 // as the link to a plugin's binary. The script therefore opens the program first.
-const enterAsUser = `folder=$0 server=$1 program=$2
+const enterAsUser = `directory=$0 server=$1 program=$2
 shift 2
 case $(readlink -- "$program") in /proc/*) exec 9<"$program"; program=/proc/self/fd/9;; esac
-exec nsenter --target "$server" --user --preserve-credentials --mount -- /bin/sh -c 'cd -- "$0" && exec "$@"' "$folder" "$program" "$@"`
+exec nsenter --target "$server" --user --preserve-credentials --mount -- /bin/sh -c 'cd -- "$0" && exec "$@"' "$directory" "$program" "$@"`
 
 // Disk returns the disk mounted over a directory.
 func (s *Server) Disk(directory string) *Disk { return &Disk{s, directory} }

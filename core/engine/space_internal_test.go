@@ -20,7 +20,7 @@ func TestSpaceGuardStopsBeforeTheLimit(t *testing.T) {
 		"small quota and fast": {64 * mb, 200 * mb, 100 * time.Millisecond, 0},
 		"large quota and fast": {2048 * mb, 400 * mb, 100 * time.Millisecond, 0},
 		"rare updates":         {1024 * mb, 20 * mb, 10 * time.Second, 0},
-		"delayed figure":       {256 * mb, 40 * mb, time.Millisecond, time.Second},
+		"delayed usage report": {256 * mb, 40 * mb, time.Millisecond, time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var g spaceGuard

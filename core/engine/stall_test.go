@@ -36,7 +36,7 @@ func TestStallIsDetectedWithoutOtherWarnings(t *testing.T) {
 	}{
 		"nothing":   {[][]sample.Sample{going(1*s, 6*s, 5*ms, 5*ms)}, nil, ""},
 		"no sample": {nil, nil, ""},
-		"a plugin that was stopped with an operation on its way": {
+		"a plugin that was stopped with an operation in flight": {
 			[][]sample.Sample{going(1*s, 3*s, 5*ms, 5*ms), held(3*s, 3*s, 13*s), going(13*s, 15*s, 5*ms, 5*ms)}, []gap{{2990 * ms, 13 * s}},
 			"measure: the load generator stalled for 9.99 s at t=3.01 s",
 		},

@@ -154,8 +154,8 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"option without store":  {"raftembed.sync", "sync", `x.yaml:16:7: option "sync" should be written store.key: value`},
 	"option of another":     {"raftembed.sync", "zookeeper.sync", "x.yaml:16:7: store zookeeper is not in this experiment, which has etcd, raftembed"},
 	"option has a list":     {"sync: false", "sync: [[false]]", "x.yaml:16:24: raftembed.sync is a list: it should be a single value"},
-	"bad variable":          {"    nodes: 3", "    env: {1A: x}\n    nodes: 3", `x.yaml:14:11: "1A" is not a valid environment variable name: use letters, digits and _, no digit first`},
-	"variable of ours":      {"    nodes: 3", "    env: {PLUGIN_MIN_PORT: 1}\n    nodes: 3", "x.yaml:14:11: the environment variable PLUGIN_MIN_PORT is for what benchctl and its plugins say to each other: it cannot be added"},
+	"bad variable":          {"    nodes: 3", "    env: {1A: x}\n    nodes: 3", `x.yaml:14:11: "1A" is not a valid environment variable name: use letters, digits and _, and do not start with a digit`},
+	"variable of ours":      {"    nodes: 3", "    env: {PLUGIN_MIN_PORT: 1}\n    nodes: 3", "x.yaml:14:11: the environment variable PLUGIN_MIN_PORT is reserved for communication between benchctl and its plugins"},
 	"endpoints of another":  {"      etcd: [", "      consul: [", "x.yaml:19:7: store consul is not in this experiment, which has etcd, raftembed"},
 	"nodes and endpoints":   {"  - endpoints:", "  - nodes: [1, 3]\n    endpoints:", "x.yaml:20:7: store etcd has 3 endpoints, so the number of nodes must be 3"},
 	"unequal endpoints":     {"workloads:", "      raftembed: [\"10.0.0.4:1\"]\nworkloads:", "x.yaml:20:7: store raftembed has 1 endpoint, so the number of nodes must be 1"},
@@ -174,7 +174,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"empty selection":       {"  - store:etcd nodes:1\n", "  - ''\n", "x.yaml:27:5: an empty selection would exclude every run"},
 	"too many runs":         {"repeat: 2", "repeat: 100000", "x.yaml:1:1: number of runs is 10,400,000, which exceeds the limit of 100,000: shorten the lists or split the experiment"},
 	"an anchor":             {"[1, 10]", "&t [1, 10]", "x.yaml:7:10: YAML anchors, aliases, merges and tags are not supported: write the value out, or make it a parameter"},
-	"two documents":         {"name: choice", "a: 1\n---\nname: choice", "x.yaml:3:1: a file holds one experiment: move this one to a file of its own"},
+	"two documents":         {"name: choice", "a: 1\n---\nname: choice", "x.yaml:3:1: a file holds one experiment: move this YAML document to a separate file"},
 }
 
 func TestParseFileErrors(t *testing.T) {

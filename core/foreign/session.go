@@ -36,7 +36,7 @@ func (c *connection) one(ctx context.Context, op sample.Op, key, value []byte, w
 	}
 	r, rest, err := cutResult(body)
 	if err == nil && len(rest) > 0 {
-		err = errors.New("one operation has several results")
+		err = errors.New("a single operation returned several results")
 	}
 	if err != nil {
 		return result{}, c.malformed(err)
@@ -130,7 +130,7 @@ func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version 
 // version splits data into a leading version and the value that follows it.
 func (s *session) version(data []byte) (value []byte, version int64, err error) {
 	if len(data) < 8 {
-		return nil, 0, s.own.malformed(fmt.Errorf("a version has %d bytes instead of 8", len(data)))
+		return nil, 0, s.own.malformed(fmt.Errorf("a key's version has %d bytes instead of 8", len(data)))
 	}
 	return data[8:], int64(order.Uint64(data)), nil
 }

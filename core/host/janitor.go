@@ -61,7 +61,7 @@ func hire(dir string, env, command []string, waits *janitor) (*janitor, error) {
 func startDirJanitor(dirs []string) (*janitor, error) {
 	j, err := hire("/", variables.Make(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, dirs...), nil)
 	if err != nil {
-		return nil, fmt.Errorf("start /bin/sh to remove %s if benchctl is killed: %w", dirs[0], err)
+		return nil, fmt.Errorf("start the /bin/sh watchdog that removes %s if benchctl is killed: %w", dirs[0], err)
 	}
 	return j, nil
 }

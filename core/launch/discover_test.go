@@ -38,7 +38,7 @@ func TestPluginsAreFoundInOrder(t *testing.T) {
 	write(t, at("path", "benchctl-plugin-notes"), 0o644)
 	write(t, at("path", "benchctl-plugin-etcd.sha256"), 0o644)
 	write(t, at("path", "benchctl-plugin-a-b"), 0o644)
-	write(t, at("path", "benchctl-plugin-folder", "x"), 0o755)
+	write(t, at("path", "benchctl-plugin-directory", "x"), 0o755)
 	write(t, at("path", "benchctl-plugin-"), 0o755)
 	write(t, at("path", "other-plugin-x"), 0o755)
 	for link, target := range map[string]string{

@@ -82,17 +82,17 @@ func TestPluginsWritableByOthers(t *testing.T) {
 		gid   int // 0 means the current user's group
 		who   string
 	}{
-		"nobody can":               {path, 0o755, 0, 0, ""},
-		"the file":                 {path, 0o757, 0, 0, "everybody"},
-		"its folder":               {directory, 0o777, 0, 0, "everybody"},
-		"a folder above":           {above, 0o777, 0, 0, "everybody"},
-		"a sticky folder":          {directory, 0o777 | fs.ModeSticky, 0, 0, ""},
-		"a group of many":          {directory, 0o775, 0, 4242, "the group 4242"},
-		"the user's own group":     {directory, 0o775, 0, 0, ""},
-		"another user's file":      {path, 0o755, 4242, 0, "the user 4242"},
-		"another user's folder":    {directory, 0o755, 4242, 0, "the user 4242"},
-		"his, in a sticky folder":  {directory, 0o777 | fs.ModeSticky, 4242, 0, ""},
-		"another user's far above": {above, 0o755, 4242, 0, ""},
+		"nobody can":                      {path, 0o755, 0, 0, ""},
+		"the file":                        {path, 0o757, 0, 0, "everybody"},
+		"its directory":                   {directory, 0o777, 0, 0, "everybody"},
+		"a directory above":               {above, 0o777, 0, 0, "everybody"},
+		"a sticky directory":              {directory, 0o777 | fs.ModeSticky, 0, 0, ""},
+		"a group of many":                 {directory, 0o775, 0, 4242, "the group 4242"},
+		"the user's own group":            {directory, 0o775, 0, 0, ""},
+		"another user's file":             {path, 0o755, 4242, 0, "the user 4242"},
+		"another user's directory":        {directory, 0o755, 4242, 0, "the user 4242"},
+		"another user's sticky directory": {directory, 0o777 | fs.ModeSticky, 4242, 0, ""},
+		"another user's far above":        {above, 0o755, 4242, 0, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			before, err := os.Stat(c.where)

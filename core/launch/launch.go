@@ -101,9 +101,9 @@ func Launch(ctx context.Context, store, path string, options Options) (*Plugin, 
 	return p, err
 }
 
-// launch starts a plugin. If `beside` is not nil, it starts an engine for that plugin
+// launch starts a plugin. If `driven` is not nil, it starts an engine for that plugin
 // instead.
-func launch(ctx context.Context, store string, open func(directory string) (*binary, error), beside *Plugin, options Options) (*Plugin, error) {
+func launch(ctx context.Context, store string, open func(directory string) (*binary, error), driven *Plugin, options Options) (*Plugin, error) {
 	socket, err := newSocket(ctx)
 	if err != nil {
 		return nil, err
@@ -120,7 +120,7 @@ func launch(ctx context.Context, store string, open func(directory string) (*bin
 			return nil, errors.Join(err, socket.remove())
 		}
 	}
-	p := &Plugin{name: store, within: options.StartTimeout, socket: socket, stderr: &tail{}, trace: &trace{}, driver: beside, gone: make(chan struct{})}
+	p := &Plugin{name: store, within: options.StartTimeout, socket: socket, stderr: &tail{}, trace: &trace{}, driver: driven, gone: make(chan struct{})}
 	allowed := &allowance{burst: logBurst, second: logSecond}
 	allowed.spent = func() { p.end(fmt.Sprintf("it flooded its log with more than %d MiB", allowed.burst>>20)) }
 	output := func() io.Writer {
@@ -135,8 +135,8 @@ func launch(ctx context.Context, store string, open func(directory string) (*bin
 			environment = variables.List(options.Env)
 		}
 	}
-	if beside != nil {
-		environment = append(environment, protocol.FramesVariable+"="+beside.frames)
+	if driven != nil {
+		environment = append(environment, protocol.FramesVariable+"="+driven.frames)
 	}
 	p.process = &process{binary: runs, mark: mark, remoteProcess: on, cmd: &exec.Cmd{Stderr: output()}, ended: make(chan struct{})}
 	dialling := append(client.DialOptions(), grpc.WithIdleTimeout(0),
@@ -257,7 +257,7 @@ func (p *Plugin) explain(err error) error {
 	case errors.Is(err, syscall.ETXTBSY):
 		return client.Failf(err, "plugin %s is being written: try again when the file is complete", path)
 	case errors.Is(err, os.ErrPermission):
-		return client.Failf(err, "plugin %s may not be executed: %v", path, err)
+		return client.Failf(err, "no permission to execute plugin %s: %v", path, err)
 	case strings.Contains(err.Error(), "exec format error"):
 		return client.Failf(err, "%s is not an executable for this platform: build the plugin with `go build`", path)
 	case p.process.pid() == 0: // the process never started
@@ -384,14 +384,14 @@ func (p *Plugin) crashed(when string) error {
 // awaitEnd waits until this process exits or, for an engine, until the plugin that it
 // drives exits. It returns whichever exited, or nil on timeout.
 func (p *Plugin) awaitEnd(within time.Duration) *Plugin {
-	var beside chan struct{}
+	var driven chan struct{}
 	if p.driver != nil {
-		beside = p.driver.process.ended
+		driven = p.driver.process.ended
 	}
 	select {
 	case <-p.process.ended:
 		return p
-	case <-beside:
+	case <-driven:
 		return p.driver
 	case <-time.After(within):
 		return nil

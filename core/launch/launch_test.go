@@ -100,7 +100,7 @@ func TestDistinguishesRejectionsFromFailures(t *testing.T) {
 	if _, err := p.Provision(ctx, setup("fail"), nil); errors.Is(err, client.ErrPlugin) || err == nil || err.Error() != "plugin scripted: provision nodes: there is no server binary: install one" {
 		t.Errorf("Provision: %v", err)
 	}
-	if _, err := p.Provision(ctx, setup(""), []driver.Place{}); err == nil || err.Error() != "plugin scripted provisions 0 nodes instead of 1" {
+	if _, err := p.Provision(ctx, setup(""), []driver.Place{}); err == nil || err.Error() != "plugin scripted provisioned 0 nodes instead of 1" {
 		t.Errorf("Provision: %v", err)
 	}
 	canceled, cancel := context.WithCancel(ctx)

@@ -52,7 +52,7 @@ func newSocket(ctx context.Context) (s socket, err error) {
 
 func (s socket) remove() error { return host.This.RemoveFolder(context.Background(), s.directory) }
 
-// checkAddress rejects a Unix address that is not a socket in folder.
+// checkAddress rejects a Unix address that is not a socket in directory.
 func checkAddress(directory string, addr net.Addr) error {
 	if addr.Network() != "unix" {
 		return nil

@@ -34,13 +34,13 @@ func TestRejectsAndKeepsUnexpectedSockets(t *testing.T) {
 	}
 	defer listener.Close()
 	for name, line := range map[string]string{
-		"a file":                 "echo '1|1|unix|" + precious + "|grpc|'",
-		"another's socket":       "echo '1|1|unix|" + socket + "|grpc|'",
-		"a way out":              `echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/../../..` + precious + `|grpc|"`,
-		"a link":                 "ln -s " + precious + ` $PLUGIN_UNIX_SOCKET_DIR/s; echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/s|grpc|"`,
-		"a folder that is ours":  `echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR|grpc|"`,
-		"the folder as a link":   "rmdir $PLUGIN_UNIX_SOCKET_DIR 2>/dev/null; mv $PLUGIN_UNIX_SOCKET_DIR $PLUGIN_UNIX_SOCKET_DIR-x; ln -s " + filepath.Dir(precious) + ` $PLUGIN_UNIX_SOCKET_DIR; echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/precious|grpc|"`,
-		"one that is not listed": `echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/none|grpc|"`,
+		"a file":                      "echo '1|1|unix|" + precious + "|grpc|'",
+		"another's socket":            "echo '1|1|unix|" + socket + "|grpc|'",
+		"a way out":                   `echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/../../..` + precious + `|grpc|"`,
+		"a link":                      "ln -s " + precious + ` $PLUGIN_UNIX_SOCKET_DIR/s; echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/s|grpc|"`,
+		"the socket directory itself": `echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR|grpc|"`,
+		"the directory as a link":     "rmdir $PLUGIN_UNIX_SOCKET_DIR 2>/dev/null; mv $PLUGIN_UNIX_SOCKET_DIR $PLUGIN_UNIX_SOCKET_DIR-x; ln -s " + filepath.Dir(precious) + ` $PLUGIN_UNIX_SOCKET_DIR; echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/precious|grpc|"`,
+		"one that is not listed":      `echo "1|1|unix|$PLUGIN_UNIX_SOCKET_DIR/none|grpc|"`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())

@@ -74,7 +74,7 @@ func (a Activity) Until(b Activity) *record.Surroundings {
 
 func (s system) activity(self int, at time.Duration) Activity {
 	a := Activity{At: at}
-	s.addProcessors(&a)
+	s.addCPUs(&a)
 	s.addProcesses(&a, self)
 	for _, dir := range s.groups("cpu") {
 		text := s.read(dir, "cpu.stat")
@@ -93,8 +93,8 @@ func (s system) activity(self int, at time.Duration) Activity {
 	return a
 }
 
-// addProcessors adds the counters of the CPUs that this process may run on.
-func (s system) addProcessors(a *Activity) {
+// addCPUs adds the counters of the CPUs that this process may run on.
+func (s system) addCPUs(a *Activity) {
 	allowed := s.allowed()
 	for line := range strings.Lines(s.read("proc/stat")) {
 		fields := strings.Fields(line)

@@ -162,7 +162,7 @@ func TestBackgroundLoadExcludesOwnAndKernelCPU(t *testing.T) {
 			processes("0 0 0 0", "0 0 0 0", "0 0 0 0", "0 0 0 0", "0 0 0 0", "0 300 0 0"), nil, &record.Surroundings{},
 		},
 		"a host that takes": {"0-1", "0 0 0 700 0 0 0 300", "0 0 0 1000 0 0 0 0", none, nil, &record.Surroundings{StolenCPUSeconds: 3}},
-		"on a processor that we may not use": {
+		"on a CPU outside the affinity mask": {
 			"0", "0 0 0 1000 0 0 0 0", "1000 0 0 0 0 0 0 0", none, nil, &record.Surroundings{},
 		},
 		"a limit, version 2, and pressure": {

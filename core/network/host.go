@@ -67,7 +67,7 @@ func (h *Host) open(ctx context.Context, r request) (*os.File, error) {
 func (h *Host) given(ctx context.Context, c *conversation) (*os.File, error) {
 	_, files, err := h.hub.finish(ctx, c)
 	if err == nil && len(files) != 1 {
-		err = fmt.Errorf("the network passed %d files instead of one", len(files))
+		err = fmt.Errorf("the virtual network passed %d file descriptors instead of one", len(files))
 	}
 	if err != nil {
 		closeAll(files)

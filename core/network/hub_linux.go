@@ -105,7 +105,7 @@ func (h *hub) do(c *conversation, r request) (a answer, opened []*os.File, err e
 		a.Carried, err = h.links.carried(*r.Carried)
 	case r.Traffic:
 		a.Traffic, err = h.links.traffic()
-		a.Processor = processorTime()
+		a.Processor = cpuTime()
 	}
 	return a, nil, err
 }
@@ -222,8 +222,8 @@ func (n *namespace) listen(network, address string) (files []*os.File, err error
 	return files, err
 }
 
-// processorTime returns the CPU time that the hub has used.
-func processorTime() time.Duration {
+// cpuTime returns the CPU time that the hub has used.
+func cpuTime() time.Duration {
 	var u syscall.Rusage
 	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // cannot fail for this process
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())

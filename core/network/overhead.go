@@ -71,14 +71,14 @@ func MeasureCost(ctx context.Context, hub string) (cost Cost, err error) {
 		}
 	}
 	shaped := &all[2]
-	return Cost{all[0].passage(), all[1].passage(), shaped.passage(), delayed, shaped.processor / time.Duration(shaped.frames)}, nil
+	return Cost{all[0].passage(), all[1].passage(), shaped.passage(), delayed, shaped.cpu / time.Duration(shaped.frames)}, nil
 }
 
 // measured is a connection and its measurements.
 type measured struct {
 	near, far net.Conn
 	trips     []time.Duration
-	processor time.Duration // hub CPU time during the round trips
+	cpu       time.Duration // hub CPU time during the round trips
 	frames    uint64        // frames sent during the round trips, in both directions
 	bytes     int64
 	took      time.Duration
@@ -117,7 +117,7 @@ func (m *measured) round(ctx context.Context, n *Network) error {
 	if err != nil {
 		return err
 	}
-	m.processor += after.Processor - before.Processor
+	m.cpu += after.Processor - before.Processor
 	m.frames += sent(after) - sent(before)
 	return m.stream()
 }

@@ -237,7 +237,7 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 	defer cancel()
 	var seconds []record.NodeSecond
 	first, done := make(chan struct{}), make(chan struct{})
-	zero, before := time.Now(), processorSeconds()
+	zero, before := time.Now(), cpuSeconds()
 	go func() {
 		defer close(done)
 		Sample(ctx, zero, c, host.This, []int{os.Getpid()}, func(s record.NodeSecond) {
@@ -248,13 +248,13 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 	}()
 	<-first
 	const work = 0.2 // CPU seconds that the client uses in the final partial second
-	from := processorSeconds()
-	for n := 0; processorSeconds() < from+work; n++ {
+	from := cpuSeconds()
+	for n := 0; cpuSeconds() < from+work; n++ {
 		_ = strings.Repeat("x", n%1000)
 	}
 	cancel()
 	<-done
-	most, cpu := processorSeconds()-before, 0.0
+	most, cpu := cpuSeconds()-before, 0.0
 	next, rows := map[string]int{}, map[string]int{}
 	for _, s := range seconds {
 		if s.Second < next[s.Node] || s.RSSBytes <= 0 { // a late sample skips a second
@@ -272,8 +272,8 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 	}
 }
 
-// processorSeconds returns the CPU time that this process has used.
-func processorSeconds() float64 {
+// cpuSeconds returns the CPU time that this process has used.
+func cpuSeconds() float64 {
 	var used syscall.Rusage
 	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &used) // cannot fail for this process
 	return time.Duration(used.Utime.Nano() + used.Stime.Nano()).Seconds()

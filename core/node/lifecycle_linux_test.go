@@ -50,7 +50,7 @@ func TestNodesDieWithTheirController(t *testing.T) {
 			said, _ := os.ReadFile(dir + ".finally")
 			return string(said) == "ended\n"
 		})
-		eventually(t, "its folder is gone", func() bool { left, err := os.ReadDir(dir); return err == nil && len(left) == 0 })
+		eventually(t, "its directory is gone", func() bool { left, err := os.ReadDir(dir); return err == nil && len(left) == 0 })
 	}
 }
 

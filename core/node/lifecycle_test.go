@@ -123,7 +123,7 @@ func (n *insider) note(call string) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if _, err := os.Stat(n.dir); err != nil {
-		call += " (its folder has gone)"
+		call += " (its directory has gone)"
 	}
 	n.calls = append(n.calls, call)
 	return n.fail

@@ -167,7 +167,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 		go c.watch(m, p)
 		return nil
 	}
-	beside := ""
+	details := ""
 	for _, h := range m.Helpers {
 		if err := start(h, nil); err != nil {
 			return nil, err
@@ -175,15 +175,15 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 		if err := c.awaitReady(ctx, m, p, h.Ready); err != nil {
 			return nil, err
 		}
-		beside += fmt.Sprintf(", %s %d", h.Name, p.ID())
+		details += fmt.Sprintf(", %s %d", h.Name, p.ID())
 	}
 	if err := start(driver.Process{Name: mainProcess, Command: m.command(), Env: m.Env}, m.Finally); err != nil {
 		return nil, err
 	}
 	if about := m.host.About(); about.Name != "" {
-		beside += fmt.Sprintf(" on %s (%s)", about.Name, about.Address)
+		details += fmt.Sprintf(" on %s (%s)", about.Name, about.Address)
 	}
-	c.event(Started, m.Name, fmt.Sprintf("process %d%s", p.ID(), beside))
+	c.event(Started, m.Name, fmt.Sprintf("process %d%s", p.ID(), details))
 	return p, nil
 }
 

@@ -12,7 +12,7 @@ import (
 
 var (
 	errIncapable = errors.New("the driver's sessions do not support this operation")
-	errUneven    = errors.New("the numbers of keys and values differ")
+	errUneven    = errors.New("the request has different numbers of keys and values")
 )
 
 // with calls the function `use` if the session implements the optional interface Capable,
@@ -62,14 +62,14 @@ func do(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome 
 	case driverpb.Instruction_VERB_CLOSE_SESSION:
 		return s.Close()
 	}
-	return fmt.Errorf("verb %v is unknown", i.Verb)
+	return fmt.Errorf("unknown request verb %v", i.Verb)
 }
 
 // executeOne executes a single-request operation.
 func executeOne(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error {
 	op := sample.Op(i.Op)
 	if int(op) >= sample.OpCount || requests[op] == nil {
-		return fmt.Errorf("operation %s is not a single request", op)
+		return fmt.Errorf("operation %s cannot be sent as a single request", op)
 	}
 	return requests[op](ctx, s, i, outcome)
 }

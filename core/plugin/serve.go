@@ -122,5 +122,5 @@ func (p *grpcPlugin) GRPCServer(_ *plugin.GRPCBroker, s *grpc.Server) error {
 
 // GRPCClient is required by go-plugin, but a plugin never acts as a client.
 func (p *grpcPlugin) GRPCClient(context.Context, *plugin.GRPCBroker, *grpc.ClientConn) (any, error) {
-	return nil, fmt.Errorf("the plugin side cannot act as a gRPC client")
+	return nil, fmt.Errorf("a plugin process cannot act as a gRPC client")
 }

@@ -75,7 +75,7 @@ var Sets = []Set{
 	{
 		Name:   "dbtester-2018q1-02",
 		Source: "dbtester 2018Q1-02 (github.com/etcd-io/dbtester, test-results/2018Q1-02-etcd-zookeeper-consul)",
-		Lacks:  "each store had another number of clients, on a machine of their own; etcd's shared 100 connections",
+		Lacks:  "the client count differed by store; clients ran on a separate machine, and etcd's clients shared 100 connections",
 		Year:   time.Date(2018, 1, 1, 0, 0, 0, 0, time.UTC),
 		Definition: `name: dbtester-write
 version: 1

@@ -150,7 +150,7 @@ func TestFaultImpact(t *testing.T) {
 					RateBefore: 100, LostOps: 149, P99Before: 10 * ms, P99During: 10 * ms,
 				},
 			}},
-		{"two at one moment", load{steady(sample.OpSet, 20*s, [2]time.Duration{8*s + 3*ms, 9500 * ms})}, faultsAt(19900*ms, 19900*ms), slices.Repeat([]*record.Recovery{{
+		{"two simultaneous faults", load{steady(sample.OpSet, 20*s, [2]time.Duration{8*s + 3*ms, 9500 * ms})}, faultsAt(19900*ms, 19900*ms), slices.Repeat([]*record.Recovery{{
 			Outage: 10 * ms, ThreadOutage: 10 * ms, OutageBefore: 1500 * ms, FirstAck: new(10 * ms), RateBefore: 100, P99Before: 10 * ms, P99During: 10 * ms,
 		}}, 2)},
 	} {

@@ -60,7 +60,7 @@ func NewEncoder() *Encoder {
 // and MaxCount samples, in the order in which their thread executed them.
 func (e *Encoder) Append(dst []byte, samples []Sample) []byte {
 	if len(samples) == 0 || len(samples) > MaxCount {
-		panic(fmt.Sprintf("sample: chunk of %d samples", len(samples)))
+		panic(fmt.Sprintf("sample: invalid chunk size of %d samples", len(samples)))
 	}
 	e.columns = appendColumns(e.columns[:0], samples)
 	begin := len(dst)
@@ -176,7 +176,7 @@ func (d *Decoder) unpack(chunk []byte) (columns []byte, err error) {
 		}
 		return d.columns, nil
 	}
-	return nil, fmt.Errorf("%w: encoding %d is unknown; a newer benchctl may know it", ErrDamaged, chunk[0])
+	return nil, fmt.Errorf("%w: encoding %d is unknown; a newer benchctl may support it", ErrDamaged, chunk[0])
 }
 
 // head reads the header that precedes the columns.

@@ -105,7 +105,7 @@ func FuzzDecode(f *testing.F) {
 		}
 		if want, usual := latencies(samples); usual {
 			if got, err := d.Latencies(chunk); err != nil || got != want {
-				t.Fatalf("the latencies come to %+v (%v), want %+v", got, err, want)
+				t.Fatalf("the latency totals are %+v (%v), want %+v", got, err, want)
 			}
 		}
 		again, err := d.Decode(nil, NewEncoder().Append(nil, samples))
@@ -140,7 +140,7 @@ func TestLatencies(t *testing.T) {
 	for _, samples := range [][]Sample{likely(1, 200, 1), likely(9, 200, 1), likely(4096, 150, 0.3), open} {
 		want, _ := latencies(samples)
 		if got, err := d.Latencies(e.Append(nil, samples)); err != nil || got != want {
-			t.Errorf("%d samples come to %+v (%v), want %+v", len(samples), got, err, want)
+			t.Errorf("%d samples total %+v (%v), want %+v", len(samples), got, err, want)
 		}
 	}
 	if got, err := d.Latencies(e.Append(nil, []Sample{{Latency: -1}})); !errors.Is(err, ErrDamaged) {

@@ -111,7 +111,7 @@ var operations = [...]operation{
 		needs: []Capability{CapabilityWatch},
 	},
 	OpLock: {
-		name: "lock", shares: "picks among locks that threads share", target: TargetLock, recipe: true, passing: true,
+		name: "lock", shares: "chooses from locks that the threads share", target: TargetLock, recipe: true, passing: true,
 		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait},
 	},
 	OpUnlock: {

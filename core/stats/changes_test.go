@@ -89,17 +89,17 @@ func TestChanges(t *testing.T) {
 		series []float64
 		at     []int
 	}{
-		"nothing":               {nil, nil},
-		"one value":             {[]float64{1}, nil},
-		"one level":             {repeat(7, 20), nil},
-		"zero":                  {repeat(0, 20), nil},
-		"a step":                {repeat(10, 8, 12, 8), []int{8}},
-		"too few to be sure":    {[]float64{10, 11, 12, 13}, nil},
-		"a level that is back":  {repeat(10, 50, 11, 10, 10, 40), []int{50, 60}},
-		"steps":                 {repeat(10, 6, 12, 5, 14, 7, 9, 4), []int{6, 11, 18}},
-		"from zero":             {repeat(0, 8, 12, 8), []int{8}},
-		"gaps are not counted":  {withGaps, []int{10}},
-		"one value is no level": {repeat(10, 8, 20, 1, 10, 8), nil},
+		"nothing":                     {nil, nil},
+		"one value":                   {[]float64{1}, nil},
+		"one level":                   {repeat(7, 20), nil},
+		"zero":                        {repeat(0, 20), nil},
+		"a step":                      {repeat(10, 8, 12, 8), []int{8}},
+		"too few to be sure":          {[]float64{10, 11, 12, 13}, nil},
+		"a level that is back":        {repeat(10, 50, 11, 10, 10, 40), []int{50, 60}},
+		"steps":                       {repeat(10, 6, 12, 5, 14, 7, 9, 4), []int{6, 11, 18}},
+		"from zero":                   {repeat(0, 8, 12, 8), []int{8}},
+		"gaps are not counted":        {withGaps, []int{10}},
+		"one outlier is not a change": {repeat(10, 8, 20, 1, 10, 8), nil},
 	}
 	for name, c := range cases {
 		var at []int

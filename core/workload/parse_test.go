@@ -175,7 +175,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"only warm-up":        {"name: mix\n", "name: mix\n    warmup: true\n", "w.yaml:10:1: all phases are warm-up: there should be at least one that is measured"},
 	"an anchor":           {"{size: 100}", "{size: &a 100}", "w.yaml:9:16: YAML anchors, aliases, merges and tags are not supported: write the value out, or make it a parameter"},
 	"a list":              {"keys: {", "keys: [{", `w.yaml:8:7: this "[" has no closing "]"`},
-	"two documents":       {"name: mixed", "a: 1\n---\nname: mixed", "w.yaml:3:1: a file holds one definition: move this one to a file of its own"},
+	"two documents":       {"name: mixed", "a: 1\n---\nname: mixed", "w.yaml:3:1: a file holds one definition: move this YAML document to a separate file"},
 }
 
 func TestParseErrors(t *testing.T) {

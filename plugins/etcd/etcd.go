@@ -64,7 +64,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	}
 	switch {
 	case setup.Duration("heartbeat") < 10*time.Millisecond || setup.Duration("election") < 5*setup.Duration("heartbeat"):
-		return g, errors.New("etcd.heartbeat should be at least 10ms and etcd.election at least five times it")
+		return g, errors.New("etcd.heartbeat should be at least 10ms, and etcd.election at least five times etcd.heartbeat")
 	case setup.Duration("heartbeat")%time.Millisecond != 0 || setup.Duration("election")%time.Millisecond != 0:
 		return g, errors.New("etcd.heartbeat and etcd.election should be whole milliseconds")
 	case setup.Duration("election") > maxElection:

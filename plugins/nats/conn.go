@@ -167,7 +167,7 @@ func (s *store) diagnose(err error) error {
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "), errors.Is(err, nats.ErrSecureConnRequired), errors.Is(err, nats.ErrSecureConnWanted):
 		return driver.Refused(fmt.Errorf("%w: see the options nats.tls-ca, nats.tls-cert and nats.tls-key", err))
 	case errors.Is(err, nats.ErrNoInfoReceived):
-		return driver.Refused(errors.New("the server speaks another protocol than NATS: use the client port of a nats-server"))
+		return driver.Refused(errors.New("the server does not speak the NATS protocol: use the client port of a nats-server"))
 	case s.setup.External && errors.As(err, &failed) && failed.Op == "read" && failed.Timeout():
 		return driver.Refused(errors.New("the server accepts connections but sends no NATS greeting: it is paused, expects TLS first (handshake_first), or this is not the client port of a nats-server"))
 	}

@@ -46,7 +46,7 @@ func runNode(ctx context.Context, args []string) error {
 	name := flags.String("name", "", "name of this node, one of -peers")
 	dir := flags.String("dir", "", "directory for the log and snapshots")
 	members := flags.String("peers", "", "all nodes: name=raft-address/client-address,…")
-	role := flags.String("role", "", "address that reports whether this node is the leader; empty: disabled")
+	role := flags.String("role", "", "listen address on which this node reports whether it is the leader; empty: disabled")
 	sync := flags.Bool("sync", true, "fsync the log before a write is acknowledged")
 	heartbeat := flags.Duration("heartbeat", 500*time.Millisecond, "how long a follower waits for the leader before it starts an election")
 	election := flags.Duration("election", 500*time.Millisecond, "how long a candidate waits before it starts another election")

@@ -59,7 +59,7 @@ func (*raftembed) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 	}
 	switch {
 	case setup.Duration("heartbeat") < 10*time.Millisecond || setup.Duration("election") < setup.Duration("heartbeat"):
-		return g, errors.New("raftembed.heartbeat should be at least 10ms and raftembed.election no less than it")
+		return g, errors.New("raftembed.heartbeat should be at least 10ms, and raftembed.election at least raftembed.heartbeat")
 	case setup.Int("snapshot-threshold") < 1:
 		return g, errors.New("raftembed.snapshot-threshold should be at least 1")
 	case setup.Duration(driver.OptionSessionTimeout) < time.Second:

@@ -141,7 +141,7 @@ func inspectExternal(ctx context.Context, setup driver.Setup, g *driver.Guarante
 	r := replicaSet{primary: primary.fsync(), online: primary.replicas()}
 	for _, n := range others {
 		if n.info["master_link_status"] == "up" && primary.info != nil && n.info["master_replid"] != primary.info["master_replid"] {
-			return r, driver.Refused(fmt.Errorf("%s is a replica of another primary than %s: name one primary and its replicas", n.endpoint, primary.endpoint))
+			return r, driver.Refused(fmt.Errorf("%s replicates a primary other than %s: name one primary and its replicas", n.endpoint, primary.endpoint))
 		}
 		r.replicas = append(r.replicas, n.fsync())
 	}

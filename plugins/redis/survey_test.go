@@ -59,7 +59,7 @@ func TestUnusableEndpointsAreRejected(t *testing.T) {
 		{"unknown user", external(t, "nobody", primary), "the user or password is wrong or missing"},
 		{"replica alone", external(t, "", replica), "name the primary too, which is " + primary},
 		{"two primaries", external(t, "", primary, lone), "are both primaries"},
-		{"foreign replica", external(t, "", lone, replica), "is a replica of another primary"},
+		{"foreign replica", external(t, "", lone, replica), "replicates a primary other than"},
 	} {
 		if _, err := Driver().Guarantees(t.Context(), c.setup); err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(err.Error(), "secret") {
 			t.Errorf("%s: %v\nwant %s", c.name, err, c.want)

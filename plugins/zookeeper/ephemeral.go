@@ -96,7 +96,7 @@ func (s *session) ownerFor(ctx context.Context, size int) (*session, error) {
 		extra.Close()
 		return nil, driver.ErrUnavailable
 	}
-	s.store.Tell(driver.SessionAdded, server, fmt.Sprintf("a session can own %d bytes of ephemeral paths (jute.maxbuffer)", s.store.transactionLimit))
+	s.store.Tell(driver.SessionAdded, server, fmt.Sprintf("a session can own at most %d bytes of ephemeral paths (jute.maxbuffer)", s.store.transactionLimit))
 	return extra, nil
 }
 

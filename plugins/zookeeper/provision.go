@@ -153,7 +153,7 @@ func findJava() (string, error) {
 	}
 	java, err := exec.LookPath("java")
 	if err != nil {
-		return "", errors.New("ZooKeeper needs Java, which is not on PATH nor in $JAVA_HOME: install a runtime, on Debian with `apt-get install default-jre-headless`")
+		return "", errors.New("ZooKeeper needs Java, which is neither on PATH nor in $JAVA_HOME: install a runtime, on Debian with `apt-get install default-jre-headless`")
 	}
 	return java, nil
 }

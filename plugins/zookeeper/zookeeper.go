@@ -39,7 +39,7 @@ func (zookeeper) Info() driver.Info {
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged (forceSync)"},
 			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "how long a server waits for more writes to share an fsync (flushDelay)"},
 			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
-			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "the unit of the servers' timeouts (tickTime)"},
+			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "base time unit of the servers' heartbeats and timeouts (tickTime)"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "a session and its ephemeral keys expire this long after the client's last request or ping"},
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),

@@ -65,7 +65,7 @@ func control() {
 
 func empty(t *testing.T, dir string) {
 	t.Helper()
-	eventually(t, "nothing is in the folder", func() bool {
+	eventually(t, "nothing is in the directory", func() bool {
 		left, err := os.ReadDir(dir)
 		return len(left) == 0 && (err == nil || errors.Is(err, fs.ErrNotExist))
 	})
@@ -249,7 +249,7 @@ func TestHostWithFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = h.PlaceProgram(t.Context(), &host.Program{Name: "program", Path: large}, dir+"/program")
-	if !errors.Is(err, unix.ENOSPC) || !strings.HasPrefix(err.Error(), "host n1: store program program: ") {
+	if !errors.Is(err, unix.ENOSPC) || !strings.HasPrefix(err.Error(), "host n1: save the uploaded program program: ") {
 		t.Errorf("a large program: %v", err)
 	}
 	if err := h.WriteFile(t.Context(), small+"/x", make([]byte, 1<<20)); !errors.Is(err, unix.ENOSPC) {

@@ -110,7 +110,7 @@ func send(w io.Writer, message any) error {
 		return err
 	}
 	if len(text) > longest {
-		return fmt.Errorf("a message of %d bytes is too long", len(text))
+		return fmt.Errorf("an agent message of %d bytes is too long", len(text))
 	}
 	// Use a single write so that concurrent messages do not interleave.
 	_, err = w.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(text))), text...))
@@ -124,7 +124,7 @@ func receive(r io.Reader, message any) error {
 	}
 	n := binary.BigEndian.Uint32(length[:])
 	if n > longest {
-		return fmt.Errorf("a message of %d bytes is too long", n)
+		return fmt.Errorf("an agent message of %d bytes is too long", n)
 	}
 	text := make([]byte, n)
 	if _, err := io.ReadFull(r, text); err != nil {

@@ -42,7 +42,7 @@ func (s *server) program(_ context.Context, call *yamux.Stream, of json.RawMessa
 	}
 	if !there {
 		if err := c.take(p, io.LimitReader(call, p.Size)); err != nil {
-			_ = reply(call, nil, fmt.Errorf("store program %s: %w", p.Name, err))
+			_ = reply(call, nil, fmt.Errorf("save the uploaded program %s: %w", p.Name, err))
 			_, _ = io.Copy(io.Discard, call) // the client reads the reply only after sending everything
 			return err
 		}

@@ -67,8 +67,8 @@ var advice = []struct {
 	{regexp.MustCompile(`connection refused|Unable to connect|no such host|i/o timeout`), "check that `kubectl get pods` works"},
 }
 
-// besides matches the boilerplate around a kubectl error.
-var besides = regexp.MustCompile(`^(error: |Error from server( \(\w+\))?: )+(error (when creating|validating) "STDIN": )?(error validating data: )?|; if you choose to ignore these errors.*`)
+// boilerplate matches the fixed text around a kubectl error.
+var boilerplate = regexp.MustCompile(`^(error: |Error from server( \(\w+\))?: )+(error (when creating|validating) "STDIN": )?(error validating data: )?|; if you choose to ignore these errors.*`)
 
 // refused turns kubectl's stderr into a one-line error.
 func refused(complaint string, err error) error {
@@ -77,7 +77,7 @@ func refused(complaint string, err error) error {
 	if said == "" {
 		return fmt.Errorf("kubectl failed: %w", err)
 	}
-	said = besides.ReplaceAllString(said, "")
+	said = boilerplate.ReplaceAllString(said, "")
 	for _, a := range advice {
 		if a.said.MatchString(said) {
 			return fmt.Errorf("kubectl failed: %s: %s", said, a.do)

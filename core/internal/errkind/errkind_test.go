@@ -10,7 +10,7 @@ import (
 )
 
 func TestErrorfKeepsKindAndCause(t *testing.T) {
-	kind, other := errors.New("data folder"), errors.New("other")
+	kind, other := errors.New("data directory"), errors.New("other")
 	err := fmt.Errorf("run 7: %w", errkind.Errorf(kind, "look at %s: %w: name another", "/x", fs.ErrNotExist))
 	if got, want := err.Error(), "run 7: look at /x: file does not exist: name another"; got != want {
 		t.Errorf("%q, want %q", got, want)

@@ -68,11 +68,11 @@ var name = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
 func Check(variable, value string) error {
 	switch {
 	case !name.MatchString(variable):
-		return fmt.Errorf("%q is not a valid environment variable name: use letters, digits and _, no digit first", variable)
+		return fmt.Errorf("%q is not a valid environment variable name: use letters, digits and _, and do not start with a digit", variable)
 	case strings.HasPrefix(variable, "PLUGIN_"), strings.HasPrefix(variable, "BENCHCTL_"):
-		return fmt.Errorf("the environment variable %s is for what benchctl and its plugins say to each other: it cannot be added", variable)
+		return fmt.Errorf("the environment variable %s is reserved for communication between benchctl and its plugins", variable)
 	case strings.ContainsRune(value, 0):
-		return fmt.Errorf("the value of the environment variable %s has a zero byte in it, which no program can be given", variable)
+		return fmt.Errorf("the value of the environment variable %s contains a NUL byte, which cannot be passed to a program", variable)
 	}
 	return nil
 }

@@ -111,7 +111,7 @@ func (f *File) root() ast.Node {
 	case 1:
 	default:
 		_, noun, _ := strings.Cut(f.Holds, " ")
-		f.Fail(f.At(bodies[1]), "a file holds one %s: move this one to a file of its own", noun)
+		f.Fail(f.At(bodies[1]), "a file holds one %s: move this YAML document to a separate file", noun)
 	}
 	return bodies[0]
 }

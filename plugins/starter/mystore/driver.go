@@ -24,7 +24,7 @@ func (mystore) Info() driver.Info {
 	return driver.Info{
 		Name:    name,
 		Version: "0.1.0",
-		Summary: "my-store, for now a map in the plugin's own process",
+		Summary: "my-store (placeholder: a map in the plugin's own process)",
 		Session: (*session)(nil), // benchctl detects capabilities from this type's methods
 		// Options: append(driver.ExternalOptions(name), driver.Option{Name: "quorum", Type: driver.Int, Default: "2", Help: "…"}),
 	}

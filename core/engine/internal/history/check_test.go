@@ -119,13 +119,13 @@ func TestGoodHistories(t *testing.T) {
 			0 23-24 get - not-found
 			0 25-26 put 0:5 ok
 			0 27-28 get 0:5 ok`,
-		"writes at once, in either order": `
+		"concurrent writes, in either order": `
 			0 1-2 create 0:0 ok
 			0 3-9 set 0:1 ok
 			1 3-9 set 1:0 ok
 			2 4-5 get 1:0 ok
 			2 6-7 get 0:1 ok`,
-		"a read that is under way with the write": `
+		"a read concurrent with the write": `
 			0 1-2 create 0:0 ok
 			0 3-9 set 0:1 ok
 			1 4-5 get 0:1 ok
@@ -331,7 +331,7 @@ func TestUndecidableHistories(t *testing.T) {
 		operations int
 		detail     string
 	}{
-		"too many at once": {
+		"too many concurrent operations": {
 			conflict + tangle.String(), Undecided, 0,
 			"0 operations since the run began, on 1 keys (a 100 % sample of all keys), are linearizable, and 29 more could not be checked; on /k too many operations were concurrent or unanswered: use more keys or fewer threads",
 		},

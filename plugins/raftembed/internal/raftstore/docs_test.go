@@ -167,18 +167,18 @@ func TestDocsListEveryKindAndClass(t *testing.T) {
 func TestDocsListEveryLimit(t *testing.T) {
 	limits := section(t, "Limits and times")
 	for what, limit := range map[string]any{
-		"content of a frame":               maxFrame,
-		"a key or a value in a snapshot":   maxString,
-		"commands in an entry":             maxBatch,
-		"entries of commands under way":    inFlight,
-		"changes that a node remembers":    historyLength,
-		"bytes of keys and values in them": historyBytes,
-		"pause between two tries":          retryEvery,
-		"two looks for silent sessions":    expiryEvery,
-		"a silent session to be closed":    internalTimeout,
-		"for the answer of another node":   peerTimeout,
-		"two looks whether a snapshot":     snapshotEvery,
-		"snapshots that are kept":          snapshotsKept,
+		"content of a frame":                   maxFrame,
+		"a key or a value in a snapshot":       maxString,
+		"commands in an entry":                 maxBatch,
+		"command entries in flight":            inFlight,
+		"changes in a node's watch history":    historyLength,
+		"keys and values in the watch history": historyBytes,
+		"pause between attempts":               retryEvery,
+		"checks for expired sessions":          expiryEvery,
+		"closing an expired session":           internalTimeout,
+		"a response from another node":         peerTimeout,
+		"checks whether a snapshot":            snapshotEvery,
+		"snapshots that are kept":              snapshotsKept,
 	} {
 		text := fmt.Sprint(limit)
 		if d, is := limit.(time.Duration); is {

@@ -97,7 +97,7 @@ func (l *Log) DeleteRange(from, to uint64) error {
 	case to >= last:
 		last = from - 1
 	default:
-		return fmt.Errorf("segmentlog: cannot delete entries %d to %d from the middle of %d to %d", from, to, first, last)
+		return fmt.Errorf("segmentlog: cannot delete entries %d to %d from the middle of the log, which holds entries %d to %d", from, to, first, last)
 	}
 	if err := l.appendBounds(first, last); err != nil {
 		return err
