@@ -3,6 +3,7 @@ package etcd
 import (
 	"context"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -217,6 +218,7 @@ func TestExternalServers(t *testing.T) {
 		}
 	})
 	t.Run("a learner", func(t *testing.T) {
+		awaitClusterVersion(t, deployed.Endpoints()[0])
 		admin := openAll(t, deployed.Setup, 1)[0].client
 		join := drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 			peer := "http://" + places[0].Address(1)
@@ -233,4 +235,21 @@ func TestExternalServers(t *testing.T) {
 			t.Error(err)
 		}
 	})
+}
+
+// awaitClusterVersion waits until a new cluster has decided its version, which can take
+// four seconds. If a member is added earlier, the version becomes 3.0 and the member
+// cannot join.
+func awaitClusterVersion(t *testing.T, endpoint string) {
+	t.Helper()
+	for deadline := time.Now().Add(hangThreshold); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
+		request := must(http.NewRequestWithContext(t.Context(), http.MethodGet, endpoint+"/version", nil))(t)
+		response := must(http.DefaultClient.Do(request))(t)
+		body := must(io.ReadAll(response.Body))(t)
+		response.Body.Close()
+		if !strings.Contains(string(body), "not_decided") {
+			return
+		}
+	}
+	t.Fatal("the cluster did not decide its version")
 }
