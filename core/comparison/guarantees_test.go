@@ -31,12 +31,12 @@ func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 		promising("zookeeper", 5, "fsync", "sequential", nil),
 	}
 	want := []string{
-		"etcd, 1 node: writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread; a note",
-		"etcd, 3 or 5 nodes: writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread; a note; more than one node",
-		"raftembed, sync true: writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread",
-		"raftembed, sync false: writes acknowledged in memory of a majority, linearizable reads, 1 connection a thread",
-		"zookeeper, 1 node: writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread",
-		"zookeeper, 3 or 5 nodes: writes acknowledged after fsync on a majority, sequential reads, 1 connection a thread",
+		"etcd, 1 node: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread; a note",
+		"etcd, 3 or 5 nodes: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread; a note; more than one node",
+		"raftembed, sync true: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread",
+		"raftembed, sync false: writes acknowledged in memory of a majority, linearizable reads, 1 connection per thread",
+		"zookeeper, 1 node: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread",
+		"zookeeper, 3 or 5 nodes: writes acknowledged after fsync on a majority, sequential reads, 1 connection per thread",
 	}
 	if diff := cmp.Diff(want, comparisontest.Compare(t, records).Guarantees); diff != "" {
 		t.Error(diff)

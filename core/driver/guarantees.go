@@ -183,7 +183,7 @@ func (g Guarantees) String() string {
 }
 
 func (g Guarantees) connections() string {
-	number, of := g.Connections, " a thread"
+	number, of := g.Connections, " per thread"
 	if g.SharedConnections != 0 {
 		number, of = g.SharedConnections, " for all threads"
 	}

@@ -11,7 +11,7 @@ import (
 
 func TestDescribesGuarantees(t *testing.T) {
 	for want, g := range map[string]Guarantees{
-		"writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread":                    {Durability: DurableFsync, HeldBy: Majority, Reads: Linearizable, Connections: 1},
+		"writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread":                  {Durability: DurableFsync, HeldBy: Majority, Reads: Linearizable, Connections: 1},
 		"writes acknowledged after fsync on all nodes, stale reads, no connections":                                   {Durability: DurableFsync, HeldBy: AllNodes, Reads: Stale},
 		"writes acknowledged in memory of the primary, synced every 1s, linearizable reads, no connections":           {Durability: DurableInterval, Window: time.Second, HeldBy: Primary, Reads: Linearizable},
 		"writes acknowledged in memory of one node, synced every 2m, sequential reads, 8 connections for all threads": {Durability: DurableInterval, Window: 2 * time.Minute, HeldBy: OneNode, Reads: Sequential, SharedConnections: 8},

@@ -165,8 +165,8 @@ func TestGuarantees(t *testing.T) {
 		options map[string]string
 		want    string
 	}{
-		{1, driver.Linearizable, nil, "writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread"},
-		{3, driver.Sequential, nil, "sequential reads, 1 connection a thread; the leader serves reads without confirming its leadership"},
+		{1, driver.Linearizable, nil, "writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread"},
+		{3, driver.Sequential, nil, "sequential reads, 1 connection per thread; the leader serves reads without confirming its leadership"},
 		{3, driver.Stale, nil, "writes acknowledged after fsync on a majority, stale reads"},
 		{2, driver.Linearizable, nil, "consul runs on 1, 3, 5 or 7 nodes, not 2"},
 		{1, driver.Linearizable, map[string]string{"session-timeout": "1s"}, "consul.session-timeout should be at least 2s and at most 48h0m0s"},

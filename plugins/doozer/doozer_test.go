@@ -90,7 +90,7 @@ func TestSessionSurvivesServerFailure(t *testing.T) {
 
 func TestGuarantees(t *testing.T) {
 	for nodes, want := range map[int]string{
-		1: "writes acknowledged in memory of a majority, sequential reads, 1 connection a thread; set and delete each take two requests, a read and a write, and do not detect a concurrent delete between them",
+		1: "writes acknowledged in memory of a majority, sequential reads, 1 connection per thread; set and delete each take two requests, a read and a write, and do not detect a concurrent delete between them",
 		3: "; a server serves reads from its own replica, which may be stale",
 	} {
 		setup := driver.Setup{Nodes: nodes, Reads: driver.Linearizable, External: true}

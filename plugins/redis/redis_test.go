@@ -174,10 +174,10 @@ func TestGuarantees(t *testing.T) {
 		want    string
 	}
 	for _, p := range []testCase{
-		{1, "", "writes acknowledged after fsync on a majority, linearizable reads, 1 connection a thread"},
+		{1, "", "writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread"},
 		{1, "appendfsync=everysec", "writes acknowledged in memory of a majority, synced every 1s, linearizable reads"},
 		{1, "appendfsync=no", "writes acknowledged in memory of a majority, linearizable reads"},
-		{3, "", "writes acknowledged after fsync on the primary, linearizable reads, 1 connection a thread; an acknowledged write is also in the memory of 1 of 2 replicas; no failover: no replica is promoted if the primary fails"},
+		{3, "", "writes acknowledged after fsync on the primary, linearizable reads, 1 connection per thread; an acknowledged write is also in the memory of 1 of 2 replicas; no failover: no replica is promoted if the primary fails"},
 		{3, "appendfsync=everysec", "writes acknowledged in memory of a majority, synced every 1s"},
 		{3, "appendfsync=no,wait=all", "writes acknowledged in memory of all nodes"},
 		{3, "appendfsync=no,wait=none", "writes acknowledged in memory of the primary"},
