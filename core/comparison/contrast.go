@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -47,6 +48,9 @@ func (l *Workload) varying() (of [byThreads + 1][]string) {
 		}
 		of[rank] = append(of[rank], key)
 	}
+	if name := selection.LabelPrefix + selection.SetupLabel; slices.Contains(of[bySetup], name) {
+		of[bySetup] = []string{name} // the name stands for all settings of the setup
+	}
 	return of
 }
 
@@ -60,9 +64,6 @@ func (c *Comparison) BetweenSetups() []*Differences {
 			continue
 		}
 		of := l.varying()
-		if name := selection.LabelPrefix + selection.SetupLabel; slices.Contains(of[bySetup], name) {
-			of[bySetup] = []string{name}
-		}
 		if keys := slices.Concat(of[byStore], of[bySetup]); len(keys) > 0 {
 			all = append(all, differ(l, namesBy(keys[:1], l).sides(l), keys[:1]))
 		}
@@ -72,8 +73,9 @@ func (c *Comparison) BetweenSetups() []*Differences {
 }
 
 // Contrasts splits each workload into sides by its [Workload.Contrast] key. It judges the
-// difference of each side from the side named `base`, or from the first side if `base` is
-// empty. It skips workloads in which nothing varies.
+// difference of each side from the side named `base`. If `base` is empty, the baseline is
+// the leading store, or the first value of any other key. It skips workloads in which
+// nothing varies.
 func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 	var all []*Differences
 	var names []string
@@ -83,7 +85,7 @@ func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 		if key == "" {
 			continue
 		}
-		sides := namesBy([]string{key}, l).sides(l)
+		sides := l.sidesBy(key)
 		for _, s := range sides {
 			names = append(names, s.Name)
 		}
@@ -96,4 +98,50 @@ func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 	}
 	Judge(all)
 	return all, nil
+}
+
+// sidesBy splits the workload into sides by one of its keys. The alphabetical order of
+// stores means nothing, so the leading store comes first.
+func (l *Workload) sidesBy(key string) []*Side {
+	sides := namesBy([]string{key}, l).sides(l)
+	if key == "store" {
+		lead(sides, l.leadingStore())
+	}
+	return sides
+}
+
+// leadingStore returns the store that most often has the best median in the primary
+// metric. Only the stores with the most results are candidates, because a result that the
+// baseline lacks is not compared.
+func (l *Workload) leadingStore() string {
+	type result struct {
+		settings string
+		part     Part
+	}
+	type best struct {
+		store string
+		value float64
+	}
+	m, f := l.Primary(), l.primaryFigure()
+	parts := l.AnsweringOf(f)
+	bests, results, wins := map[result]best{}, map[string]int{}, map[string]int{}
+	for _, s := range l.Series {
+		settings := fmt.Sprintf("%q", s.Values[1:])
+		for _, part := range parts {
+			e := s.Answer(f, part)
+			if e.N == 0 {
+				continue
+			}
+			results[s.Store]++
+			if b, known := bests[result{settings, part}]; !known || m.order(e.Value, b.value) < 0 {
+				bests[result{settings, part}] = best{s.Store, e.Value}
+			}
+		}
+	}
+	for _, b := range bests {
+		wins[b.store]++
+	}
+	return slices.MaxFunc(l.Series, func(a, b *Series) int {
+		return cmp.Or(results[a.Store]-results[b.Store], wins[a.Store]-wins[b.Store])
+	}).Store
 }

@@ -63,7 +63,15 @@ type Cells struct {
 	Name   string   `json:"-"`            // the name of the operation or phase
 	Cells  []Cell   `json:"cells"`        // one per side
 
-	partly bool // only some runs of a side have a value
+	partly  bool      // only some runs of a side have a value
+	samples []sampled // one per side
+}
+
+// sampled holds what is needed to compare one side of a row with any other.
+type sampled struct {
+	values []stats.Value
+	under  conditions
+	fixed  bool // the workload's request rate determines the values
 }
 
 // Cell is one side's result in a row, with its difference from the baseline.
@@ -130,7 +138,12 @@ type sided struct {
 // differ compares the sides of a workload. `asked` lists the keys that are meant to differ
 // between the sides.
 func differ(l *Workload, sides []*Side, asked []string) *Differences {
-	d := tabulate(l, sides, asked)
+	return differIn(l, l.Metrics(), sides, asked)
+}
+
+// differIn is like differ, for the given metrics.
+func differIn(l *Workload, metrics []Metric, sides []*Side, asked []string) *Differences {
+	d := tabulate(l, metrics, sides, asked)
 	own := l.own(ranked(d.oneSided(), d.partly(), besides(sides, d.Keys, asked), apart(sides), costless(sides)))
 	d.Warnings, d.Caveats = lines(own), ranked(own, l.Caveats)
 	if !slices.ContainsFunc(d.Compared(), func(c Compared) bool { return c.Unequal }) {
@@ -142,7 +155,7 @@ func differ(l *Workload, sides []*Side, asked []string) *Differences {
 
 // tabulate computes the tables and the gaps. The first side must have runs; the other
 // sides may be empty.
-func tabulate(l *Workload, sides []*Side, asked []string) *Differences {
+func tabulate(l *Workload, metrics []Metric, sides []*Side, asked []string) *Differences {
 	d := &Differences{Workload: l, Ref: l.Ref(), By: asked, Sides: sides, Primary: l.Primary().Name}
 	at := map[*Run]int{}
 	for i, s := range sides {
@@ -159,7 +172,7 @@ func tabulate(l *Workload, sides []*Side, asked []string) *Differences {
 	}
 	d.Keys = within(sides, asked)
 	blocks := blocksOf(sides)
-	for _, m := range l.Metrics() {
+	for _, m := range metrics {
 		if table := tableOf(l, m, d, rows, blocks); len(table.Rows) > 0 {
 			d.Tables = append(d.Tables, table)
 		}
@@ -288,28 +301,33 @@ func totals(rows []sided) []sided {
 // fill computes the cells of a row, and reports whether anything was measured.
 func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) bool {
 	of := make([][]*Row, sides)
-	under := make([]conditions, sides)
+	c.samples = make([]sampled, sides)
 	for _, r := range rows {
 		of[r.side] = append(of[r.side], r.Row)
-		under[r.side].add(r.Run)
+		c.samples[r.side].under.add(r.Run)
 	}
-	values := make([][]stats.Value, sides)
 	measured := false
 	for side := range sides {
-		var some bool
-		values[side], some = m.repeats(of[side], func(r *Run) int { return blocks[r] })
-		measured, c.partly = measured || some, c.partly || some && values[side] == nil
-		cell := Cell{Estimate: stats.Summarize(numbers(values[side])), ran: len(of[side]) > 0, some: some}
-		if side > 0 && len(values[0]) > 0 && len(values[side]) > 0 {
-			cell.Difference, cell.values = &stats.Difference{}, &[2][]stats.Value{values[0], values[side]}
-			cell.compare(m.Unit, Significance)
-			cell.Confidence, cell.Unsettled = stats.Confidence, under[0].unsettled || under[side].unsettled
-			cell.fixed = m.Name == string(workload.FigureThroughput) && keptUp(of[0]) && keptUp(of[side])
-			cell.Unequal, cell.OtherTransport = under[0].differ(under[side])
+		values, some := m.repeats(of[side], func(r *Run) int { return blocks[r] })
+		c.samples[side].values = values
+		c.samples[side].fixed = m.Name == string(workload.FigureThroughput) && len(values) > 0 && keptUp(of[side])
+		measured, c.partly = measured || some, c.partly || some && values == nil
+		cell := Cell{Estimate: stats.Summarize(numbers(values)), ran: len(of[side]) > 0, some: some}
+		if side > 0 && len(c.samples[0].values) > 0 && len(values) > 0 {
+			cell.between(m.Unit, c.samples[0], c.samples[side])
 		}
 		c.Cells = append(c.Cells, cell)
 	}
 	return measured
+}
+
+// between sets the cell to the difference of a side from a baseline. Both must have values.
+func (c *Cell) between(unit Unit, baseline, side sampled) {
+	c.Difference, c.values = &stats.Difference{}, &[2][]stats.Value{baseline.values, side.values}
+	c.compare(unit, Significance)
+	c.Confidence, c.Unsettled = stats.Confidence, baseline.under.unsettled || side.under.unsettled
+	c.fixed = baseline.fixed && side.fixed
+	c.Unequal, c.OtherTransport = baseline.under.differ(side.under)
 }
 
 // compare computes the cell's difference from the baseline at a significance level.

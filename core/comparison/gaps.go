@@ -102,7 +102,7 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 		if len(names) == 0 {
 			continue
 		}
-		first.absent = append(first.absent, tabulate(l, pair, first.By))
+		first.absent = append(first.absent, tabulate(l, l.Metrics(), pair, first.By))
 		if len(sides) > 1 || len(l.LeftOut) == 0 { // otherwise Comparison.lacks has reported it
 			c.noteSkipped(warning.WorkloadNotCompared.New(
 				warning.String("workload", l.Ref()), warning.String("sides", strings.Join(names, ", ")), warning.String("reason", "no complete run")))

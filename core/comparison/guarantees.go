@@ -1,6 +1,8 @@
 package comparison
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -127,4 +129,105 @@ func nodes(numbers []string) string {
 		return "1 node"
 	}
 	return strings.Join(numbers, " or ") + " nodes"
+}
+
+// guarantees returns the summary's sentence on guarantees and transports. If the
+// conclusion leaves out a side because of them, the sentence gives that side's ratio.
+func (w writer) guarantees() string {
+	var all conditions
+	var unequal, transports bool
+	under := map[int]conditions{} // by side
+	for _, r := range w.Ranking {
+		for _, e := range r.Entries {
+			if e.Estimate.N == 0 {
+				continue
+			}
+			own := r.row.samples[e.side].under
+			g, t := own.differ(r.row.samples[r.Entries[0].side].under)
+			unequal, transports, all.unknown = unequal || g, transports || t, all.unknown || own.unknown
+			all.promises = append(all.promises, own.promises...)
+			if _, seen := under[e.side]; !seen || g {
+				under[e.side] = own
+			}
+		}
+	}
+	slices.Sort(all.promises)
+	all.promises = slices.Compact(all.promises)
+	var reason string
+	switch {
+	case all.unknown:
+		reason = "some guarantees are unknown"
+	case unequal:
+		reason = "the guarantees differ" + w.promises(under)
+	case transports:
+		reason = "a store that is called in-process saves a network round trip"
+	case len(all.promises) > 1:
+		return "In each case the guarantees are the same."
+	case len(under) == 2:
+		return "Both have the same guarantees: " + all.promises[0] + "."
+	default:
+		return "All have the same guarantees: " + all.promises[0] + "."
+	}
+	if outsider := w.outsider(); outsider != "" {
+		return outsider + ", but is ranked separately because " + reason + "."
+	}
+	return "This is not like for like: " + reason + "."
+}
+
+// promises lists, in parentheses, which sides give which guarantees. It omits what all
+// have in common, and returns "" if there are too many kinds for a sentence.
+func (w writer) promises(under map[int]conditions) string {
+	var kinds []string
+	sides := map[string][]int{}
+	for _, side := range slices.Sorted(maps.Keys(under)) {
+		kind := strings.Join(under[side].promises, " or ")
+		if sides[kind] == nil {
+			kinds = append(kinds, kind)
+		}
+		sides[kind] = append(sides[kind], side)
+	}
+	if len(kinds) < 2 || len(kinds) > mostNamed {
+		return ""
+	}
+	texts := make([]string, len(kinds))
+	for i, kind := range kinds {
+		own := slices.DeleteFunc(strings.Split(kind, ", "), func(part string) bool {
+			return !slices.ContainsFunc(kinds, func(other string) bool { return !slices.Contains(strings.Split(other, ", "), part) })
+		})
+		texts[i] = w.names(sides[kind]) + ": " + cmp.Or(strings.Join(own, ", "), kind)
+	}
+	return " (" + strings.Join(texts, "; ") + ")"
+}
+
+// outsider compares the best side outside the first group with the best side in it. It
+// returns "" if the conclusion already covers all sides.
+func (w writer) outsider() string {
+	var ratios []Ratio
+	side, versus := -1, ""
+	for _, r := range w.Ranking {
+		i := slices.IndexFunc(r.Entries, func(e Entry) bool { return e.Group > 0 && e.Ratio != nil && (side < 0 || e.side == side) })
+		if r.Entries[0].Rank == 0 || i < 0 || r.Entries[i].Versus != r.Entries[0].Side {
+			continue
+		}
+		if name := w.name(r.Entries[0].side); side < 0 {
+			versus = name
+		} else if name != versus {
+			versus = "the best of the others"
+		}
+		side, ratios = r.Entries[i].side, append(ratios, *r.Entries[i].Ratio)
+	}
+	if !known(ratios) {
+		return ""
+	}
+	word := w.words.worse
+	if slices.MaxFunc(ratios, byValue).Value < 1 {
+		word = w.words.better
+		for i, r := range ratios {
+			ratios[i] = r.Inverse()
+		}
+	}
+	if slices.MinFunc(ratios, byValue).Value < 1 {
+		return fmt.Sprintf("%s measured ahead of %s in some cases and behind in others", w.name(side), versus)
+	}
+	return fmt.Sprintf("%s measured %s %s than %s%s", w.name(side), factors(ratios), word, versus, w.interval(ratios))
 }

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -58,6 +59,14 @@ func fromRegistry(m metric.Metric) Metric {
 
 // OfFaults reports whether the metric measures the impact of faults.
 func (m Metric) OfFaults() bool { return m.fault }
+
+// order compares two values of the metric, for sorting the better one first.
+func (m Metric) order(a, b float64) int {
+	if m.Better == metric.Higher {
+		return cmp.Compare(b, a)
+	}
+	return cmp.Compare(a, b)
+}
 
 // Metrics returns the metrics by which runs of the workload are compared: the default ones,
 // its `answers`, and those requested in Needs.Metrics.

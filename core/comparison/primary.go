@@ -30,6 +30,15 @@ func (l *Workload) Primary() Metric {
 	return metricOf(workload.FigureThroughput)
 }
 
+// primaryFigure returns the primary metric as the workload's result table shows it.
+func (l *Workload) primaryFigure() workload.Figure {
+	f := workload.Figure(l.Primary().Name)
+	if f == workload.FigureThroughput && l.Answers.Has(workload.FigurePerThread) {
+		return workload.FigurePerThread
+	}
+	return f
+}
+
 // metricOf returns the metric used to compare f. Both sides have the same thread count, so total
 // throughput stands in for throughput per thread.
 func metricOf(f workload.Figure) Metric {

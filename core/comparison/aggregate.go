@@ -1,0 +1,277 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Measured is the input of a comparison.
+type Measured struct {
+	Runs         []record.Run // the selected runs
+	Verified     map[int64]record.Result
+	Sampled      map[int64]record.Coverage // runs in which read-back checked only a sample
+	Unsettled    map[int64]bool            // runs that were not measured at steady state
+	Summaries    []record.Summary          // not necessarily grouped by run
+	Failures     []record.Failure
+	Environments map[int64]record.Environment    // all environments in the archive
+	Definitions  map[string]*workload.Definition // by SHA-256; omits definitions that cannot be parsed
+	Offered      map[int64]map[string]record.Offered
+	Faults       []record.Fault                   // in order of injection
+	Costs        map[int64]map[string]record.Cost // by run and phase, if requested
+	Latency      bool                             // the summaries have percentiles
+	Metrics      []string                         // compared in addition to the default ones
+	Keep         func(*Row) bool                  // filters operations; nil keeps all
+	Lost         bool                             // also compare runs that lost nodes
+	Whatever     bool                             // compare runs in any state
+	Alike        bool                             // merge workloads that differ only in their faults
+	Damaged      []string                         // further warnings, about selected runs that are missing from the Runs field
+
+	corrupt []corruptRun
+}
+
+// Of computes a comparison.
+func Of(m Measured) (*Comparison, error) {
+	runs := make([]*Run, len(m.Runs))
+	at := make(map[int64]*Run, len(runs))
+	decoder, machines := newDecoder(), machineNumbers(m.Environments)
+	for i := range m.Runs {
+		r := &m.Runs[i]
+		run, err := decoder.run(r, m.Verified[r.ID])
+		if err != nil {
+			return nil, err
+		}
+		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
+		run.unsettled = m.Unsettled[r.ID]
+		if coverage, ok := m.Sampled[r.ID]; ok {
+			run.sample = &coverage
+		}
+		if r.Fsync > 0 {
+			run.filesystem = m.Environments[r.Environment].Filesystem
+		}
+		runs[i] = run
+		at[r.ID] = run
+	}
+	for _, f := range m.Faults {
+		if run := at[f.RunID]; run != nil {
+			run.Faults = append(run.Faults, f)
+		}
+	}
+	for _, f := range m.Failures {
+		if run := at[f.RunID]; run != nil {
+			run.noteTimeout(f)
+		}
+	}
+	// Group the runs rather than the rows, because there are far fewer runs.
+	workloads := m.workloads(runs)
+	for i, g := range workloads {
+		for _, run := range g.Rows {
+			run.group = i
+		}
+	}
+	rows, used, ops := make([][]*Row, len(workloads)), make([]usage, len(workloads)), usages{}
+	all := make([]Row, 0, len(m.Summaries)) // one allocation for all rows
+	for i := range m.Summaries {
+		s := &m.Summaries[i]
+		run, selected := at[s.RunID]
+		if !selected || s.Warmup || !m.compares(run) {
+			continue
+		}
+		used[run.group] |= ops.of(s.Op) // includes unselected operations, because operations affect each other
+		run.noteThroughput(s)
+		run.notePhase(s.Phase)
+		all = append(all, Row{run, s})
+		if row := &all[len(all)-1]; m.Keep == nil || m.Keep(row) {
+			rows[run.group] = append(rows[run.group], row)
+		}
+	}
+	for i, g := range workloads {
+		narrowGuarantees(g.Rows, used[i])
+	}
+	lost := m.leftOut(runs)
+	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(messages(lost), "; ")}
+	c.From, c.Until = span(runs)
+	loads, counted := m.loadsOf(rows)
+	var intervals repeats
+	var compared []*Run
+	for i, g := range workloads {
+		left := slices.Concat(m.incomplete(g.Rows), m.leftOut(g.Rows))
+		if len(rows[i]) == 0 {
+			if !slices.ContainsFunc(g.Rows, m.compares) {
+				c.lacks(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), messages(left))
+			}
+			continue
+		}
+		load := loads[i]
+		load.selected = g.Rows
+		load.LeftOut, load.computed = messages(left), ranked(unsettled(load), load.computed, left)
+		intervals = intervals.and(counted[i])
+		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
+			c.Workloads[n-1].namesake, load.namesake = true, true
+		}
+		c.Workloads = append(c.Workloads, load)
+		compared = append(compared, load.Runs...)
+	}
+	c.Compared, c.Interval = len(compared), intervals.name()
+	shown := compared
+	if len(compared) == 0 {
+		c.Absent, c.Caveats = nil, lost // [Comparison.Nothing] explains this for all workloads
+		shown = runs                    // the runs' warnings explain why there is nothing to compare
+	}
+	c.Setups, c.Machines = setups(shown), machineNotes(shown, m.Environments)
+	c.addCaveats(shown, m.corruptCaveats())
+	if len(c.Workloads) == 1 {
+		c.Guarantees, c.Verified = c.Workloads[0].Guarantees, c.Workloads[0].Verified
+	} else {
+		c.Guarantees, c.Verified = guarantees(compared), verified(compared)
+	}
+	return c, nil
+}
+
+// workloads groups runs by workload.
+func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
+	if !m.Alike {
+		return selection.GroupBy(runs, "workload", "workload-version", workloadHash)
+	}
+	loads := map[string]string{} // by SHA-256 of the definition
+	for _, run := range runs {
+		of, known := loads[run.WorkloadSHA256]
+		if !known {
+			of = run.WorkloadSHA256
+			if d := m.Definitions[of]; d != nil {
+				of = d.WithoutFaults()
+			}
+			loads[run.WorkloadSHA256] = of
+		}
+		run.load = of
+	}
+	return selection.GroupBy(runs, loadKey)
+}
+
+// unite merges workloads that differ only in their faults.
+func (l *Workload) unite(several []selection.Group[*Run]) {
+	var names, refs []string
+	for _, g := range several {
+		names, refs = append(names, g.Values[0]), append(refs, g.Values[0]+"@"+g.Values[1])
+	}
+	l.Name, l.SHA256, l.Question, l.united = strings.Join(names, ", "), "", "", strings.Join(refs, ", ")
+	// Some parameters, such as a fault's duration, exist in only some of the merged
+	// workloads. Such a parameter splits series only if it varies within one workload.
+	l.Keys = slices.DeleteFunc(l.Keys, func(key string) bool {
+		varies := func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }
+		return strings.HasPrefix(key, selection.ParamPrefix) && slices.Contains(selection.ValuesOf(l.Runs, key), "") && !slices.ContainsFunc(several, varies)
+	})
+}
+
+// lacks records why a workload is not compared, if any of its runs were excluded.
+func (c *Comparison) lacks(workload string, left []string) {
+	if len(left) > 0 {
+		c.noteSkipped(warning.WorkloadNotCompared.New(
+			warning.String("workload", workload), warning.String("sides", ""), warning.String("reason", strings.Join(left, "; "))))
+	}
+}
+
+// loadsOf aggregates each workload that has rows. Workloads share no runs, so they are
+// aggregated concurrently.
+func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
+	loads, counted, failures := make([]*Workload, len(rows)), make([]repeats, len(rows)), reasonsOf(m.Failures)
+	var computing sync.WaitGroup
+	for i := range rows {
+		if len(rows[i]) > 0 {
+			computing.Go(func() { loads[i], counted[i] = m.loadOf(rows[i], failures) })
+		}
+	}
+	computing.Wait()
+	return loads, counted
+}
+
+// loadOf aggregates the rows of one workload.
+func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
+	runs := runsOf(rows)
+	l := &Workload{
+		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,
+		Keys: selection.Series(runs), Phases: phases(rows), requested: m.Metrics,
+		Guarantees: guarantees(runs), Verified: verified(runs),
+	}
+	l.From, l.Until = span(runs)
+	l.Parts = partsOf(rows, l.Phases)
+	l.Faults = faultsOf(runs, l.Phases)
+	l.Answers = m.answers(l)
+	if d := m.Definitions[l.SHA256]; d != nil {
+		l.Question = d.Summary
+	}
+	l.Bound = m.bound(l)
+	if several := selection.GroupBy(runs, "workload", "workload-version"); len(several) > 1 {
+		l.unite(several)
+	}
+	for i, g := range selection.GroupBy(runs, l.Keys...) {
+		for _, run := range g.Rows {
+			run.group = i
+		}
+		l.Series = append(l.Series, &Series{Name: selection.Name(l.Keys, g.Values), Store: g.Values[0], Values: g.Values, Runs: len(g.Rows)})
+	}
+	for _, r := range rows {
+		s := l.Series[r.group]
+		s.Rows = append(s.Rows, r)
+	}
+	for _, s := range l.Series {
+		s.summarize(l.Phases, m.Latency)
+		if l.Mixed() {
+			all := operation("", "", Totals(s.Rows), false)
+			s.All = &all
+		}
+	}
+	l.addFaults()
+	counted := repeatsOf(l)
+	fewRepeats, mixture := counted.warnings(), apartInTime(l)
+	l.Interval, l.FewRepeats, l.Mixture = counted.name(), lines(fewRepeats), lines(mixture)
+	l.computed = slices.Concat(fewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), mixedTransports(runs), mixture, drift(l), brief(l))
+	return l, counted
+}
+
+// runsOf returns the distinct runs of the rows.
+func runsOf(rows []*Row) []*Run {
+	var runs []*Run
+	seen := map[*Run]bool{}
+	for i, r := range rows {
+		if i > 0 && r.Run == rows[i-1].Run || seen[r.Run] {
+			continue
+		}
+		seen[r.Run] = true
+		runs = append(runs, r.Run)
+	}
+	return runs
+}
+
+// phases returns the phase names in order of first appearance.
+func phases(rows []*Row) []string {
+	var names []string
+	seen := map[string]bool{}
+	for _, r := range rows {
+		if !seen[r.Phase] {
+			seen[r.Phase] = true
+			names = append(names, r.Phase)
+		}
+	}
+	return names
+}
+
+// span returns the earliest and latest start times of the runs.
+func span(runs []*Run) (first, last time.Time) {
+	for i, r := range runs {
+		if i == 0 || r.StartedAt.Before(first) {
+			first = r.StartedAt
+		}
+		if i == 0 || r.StartedAt.After(last) {
+			last = r.StartedAt
+		}
+	}
+	return first, last
+}

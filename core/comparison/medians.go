@@ -1,0 +1,172 @@
+package comparison
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// result is a median that a sentence may quote.
+type result struct {
+	name string // what distinguishes it from the other results
+	stats.Estimate
+}
+
+// results returns the medians of a metric. They come from the table of differences if the
+// sides are ranked, and otherwise from the series.
+func (s *Summary) results(l *Workload, f workload.Figure) []result {
+	var all []result
+	if len(s.Ranking) > 0 {
+		t := s.Differences.table(string(f))
+		if t == nil {
+			return nil
+		}
+		rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *Cells) bool { return !t.fault && !row.Cells[1].Primary })
+		for _, row := range rows {
+			for side, cell := range row.Cells {
+				if cell.ran {
+					all = append(all, result{joinNames(s.Differences.Label(side), selection.Name(s.Keys, row.Values),
+						nameIf(row.Name != rows[0].Name || row.Name != rows[len(rows)-1].Name, row.Name)), cell.Estimate})
+				}
+			}
+		}
+		return all
+	}
+	parts := l.AnsweringOf(f)
+	if f.OfPhase() {
+		parts = slices.CompactFunc(parts, func(a, b Part) bool { return a.Phase == b.Phase })
+		for i := range parts {
+			parts[i].Name = parts[i].Phase
+		}
+	}
+	for _, series := range l.Series {
+		for _, part := range parts {
+			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
+				name := joinNames(nameIf(len(l.Series) > 1, series.Name), nameIf(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name))
+				all = append(all, result{name, e})
+			}
+		}
+	}
+	return all
+}
+
+func nameIf(needed bool, name string) string {
+	if !needed {
+		return ""
+	}
+	return name
+}
+
+func joinNames(names ...string) string {
+	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), ", ")
+}
+
+// quote lists a few results, or gives the range of many.
+func quote(results []result, f workload.Figure) string {
+	write := func(value float64) string {
+		switch unit := metric.Of(f).Unit; {
+		case f == workload.FigureRate && value == 0:
+			return "none"
+		case unit == metric.PerSecond:
+			return unit.Format(value) + "/s"
+		default:
+			return unit.Format(value)
+		}
+	}
+	measured := slices.DeleteFunc(slices.Clone(results), func(r result) bool { return r.N == 0 })
+	slices.SortStableFunc(measured, func(a, b result) int { return metricOf(f).order(a.Value, b.Value) })
+	if len(measured) == 0 {
+		return "unknown"
+	}
+	if len(results) > mostNamed || len(results) > 1 && strings.Contains(results[0].name, ",") {
+		best, worst := measured[0], measured[len(measured)-1]
+		text := fmt.Sprintf("between %s (%s) and %s (%s)", write(best.Value), best.name, write(worst.Value), worst.name)
+		if n := len(results) - len(measured); n > 0 {
+			text += ", and unknown in " + format.Count(n, "case")
+		}
+		return text
+	}
+	var texts []string
+	for _, r := range measured {
+		texts = append(texts, write(r.Value)+nameIf(r.name != "", " for "+r.name))
+	}
+	for _, r := range results {
+		if r.N == 0 {
+			texts = append(texts, "unknown for "+r.name)
+		}
+	}
+	return list(texts)
+}
+
+// lead returns the sentence that opens the summary of a workload with faults or a rate
+// search, without its full stop. It returns "" for other workloads.
+func (s *Summary) lead(l *Workload) string {
+	if outages := s.results(l, workload.FigureOutage); len(outages) > 0 {
+		fault := "a fault"
+		if !slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }) {
+			fault = l.Faults[0].Op
+		}
+		return fmt.Sprintf("After %s, the outage is %s; %s", fault, quote(outages, workload.FigureOutage), recoveryRange(s.results(l, workload.FigureRecovery)))
+	}
+	if s.Metric.Name == string(workload.FigureRate) {
+		return fmt.Sprintf("The highest rate that meets %s is %s", cmp.Or(l.Bound, "the latency target"), quote(s.results(l, workload.FigureRate), workload.FigureRate))
+	}
+	return ""
+}
+
+// recoveryRange gives the range of recovery times in a clause.
+func recoveryRange(results []result) string {
+	var times []float64
+	for _, r := range results {
+		if r.N > 0 {
+			times = append(times, r.Value)
+		}
+	}
+	if len(times) == 0 {
+		return "throughput did not always recover"
+	}
+	text := "throughput recovers in " + metric.Nanoseconds.Format(slices.Min(times))
+	if slices.Max(times) > slices.Min(times) {
+		text += " to " + metric.Nanoseconds.Format(slices.Max(times))
+	}
+	return text + nameIf(len(times) < len(results), ", but not always")
+}
+
+// describe writes the sentences of a summary that ranks nothing.
+func (s *Summary) describe(l *Workload, lostNodes bool) {
+	text := s.lead(l)
+	if text == "" {
+		f, noun := l.primaryFigure(), s.Metric.noun()
+		switch f {
+		case workload.FigurePerThread:
+			noun += " per thread"
+		case workload.FigureThroughput:
+			noun = "total " + noun
+		}
+		text = fmt.Sprintf("The %s is %s", noun, quote(s.results(l, f), f))
+	}
+	if len(l.Series) == 1 {
+		text = l.Series[0].Name + ": " + strings.ToLower(text[:1]) + text[1:]
+	}
+	s.Headline = text
+	switch {
+	case s.Differences == nil:
+		s.Sentences = []string{fmt.Sprintf("%s (%s).", text, nameIf(l.Compared > 1, "median of ")+format.Count(l.Compared, "run"))}
+	case lostNodes:
+		s.Sentences = []string{text + ".", "Nothing is ranked, because some runs lost a node."}
+	default:
+		s.Sentences = []string{text + ".", fmt.Sprintf("Nothing is ranked, because no two setups have a comparable %s.", s.Metric.noun())}
+	}
+	if promises := selection.ValuesOf(l.Runs, promiseWords); len(promises) == 1 {
+		s.Guarantees = "Guarantees: " + promises[0] + "."
+	} else {
+		s.Guarantees = "The setups have different guarantees."
+	}
+}

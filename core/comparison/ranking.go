@@ -1,0 +1,205 @@
+package comparison
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// Ranking orders the sides in one case: one row of the primary metric's table.
+type Ranking struct {
+	Case   string   `json:"case"`   // the row's label, preceded by its settings if they vary
+	Values []string `json:"values"` // one for each of Summary.Keys
+	Name   string   `json:"name"`   // the row's label, such as an operation, a phase or a fault
+	Phase  string   `json:"phase"`
+	Op     string   `json:"op,omitempty"`
+	// Entries are ordered by group, and from best to worst within each group. Sides without
+	// a value come last.
+	Entries []Entry `json:"entries"`
+
+	row *Cells
+}
+
+// Entry is one side in a ranking.
+type Entry struct {
+	Side string `json:"side"` // see Differences.Label
+	// Group numbers the sets of sides that have the same guarantees and transport, starting
+	// with 0 for the largest set. Only sides of one group are ranked against each other.
+	Group int `json:"group"`
+	// Rank starts at 1 in each group. It is 0 if the side has no value or is alone in its group.
+	Rank     int            `json:"rank,omitempty"`
+	Tied     bool           `json:"tied,omitempty"` // the rank is shared, because no difference was shown
+	Estimate stats.Estimate `json:"estimate"`
+	// Ratio compares the side with Versus, which is the best of its group. The best of a
+	// later group is compared with the first entry, which itself has no ratio.
+	Ratio  *Ratio `json:"ratio,omitempty"`
+	Versus string `json:"versus,omitempty"`
+
+	side int // index in Differences.Sides
+}
+
+// pairing is two sides of a row. The side is compared with versus.
+type pairing struct {
+	row          *Cells
+	versus, side int
+}
+
+// rankings ranks the sides in each primary row of a judged table.
+func (d *Differences) rankings(t *Table) []Ranking {
+	var all []Ranking
+	var pairs []pairing
+	for _, row := range t.Rows {
+		groups := comparableGroups(row, t.Metric)
+		if !row.Cells[len(row.Cells)-1].Primary || len(slices.Concat(groups...)) < 2 {
+			continue
+		}
+		r := Ranking{Case: row.Name, Values: row.Values, Name: row.Name, Phase: row.Phase, Op: row.Op, row: row}
+		if settings := selection.Name(d.Keys, row.Values); settings != "" {
+			r.Case = settings + ", " + row.Name
+		}
+		for g, sides := range groups {
+			for i, side := range sides {
+				r.Entries = append(r.Entries, Entry{Side: d.Label(side), Group: g, Estimate: row.Cells[side].Estimate, side: side})
+				switch {
+				case i > 0:
+					pairs = append(pairs, pairing{row, sides[0], side}, pairing{row, sides[i-1], side})
+				case g > 0:
+					pairs = append(pairs, pairing{row, groups[0][0], side})
+				}
+			}
+		}
+		all = append(all, r)
+	}
+	ratios := d.ratios(t, pairs)
+	for i := range all {
+		r := &all[i]
+		r.assignRanks(ratios)
+		group := r.Entries[len(r.Entries)-1].Group
+		for side, cell := range r.row.Cells {
+			if cell.ran && cell.Estimate.N == 0 {
+				group++
+				r.Entries = append(r.Entries, Entry{Side: d.Label(side), Group: group, side: side})
+			}
+		}
+	}
+	return all
+}
+
+// comparableGroups groups the sides that have a value by their guarantees and transport.
+// The largest group comes first, and the best side comes first in each group.
+func comparableGroups(row *Cells, m Metric) [][]int {
+	var groups [][]int
+	known := map[string]int{}
+	for _, side := range bestFirst(row, m) {
+		under := row.samples[side].under
+		id := fmt.Sprintf("%q %t %t", under.promises, under.inProcess, under.sockets)
+		g, is := known[id]
+		if !is || under.unknown { // unknown guarantees never count as equal
+			g, known[id] = len(groups), len(groups)
+			groups = append(groups, nil)
+		}
+		groups[g] = append(groups[g], side)
+	}
+	slices.SortStableFunc(groups, func(a, b []int) int { return len(b) - len(a) })
+	return groups
+}
+
+// bestFirst sorts the sides that have a value. It prefers their differences from the
+// baseline to their medians, because paired differences cancel the machine's drift.
+func bestFirst(row *Cells, m Metric) []int {
+	var sides []int
+	effects, paired := make([]float64, len(row.Cells)), true
+	for side, cell := range row.Cells {
+		if cell.Estimate.N == 0 {
+			continue
+		}
+		sides = append(sides, side)
+		if d := cell.Difference; d != nil && !math.IsInf(d.Effect, 0) && !math.IsNaN(d.Effect) {
+			effects[side] = d.Effect
+		} else if side > 0 {
+			paired = false
+		}
+	}
+	slices.SortStableFunc(sides, func(a, b int) int {
+		byMedian := m.order(row.Cells[a].Estimate.Value, row.Cells[b].Estimate.Value)
+		if !paired {
+			return byMedian
+		}
+		return cmp.Or(m.order(effects[a], effects[b]), byMedian)
+	})
+	return sides
+}
+
+// ratios compares pairs of sides. A pair that includes the baseline uses the table's own
+// cell, so that the two cannot disagree. The other pairs are judged as one more family.
+func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]Ratio {
+	cells := map[pairing]*Cell{}
+	var family []Compared
+	for _, p := range pairs {
+		switch {
+		case p.versus == 0 || p.side == 0:
+			cells[p] = &p.row.Cells[max(p.versus, p.side)]
+		case cells[p] == nil:
+			cells[p] = &Cell{}
+			cells[p].between(t.Unit, p.row.samples[p.versus], p.row.samples[p.side])
+			family = append(family, Compared{cells[p], d, t, p.row, p.side})
+		}
+	}
+	Criteria{}.judge(family)
+	ratios := make(map[pairing]Ratio, len(cells))
+	for p, cell := range cells {
+		if ratios[p] = ratioOf(cell, t.Metric); p.side == 0 {
+			ratios[p] = ratios[p].Inverse()
+		}
+	}
+	return ratios
+}
+
+// assignRanks sets the ratios and ranks of the entries. A side shares the rank of the side
+// before it unless it is significantly behind that side. It never shares first place if it
+// is significantly behind the best.
+func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
+	first := 0 // the best entry of the current group
+	for i := 1; i < len(r.Entries); i++ {
+		e, before, versus := &r.Entries[i], &r.Entries[i-1], &r.Entries[first]
+		if e.Group != before.Group {
+			first, versus = i, &r.Entries[0]
+		}
+		ratio := ratios[pairing{r.row, versus.side, e.side}]
+		e.Ratio, e.Versus = &ratio, versus.Side
+		if i == first {
+			continue
+		}
+		versus.Rank, e.Rank = 1, i-first+1
+		if !ratios[pairing{r.row, before.side, e.side}].Behind() && (before.Rank > 1 || !ratio.Behind()) {
+			e.Rank, e.Tied, before.Tied = before.Rank, true, true
+		}
+	}
+}
+
+// rivals returns the entries that the conclusion compares with the first one: the rest of
+// its group or, if no two sides are comparable, all others that have a value.
+func (r Ranking) rivals() []Entry {
+	alone := r.Entries[0].Rank == 0
+	return slices.DeleteFunc(slices.Clone(r.Entries), func(e Entry) bool { return e.Ratio == nil || !alone && e.Group > 0 })
+}
+
+// outcome is [Differs] if the first entry is ahead of all its rivals. Otherwise it is the
+// least conclusive outcome among the rivals that are not behind.
+func (r Ranking) outcome() Outcome {
+	outcome := Differs
+	for _, e := range r.rivals() {
+		switch {
+		case e.Ratio.Behind():
+		case e.Ratio.Outcome == Equivalent, e.Ratio.Outcome == NotTested:
+			outcome = e.Ratio.Outcome
+		default:
+			return Inconclusive
+		}
+	}
+	return outcome
+}

@@ -1,0 +1,92 @@
+package comparison
+
+import (
+	"encoding/json"
+	"math"
+	"strconv"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
+)
+
+// Ratio says how many times worse a side is than another. A value of 2 means half the
+// throughput, or twice the latency. A value below 1 means that the side is ahead.
+type Ratio struct {
+	Value float64 `json:"value"` // 0, infinite or NaN if a side measured zero
+	// Low and High are the confidence interval. They are 0 and infinite with too few repeats.
+	Low        float64 `json:"low"`
+	High       float64 `json:"high"`
+	Confidence float64 `json:"confidence"`
+	Outcome    Outcome `json:"outcome"`
+
+	repeats int // see Cell.RepeatsNeeded
+}
+
+// ratioOf converts a judged cell to the ratio of its side to its baseline.
+func ratioOf(c *Cell, m Metric) Ratio {
+	d := c.Difference
+	r := Ratio{max(0, 1+d.Effect), max(0, 1+d.Low), max(0, 1+d.High), c.Confidence, c.Outcome, c.RepeatsNeeded}
+	if m.Better == metric.Higher {
+		return r.Inverse()
+	}
+	return r
+}
+
+// Inverse returns the ratio with its two sides exchanged.
+func (r Ratio) Inverse() Ratio {
+	r.Value, r.Low, r.High = 1/r.Value, 1/r.High, 1/r.Low
+	return r
+}
+
+// Behind reports whether the side is significantly worse than the other.
+func (r Ratio) Behind() bool { return r.Outcome == Differs && r.Low > 1 }
+
+// Known reports whether the ratio is a positive, finite number.
+func (r Ratio) Known() bool { return r.Value > 0 && !math.IsInf(r.Value, 0) }
+
+// Bounded reports whether the ratio has a finite confidence interval.
+func (r Ratio) Bounded() bool { return r.Low > 0 && !math.IsInf(r.High, 0) }
+
+// Factor formats the ratio, such as "1.38×".
+func (r Ratio) Factor() string { return formatRatio(r.Value, r.Outcome == Differs) + "×" }
+
+// Interval formats the confidence interval, such as "1.13 to 1.68". It returns "" if the
+// interval is unbounded.
+func (r Ratio) Interval() string {
+	if !r.Bounded() {
+		return ""
+	}
+	return formatRatio(r.Low, r.Outcome == Differs) + " to " + formatRatio(r.High, r.Outcome == Differs)
+}
+
+// formatRatio rounds a ratio. If the ratio is significant it is never rounded to 1, which
+// would contradict the verdict.
+func formatRatio(x float64, significant bool) string {
+	const fewest, most = 2, 9
+	if x >= 10 || x < 0.1 {
+		return format.Number(x)
+	}
+	decimals := fewest
+	for significant && decimals < most && math.Abs(x-1) <= math.Pow10(-decimals)/2 {
+		decimals++
+	}
+	return strconv.FormatFloat(x, 'f', decimals, 64)
+}
+
+// MarshalJSON omits the numbers that are not finite.
+func (r Ratio) MarshalJSON() ([]byte, error) {
+	document := struct {
+		Value      float64 `json:"value,omitempty"`
+		Low        float64 `json:"low,omitempty"`
+		High       float64 `json:"high,omitempty"`
+		Confidence float64 `json:"confidence,omitempty"`
+		Outcome    Outcome `json:"outcome"`
+	}{Outcome: r.Outcome}
+	if r.Known() {
+		document.Value = r.Value
+	}
+	if r.Bounded() {
+		document.Low, document.High, document.Confidence = r.Low, r.High, r.Confidence
+	}
+	return json.Marshal(document)
+}

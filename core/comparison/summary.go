@@ -1,0 +1,197 @@
+package comparison
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Summary is the conclusion about one workload. The terminal, reports, charts and the web
+// UI all show it, and it is computed from the same cells as the tables of differences.
+type Summary struct {
+	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
+	Sentences  []string `json:"sentences"`  // the conclusion, in one or two sentences
+	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
+	// RepeatsNeeded estimates the repeats that would settle the cases that the sentences
+	// call inconclusive. See stats.Difference.RepeatsToDecide.
+	RepeatsNeeded int `json:"repeats_needed,omitempty"`
+	// Command runs that many repeats. It is empty unless one command measured all runs.
+	Command string    `json:"command,omitempty"`
+	Invalid []Caveat  `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
+	Caveat  *Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about it
+	Metric  Metric    `json:"metric"`            // the primary metric
+	Margin  float64   `json:"margin,omitempty"`  // for equivalence, as a fraction
+	Keys    []string  `json:"keys,omitempty"`    // the keys that distinguish the rankings
+	Ranking []Ranking `json:"ranking,omitempty"` // one per case; empty if nothing is compared
+
+	// Differences is the comparison behind the ranking, or nil.
+	Differences *Differences `json:"-"`
+}
+
+// Text returns the conclusion and the guarantees as one paragraph.
+func (s *Summary) Text() string {
+	return strings.TrimSpace(strings.Join(s.Sentences, " ") + " " + s.Guarantees)
+}
+
+// Advice returns a sentence on how to settle an inconclusive result, or "". If there is a
+// Command, the sentence ends with a colon and the caller shows the command after it.
+func (s *Summary) Advice() string {
+	switch {
+	case s.RepeatsNeeded == 0:
+		return ""
+	case s.RepeatsNeeded > stats.MostRepeats:
+		return "Settling it would take over " + format.Count(stats.MostRepeats, "repeat") + ": use paired runs, a quieter machine or a wider margin."
+	}
+	text := "About " + format.Count(s.RepeatsNeeded, "repeat") + " should settle it"
+	if s.Command == "" {
+		return text + ", with all setups in one experiment."
+	}
+	return text + ":"
+}
+
+// Summarize sets the Summary of every workload. A workload that is among the judged
+// differences is summarized from those, and any other as by [Workload.Summarize]. The
+// experiments supply Summary.Command, and may be nil.
+func (c *Comparison) Summarize(judged []*Differences, experiments []record.Experiment) {
+	commands := map[int64]string{}
+	for _, e := range experiments {
+		commands[e.ID] = e.Command
+	}
+	for _, l := range c.Workloads {
+		if i := slices.IndexFunc(judged, func(d *Differences) bool { return d.Workload == l }); i >= 0 {
+			l.Summary = judged[i].Summarize()
+		} else {
+			l.Summary = l.Summarize()
+		}
+		command := commands[l.Runs[0].Experiment]
+		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
+		if n := l.Summary.RepeatsNeeded; n > 0 && n <= stats.MostRepeats && !slices.ContainsFunc(l.Runs, other) {
+			l.Summary.Command = rerun.WithRepeats(command, n)
+		}
+	}
+}
+
+// Experiments returns the sorted ids of the compared runs' experiments.
+func (c *Comparison) Experiments() []int64 {
+	var ids []int64
+	for _, l := range c.Workloads {
+		for _, run := range l.Runs {
+			ids = append(ids, run.Experiment)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// Summarize returns the workload's Summary if it is set. Otherwise it computes the summary
+// of the sides that [Comparison.Contrasts] would compare by default.
+func (l *Workload) Summarize() *Summary {
+	if l.Summary != nil {
+		return l.Summary
+	}
+	key := l.Contrast()
+	if key == "" {
+		return l.summary(nil)
+	}
+	return l.judgePrimary(l.sidesBy(key), []string{key}, 0).Summarize()
+}
+
+// judgePrimary compares sides in only the metrics that a summary needs. The primary metric
+// is a family of its own, so its verdicts are the same as in a full comparison.
+func (l *Workload) judgePrimary(sides []*Side, by []string, margin float64) *Differences {
+	primary := l.Primary().Name
+	d := differIn(l, slices.DeleteFunc(l.Metrics(), func(m Metric) bool { return m.Name != primary && !m.fault }), sides, by)
+	// Resource usage is not compared, and may not have been read.
+	d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.UsageUnknown.Code })
+	Criteria{Margin: margin}.Judge([]*Differences{d})
+	return d
+}
+
+// Summarize computes the summary of judged differences.
+func (d *Differences) Summarize() *Summary {
+	l := d.Workload
+	s := l.summary(d)
+	if setup := l.varying()[bySetup]; len(s.Ranking) == 0 && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
+		// The stores have no setup in common, for example because an option of one is swept.
+		by := append([]string{"store"}, setup...)
+		var sides []*Side
+		for _, g := range selection.GroupBy(l.Runs, by...) {
+			sides = append(sides, &Side{Name: selection.Name(by, g.Values), runs: g.Rows})
+		}
+		return l.summary(l.judgePrimary(sides, by, d.Margin))
+	}
+	return s
+}
+
+// table returns the table of a metric, or nil.
+func (d *Differences) table(metric string) *Table {
+	if i := slices.IndexFunc(d.Tables, func(t Table) bool { return t.Name == metric }); i >= 0 {
+		return &d.Tables[i]
+	}
+	return nil
+}
+
+// summary summarizes judged differences, or the workload's series if d is nil.
+func (l *Workload) summary(d *Differences) *Summary {
+	s := &Summary{Metric: l.Primary(), Differences: d}
+	caveats := l.Caveats
+	lost := slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 })
+	if d != nil {
+		caveats = d.Caveats
+		if t := d.table(d.Primary); t != nil && !lost {
+			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, d.rankings(t)
+		}
+	}
+	if len(s.Ranking) > 0 {
+		s.conclude(l)
+	} else {
+		s.describe(l, lost)
+	}
+	s.pickCaveats(l, caveats)
+	return s
+}
+
+// pickCaveats finds the warnings that bear on the primary metric. It skips those that the
+// sentences already state.
+func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
+	parts := l.AnsweringOf(l.primaryFigure())
+	if !s.Metric.fault {
+		parts = append(parts, l.Suffered()...) // the sentences also give the outage
+	}
+	for _, c := range caveats {
+		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code ||
+			c.Code == warning.FewRepeats.Code && s.RepeatsNeeded > 0
+		switch severity := c.severityIn(l, parts); {
+		case severity == record.SeverityInvalid:
+			s.Invalid = append(s.Invalid, c)
+		case severity == record.SeverityCaution && !stated && s.Caveat == nil:
+			s.Caveat = &c
+		}
+	}
+}
+
+// severityIn returns the caveat's highest severity for some parts of a workload, in any series.
+func (c Caveat) severityIn(l *Workload, parts []Part) record.Severity {
+	if len(c.Affects) == 0 {
+		return c.Severity
+	}
+	var worst record.Severity
+	for _, part := range parts {
+		if part.Op == AnyFault {
+			part.Op = ""
+		}
+		if severity := c.SeverityFor(l.Ref(), "", part); warning.Weight(severity) > warning.Weight(worst) {
+			worst = severity
+		}
+		if worst == c.Severity {
+			break
+		}
+	}
+	return worst
+}

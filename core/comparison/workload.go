@@ -1,0 +1,107 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// Workload holds the results of one workload version. Results of different versions are not
+// comparable.
+type Workload struct {
+	Name        string           `json:"workload"`
+	Version     int              `json:"version"`
+	SHA256      string           `json:"sha256"`
+	Compared    int              `json:"compared"` // number of runs
+	From        time.Time        `json:"from"`     // From and Until are the start times of the first and last runs
+	Until       time.Time        `json:"until"`
+	Interval    string           `json:"interval"`
+	Keys        []string         `json:"keys"`            // the keys that distinguish the series
+	Question    string           `json:"-"`               // the workload's summary, if its definition can be parsed
+	Answers     workload.Answers `json:"answers"`         // the primary metrics
+	Bound       string           `json:"bound,omitempty"` // the rate search's latency target, if equal in all runs
+	Parts       []Part           `json:"parts"`
+	Phases      []string         `json:"phases"`
+	Faults      []Part           `json:"faults,omitempty"` // injected faults; Op is ACTION:TARGET
+	Series      []*Series        `json:"series"`
+	Guarantees  []string         `json:"guarantees"`
+	Verified    []string         `json:"verified,omitempty"`
+	Warnings    []string         `json:"warnings,omitempty"`     // computed from the results
+	RunWarnings []string         `json:"run_warnings,omitempty"` // recorded with the runs
+	Caveats     []Caveat         `json:"caveats,omitempty"`      // both lists in structured form, the most severe first
+	FewRepeats  []string         `json:"-"`                      // the Warnings about too few repeats
+	Mixture     []string         `json:"-"`                      // the Warnings about pooled experiments
+	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
+	Runs        []*Run           `json:"-"`                      // the compared runs
+	Rows        []*Row           `json:"-"`
+	Params      map[string]Param `json:"params,omitempty"`  // set only if Needs.Params is set
+	Summary     *Summary         `json:"summary,omitempty"` // set by Comparison.Summarize
+	Details     Details          `json:"-"`                 // filled in by Detail
+
+	computed  []Caveat // Warnings in structured form
+	selected  []*Run   // all selected runs, complete or not
+	requested []string // metrics; see Needs.Metrics
+	namesake  bool     // another workload has the same name and version
+	united    string   // the joined references of merged workloads; see unite
+}
+
+// Part identifies one operation in one measured phase.
+type Part struct {
+	Phase string `json:"phase"`
+	Op    string `json:"op"`
+	Name  string `json:"name"` // the operation, prefixed with its phase if it occurs in several
+}
+
+// Answering returns the parts that the workload's primary metrics cover.
+func (l *Workload) Answering() []Part {
+	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.Answers.Of(p.Phase, p.Op) })
+}
+
+// AnsweringOf returns the parts (fault kinds or operations) to which a primary metric
+// applies.
+func (l *Workload) AnsweringOf(f workload.Figure) []Part {
+	if !f.OfFaults() {
+		return l.Answering()
+	}
+	of := func(p Part) bool { return len(l.Answers.Phases) == 0 || slices.Contains(l.Answers.Phases, p.Phase) }
+	return slices.DeleteFunc(l.Suffered(), func(p Part) bool { return !of(p) })
+}
+
+// Executed returns the parts that threads executed. It excludes watch deliveries, which have no
+// per-thread throughput.
+func (l *Workload) Executed() []Part {
+	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return watched(p.Op) })
+}
+
+// Ref returns name@version. It appends the hash if another workload in the comparison has
+// the same name and version.
+func (l *Workload) Ref() string {
+	if l.united != "" {
+		return l.united
+	}
+	if l.namesake {
+		return fmt.Sprintf("%s@%d (sha256 %.8s…)", l.Name, l.Version, l.SHA256)
+	}
+	return fmt.Sprintf("%s@%d", l.Name, l.Version)
+}
+
+// FileName returns a name for the workload that is unique in the comparison and safe to use in a
+// file name, even if the workload was imported.
+func (l *Workload) FileName() string {
+	name := format.FileName(l.Name)
+	if l.namesake || name != l.Name {
+		return fmt.Sprintf("%s-%d-%s", name, l.Version, format.FileName(fmt.Sprintf("%.8s", l.SHA256)))
+	}
+	return fmt.Sprintf("%s-%d", name, l.Version)
+}
+
+// Mixed reports whether the workload is a single phase with several operations, whose
+// throughputs can be summed.
+func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) == 1 }
+
+// watched reports whether op is a watch delivery, which no thread executes.
+func watched(op string) bool { return op == sample.OpWatch.String() }

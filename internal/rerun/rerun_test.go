@@ -1,0 +1,19 @@
+package rerun
+
+import "testing"
+
+func TestWithRepeats(t *testing.T) {
+	for command, want := range map[string]string{
+		"benchctl run w --store a,b":                   "benchctl run w --store a,b --repeat 12",
+		"benchctl run w --repeat 3 --threads 2":        "benchctl run w --threads 2 --repeat 12",
+		"benchctl run --repeat=3 w":                    "benchctl run w --repeat 12",
+		`benchctl run --label 'a=it'\''s  --repeat 3'`: `benchctl run --label 'a=it'\''s  --repeat 3' --repeat 12`,
+		"benchctl run -- w":                            "",
+		"benchctl import results.csv":                  "",
+		"":                                             "",
+	} {
+		if got := WithRepeats(command, 12); got != want {
+			t.Errorf("%s: got %q, want %q", command, got, want)
+		}
+	}
+}
