@@ -1,0 +1,290 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// Scorecard compares stores or setups across workloads in one matrix. It has no overall
+// score, because the weight of each row depends on the application.
+type Scorecard struct {
+	Columns    []ScorecardColumn `json:"columns"`
+	Conditions string            `json:"conditions,omitempty"` // the settings that all results share
+	Swept      bool              `json:"swept,omitempty"`      // some rows show one of several measured settings
+	Rows       []ScorecardRow    `json:"rows"`
+	// Caveats holds the warnings that invalidate cells, and those about workloads that have
+	// no rows because none of their runs can be compared.
+	Caveats []Caveat `json:"caveats,omitempty"`
+}
+
+// ScorecardColumn is a store, or one of several setups of a store.
+type ScorecardColumn struct {
+	Name    string `json:"name"`
+	Store   string `json:"store"`
+	Version string `json:"version,omitempty"`
+}
+
+// ScorecardRow is one result or property of all columns.
+type ScorecardRow struct {
+	Group      string          `json:"group"`
+	Name       string          `json:"name"`
+	Workload   *Workload       `json:"-"` // nil if the row covers all workloads
+	Ref        string          `json:"workload,omitempty"`
+	Conditions string          `json:"conditions,omitempty"` // in addition to those of the scorecard
+	Metric     string          `json:"metric,omitempty"`     // empty if the cells are not numbers
+	Unit       Unit            `json:"unit,omitempty"`
+	Better     string          `json:"better,omitempty"`
+	Cells      []ScorecardCell `json:"cells"` // one per column
+}
+
+// The groups of rows, in the order in which they are shown.
+const (
+	scorePerformance  = "Performance"
+	scoreFaults       = "Faults"
+	scoreResources    = "Resource usage"
+	scoreVerification = "Guarantees"
+	scoreCapabilities = "Capabilities"
+)
+
+// ScorecardCell is one column's entry in a row.
+type ScorecardCell struct {
+	State    ScorecardState `json:"state"`
+	Text     string         `json:"text"` // the value or the state, formatted
+	Estimate stats.Estimate `json:"estimate,omitzero"`
+	// Best is set if no comparable cell of the row is shown to be better. Tied is also set
+	// if that is true of several cells, and Inconclusive if those are not shown to be
+	// equivalent either.
+	Best         bool `json:"best,omitempty"`
+	Tied         bool `json:"tied,omitempty"`
+	Inconclusive bool `json:"inconclusive,omitempty"`
+	// Incomparable is UnequalGuarantees or DifferentTransports if the cell cannot be ranked
+	// against the largest group of comparable cells in its row.
+	Incomparable string  `json:"incomparable,omitempty"`
+	Invalid      bool    `json:"invalid,omitempty"` // a warning says not to use the number
+	Runs         []int64 `json:"runs,omitempty"`    // the evidence; empty for declared properties
+}
+
+// ScorecardState says what is known about a cell.
+type ScorecardState string
+
+// The states of a cell.
+const (
+	ScorecardMeasured     ScorecardState = "measured"
+	ScorecardDeclared     ScorecardState = "declared" // by the plugin
+	ScorecardFailed       ScorecardState = "failed"   // the runs, their verification or the recovery failed
+	ScorecardNotMeasured  ScorecardState = "not measured"
+	ScorecardNotSupported ScorecardState = "not supported"
+)
+
+func scoreWithout(state ScorecardState) ScorecardCell {
+	return ScorecardCell{State: state, Text: string(state)}
+}
+
+// Scorecard computes the scorecard. It returns nil unless there are several workloads and
+// several stores or setups. The comparison should be read with [Sided], or else rows for
+// latency and resource usage are missing.
+func (c *Comparison) Scorecard() *Scorecard {
+	if len(c.Workloads) < 2 {
+		return nil
+	}
+	b := newScoring(c)
+	if len(b.card.Columns) < 2 {
+		return nil
+	}
+	b.addResults()
+	b.addVerification()
+	b.addGuarantees()
+	b.addCapabilities()
+	groups := []string{scorePerformance, scoreFaults, scoreResources, scoreVerification, scoreCapabilities}
+	slices.SortStableFunc(b.card.Rows, func(x, y ScorecardRow) int { return slices.Index(groups, x.Group) - slices.Index(groups, y.Group) })
+	for _, caveat := range c.Caveats {
+		if slices.Contains(c.Absent, caveat.String()) {
+			b.card.Caveats = append(b.card.Caveats, caveat)
+		}
+	}
+	return b.card
+}
+
+// scoring builds a scorecard.
+type scoring struct {
+	card    *Scorecard
+	loads   []*scoredLoad
+	keys    []string     // the keys that distinguish the columns
+	column  map[*Run]int // of every selected run
+	runs    [][]*Run     // the selected runs by column, complete or not
+	invalid map[string]bool
+}
+
+// scoredLoad is a workload at the one setting that the scorecard shows.
+type scoredLoad struct {
+	*Workload
+	series   []*Series // by column; nil where the setting was not measured
+	size     string    // nodes and threads
+	settings []string  // the other settings worth naming
+}
+
+func newScoring(c *Comparison) *scoring {
+	b := &scoring{card: &Scorecard{}, column: map[*Run]int{}, invalid: map[string]bool{}}
+	var runs []*Run
+	for _, l := range c.Workloads {
+		runs = append(runs, l.selected...)
+	}
+	b.addColumns(runs, c.Workloads)
+	for _, l := range c.Workloads {
+		b.loads = append(b.loads, b.choose(l))
+	}
+	if !slices.ContainsFunc(b.loads, func(l *scoredLoad) bool { return l.size != b.loads[0].size }) {
+		b.card.Conditions = b.loads[0].size
+	}
+	return b
+}
+
+// addColumns splits the runs by store, and by the keys that distinguish setups of a store.
+func (b *scoring) addColumns(runs []*Run, loads []*Workload) {
+	stores := selection.GroupBy(runs, "store")
+	b.keys = append([]string{"store"}, scoreSetupKeys(runs, stores, loads)...)
+	groups := selection.GroupBy(runs, b.keys...)
+	// The node count belongs to the column if nothing else varies, or if each column has a
+	// fixed count. Otherwise it is a swept setting.
+	swept := slices.ContainsFunc(groups, func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, "nodes") })
+	byNodes := selection.Varies(runs, "nodes") && (len(groups) == 1 || !swept)
+	if byNodes {
+		b.keys = append(b.keys, "nodes")
+		groups = selection.GroupBy(runs, b.keys...)
+	}
+	for i, g := range groups {
+		store := stores[slices.IndexFunc(stores, func(s selection.Group[*Run]) bool { return s.Values[0] == g.Values[0] })]
+		values := slices.Clone(g.Values)
+		for k, key := range b.keys {
+			if k > 0 && key != "nodes" && !selection.Varies(store.Rows, key) {
+				values[k] = "" // the key distinguishes the setups of another store
+			}
+		}
+		column := ScorecardColumn{Name: selection.Name(b.keys, values), Store: g.Values[0]}
+		if !slices.Contains(b.keys, "store-version") {
+			column.Version = g.Rows[0].StoreVersion
+		}
+		b.card.Columns, b.runs = append(b.card.Columns, column), append(b.runs, g.Rows)
+		for _, r := range g.Rows {
+			b.column[r] = i
+		}
+	}
+}
+
+// scoreSetupKeys returns the keys that distinguish several setups of one store.
+func scoreSetupKeys(runs []*Run, stores []selection.Group[*Run], loads []*Workload) (keys []string) {
+	for _, key := range selection.KeysOf(runs) {
+		ofSetup := key == "reads" || key == "store-version" || key == selection.Origin ||
+			strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
+		// A label that only differs between workloads describes the experiment, not the setup.
+		ofSetup = ofSetup || strings.HasPrefix(key, selection.LabelPrefix) && slices.ContainsFunc(loads, func(l *Workload) bool { return slices.Contains(l.Keys, key) })
+		if ofSetup && slices.ContainsFunc(stores, func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }) {
+			keys = append(keys, key)
+		}
+	}
+	if name := selection.LabelPrefix + selection.SetupLabel; slices.Contains(keys, name) && !slices.Contains(selection.ValuesOf(runs, name), "") {
+		return []string{name}
+	}
+	return keys
+}
+
+// choose picks the setting at which a workload is shown. Among the settings that the most
+// columns share, it takes the middle value of each swept key, or the higher of two middle
+// values. The choice never depends on the results.
+func (b *scoring) choose(l *Workload) *scoredLoad {
+	keys := b.settingKeys(l)
+	columns := func(g selection.Group[*Run]) int {
+		seen := map[int]bool{}
+		for _, r := range g.Rows {
+			seen[b.column[r]] = true
+		}
+		return len(seen)
+	}
+	settings, most := selection.GroupBy(l.Runs, keys...), 0
+	b.card.Swept = b.card.Swept || len(settings) > 1
+	for _, g := range settings {
+		most = max(most, columns(g))
+	}
+	settings = slices.DeleteFunc(settings, func(g selection.Group[*Run]) bool { return columns(g) < most })
+	for k := range keys {
+		values := slices.CompactFunc(slices.Clone(settings), func(x, y selection.Group[*Run]) bool { return x.Values[k] == y.Values[k] })
+		middle := values[len(values)/2].Values[k]
+		settings = slices.DeleteFunc(settings, func(g selection.Group[*Run]) bool { return g.Values[k] != middle })
+	}
+	chosen := &scoredLoad{Workload: l, series: make([]*Series, len(b.runs))}
+	for _, s := range l.Series {
+		if len(s.Rows) > 0 && slices.Contains(settings[0].Rows, s.Rows[0].Run) {
+			chosen.series[b.column[s.Rows[0].Run]] = s
+		}
+	}
+	chosen.describe(settings[0].Rows[0], keys, !slices.Contains(b.keys, "nodes"))
+	return chosen
+}
+
+// settingKeys returns the keys that must be equal in all cells of a workload's rows.
+func (b *scoring) settingKeys(l *Workload) []string {
+	columns := selection.GroupBy(l.Runs, b.keys...)
+	return slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
+		ofLoad := key == "nodes" || key == "threads" || key == selection.Distance || strings.HasPrefix(key, selection.ParamPrefix)
+		swept := slices.ContainsFunc(columns, func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) })
+		return slices.Contains(b.keys, key) || !swept && (!ofLoad || !selection.Differs(l.Runs, key))
+	})
+}
+
+// describe names the setting of a run: its size, the swept keys, and the parameters
+// without which a result cannot be interpreted.
+func (l *scoredLoad) describe(run *Run, swept []string, nodes bool) {
+	size := []string{"", run.Value("threads")}
+	if nodes {
+		size[0] = run.Value("nodes")
+	}
+	l.size = selection.Name([]string{"nodes", "threads"}, size)
+	keys := []string{selection.ParamPrefix + "rate", selection.ParamPrefix + "reads", selection.ParamPrefix + "watchers", selection.Distance}
+	for _, key := range swept {
+		if key != "nodes" && key != "threads" && !slices.Contains(keys, key) {
+			keys = append(keys, key)
+		}
+	}
+	for _, key := range keys {
+		if value := run.Value(key); value != "" {
+			l.settings = append(l.settings, selection.Short(key)+"="+value)
+		}
+	}
+}
+
+// conditions joins the conditions of a row, without those that the whole scorecard shares.
+func (b *scoring) conditions(l *scoredLoad, more ...string) string {
+	words := slices.Concat(more, l.settings)
+	if b.card.Conditions == "" {
+		words = append(words, l.size)
+	}
+	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), ", ")
+}
+
+// invalidates reports whether a warning invalidates a result, and records the warning.
+func (b *scoring) invalidates(l *Workload, s *Series, part Part) (invalid bool) {
+	for _, c := range l.Caveats {
+		if c.SeverityFor(l.Ref(), s.Name, part) != record.SeverityInvalid {
+			continue
+		}
+		invalid = true
+		if !b.invalid[c.Code] { // one example of each kind keeps the scorecard short
+			c.Workload = cmp.Or(c.Workload, l.Ref())
+			b.invalid[c.Code], b.card.Caveats = true, append(b.card.Caveats, c)
+		}
+	}
+	return invalid
+}
+
+func scoreRunIDs(runs []*Run) []int64 {
+	ids := make([]int64, len(runs))
+	for i, r := range runs {
+		ids[i] = r.ID
+	}
+	return ids
+}

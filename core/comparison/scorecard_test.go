@@ -1,0 +1,189 @@
+package comparison_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// scoredRuns collects the runs of a scorecard.
+type scoredRuns []comparisontest.Record
+
+// add adds six repeats whose throughput varies by about 1 %.
+func (s *scoredRuns) add(workload, store string, throughput float64, change ...func(*comparisontest.Record)) {
+	for repeat := range 6 {
+		r := comparisontest.Record{Run: int64(len(*s) + 1), Repeat: repeat, Workload: workload, Store: store, Nodes: 3, Threads: 10, Connections: 1,
+			Phase: "load", Op: "set", Ops: 1000, P99: time.Millisecond, Verified: record.Held,
+			Throughput: throughput * (1 + float64((repeat+int(store[0]))%6-3)/400)}
+		for _, f := range change {
+			f(&r)
+		}
+		*s = append(*s, r)
+	}
+}
+
+// scoredRow describes the cells of the last row with this name.
+func scoredRow(t *testing.T, card *comparison.Scorecard, name string) (cells string, row comparison.ScorecardRow) {
+	t.Helper()
+	for _, row := range slices.Backward(card.Rows) {
+		if row.Name != name {
+			continue
+		}
+		var words []string
+		for _, c := range row.Cells {
+			switch {
+			case c.Invalid:
+				words = append(words, "invalid")
+			case c.Inconclusive:
+				words = append(words, "inconclusive")
+			case c.Tied:
+				words = append(words, "tied")
+			case c.Best:
+				words = append(words, "best")
+			case c.Incomparable != "":
+				words = append(words, c.Incomparable)
+			case c.Estimate.N > 0:
+				words = append(words, "number")
+			default:
+				words = append(words, c.Text)
+			}
+		}
+		return strings.Join(words, " | "), row
+	}
+	t.Fatalf("no row %q in %+v", name, card.Rows)
+	return "", row
+}
+
+func TestScorecardCells(t *testing.T) {
+	type rec = comparisontest.Record
+	power := func(r *rec) {
+		ack := time.Second
+		r.Faults = []record.Fault{{Phase: "load", Action: "power", Target: "all", Recovery: &record.Recovery{Outage: ack, FirstAck: &ack}}}
+		r.Definition = "name: w\nversion: 1\nsummary: s\nsource: s\nvalues: {size: 8}\nkeys: {space: thread}\nphases:\n  - {name: load, mix: {create: 1}, for: 9s, faults: [{do: power, to: all, at: 2s, for: 1s}]}\n"
+	}
+	lost := func(r *rec) { r.State, r.Verified = record.Failed, record.Violated }
+	lock := func(r *rec) { r.Op = "lock" }
+	for name, c := range map[string]struct {
+		throughput [3]float64 // of the stores a, b and c; 0 means no runs
+		all, last  func(*rec) // changes to all stores, and to c
+		row, want  string
+	}{
+		"a winner":           {throughput: [3]float64{100, 300, 200}, row: "Throughput, set", want: "number | best | number"},
+		"a tie":              {throughput: [3]float64{100, 300, 300}, row: "Throughput, set", want: "number | tied | tied"},
+		"too few repeats":    {[3]float64{100, 300, 200}, func(r *rec) { r.Warmup = r.Repeat > 1 }, nil, "Throughput, set", "inconclusive | inconclusive | inconclusive"},
+		"no runs":            {throughput: [3]float64{100, 300, 0}, row: "Throughput, set", want: "number | best | not measured"},
+		"weaker durability":  {[3]float64{100, 300, 900}, nil, func(r *rec) { r.Durability = driver.DurableMemory }, "Throughput, set", "number | best | unequal guarantees"},
+		"unused guarantee":   {[3]float64{100, 300, 900}, nil, func(r *rec) { r.Promised = driver.Stale }, "Throughput, set", "number | number | best"},
+		"mostly errors":      {[3]float64{100, 300, 900}, nil, func(r *rec) { r.Errors = 9000 }, "Throughput, set", "number | number | invalid"},
+		"failed runs":        {[3]float64{100, 300, 900}, nil, lost, "Throughput, set", "number | best | all runs failed"},
+		"failed check":       {[3]float64{100, 300, 900}, nil, lost, "Verification", "passed in 12 of 12 runs | passed in 12 of 12 runs | failed in 6 of 12 runs"},
+		"data loss":          {[3]float64{100, 0, 900}, power, lost, "Data loss", "none in 6 of 6 runs | not measured | lost writes in 6 of 6 runs"},
+		"lock rate":          {[3]float64{100, 300, 0}, lock, nil, "Lock rate", "number | best | not measured"},
+		"capability was run": {[3]float64{100, 300, 0}, lock, nil, "Locks", "yes | yes | not measured"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var runs scoredRuns
+			for i, store := range []string{"a", "b", "c"} {
+				runs.add("first", store, 50)
+				if c.throughput[i] > 0 {
+					runs.add("w", store, c.throughput[i], func(r *rec) {
+						if c.all != nil {
+							c.all(r)
+						}
+						if c.last != nil && store == "c" {
+							c.last(r)
+						}
+					})
+				}
+			}
+			card := comparisontest.Compare(t, runs).Scorecard()
+			got, _ := scoredRow(t, card, c.row)
+			if got != c.want {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+			if explained := len(card.Caveats) > 0; explained != strings.Contains(got, "invalid") {
+				t.Errorf("the cells %q have the caveats %v", got, card.Caveats)
+			}
+		})
+	}
+}
+
+func TestScorecardNotSupported(t *testing.T) {
+	var runs scoredRuns
+	runs.add("first", "a", 100)
+	runs.add("first", "b", 100)
+	runs.add("w", "a", 100, func(r *comparisontest.Record) { r.Op = "transaction" })
+	m := comparisontest.Measured(t, runs)
+	for i, r := range m.Runs {
+		if r.Store == "b" {
+			m.Runs[i].Guarantees = []byte(`{"durability":"fsync","held_by":"majority","reads":"linearizable","connections":1,"lacks":["transaction"]}`)
+		}
+	}
+	c, err := comparison.Of(m)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]string{"Throughput, transaction": "number | not supported", "Transactions": "yes | not supported"} {
+		if got, _ := scoredRow(t, c.Scorecard(), name); got != want {
+			t.Errorf("%s: got %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestScorecardShowsTheMiddleSharedSetting(t *testing.T) {
+	var runs scoredRuns
+	for _, store := range []string{"a", "b"} {
+		runs.add("first", store, 50)
+		for _, threads := range []int{2, 10, 100, 200, 500} {
+			for _, size := range []string{"8", "64"} {
+				if store == "a" || threads <= 100 {
+					runs.add("w", store, float64(threads), func(r *comparisontest.Record) { r.Threads, r.Params = threads, map[string]string{"size": size} })
+				}
+			}
+		}
+	}
+	card := comparisontest.Compare(t, runs).Scorecard()
+	_, row := scoredRow(t, card, "Throughput, set")
+	got := fmt.Sprintf("%v; %s; %s; %.0f %.0f", card.Swept, card.Conditions, row.Conditions, row.Cells[0].Estimate.Value, row.Cells[1].Estimate.Value)
+	if want := "true; 3 nodes, 10 threads; size=64; 10 10"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestScorecardColumns(t *testing.T) {
+	type setup struct {
+		store, sync string
+		nodes       int
+	}
+	for want, setups := range map[string][]setup{
+		"a | b":                          {{"a", "", 1}, {"a", "", 3}, {"b", "", 3}},
+		"a, 1 node | a, 3 nodes":         {{"a", "", 1}, {"a", "", 3}},
+		"a, 3 nodes | b, 1 node":         {{"a", "", 3}, {"b", "", 1}},
+		"a, sync no | a, sync yes | b":   {{"a", "no", 3}, {"a", "yes", 3}, {"b", "yes", 3}},
+		"no scorecard of a single setup": {{"a", "", 3}},
+	} {
+		var runs scoredRuns
+		for _, workload := range []string{"first", "w"} {
+			for _, s := range setups {
+				runs.add(workload, s.store, 100, func(r *comparisontest.Record) { r.Nodes, r.Options = s.nodes, map[string]string{"sync": s.sync} })
+			}
+		}
+		names := []string{"no scorecard of a single setup"}
+		if card := comparisontest.Compare(t, runs).Scorecard(); card != nil {
+			names = nil
+			for _, c := range card.Columns {
+				names = append(names, c.Name)
+			}
+		}
+		if got := strings.Join(names, " | "); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

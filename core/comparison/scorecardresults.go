@@ -1,0 +1,264 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// scoreKind is the question that a workload answers. Rows are shown in this order.
+type scoreKind int
+
+const (
+	scoreThroughput scoreKind = iota
+	scoreSearch
+	scoreLatency // at a fixed rate
+	scoreWatch
+	scoreRecipe // locks, elections and barriers
+	scoreOther
+	scoreFault
+)
+
+// scoreParts is the maximum number of rows for one metric of a workload.
+const scoreParts = 3
+
+// scoreRecipes names the rates of the operations that coordinate clients.
+var scoreRecipes = map[string]string{
+	sample.OpLock.String(): "Lock rate", sample.OpElection.String(): "Election rate", sample.OpBarrierEnter.String(): "Barrier rate",
+}
+
+func (l *scoredLoad) kind() scoreKind {
+	primary, parts := l.Primary(), l.Answering()
+	group := metric.Of(primary.Name).Group
+	switch {
+	case primary.fault:
+		return scoreFault
+	case group == metric.Search:
+		return scoreSearch
+	case group == metric.Throughput && slices.ContainsFunc(parts, func(p Part) bool { return scoreRecipes[p.Op] != "" }):
+		return scoreRecipe
+	case group == metric.Throughput:
+		return scoreThroughput
+	case group == metric.Latency && !slices.ContainsFunc(parts, func(p Part) bool { return !watched(p.Op) }):
+		return scoreWatch
+	case group == metric.Latency && l.Answers.Has(workload.FigureOffered):
+		return scoreLatency
+	}
+	return scoreOther
+}
+
+// addResults adds the rows of all workloads. Tail latency and resource usage come from a
+// workload with a fixed rate if there is one, because only then is the load equal.
+func (b *scoring) addResults() {
+	byKind := map[scoreKind][]*scoredLoad{}
+	for _, l := range b.loads {
+		kind := l.kind()
+		byKind[kind] = append(byKind[kind], l)
+	}
+	typical := slices.Concat(byKind[scoreLatency], byKind[scoreThroughput], byKind[scoreSearch])
+	for kind := range scoreFault + 1 {
+		if kind == scoreLatency && len(byKind[kind]) == 0 && len(typical) > 0 {
+			b.addTailLatency(typical[0], typical[0].firstWrite())
+		}
+		for _, l := range byKind[kind] {
+			b.addWorkload(l, kind)
+		}
+	}
+	b.addResourceUsage(slices.Concat(typical, byKind[scoreWatch], byKind[scoreRecipe], byKind[scoreOther]))
+}
+
+// addResourceUsage adds the resource usage in the first of the workloads that recorded it.
+func (b *scoring) addResourceUsage(loads []*scoredLoad) {
+	before := len(b.card.Rows)
+	for _, l := range loads {
+		for _, part := range l.firstWrite() {
+			phase := Part{Phase: part.Phase}
+			b.addResult(scoreResources, "Server CPU per operation", l, metricOf("cpu"), phase, l.phaseName(phase))
+			b.addResult(scoreResources, "Server memory", l, metricOf("memory"), phase, l.phaseName(phase))
+		}
+		if len(b.card.Rows) > before {
+			return
+		}
+	}
+}
+
+func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
+	m, parts := l.Primary(), l.Answering()
+	short := metric.Of(m.Name).Short
+	switch kind {
+	case scoreLatency:
+		b.addTailLatency(l, parts)
+		return
+	case scoreFault:
+		parts = l.AnsweringOf(workload.Figure(m.Name))
+	case scoreRecipe:
+		parts = slices.DeleteFunc(parts, func(p Part) bool { return scoreRecipes[p.Op] == "" })
+	case scoreThroughput:
+		parts = scoreTotals(slices.DeleteFunc(parts, func(p Part) bool { return watched(p.Op) }))
+	default:
+		if m.phase {
+			parts = slices.DeleteFunc(m.Parts(l.Workload), func(p Part) bool { return !l.askedAbout(m)(p) })
+		}
+	}
+	for _, part := range parts[:min(len(parts), scoreParts)] {
+		switch kind {
+		case scoreFault:
+			b.addResult(scoreFaults, scoreFaultName(m, part), l, m, part, part.Name)
+		case scoreSearch:
+			b.addResult(scorePerformance, "Sustainable rate", l, m, part, l.Bound, l.phaseName(part))
+		case scoreWatch:
+			b.addResult(scorePerformance, "Watch delay, "+short, l, m, part, l.phaseName(part))
+		case scoreRecipe:
+			b.addResult(scorePerformance, scoreRecipes[part.Op], l, m, part, l.phaseName(part))
+		default:
+			name := scoreTitle(metric.Of(m.Name).Label)
+			if kind == scoreThroughput {
+				name = "Throughput"
+			}
+			b.addResult(scorePerformance, name+", "+cmp.Or(part.Name, "mixed"), l, m, part)
+		}
+	}
+	if kind == scoreFault {
+		b.addDataLoss(l)
+	}
+}
+
+func (b *scoring) addTailLatency(l *scoredLoad, parts []Part) {
+	for _, part := range parts[:min(len(parts), scoreParts)] {
+		b.addResult(scorePerformance, "p99 latency, "+part.Name, l, metricOf(workload.FigureP99), part)
+	}
+}
+
+// scoreTotals replaces the operations of each mixed phase with the phase's total.
+func scoreTotals(parts []Part) (totals []Part) {
+	several := slices.ContainsFunc(parts, func(p Part) bool { return p.Phase != parts[0].Phase })
+	for _, p := range parts {
+		switch last := len(totals) - 1; {
+		case last < 0 || totals[last].Phase != p.Phase:
+			totals = append(totals, p)
+		case several:
+			totals[last] = Part{Phase: p.Phase, Name: p.Phase}
+		default:
+			totals[last] = Part{Phase: p.Phase}
+		}
+	}
+	return totals
+}
+
+// firstWrite returns the workload's first write operation, or else its first operation.
+func (l *scoredLoad) firstWrite() []Part {
+	parts := l.Answering()
+	i := max(0, slices.IndexFunc(parts, func(p Part) bool { return usageOf(p.Op) == usesWrites }))
+	return parts[i:min(i+1, len(parts))]
+}
+
+// phaseName names a part's phase if the workload has several.
+func (l *scoredLoad) phaseName(p Part) string {
+	if len(l.Phases) < 2 {
+		return ""
+	}
+	return p.Phase + " phase"
+}
+
+func scoreFaultName(m Metric, p Part) string {
+	action, target, _ := strings.Cut(p.Op, ":")
+	if m.Name == string(workload.FigureOutage) && target == "leader" && slices.Contains([]string{"kill", "stop", "pause", "partition"}, action) {
+		return "Failover outage"
+	}
+	return scoreTitle(metric.Of(m.Name).Label)
+}
+
+// scoreTitle capitalizes a metric's label, unless it starts with a percentile.
+func scoreTitle(label string) string {
+	if strings.HasPrefix(label, "p5") || strings.HasPrefix(label, "p9") {
+		return label
+	}
+	return strings.ToUpper(label[:1]) + label[1:]
+}
+
+// scoreRows returns the rows from which a metric is computed for a part of a series.
+func scoreRows(s *Series, m Metric, part Part) []*Row {
+	switch {
+	case m.fault:
+		return OfFault(s.Rows, part)
+	case m.phase:
+		return s.inPhase(part.Phase)
+	case part.Op == "":
+		return Totals(s.inPhase(part.Phase))
+	}
+	if o := s.Operation(part); o != nil {
+		return o.Rows
+	}
+	return nil
+}
+
+// addResult adds a row of numbers, unless nothing is known about any column.
+func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Part, conditions ...string) {
+	row := ScorecardRow{Group: group, Name: name, Workload: l.Workload, Ref: l.Ref(), Conditions: b.conditions(l, conditions...),
+		Metric: m.Name, Unit: m.Unit, Better: m.Better, Cells: make([]ScorecardCell, len(l.series))}
+	rows := make([][]*Row, len(l.series))
+	for i, s := range l.series {
+		if s == nil {
+			row.Cells[i] = b.missing(l, i)
+			continue
+		}
+		rows[i] = scoreRows(s, m, part)
+		cell := scoreCell(s, m, part, rows[i])
+		cell.Invalid = cell.State == ScorecardMeasured && b.invalidates(l.Workload, s, part)
+		row.Cells[i] = cell
+	}
+	if slices.ContainsFunc(row.Cells, func(c ScorecardCell) bool { return c.State != ScorecardNotMeasured }) {
+		row.rank(m, rows)
+		b.card.Rows = append(b.card.Rows, row)
+	}
+}
+
+func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
+	cell := ScorecardCell{State: ScorecardMeasured, Estimate: stats.Summarize(m.Values(rows)), Runs: scoreRunIDs(runsOf(rows))}
+	if m.fault || m.Name == string(workload.FigureRate) { // their medians include runs without a value
+		cell.Estimate = s.Answer(workload.Figure(m.Name), part)
+	}
+	switch {
+	case len(rows) == 0:
+		return scoreWithout(ScorecardNotMeasured)
+	case cell.Estimate.N == 0 && m.fault:
+		cell.State, cell.Text = ScorecardFailed, "outlasted the run"
+	case cell.Estimate.N == 0 && metric.Of(m.Name).Group == metric.Latency && rows[0].MaxNS > 0:
+		cell.State, cell.Text = ScorecardNotMeasured, "too few samples"
+	case cell.Estimate.N == 0:
+		return scoreWithout(ScorecardNotMeasured)
+	case cell.Estimate.Value == 0 && m.Name == string(workload.FigureRate):
+		cell.State, cell.Text, cell.Estimate = ScorecardFailed, "no rate found", stats.Estimate{}
+	default:
+		cell.Text = metric.Unit(m.Unit).Format(cell.Estimate.Value)
+		if m.Unit == PerSecond {
+			cell.Text += "/s"
+		}
+	}
+	return cell
+}
+
+// missing explains why a column has no result for a workload.
+func (b *scoring) missing(l *scoredLoad, column int) ScorecardCell {
+	runs := b.runsIn(column, l.selected)
+	if len(runs) > 0 && !slices.ContainsFunc(runs, func(r *Run) bool { return r.State != record.Failed }) {
+		return ScorecardCell{State: ScorecardFailed, Text: "all runs failed", Runs: scoreRunIDs(runs)}
+	}
+	for _, part := range l.Parts {
+		if op, err := sample.ParseOp(part.Op); err == nil && len(runs) == 0 && slices.ContainsFunc(op.Needs(), b.lacks(column)) {
+			return scoreWithout(ScorecardNotSupported)
+		}
+	}
+	return scoreWithout(ScorecardNotMeasured)
+}
+
+// runsIn returns those of the runs that belong to a column.
+func (b *scoring) runsIn(column int, runs []*Run) []*Run {
+	return slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return b.column[r] != column })
+}
