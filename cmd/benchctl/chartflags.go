@@ -14,17 +14,38 @@ import (
 
 var themes = map[string]chart.Theme{"slide": chart.Slide, "page": chart.Page}
 
+// presets are themes for a destination. A preset takes precedence over a theme.
+var presets = map[string]chart.Theme{"slide": chart.SlidePreset, "column": chart.ColumnPreset}
+
+// presetFlag adds the flag that selects a preset.
+func presetFlag(flags *pflag.FlagSet, preset *string) {
+	flags.StringVar(preset, "preset", "", "size the chart and its text for `USE`: slide (16:9, 1280x720) or column (of a document)")
+}
+
+// withPreset returns the named preset, or the theme if the name is empty.
+func withPreset(theme chart.Theme, name string) (chart.Theme, error) {
+	if name == "" {
+		return theme, nil
+	}
+	preset, ok := presets[name]
+	if !ok {
+		return theme, usagef("invalid --preset %q: want slide or column", name)
+	}
+	return preset, nil
+}
+
 // look holds the flags that control a chart's appearance.
 type look struct {
-	theme, size, title, yRange string
-	dark, xLog, yLog           bool
+	preset, theme, size, title, yRange string
+	dark, xLog, yLog                   bool
 }
 
 // lookFlags names the appearance flags, which are recorded in the chart file.
-var lookFlags = []string{"theme", "dark", "size", "title", "x-log", "y-log", "y-range"}
+var lookFlags = []string{"preset", "theme", "dark", "size", "title", "x-log", "y-log", "y-range"}
 
 func (l *look) flags(flags *pflag.FlagSet) {
-	flags.StringVar(&l.theme, "theme", "slide", "chart `THEME`: slide or page")
+	presetFlag(flags, &l.preset)
+	flags.StringVar(&l.theme, "theme", "slide", "chart `THEME` if there is no --preset: slide or page")
 	flags.BoolVar(&l.dark, "dark", false, "use a dark background")
 	flags.StringVar(&l.size, "size", "", "chart size in points, as `WIDTHxHEIGHT`, such as 1280x720; a PNG has two pixels per point")
 	flags.StringVar(&l.title, "title", "", "replace the chart's `TITLE`")
@@ -44,6 +65,10 @@ func (l *look) chosen() (chart.Theme, error) {
 	theme, ok := themes[l.theme]
 	if !ok {
 		return theme, usagef("invalid --theme %q: want slide or page", l.theme)
+	}
+	theme, err := withPreset(theme, l.preset)
+	if err != nil {
+		return theme, err
 	}
 	if l.dark {
 		theme = theme.Dark()
@@ -81,7 +106,7 @@ func (l *look) apply(figure *chart.Figure, given func(flag string) bool) error {
 // given returns the flags that were set, for recording in the chart file.
 func (l *look) given(given func(flag string) bool) map[string]string {
 	values := map[string]string{
-		"theme": l.theme, "dark": strconv.FormatBool(l.dark), "size": l.size, "title": l.title,
+		"preset": l.preset, "theme": l.theme, "dark": strconv.FormatBool(l.dark), "size": l.size, "title": l.title,
 		"x-log": strconv.FormatBool(l.xLog), "y-log": strconv.FormatBool(l.yLog), "y-range": l.yRange,
 	}
 	for _, name := range lookFlags {

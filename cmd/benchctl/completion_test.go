@@ -125,6 +125,7 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 		"report N":                                  "NOT",
 		"plot throughput op:cr":                     "op:create op:create-ephemeral op:create-sequential",
 		"sql --format ":                             "table csv json markdown",
+		"plot throughput --preset ":                 "column slide",
 		"plot throughput --theme ":                  "page slide",
 		"plugin describe mem":                       "memory",
 		"plugin check memory raft":                  "raftembed",

@@ -87,7 +87,7 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 		err = errors.Join(err, printErr)
 	}
 	if f.plot != "" && outcome.Complete > 0 {
-		err = errors.Join(err, e.plotExperiment(reading, from, outcome.Experiment, f.plot))
+		err = errors.Join(err, e.plotExperiment(reading, from, outcome.Experiment, f.plot, f.preset))
 	}
 	if writeErr := e.writeHistories(reading, from, outcome.Experiment); writeErr != nil {
 		err = errors.Join(err, writeErr)

@@ -52,6 +52,7 @@ type runFlags struct {
 	locked       bool
 	dryRun       bool
 	plot         string
+	preset       string
 	serve        string
 	asJSON       bool
 }
@@ -82,7 +83,13 @@ to --resume. Only the missing runs are executed.`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			given := cmd.Flags().Changed
+			if f.preset != "" && f.plot == "" {
+				return usagef("--preset needs --plot FILE")
+			}
 			if f.plot != "" {
+				if _, err := withPreset(chart.Slide, f.preset); err != nil {
+					return err
+				}
 				if err := checkOutput("--plot", f.plot); err != nil {
 					return err
 				}
@@ -184,6 +191,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing")
 	flags.StringVar(&f.plot, "plot", "", "draw the result to `FILE` (.svg, .png or .pdf), over the swept value or as bars")
+	presetFlag(flags, &f.preset)
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")

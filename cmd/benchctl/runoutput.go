@@ -63,7 +63,11 @@ func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int
 
 // plotExperiment draws an experiment's results, choosing the kind of chart by which
 // settings vary.
-func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int64, file string) error {
+func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int64, file, preset string) error {
+	theme, err := withPreset(chart.Slide, preset)
+	if err != nil {
+		return err
+	}
 	picture, err := chart.ParseFormat(file)
 	if err != nil {
 		return &usageError{err}
@@ -86,8 +90,12 @@ func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int6
 	if err != nil {
 		return &usageError{err}
 	}
-	made(&figure, "", nil)
-	if err := a.draw(figure, file, picture, chart.Slide); err != nil {
+	recorded := map[string]string{}
+	if preset != "" {
+		recorded["preset"] = preset
+	}
+	made(&figure, "", recorded)
+	if err := a.draw(figure, file, picture, theme); err != nil {
 		return err
 	}
 	fmt.Fprintln(a.stderr, "wrote", file)

@@ -79,7 +79,7 @@ func (f *Figure) setY(text string) error {
 		}
 	}
 	if !set {
-		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "y range %s fits no panel: want numbers (0..5000), durations for latencies (1ms..1s) or percentages (-20%%..20%%)", text))
+		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "y range %s fits no panel: want numbers (0..5000), durations for latencies (1ms..1s), percentages (-20%%..20%%) or ratios (0.5x..2x)", text))
 	}
 	return nil
 }
@@ -108,6 +108,9 @@ func (u Unit) parse(text string) (*float64, bool) {
 		d, err := time.ParseDuration(text)
 		x := float64(d)
 		return &x, err == nil
+	}
+	if factor, ok := strings.CutSuffix(text, "x"); ok && u == Ratio {
+		return Count.parse(factor)
 	}
 	number, percent := strings.CutSuffix(text, "%")
 	x, err := strconv.ParseFloat(strings.TrimSpace(number), 64)

@@ -12,7 +12,7 @@ import (
 // Bars draws a group of bars at each x position. A bar must start at zero, so if the y
 // axis is logarithmic or does not start at zero, points are drawn instead. Either all bars
 // have value labels or none does. An [Endless] estimate is drawn as a dashed line that
-// leaves the panel.
+// leaves the panel. A missing estimate is labelled as not measured.
 type Bars struct {
 	Estimates
 	Flags Flags
@@ -26,15 +26,16 @@ func (b Bars) draw(a area) {
 	width, begin := a.barred()
 	style, valued := b.values(a, width)
 	pointed := a.y.log || a.y.low != 0
-	radius := min(4.2*a.theme.scale, max(width*0.4, 2)) // marker radius
+	radius := a.marker(width)
 	for i, look := range a.looks {
 		a.begin(look)
 		for j, e := range b.Estimates[i] {
-			if e.N == 0 {
-				continue
-			}
 			left := a.at(j) + begin + width*vg.Length(i)
 			x := left + width/2
+			if e.N == 0 {
+				a.absent(x, a.Min.Y+3, draw.YBottom, vg.Point{X: width, Y: a.Size().Y})
+				continue
+			}
 			top := a.height(e.Value)
 			a.value(vg.Point{X: x, Y: top}, look, j, a.unit.estimated(e))
 			if endless(e) {
@@ -58,19 +59,29 @@ func (b Bars) draw(a area) {
 				a.ring(vg.Point{X: x, Y: top}, around)
 			}
 			if valued {
-				above := top
-				if e.Known() {
-					above = max(above, a.height(e.High))
-				}
-				if pointed {
-					above = max(above, top+radius)
-				}
-				above = max(above, top+b.ringed(i, j, width))
-				a.theme.text(a.Canvas, style, x, above+a.clearance(e), draw.XCenter, draw.YBottom, a.unit.measured(e.Value))
+				a.theme.text(a.Canvas, style, x, b.label(a, i, j), draw.XCenter, draw.YBottom, a.unit.measured(e.Value))
 			}
 		}
 	}
 	a.end()
+}
+
+// marker returns the radius of the marker that replaces a bar of the given width.
+func (a area) marker(width vg.Length) vg.Length { return min(4.2*a.theme.scale, max(width*0.4, 2)) }
+
+// label returns the y coordinate of the bottom of a value label.
+func (b Bars) label(a area, series, place int) vg.Length {
+	e := b.Estimates[series][place]
+	width, _ := a.barred()
+	top := a.height(e.Value)
+	above := top + b.ringed(series, place, width)
+	if e.Known() {
+		above = max(above, a.height(e.High))
+	}
+	if a.y.log || a.y.low != 0 {
+		above = max(above, top+a.marker(width))
+	}
+	return above + a.clearance(e)
 }
 
 // ringed returns the radius of the ring at the top of a flagged bar, or 0.
@@ -84,7 +95,7 @@ func (b Bars) ringed(series, place int, width vg.Length) vg.Length {
 // barred returns the width of a bar, and the offset of a group's first bar from the centre
 // of the group.
 func (a area) barred() (width, begin vg.Length) {
-	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), 90)
+	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), 90*max(a.theme.scale, 1))
 	return width, -width * vg.Length(len(a.looks)) / 2
 }
 
@@ -95,11 +106,12 @@ func (b Bars) taken(a area) []vg.Rectangle {
 	style, valued := b.values(a, width)
 	for i, estimates := range b.Estimates {
 		for j, e := range estimates {
-			if e.N == 0 {
-				continue
-			}
 			middle := a.at(j) + begin + width*(vg.Length(i)+0.5)
 			half, low, high := width/2, a.Min.Y, a.height(e.Value)
+			if e.N == 0 { // labelled as not measured
+				all = append(all, vg.Rectangle{Min: vg.Point{X: middle - half, Y: low}, Max: vg.Point{X: middle + half, Y: low + 3 + 2.2*a.theme.Caption.Font.Size}})
+				continue
+			}
 			if (a.y.log || a.y.low != 0) && !endless(e) { // drawn as a point
 				half, low, high = 5, high-5, high+5
 			}
@@ -128,7 +140,7 @@ func (a area) clearance(e stats.Estimate) vg.Length {
 // values returns the largest text style in which every value label fits its bar, and
 // whether such a style exists.
 func (b Bars) values(a area, width vg.Length) (style draw.TextStyle, valued bool) {
-	for _, scale := range []vg.Length{1, 0.9, 0.8} {
+	for _, scale := range []vg.Length{1, 0.9, 0.8, 0.7} {
 		style = sized(a.theme.Value, scale)
 		narrow := func(e stats.Estimate) bool {
 			return e.N > 0 && !endless(e) && style.Width(a.unit.measured(e.Value)) > width-1

@@ -49,8 +49,7 @@ func (b Boxes) has(series int) bool {
 }
 
 func (b Boxes) draw(a area) {
-	width := min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), 60)
-	begin := -width * vg.Length(len(a.looks)) / 2
+	width, begin := a.barred()
 	for i, look := range a.looks {
 		a.begin(look)
 		for j, box := range b.Boxes[i] {

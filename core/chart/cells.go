@@ -9,7 +9,7 @@ import (
 )
 
 // Cells is a heat map of counts on a logarithmic colour scale, with a colour bar above the
-// panel. It belongs to no series.
+// panels. It belongs to no series. For a few cells with printed values, see [Grid].
 type Cells struct {
 	X, Y   []float64   // ascending column and row edges
 	Counts [][]float64 // by column, then by row; 0 is not drawn
@@ -45,10 +45,7 @@ func (c Cells) only([]int) Mark { return c }
 const heats = 16
 
 func (c Cells) draw(a area) {
-	most := c.Most
-	if most == 0 {
-		most = c.most()
-	}
+	most := c.colours().high
 	out := leaving{area: a, style: draw.LineStyle{Color: a.theme.Axis}}
 	var alike [heats]vg.Path // one path per colour level
 	for i, column := range c.Counts {
@@ -77,9 +74,14 @@ func (c Cells) draw(a area) {
 			a.Fill(cells)
 		}
 	}
-	if c.Of != "" && most > 1 {
-		c.bar(a, most)
+}
+
+func (c Cells) colours() colourScale {
+	most := c.Most
+	if most == 0 {
+		most = c.most()
 	}
+	return colourScale{low: 1, high: most, of: c.Of}
 }
 
 // heat returns the colour level for a count.
@@ -103,32 +105,7 @@ func shareOf(n, most float64) float64 {
 	return math.Log(max(n, 1)) / math.Log(most)
 }
 
-// bar draws the colour bar above the right end of the plot area.
-func (c Cells) bar(a area, most float64) {
-	const height, steps, least = 7, 30, 20
-	style := a.theme.Caption
-	last := Count.exact(most) + " " + c.Of
-	width := min(90, a.Size().X/2-style.Width(last))
-	if width < least { // too narrow to fit next to the axis label
-		return
-	}
-	right := a.Max.X - style.Width(last) - 4
-	left, y := right-width, a.Max.Y+a.headroom+5
-	for i := range steps {
-		x := left + width*vg.Length(i)/steps
-		fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: x, Y: y}, Max: vg.Point{X: x + width/steps, Y: y + height}}, a.theme.heat(float64(i)/(steps-1)))
-	}
-	a.theme.text(a.Canvas, style, left-4, y+height/2, draw.XRight, draw.YCenter, "1")
-	a.theme.text(a.Canvas, style, right+4, y+height/2, draw.XLeft, draw.YCenter, last)
-}
-
 func (Cells) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 
 // heat returns the heat map colour for a fraction between 0 and 1.
-func (t Theme) heat(share float64) color.RGBA {
-	at := min(max(share, 0), 1) * float64(len(t.palette.heat)-1)
-	i := min(int(at), len(t.palette.heat)-2)
-	from, to, part := t.palette.heat[i], t.palette.heat[i+1], at-float64(i)
-	mix := func(a, b uint8) uint8 { return uint8(math.Round(float64(a) + (float64(b)-float64(a))*part)) }
-	return color.RGBA{mix(from.R, to.R), mix(from.G, to.G), mix(from.B, to.B), 0xff}
-}
+func (t Theme) heat(share float64) color.RGBA { return blend(t.palette.heat, share) }

@@ -44,7 +44,7 @@ func (d Differences) draw(a area) {
 			a.StrokeLine2(draw.LineStyle{Color: a.theme.Axis, Width: 0.8, Dashes: []vg.Length{4, 3}}, a.Min.X, y, a.Max.X, y)
 		}
 	}
-	width := min(a.slot*0.86/vg.Length(max(len(a.looks), 1)), 90)
+	width := min(a.slot*0.86/vg.Length(max(len(a.looks), 1)), 90*max(a.theme.scale, 1))
 	begin := -width * vg.Length(len(a.looks)) / 2
 	style, valued := d.values(a, width)
 	radius := min(4.2*a.theme.scale, max(width*0.4, 2))

@@ -179,7 +179,7 @@ func (c *boxes) check(t *testing.T, name string, theme Theme) {
 
 // The themes for layout checks, and those for saved images.
 var (
-	themesOfTests    = map[string]Theme{"slide": Slide, "page": Page, "small": Page.Sized(420, 300)}
+	themesOfTests    = map[string]Theme{"slide": Slide, "page": Page, "slide preset": SlidePreset, "column preset": ColumnPreset, "small": Page.Sized(420, 300)}
 	themesOfPictures = map[string]Theme{"slide": Slide, "page": Page, "slide-dark": Slide.Dark(), "page-dark": Page.Dark()}
 )
 

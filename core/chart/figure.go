@@ -29,7 +29,9 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Figure describes a chart: a title, panels that share a legend, and a caption.
+// Figure describes a chart: a title, panels that share a legend, and a footer.
+// The footer has at most two lines. It shows the first warning, and as much of Missing,
+// Notes and Caption as fits, in that order. The file's description has all of them.
 type Figure struct {
 	Title    string
 	Subtitle string
@@ -41,7 +43,7 @@ type Figure struct {
 	Notes    []string // explanations of the marks
 	Caption  []string // describes the underlying data
 	Missing  []string // the data that could not be shown, and why
-	Warnings []string // caveats about the data
+	Warnings []string // caveats about the data, the most severe first
 
 	Provenance Provenance
 }

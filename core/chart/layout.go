@@ -8,14 +8,8 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// The fractions of a chart's base height that the title, legend and caption may take, so that
-// most of it is left for the data.
-const (
-	mostTitle   = 0.2
-	mostLegend  = 0.2
-	mostCaption = 0.22
-	mostGrown   = 0.6 // the caption's limit if the chart can grow
-)
+// mostLegend is the fraction of a chart's base height that the legend may take.
+const mostLegend = 0.2
 
 // arrangement is the computed layout of a figure.
 type arrangement struct {
@@ -26,9 +20,10 @@ type arrangement struct {
 	said   []string // the subtitle's lines
 	key    key
 	label  []string // the lines of the shared x label
-	foot   caption
+	foot   footer
 	tiles  []draw.Canvas
-	labels int // the largest number of lines in any panel's y label
+	ends   vg.Length // the width of the series names at the ends of lines; 0 if there are none
+	labels int       // the largest number of lines in any panel's y label
 }
 
 // arranged lays out a figure from top to bottom.
@@ -37,17 +32,19 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	width := area.Size().X
 	f = f.multiplied(theme, width)
 	a := arrangement{Figure: f, theme: theme, area: area}
-	a.title = wrapped(theme.Title, f.Title, width, 2)
-	room := theme.least*mostTitle - lineHigh*theme.Title.Font.Size*vg.Length(len(a.title))
-	a.said = wrapped(theme.Subtitle, f.Subtitle, width, max(int(room/(lineHigh*theme.Subtitle.Font.Size)), 1))
+	a.theme.Title, a.title = fitted(theme.Title, f.Title, width)
+	a.theme.Subtitle, a.said = fitted(theme.Subtitle, f.Subtitle, width)
 	a.key = f.key(theme, width)
 	a.label = wrapped(theme.Label, f.xLabel(), width, 2)
-	a.foot = f.caption(theme, width)
+	a.foot = f.footer(theme, width)
 	a.place()
 	if a.cut() {
-		a.Notes = append(slices.Clone(f.Notes), "arrow: extends beyond the axis")
-		a.foot = a.caption(theme, width)
+		a.Notes = append([]string{"arrow: extends beyond the axis"}, f.Notes...)
+		a.foot = a.footer(theme, width)
 		a.place()
+	}
+	if direct, ok := a.direct(); ok {
+		return direct
 	}
 	return a
 }
@@ -61,9 +58,26 @@ func (a *arrangement) place() {
 	left := a.area
 	left.Max.Y = a.keyTop() - a.key.height() - 8*a.theme.scale
 	left.Min.Y += a.foot.height(a.theme) + 10*a.theme.scale + a.theme.Label.Font.Size*1.4*vg.Length(len(a.label))
+	left.Max.X -= a.ends
 	a.tiles, a.labels = a.Figure.tiles(left, a.theme), 0
+	a.fitTitles()
 	for i, tile := range a.tiles {
 		a.labels = max(a.labels, len(a.Panels[i].label(tile, a.theme)))
+	}
+}
+
+// fitTitles shrinks the panel titles if that lets them all fit on one line, or else on two.
+func (a *arrangement) fitTitles() {
+	full := a.theme.restyled(a.theme.scale).Panel
+	for _, try := range fits {
+		a.theme.Panel = sized(full, try.scale)
+		most := 0
+		for i, tile := range a.tiles {
+			most = max(most, len(a.Panels[i].title(tile, a.theme)))
+		}
+		if most <= try.lines {
+			return
+		}
 	}
 }
 
@@ -95,7 +109,11 @@ func (a *arrangement) draw() []vg.Rectangle {
 		if p := a.Panels[i]; p.series != nil {
 			of = chosen(looks, p.series)
 		}
-		data[i] = a.Panels[i].draw(tile, theme, of, a.labels, ticks[i])
+		inside := a.Panels[i].draw(tile, theme, of, a.labels, ticks[i])
+		if a.ends > 0 && a.last(i) {
+			a.nameEnds(inside)
+		}
+		data[i] = inside.Rectangle
 	}
 	return data
 }
@@ -104,6 +122,9 @@ func (a *arrangement) draw() []vg.Rectangle {
 // set explicitly. If [Theme.Grows] is set, the theme always grows to a comfortable height.
 // Other themes grow only if the panels would be illegible.
 func (f Figure) grown(theme Theme) Theme {
+	if theme.shrinks {
+		return f.shrunk(theme)
+	}
 	for range 3 { // iterate, because the layout around the panels depends on the height
 		if theme.sized {
 			return theme
@@ -118,13 +139,28 @@ func (f Figure) grown(theme Theme) Theme {
 	return theme
 }
 
+// shrunk returns the theme with the largest fonts that leave the panels a readable height.
+func (f Figure) shrunk(theme Theme) Theme {
+	full := theme.scale
+	for _, scale := range []vg.Length{1, 0.9, 0.8, 0.7, 0.6} {
+		theme = theme.restyled(full * scale)
+		a := f.arranged(draw.Canvas{Rectangle: vg.Rectangle{Max: vg.Point{X: theme.Width, Y: theme.Height}}}, theme)
+		if least, _ := a.lowest(); least >= leastHeight*theme.scale {
+			break
+		}
+	}
+	return theme
+}
+
 // lowest returns the height of the shortest plot area, and the number of panel rows.
 func (a *arrangement) lowest() (height, rows vg.Length) {
 	height = vg.Length(math.Inf(1))
 	tops := map[vg.Length]bool{}
 	for i, tile := range a.tiles {
 		bottom, top, _ := a.Panels[i].frame(tile, a.theme, a.labels)
-		height, tops[tile.Min.Y] = min(height, top-bottom), true
+		// A panel with rows needs a line of text for each of them.
+		extra := max(vg.Length(len(a.Panels[i].Rows))*a.theme.Label.Font.Size*lineHigh-leastHeight*a.theme.scale, 0)
+		height, tops[tile.Min.Y] = min(height, top-bottom-extra), true
 	}
 	return height, vg.Length(len(tops))
 }
@@ -167,51 +203,6 @@ func (f Figure) keys() Mark {
 		}
 	}
 	return Points{}
-}
-
-// caption holds the lines at the bottom of a figure, and their styles.
-type caption struct {
-	lines  []string
-	styles []draw.TextStyle
-}
-
-// caption lays out the notes, warnings, missing data and caption.
-func (f Figure) caption(theme Theme, width vg.Length) caption {
-	var c caption
-	add := func(style draw.TextStyle, prefix string, texts []string) {
-		for _, text := range texts {
-			for _, line := range wrapped(style, prefix+text, width, 4) {
-				c.lines, c.styles = append(c.lines, line), append(c.styles, style)
-			}
-		}
-	}
-	add(theme.Caption, "", f.Notes)
-	add(theme.Warning, "! ", f.Warnings)
-	add(theme.Caption, "", f.Missing)
-	add(theme.Caption, "", f.Caption)
-	share := vg.Length(mostCaption)
-	if theme.Grows {
-		share = mostGrown
-	}
-	if most := int(theme.least * share / c.line(theme)); len(c.lines) > most {
-		left := len(c.lines) - most + 1
-		c.lines, c.styles = append(c.lines[:most-1], moreLines(left)), append(c.styles[:most-1], theme.Caption)
-	}
-	return c
-}
-
-// line returns the height of a caption line.
-func (c caption) line(theme Theme) vg.Length { return theme.Caption.Font.Size * 1.35 }
-
-func (c caption) height(theme Theme) vg.Length { return c.line(theme) * vg.Length(len(c.lines)) }
-
-// draw draws the lines at the bottom of an area.
-func (c caption) draw(area draw.Canvas, theme Theme) {
-	y := area.Min.Y + c.height(theme)
-	for i, line := range c.lines {
-		theme.text(area, c.styles[i], area.Min.X, y, draw.XLeft, draw.YTop, line)
-		y -= c.line(theme)
-	}
 }
 
 // tiles divides an area among the panels.

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// key is a legend in either list or grid form.
+// key is a legend in list or grid form, or a heat map's colour bars.
 type key interface {
 	height() vg.Length
 	// draw draws the legend from y downwards, using mark to draw each series' symbol.
@@ -21,8 +21,11 @@ type key interface {
 }
 
 // key returns the legend as a list. If there are many series, it returns a grid instead,
-// unless the grid would be taller.
+// unless the grid would be taller. A heat map gets colour bars.
 func (f Figure) key(theme Theme, width vg.Length) key {
+	if bars := f.colourBars(theme, width); len(bars.scales) > 0 {
+		return bars
+	}
 	list := f.legend(theme, width)
 	if len(f.Series) <= fewSeries {
 		return list
@@ -271,6 +274,3 @@ func shortened(style draw.TextStyle, names []string, most int) []string {
 	}
 	return short
 }
-
-// moreLines returns the last line of a truncated caption.
-func moreLines(n int) string { return "and " + format.Count(n, "more line") }

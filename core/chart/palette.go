@@ -19,6 +19,7 @@ type palette struct {
 	stores map[string]shades // stores with a dedicated hue
 	others []shades          // for the stores in [named], unknown stores, and Series.Hue
 	heat   []color.RGBA      // from low to high counts
+	ratios []color.RGBA      // from below 1 to above 1, neutral in the middle
 	shade  color.RGBA        // the background of Spans
 	band   color.RGBA        // the background while a fault is active
 	after  color.RGBA        // the background during recovery
@@ -44,10 +45,11 @@ var (
 			{rgb(0x543c00), rgb(0xc08424), rgb(0x846c3c)},
 			{rgb(0x903054), rgb(0xfc5478), rgb(0xb40030)},
 		},
-		heat:  []color.RGBA{rgb(0xd6e6f5), rgb(0x6fa8dc), rgb(0x1f5fa8), rgb(0x061a33)},
-		shade: rgb(0xf0f0f0),
-		band:  rgb(0xfbdcd3),
-		after: rgb(0xfdeeea),
+		heat:   []color.RGBA{rgb(0xd6e6f5), rgb(0x6fa8dc), rgb(0x1f5fa8), rgb(0x061a33)},
+		ratios: []color.RGBA{rgb(0xb35806), rgb(0xfdb863), rgb(0xf2f2f2), rgb(0xb2abd2), rgb(0x542788)},
+		shade:  rgb(0xf0f0f0),
+		band:   rgb(0xfbdcd3),
+		after:  rgb(0xfdeeea),
 	}
 	onDark = palette{
 		stores: map[string]shades{
@@ -61,10 +63,11 @@ var (
 			{rgb(0xd8be66), rgb(0xa48500), rgb(0x7c6248)},
 			{rgb(0xe090a8), rgb(0xd85870), rgb(0xd00830)},
 		},
-		heat:  []color.RGBA{rgb(0x24384f), rgb(0x2f6fb0), rgb(0x7fb8ea), rgb(0xeaf5ff)},
-		shade: rgb(0x20262e),
-		band:  rgb(0x52261f),
-		after: rgb(0x362220),
+		heat:   []color.RGBA{rgb(0x24384f), rgb(0x2f6fb0), rgb(0x7fb8ea), rgb(0xeaf5ff)},
+		ratios: []color.RGBA{rgb(0xfdb863), rgb(0x9a5a1c), rgb(0x30343a), rgb(0x65559c), rgb(0xc9c0f0)},
+		shade:  rgb(0x20262e),
+		band:   rgb(0x52261f),
+		after:  rgb(0x362220),
 	}
 )
 

@@ -18,9 +18,13 @@ type Panel struct {
 	Groups []string // the categories of a categorical x axis
 	X      *Axis    // a numeric x axis, used instead of Groups
 	Y      Scale
-	Marks  []Mark
+	// Rows are the categories of a categorical y axis, from the bottom up. Row i is centred
+	// on the y value i. If Rows is set, Y is ignored.
+	Rows  []string
+	Marks []Mark
 
-	series []int // indexes of the figure's series in this panel; nil means all
+	series []int    // indexes of the figure's series in this panel; nil means all
+	under  barNames // the series names below the bars
 }
 
 // Scale configures a panel's y axis.
@@ -38,27 +42,18 @@ type Scale struct {
 // tickEvery is the preferred distance between ticks, in points at Slide scale.
 const tickEvery = 34
 
-// mostLabelLines is the maximum number of lines in a y label.
-const mostLabelLines = 2
-
 // label returns the y label, wrapped to the panel's width.
 func (p Panel) label(c draw.Canvas, theme Theme) []string {
 	label := p.YLabel
 	if p.Y.Log {
 		label = said(label)
 	}
-	return wrapped(theme.Value, label, c.Size().X, mostLabelLines)
+	return wrapped(theme.Value, label, c.Size().X, mostLines)
 }
 
-// title returns the panel's title, in up to two lines if the panel is tall enough.
+// title returns the panel's title, wrapped to the panel's width.
 func (p Panel) title(c draw.Canvas, theme Theme) []string {
-	switch {
-	case p.Title == "":
-		return nil
-	case c.Size().Y < 9*theme.Panel.Font.Size:
-		return []string{elided(theme.Panel, p.Title, c.Size().X)}
-	}
-	return wrapped(theme.Panel, p.Title, c.Size().X, 2)
+	return wrapped(theme.Panel, p.Title, c.Size().X, mostLines)
 }
 
 // valued reports whether any mark draws value labels above itself.
@@ -80,6 +75,8 @@ func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Len
 	top -= p.headroom(c, theme)
 	if labels > 0 {
 		top -= theme.Value.Font.Size * (2.3 + 1.3*vg.Length(labels-1))
+	} else {
+		top -= theme.Label.Font.Size * 0.7 // the top tick label extends above the frame
 	}
 	if p.valued() {
 		top -= theme.Value.Font.Size * 1.2
@@ -87,6 +84,7 @@ func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Len
 	if _, lines := p.names(c.Size().X-theme.Label.Font.Size*4, theme); lines > 1 {
 		bottom += theme.Label.Font.Size * 1.2
 	}
+	bottom += p.under.height()
 	if p.XLabel != "" {
 		bottom += theme.Label.Font.Size * 1.4
 	}
@@ -98,14 +96,22 @@ func (p Panel) ticksWidth(c draw.Canvas, theme Theme, labels int) vg.Length {
 	_, _, y := p.frame(c, theme, labels)
 	width := vg.Length(0)
 	for _, tick := range y.ticks {
-		width = max(width, theme.Label.Width(p.Y.Unit.round(tick))+6)
+		width = max(width, theme.Label.Width(written(theme.Label, p.tick(tick)))+6)
 	}
 	return min(width, c.Size().X/2)
 }
 
+// tick returns the label of a y tick.
+func (p Panel) tick(at float64) string {
+	if len(p.Rows) > 0 {
+		return p.Rows[int(at)]
+	}
+	return p.Y.Unit.round(at)
+}
+
 // draw draws the panel and returns its plot area. `labels` is the number of lines to
 // reserve for the y label, and `ticks` is the width to reserve for tick labels.
-func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks vg.Length) vg.Rectangle {
+func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks vg.Length) area {
 	bottom, top, y := p.frame(c, theme, labels)
 	above := c.Max.Y
 	above = theme.lines(c, above, theme.Panel, p.title(c, theme))
@@ -114,7 +120,8 @@ func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks 
 		if p.X != nil && p.X.Log {
 			label = said(label)
 		}
-		theme.text(c, theme.Label, (c.Min.X+c.Max.X)/2, c.Min.Y, draw.XCenter, draw.YBottom, elided(theme.Label, label, c.Size().X))
+		style := narrowed(theme.Label, label, c.Size().X)
+		theme.text(c, style, (c.Min.X+c.Max.X)/2, c.Min.Y, draw.XCenter, draw.YBottom, elided(style, label, c.Size().X))
 	}
 	left := c.Min.X + ticks
 	inside := area{theme: theme, y: y, unit: p.Y.Unit, looks: looks, of: p, headroom: p.headroom(c, theme)}
@@ -125,19 +132,27 @@ func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks 
 		p.slots(&inside, slices.ContainsFunc(p.Marks, func(m Mark) bool { return m.layer() == over }))
 	}
 	p.marks(inside, backdrop)
-	for _, tick := range y.spaced(top-bottom, theme.Label.Font.Size*1.2) {
-		height := y.at(tick, bottom, top)
+	style := theme.Label
+	if len(p.Rows) > 0 { // prefer a smaller font to unlabelled rows
+		style.Font.Size = min(style.Font.Size, max((top-bottom)/vg.Length(len(p.Rows))/1.21, 0.6*style.Font.Size))
+	}
+	for _, tick := range y.spaced(top-bottom, style.Font.Size*1.2) {
+		height, name := y.at(tick, bottom, top), p.tick(tick)
 		c.StrokeLine2(draw.LineStyle{Color: theme.Grid, Width: 0.7}, left, height, c.Max.X, height)
-		theme.text(c, theme.Label, left-6, height+theme.Label.Font.Size*centre, draw.XRight, draw.YCenter, p.Y.Unit.round(tick))
+		style := narrowed(style, name, ticks-5)
+		theme.text(c, style, left-6, height+style.Font.Size*centre, draw.XRight, draw.YCenter, elided(style, name, ticks-5))
 	}
 	p.marks(inside, standing)
 	zero := y.at(max(y.low, 0), bottom, top)
+	if len(p.Rows) > 0 {
+		zero = bottom
+	}
 	c.StrokeLine2(draw.LineStyle{Color: theme.Axis, Width: 1}, left, zero, c.Max.X, zero)
 	p.marks(inside, over)
 	if p.X != nil {
 		p.head(inside)
 	}
-	return inside.Rectangle
+	return inside
 }
 
 // marks draws the marks of a layer.
@@ -187,6 +202,13 @@ func Match(panels []Panel) {
 // scale returns a y scale that covers every value. It also covers the intervals, except
 // those that are much wider than the range of the values.
 func (p Panel) scale(ticks int) scale {
+	if len(p.Rows) > 0 {
+		s := scale{low: -0.5, high: float64(len(p.Rows)) - 0.5}
+		for i := range p.Rows {
+			s.ticks = append(s.ticks, float64(i))
+		}
+		return s
+	}
 	ticks = max(ticks, 2)
 	low, high := p.span().within(p.Y.Log)
 	if p.Y.High > 0 {
@@ -251,8 +273,12 @@ var namesScales = [...]vg.Length{1, 0.85, 0.7}
 
 // broken reports whether any word of a category label is wider than its slot.
 func (p Panel) broken(style draw.TextStyle, width vg.Length) bool {
-	long := func(word string) bool { return style.Width(word) > p.slot(width) }
-	return slices.ContainsFunc(p.Groups, func(name string) bool { return slices.ContainsFunc(strings.Fields(written(style, name)), long) })
+	return slices.ContainsFunc(p.Groups, func(name string) bool { return breaks(style, name, p.slot(width)) })
+}
+
+// breaks reports whether any word of a text is too long for a width.
+func breaks(style draw.TextStyle, text string, width vg.Length) bool {
+	return slices.ContainsFunc(strings.Fields(written(style, text)), func(word string) bool { return style.Width(word) > width })
 }
 
 // narrow reports whether any panel's category labels would be broken even in the smallest font.
@@ -269,12 +295,13 @@ func (p Panel) slots(a *area, ticked bool) {
 	width := a.Size().X / vg.Length(max(len(p.Groups), 1))
 	a.at = func(place int) vg.Length { return a.Min.X + width*(vg.Length(place)+0.5) }
 	a.slot, a.room = width, min(mostRoom, width/5)
+	p.under.draw(*a)
 	style, most := p.names(a.Size().X, a.theme)
 	for i, name := range p.Groups {
 		for row, line := range wrapped(style, name, p.slot(a.Size().X), most) {
-			a.theme.text(a.Canvas, style, a.at(i), a.Min.Y-5-vg.Length(row)*style.Font.Size*1.2, draw.XCenter, draw.YTop, line)
+			a.theme.text(a.Canvas, style, a.at(i), a.Min.Y-5-p.under.height()-vg.Length(row)*style.Font.Size*1.2, draw.XCenter, draw.YTop, line)
 		}
-		if ticked {
+		if ticked && p.under.names == nil {
 			a.StrokeLine2(draw.LineStyle{Color: a.theme.Axis, Width: 1}, a.at(i), a.Min.Y, a.at(i), a.Min.Y-3)
 		}
 	}

@@ -97,8 +97,11 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 
 // check rejects a provenance from which no chart can be drawn.
 func (p Provenance) check() error {
-	if p.Kind == "" || len(p.Runs) == 0 {
-		return errkind.Errorf(ErrProvenance, "the chart's metadata has no chart kind or no runs: its archive had no run UIDs yet, or the file was modified")
+	if p.Kind == "" {
+		return errkind.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not name the kind of chart")
+	}
+	if len(p.Runs) == 0 {
+		return errkind.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not list the runs that it shows")
 	}
 	for _, uid := range p.Runs {
 		plain := func(r rune) bool { return r == '-' || '0' <= r && r <= '9' || 'a' <= r && r <= 'z' }

@@ -56,6 +56,36 @@ func (t Theme) lines(c draw.Canvas, y vg.Length, style draw.TextStyle, lines []s
 	return y
 }
 
+// narrowed returns the style with a font that is small enough for the text to fit a width,
+// but at least 70 % of its size.
+func narrowed(style draw.TextStyle, text string, width vg.Length) draw.TextStyle {
+	if needs := style.Width(written(style, text)); needs > width {
+		return sized(style, max(0.99*width/needs, 0.7))
+	}
+	return style
+}
+
+// fits are the font scales and numbers of lines to try for a title, the best first.
+var fits = []struct {
+	scale vg.Length
+	lines int
+}{{1, 1}, {0.92, 1}, {0.84, 1}, {0.92, 2}, {0.84, 2}, {0.75, 2}}
+
+// mostLines bounds the lines of a title or label, so that a text of any length leaves room
+// for the data. No text that a chart kind writes comes close to it.
+const mostLines = 8
+
+// fitted shrinks and wraps a title to a width.
+func fitted(full draw.TextStyle, text string, width vg.Length) (style draw.TextStyle, lines []string) {
+	for _, try := range fits {
+		style = sized(full, try.scale)
+		if lines = wrapped(style, text, width, mostLines); len(lines) <= try.lines {
+			break
+		}
+	}
+	return style, lines
+}
+
 const ellipsis = "…"
 
 // elided shortens text to a width by eliding its middle, because names tend to differ at their

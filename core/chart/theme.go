@@ -13,7 +13,7 @@ import (
 // Theme sets a figure's size in points, its colours and its fonts.
 type Theme struct {
 	Width, Height vg.Length
-	Grows         bool // the height grows to fit panels and captions
+	Grows         bool // the height grows to fit the panels
 	DPI           int  // for PNG output
 	Margin, Gap   vg.Length
 
@@ -36,6 +36,8 @@ type Theme struct {
 	scale   vg.Length // the font scale
 	least   vg.Length // the height before growing
 	sized   bool      // the size was set explicitly and must not change
+	shrinks bool      // the fonts shrink until the panels fit
+	dark    bool
 }
 
 // Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the
@@ -45,6 +47,18 @@ var Slide = newTheme(960, 540, 1, light)
 // Page is a theme for documents. It is narrower, has smaller fonts, and grows as tall as needed.
 var Page = growing(newTheme(640, 400, 0.8, light))
 
+// SlidePreset fills a 16:9 slide exactly, with text that is large enough for a projector. If
+// the panels do not fit, the text shrinks.
+var SlidePreset = shrinking(newTheme(1280, 720, 1.5, light))
+
+// ColumnPreset fits a column of a document, and grows as tall as needed.
+var ColumnPreset = growing(newTheme(480, 320, 0.7, light))
+
+func shrinking(t Theme) Theme {
+	t.sized, t.shrinks = true, true
+	return t
+}
+
 func growing(t Theme) Theme {
 	t.Grows = true
 	return t
@@ -52,10 +66,20 @@ func growing(t Theme) Theme {
 
 // Dark returns the theme with a dark background.
 func (t Theme) Dark() Theme {
-	dark := newTheme(t.Width, t.Height, t.scale, dark)
-	dark.DPI, dark.Text, dark.Live, dark.Glyphs = t.DPI, t.Text, t.Live, t.Glyphs
-	dark.Grows, dark.least, dark.sized = t.Grows, t.least, t.sized
-	return dark
+	t.dark = true
+	return t.restyled(t.scale)
+}
+
+// restyled returns the theme with its styles rebuilt for a font scale.
+func (t Theme) restyled(scale vg.Length) Theme {
+	on := light
+	if t.dark {
+		on = dark
+	}
+	u := newTheme(t.Width, t.Height, scale, on)
+	u.DPI, u.Text, u.Live, u.Glyphs = t.DPI, t.Text, t.Live, t.Glyphs
+	u.Grows, u.least, u.sized, u.shrinks, u.dark = t.Grows, t.least, t.sized, t.shrinks, t.dark
+	return u
 }
 
 // Sized returns the theme with a fixed size. Font sizes do not change.

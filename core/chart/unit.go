@@ -17,7 +17,7 @@ const (
 	Bytes
 	Share   // a fraction, shown as a percentage
 	Percent // a relative difference, shown as a signed percentage
-	Ratio   // a ratio, shown as the signed percentage by which it differs from 1
+	Ratio   // a ratio, shown as a factor such as 1.43×
 )
 
 // measured formats a measured value.
@@ -35,18 +35,21 @@ func (u Unit) measured(x float64) string {
 	case Percent:
 		return format.Change(x)
 	case Ratio:
-		return format.Change(x - 1)
+		return format.Number(x) + "×"
 	}
 	return format.Number(x)
 }
 
-// brief formats a difference compactly: as a whole percentage, or with one decimal below 10 %.
+// brief formats a difference compactly. A ratio keeps three significant digits. A percentage
+// keeps two, or more if it would otherwise round to -100 %.
 func (u Unit) brief(x float64) string {
-	if u == Ratio {
-		x--
-	}
-	if math.Abs(x) < 0.1 {
-		return Percent.measured(math.Round(x*1000) / 1000)
+	switch size := math.Abs(x); {
+	case u == Ratio, x < -0.99:
+		return u.measured(x)
+	case size < 0.01:
+		return Percent.round(math.Round(x*10000) / 10000)
+	case size < 0.1:
+		return Percent.round(math.Round(x*1000) / 1000)
 	}
 	return Percent.round(math.Round(x*100) / 100)
 }
@@ -59,8 +62,7 @@ func (u Unit) round(x float64) string {
 	case Share:
 		return format.Exact(100*x) + " %"
 	case Ratio:
-		x--
-		fallthrough
+		return format.Exact(x) + "×"
 	case Percent:
 		if x > 0 {
 			return "+" + format.Exact(100*x) + " %"

@@ -31,6 +31,8 @@ func (f Figure) Values() []Values {
 					v.Rows = append(v.Rows, append([]string{s.Name()}, m.cells(p.Y.Unit, i)...))
 				}
 				all = append(all, v)
+			case Grid:
+				all = append(all, m.table(title, p))
 			case Points:
 				v := Values{Title: title, Columns: []string{"series", f.across(p), p.YLabel}}
 				for i, s := range f.Series {

@@ -43,7 +43,7 @@ func (a Axis) draw(in *area) {
 	for _, t := range a.named(s, place, in.theme.Label.Width) {
 		x := place(t.at)
 		in.StrokeLine2(line, x, in.Min.Y, x, in.Min.Y-4)
-		in.theme.text(in.Canvas, in.theme.Label, x, in.Min.Y-5, draw.XCenter, draw.YTop, t.name)
+		in.theme.text(in.Canvas, in.theme.Label, x, in.Min.Y-5*max(in.theme.scale, 1), draw.XCenter, draw.YTop, t.name)
 	}
 	in.x, in.across = place, s
 	in.at = func(i int) vg.Length { return place(a.Places[i]) }

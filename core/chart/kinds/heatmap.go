@@ -1,7 +1,6 @@
 package kinds
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -9,7 +8,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -46,15 +44,12 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels = append(f.Panels, panel)
 	}
 	small := len(f.Panels) > mostNamed
-	if small {
-		f.Notes = []string{fmt.Sprintf("colour shows operations per cell on a log scale, up to %s; lines mark the start of each phase", format.Exact(most))}
+	if small && len(l.Phases) > 1 {
+		f.Notes = []string{"dashed lines mark the start of each phase"}
 	}
-	for i, p := range f.Panels { // all panels share one colour scale and one colour bar
+	for _, p := range f.Panels { // all panels share one colour scale and one colour bar
 		counts := p.Marks[0].(chart.Cells)
-		counts.Most = most
-		if i == 0 && !small {
-			counts.Of = "operations"
-		}
+		counts.Most, counts.Of = most, "operations per cell (logarithmic)"
 		p.Marks[0] = counts
 		if small && len(p.Marks) > 1 {
 			_, p.Marks[1] = unnamed(nil, p.Marks[1].(chart.Rules))
@@ -73,7 +68,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// mostNamed is the number of panels above which the colour bar and phase labels no longer fit.
+// mostNamed is the number of panels above which phase labels no longer fit.
 const mostNamed = 6
 
 // toldApart splits the names of several series into their common words and the remainder of

@@ -1,0 +1,113 @@
+package chart
+
+import (
+	"image/color"
+	"math"
+	"slices"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+)
+
+// colourScale maps values to colours. It is logarithmic if all its values are positive.
+type colourScale struct {
+	low, high float64
+	diverging bool // 1 is in the middle, and has a neutral colour
+	unit      Unit
+	of        string // the label of the colour bar; empty hides the bar
+}
+
+// share returns a value's position on the scale, from 0 to 1.
+func (s colourScale) share(value float64) float64 {
+	if !(s.low < s.high) {
+		return 0.5
+	}
+	return float64(scale{low: s.low, high: s.high, log: s.low > 0}.at(value, 0, 1))
+}
+
+// colour returns the colour at a position on the scale.
+func (s colourScale) colour(theme Theme, share float64) color.RGBA {
+	if s.diverging {
+		return blend(theme.palette.ratios, share)
+	}
+	return theme.heat(share)
+}
+
+// blend interpolates between evenly spaced colours, for a fraction between 0 and 1.
+func blend(stops []color.RGBA, share float64) color.RGBA {
+	at := min(max(share, 0), 1) * float64(len(stops)-1)
+	i := min(int(at), len(stops)-2)
+	from, to, part := stops[i], stops[i+1], at-float64(i)
+	mix := func(a, b uint8) uint8 { return uint8(math.Round(float64(a) + (float64(b)-float64(a))*part)) }
+	return color.RGBA{mix(from.R, to.R), mix(from.G, to.G), mix(from.B, to.B), 0xff}
+}
+
+// colourBars is the legend of a heat map: one bar for each distinct colour scale. It is above
+// the panels, so it does not depend on their number or size.
+type colourBars struct {
+	scales []colourScale
+	at     []vg.Point // the offset of each bar's label, rightwards and downwards
+	style  draw.TextStyle
+}
+
+// Distances in a colour bar, as multiples of the font size.
+const (
+	barWidth = 9
+	barGap   = 0.4
+)
+
+func (f Figure) colourBars(theme Theme, width vg.Length) colourBars {
+	b := colourBars{style: theme.Value}
+	var next vg.Point
+	for _, p := range f.Panels {
+		for _, m := range p.Marks {
+			of, ok := m.(interface{ colours() colourScale })
+			if !ok {
+				continue
+			}
+			s := of.colours()
+			if s.of == "" || !(s.low < s.high) || slices.Contains(b.scales, s) {
+				continue
+			}
+			before, after := b.labels(s, width)
+			needs := b.style.Width(before+after) + (barWidth+2*barGap)*b.style.Font.Size
+			if next.X > 0 && next.X+needs > width {
+				next = vg.Point{Y: next.Y + b.line()}
+			}
+			b.scales, b.at = append(b.scales, s), append(b.at, next)
+			next.X += needs + 2*columnGap
+		}
+	}
+	return b
+}
+
+// labels returns the texts before and after a bar.
+func (b colourBars) labels(s colourScale, width vg.Length) (before, after string) {
+	before, after = ": "+s.unit.measured(s.low), s.unit.measured(s.high)
+	if s.unit == Count && s.low == 1 {
+		before = ": 1"
+	}
+	room := width - b.style.Width(before+after) - (barWidth+2*barGap)*b.style.Font.Size
+	return elided(b.style, s.of, room) + before, after
+}
+
+func (b colourBars) line() vg.Length { return b.style.Font.Size * keyLine }
+
+func (b colourBars) height() vg.Length { return b.at[len(b.at)-1].Y + b.line() }
+
+func (b colourBars) draw(area draw.Canvas, y vg.Length, theme Theme, _ []look, _ Mark) {
+	const steps = 31
+	size := b.style.Font.Size
+	for i, s := range b.scales {
+		before, after := b.labels(s, area.Size().X)
+		left, middle := area.Min.X+b.at[i].X, y-b.at[i].Y-b.line()/2
+		theme.text(area, b.style, left, middle+size*centre, draw.XLeft, draw.YCenter, before)
+		left += b.style.Width(before) + barGap*size
+		right := left + barWidth*size
+		for step := range steps { // each step covers the rest of the bar, which avoids hairline gaps
+			from := vg.Point{X: left + (right-left)*vg.Length(step)/steps, Y: middle - size*0.4}
+			fill(area, vg.Rectangle{Min: from, Max: vg.Point{X: right, Y: middle + size*0.4}}, s.colour(theme, float64(step)/(steps-1)))
+		}
+		theme.text(area, b.style, right+barGap*size, middle+size*centre, draw.XLeft, draw.YCenter, after)
+	}
+}

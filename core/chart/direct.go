@@ -1,0 +1,208 @@
+package chart
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+)
+
+// Series are named next to their marks where there is room: below bars and boxes, or at the
+// ends of lines. The legend then keeps only the words that all series share.
+
+// mostEnds is the fraction of a figure's width that names at the ends of lines may take.
+const mostEnds = 0.22
+
+// direct returns the arrangement with directly labelled series, and reports whether the
+// labels fit.
+func (a arrangement) direct() (arrangement, bool) {
+	if len(a.Series) < 2 || len(a.Series) > mostSeries {
+		return a, false
+	}
+	common, names := apart(a.Series)
+	a.key = heading{wrapped(a.theme.Label, common, a.area.Size().X, mostLines), a.theme.Label}
+	if !slices.ContainsFunc(a.Panels, func(p Panel) bool { return !p.barred() }) {
+		return a.underBars(names)
+	}
+	return a.atEnds(names)
+}
+
+// heading is the text that remains of a legend if the series are labelled directly.
+type heading struct {
+	lines []string
+	style draw.TextStyle
+}
+
+func (h heading) height() vg.Length { return h.style.Font.Size * lineHigh * vg.Length(len(h.lines)) }
+
+func (h heading) draw(area draw.Canvas, y vg.Length, theme Theme, _ []look, _ Mark) {
+	theme.lines(area, y, h.style, h.lines)
+}
+
+// barred reports whether a panel has bars or boxes on a categorical x axis.
+func (p Panel) barred() bool {
+	return p.X == nil && slices.ContainsFunc(p.Marks, func(m Mark) bool {
+		switch m.(type) {
+		case Bars, Boxes:
+			return true
+		}
+		return false
+	})
+}
+
+// barNames are the series names below a panel's bars.
+type barNames struct {
+	names [][]string // the lines of each name, by legend entry
+	lines int
+	style draw.TextStyle
+}
+
+func (n barNames) height() vg.Length { return n.style.Font.Size * 1.25 * vg.Length(n.lines) }
+
+func (n barNames) draw(a area) {
+	if n.names == nil {
+		return
+	}
+	width, begin := a.barred()
+	for i, look := range a.looks {
+		a.begin(look)
+		for place := range a.of.Groups {
+			x := a.at(place) + begin + width*(vg.Length(i)+0.5)
+			for row, line := range n.names[look.entry] {
+				a.theme.text(a.Canvas, n.style, x, a.Min.Y-4-n.style.Font.Size*1.15*vg.Length(row), draw.XCenter, draw.YTop, line)
+			}
+		}
+	}
+	a.end()
+}
+
+// underBars puts the names below the bars, in up to two lines without breaking a word.
+func (a arrangement) underBars(names []string) (arrangement, bool) {
+	width := vg.Length(math.Inf(1))
+	for i, ticks := range a.ticksWidths() {
+		p := a.Panels[i]
+		slot := (a.tiles[i].Size().X - ticks) / vg.Length(max(len(p.Groups), 1))
+		bar, _ := area{theme: a.theme, slot: slot, looks: make([]look, cmp.Or(len(p.series), len(names)))}.barred()
+		width = min(width, bar-4*a.theme.scale)
+	}
+	for _, scale := range []vg.Length{1, 0.9, 0.8} {
+		under := barNames{style: sized(a.theme.Value, scale)}
+		for _, name := range names {
+			lines := wrapped(under.style, name, width, 3)
+			under.names, under.lines = append(under.names, lines), max(under.lines, len(lines))
+		}
+		if under.lines > 2 || slices.ContainsFunc(names, func(name string) bool { return breaks(under.style, name, width) }) {
+			continue
+		}
+		before, tile := a.lowestHeight(), a.tiles[0].Size().X
+		a.Panels = slices.Clone(a.Panels)
+		for i := range a.Panels {
+			a.Panels[i].under = under
+		}
+		a.place()
+		return a, a.tiles[0].Size().X >= tile && a.lowestHeight() >= 0.8*before
+	}
+	return a, false
+}
+
+func (a *arrangement) lowestHeight() vg.Length {
+	height, _ := a.lowest()
+	return height
+}
+
+// lineEnds returns the last value of each series' line, or NaN if the series has no line. It
+// returns nil if the panel has no lines with distinct ends.
+func (p Panel) lineEnds() (ends []float64, of Mark) {
+	for _, m := range p.Marks {
+		switch m := m.(type) {
+		case Lines:
+			for _, values := range m.Estimates {
+				end := math.NaN()
+				for _, e := range values {
+					if e.N > 0 {
+						end = e.Value
+					}
+				}
+				ends = append(ends, end)
+			}
+			return ends, m
+		case Curves:
+			if m.Thin || m.Stepped { // all stepped curves of a distribution end at the same height
+				continue
+			}
+			for _, points := range m.Series {
+				end := math.NaN()
+				for _, at := range points {
+					if !math.IsNaN(at.Y) {
+						end = at.Y
+					}
+				}
+				ends = append(ends, end)
+			}
+			return ends, m
+		}
+	}
+	return nil, nil
+}
+
+// last reports whether a panel is the last in its row.
+func (a *arrangement) last(panel int) bool {
+	return panel == len(a.tiles)-1 || a.tiles[panel+1].Min.Y != a.tiles[panel].Min.Y
+}
+
+// atEnds puts the names to the right of each row of panels. The last panel of every row must
+// have a line for every series.
+func (a arrangement) atEnds(names []string) (arrangement, bool) {
+	style := a.theme.Label
+	for _, name := range names {
+		a.ends = max(a.ends, style.Width(written(style, name))+keyWidth+2*keyGap)
+	}
+	if a.ends > mostEnds*a.area.Size().X {
+		return a, false
+	}
+	before := a.lowestHeight()
+	a.place()
+	for i, p := range a.Panels {
+		ends, _ := p.lineEnds()
+		bottom, top, _ := p.frame(a.tiles[i], a.theme, a.labels)
+		width := a.tiles[i].Size().X - style.Font.Size*4
+		if ends == nil || width < leastColumn*a.theme.scale || narrow(a.Panels[i:i+1], a.theme, width) {
+			return a, false
+		}
+		if a.last(i) && (len(ends) < len(names) || slices.ContainsFunc(ends, math.IsNaN) || top-bottom < style.Font.Size*lineHigh*vg.Length(len(names))) {
+			return a, false
+		}
+	}
+	return a, a.lowestHeight() >= 0.8*before
+}
+
+// nameEnds draws each series' symbol and name at the height where its line ends. It moves
+// names apart where they would overlap.
+func (a *arrangement) nameEnds(in area) {
+	style := a.theme.Label
+	line := style.Font.Size * lineHigh
+	ends, mark := in.of.lineEnds()
+	order := make([]int, len(ends))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(i, j int) int { return cmp.Compare(ends[i], ends[j]) })
+	heights := make([]vg.Length, len(order))
+	floor := in.Min.Y + line/2
+	for n, i := range order {
+		heights[n] = max(in.height(ends[i]), floor)
+		floor = heights[n] + line
+	}
+	_, names := apart(a.Series)
+	ceiling := in.Max.Y
+	for n, i := range slices.Backward(order) {
+		y, look := min(heights[n], ceiling), in.looks[i]
+		ceiling = y - line
+		in.begin(look)
+		mark.key(in.Canvas, a.theme, look, in.Max.X+keyGap, y, keyWidth)
+		a.theme.text(in.Canvas, style, in.Max.X+keyWidth+2*keyGap, y+style.Font.Size*centre, draw.XLeft, draw.YCenter, names[look.entry])
+	}
+	in.end()
+}
