@@ -84,20 +84,20 @@ const (
 	Instruction_VERB_UNSPECIFIED                 Instruction_Verb = 0
 	Instruction_VERB_OPEN_STORE                  Instruction_Verb = 1 // setup_json
 	Instruction_VERB_OPEN_SESSION                Instruction_Verb = 2 // session
-	Instruction_VERB_EXECUTE                     Instruction_Verb = 3 // session, op, key, value
+	Instruction_VERB_EXECUTE                     Instruction_Verb = 3 // session, op, key (for list, the prefix), value
 	Instruction_VERB_GET_VERSION                 Instruction_Verb = 4 // session, key
 	Instruction_VERB_COMPARE_AND_SET             Instruction_Verb = 5 // session, key, value, version
 	Instruction_VERB_SYNC                        Instruction_Verb = 6 // session
-	Instruction_VERB_WATCH                       Instruction_Verb = 7 // session, key (the prefix); many outcomes
-	Instruction_VERB_CANCEL                      Instruction_Verb = 8 // target
+	Instruction_VERB_WATCH                       Instruction_Verb = 7 // session, key (the prefix); one outcome when open, one per change, one at the end
+	Instruction_VERB_CANCEL                      Instruction_Verb = 8 // target: cancels that instruction's context; never queued
 	Instruction_VERB_CLOSE_SESSION               Instruction_Verb = 9 // session
 	Instruction_VERB_CLOSE_STORE                 Instruction_Verb = 10
 	Instruction_VERB_SET_ALL                     Instruction_Verb = 11  // session, keys, values
 	Instruction_VERB_CREATE_EPHEMERAL_SEQUENTIAL Instruction_Verb = 12  // session, key (the prefix), value
-	Instruction_VERB_AWAIT_PRESENT               Instruction_Verb = 13  // session, key
+	Instruction_VERB_AWAIT_PRESENT               Instruction_Verb = 13  // session, key; a wait ends when its condition holds or it is cancelled
 	Instruction_VERB_AWAIT_ABSENT                Instruction_Verb = 14  // session, key
 	Instruction_VERB_ABANDON                     Instruction_Verb = 15  // session
-	Instruction_VERB_CLEAN                       Instruction_Verb = 300 // key (the prefix): removes all keys that begin with it
+	Instruction_VERB_CLEAN                       Instruction_Verb = 300 // key (a prefix that ends in a slash): removes all keys that begin with it
 )
 
 // Enum value maps for Instruction_Verb.
@@ -1041,7 +1041,8 @@ func (*RunEvent_Failure) isRunEvent_Event() {}
 
 func (*RunEvent_Offered) isRunEvent_Event() {}
 
-// Started marks the run start, the origin of all other times.
+// Started marks the run start, the origin of all other times. Those times are
+// nanoseconds on a monotonic clock.
 type Started struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WallUnixNs    int64                  `protobuf:"varint,1,opt,name=wall_unix_ns,json=wallUnixNs,proto3" json:"wall_unix_ns,omitempty"`
@@ -1094,12 +1095,14 @@ func (x *Started) GetStoreVersion() string {
 	return ""
 }
 
-// Incident is an event that affected a session.
+// Incident is an event such as a lost session; docs/format/archive.md lists the kinds.
+// Only the first 1,000 session incidents are sent, and a warning gives the total number.
+// One space-left incident may follow the last phase.
 type Incident struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	AtNs          int64                  `protobuf:"varint,1,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"`
 	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
-	Node          string                 `protobuf:"bytes,3,opt,name=node,proto3" json:"node,omitempty"`
+	Node          string                 `protobuf:"bytes,3,opt,name=node,proto3" json:"node,omitempty"` // the endpoint, if known
 	Detail        string                 `protobuf:"bytes,4,opt,name=detail,proto3" json:"detail,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1215,7 +1218,8 @@ func (x *PhaseStarted) GetAtNs() int64 {
 	return 0
 }
 
-// Offered is the offered load of the next open-loop phase.
+// Offered is the offered load of the next open-loop phase. With several load generators,
+// each sends the total rate.
 type Offered struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
@@ -1276,7 +1280,8 @@ func (x *Offered) GetBound() string {
 	return ""
 }
 
-// Chunk is consecutive samples of one thread in one phase.
+// Chunk is consecutive samples of one thread in one phase. While the load runs, samples
+// are sent within 0.5 s.
 type Chunk struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
@@ -1423,7 +1428,8 @@ func (x *PhaseEnded) GetUnstarted() int64 {
 }
 
 // Failure describes the failed operations of one kind in a phase. It follows the
-// last chunk of its phase and precedes PhaseEnded.
+// last chunk of its phase and precedes PhaseEnded. A phase in which every operation
+// failed has no result.
 type Failure struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
@@ -1431,7 +1437,7 @@ type Failure struct {
 	Status        int32                  `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"` // as in docs/format/chunk.md
 	Count         int64                  `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`
 	AtNs          int64                  `protobuf:"varint,5,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // when the first one ended
-	Error         string                 `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`            // the first failure's error message, on one line
+	Error         string                 `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`            // the first failure's error message: one line of up to 512 bytes, with spaces for unprintable characters
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1594,6 +1600,7 @@ func (x *Verdict) GetHistory() string {
 	return ""
 }
 
+// Progress is a heartbeat, sent about four times per second if nothing else is queued.
 type Progress struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
@@ -2040,13 +2047,16 @@ func (*StopReply) Descriptor() ([]byte, []int) {
 	return file_driver_proto_rawDescGZIP(), []int{28}
 }
 
-// Instruction is one request in a Converse call. The first opens the store.
+// Instruction is one request in a Converse call. The first must open the store, or
+// the call ends with InvalidArgument; the store is opened only once. Each instruction
+// except a watch gets exactly one outcome. Unsupported operations fail with the status
+// "other".
 type Instruction struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // unique, chosen by the caller
 	Verb          Instruction_Verb       `protobuf:"varint,2,opt,name=verb,proto3,enum=benchctl.driver.v1.Instruction_Verb" json:"verb,omitempty"`
-	Session       int32                  `protobuf:"varint,3,opt,name=session,proto3" json:"session,omitempty"`
-	Op            int32                  `protobuf:"varint,4,opt,name=op,proto3" json:"op,omitempty"` // as in docs/format/chunk.md
+	Session       int32                  `protobuf:"varint,3,opt,name=session,proto3" json:"session,omitempty"` // chosen by the caller
+	Op            int32                  `protobuf:"varint,4,opt,name=op,proto3" json:"op,omitempty"`           // as in docs/format/chunk.md
 	Key           []byte                 `protobuf:"bytes,5,opt,name=key,proto3" json:"key,omitempty"`
 	Value         []byte                 `protobuf:"bytes,6,opt,name=value,proto3" json:"value,omitempty"`
 	Version       int64                  `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"`
@@ -2185,13 +2195,13 @@ func (x *Instruction) GetValues() [][]byte {
 type Outcome struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"` // as in docs/format/chunk.md
-	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`    // error message, if the status is not ok
-	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`
-	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`
-	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`
-	Change        *Change                `protobuf:"bytes,7,opt,name=change,proto3" json:"change,omitempty"` // of a watch
-	Last          bool                   `protobuf:"varint,8,opt,name=last,proto3" json:"last,omitempty"`    // no other outcome of this instruction follows
+	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"`   // as in docs/format/chunk.md
+	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`      // error message, if the status is not ok
+	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`      // of get and GET_VERSION
+	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`        // of list, or the new key of a sequential create
+	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"` // of GET_VERSION, or the new version after COMPARE_AND_SET
+	Change        *Change                `protobuf:"bytes,7,opt,name=change,proto3" json:"change,omitempty"`    // of a watch
+	Last          bool                   `protobuf:"varint,8,opt,name=last,proto3" json:"last,omitempty"`       // no other outcome of this instruction follows
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2285,10 +2295,10 @@ func (x *Outcome) GetLast() bool {
 // Change is one change that a watch saw.
 type Change struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Type          string                 `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
+	Type          string                 `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"` // created, changed or deleted
 	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	Missed        int64                  `protobuf:"varint,3,opt,name=missed,proto3" json:"missed,omitempty"`
-	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"` // of the key after the change
+	Missed        int64                  `protobuf:"varint,3,opt,name=missed,proto3" json:"missed,omitempty"` // changes known to be missed just before this one
+	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`    // of the key after the change
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2442,7 +2452,7 @@ func (x *ClockReply) GetAnsweredNs() int64 {
 type ReadyRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`      // the number of phases means the end of the run
-	Memories      []*Memory              `protobuf:"bytes,2,rep,name=memories,proto3" json:"memories,omitempty"` // from the other load generators, for the one with thread 0, which verifies the store
+	Memories      []*Memory              `protobuf:"bytes,2,rep,name=memories,proto3" json:"memories,omitempty"` // from the other load generators, for the one with thread 0, which alone verifies the store and sends every Verdict
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2591,8 +2601,8 @@ func (x *Memory) GetUnsureNs() int64 {
 type BeginRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
-	ZeroNs        int64                  `protobuf:"varint,2,opt,name=zero_ns,json=zeroNs,proto3" json:"zero_ns,omitempty"` // the run start, on the plugin's monotonic clock
-	AtNs          int64                  `protobuf:"varint,3,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"`       // when the phase begins, relative to the run start
+	ZeroNs        int64                  `protobuf:"varint,2,opt,name=zero_ns,json=zeroNs,proto3" json:"zero_ns,omitempty"` // the run start, on the plugin's monotonic clock; sent for each phase because clocks drift
+	AtNs          int64                  `protobuf:"varint,3,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"`       // when the phase begins, relative to the run start; PhaseStarted repeats it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2650,7 +2660,7 @@ func (x *BeginRequest) GetAtNs() int64 {
 
 type BeginReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	BeganNs       int64                  `protobuf:"varint,1,opt,name=began_ns,json=beganNs,proto3" json:"began_ns,omitempty"` // when the phase began, relative to the run start
+	BeganNs       int64                  `protobuf:"varint,1,opt,name=began_ns,json=beganNs,proto3" json:"began_ns,omitempty"` // when the phase began, relative to the run start; after at_ns if Begin arrived late
 	EndedNs       int64                  `protobuf:"varint,2,opt,name=ended_ns,json=endedNs,proto3" json:"ended_ns,omitempty"` // when the last thread finished the phase
 	Exhausted     bool                   `protobuf:"varint,3,opt,name=exhausted,proto3" json:"exhausted,omitempty"`            // a thread had no key left, which ends the phase for all
 	unknownFields protoimpl.UnknownFields
@@ -2894,7 +2904,7 @@ func (x *AcknowledgedReply) GetMemory() []byte {
 
 type TurnRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	SliceNs       int64                  `protobuf:"varint,1,opt,name=slice_ns,json=sliceNs,proto3" json:"slice_ns,omitempty"` // in a measured phase: how long threads start operations
+	SliceNs       int64                  `protobuf:"varint,1,opt,name=slice_ns,json=sliceNs,proto3" json:"slice_ns,omitempty"` // in a measured phase: how long threads start operations, instead of for_ns; the slice ends when those operations have ended
 	Last          bool                   `protobuf:"varint,2,opt,name=last,proto3" json:"last,omitempty"`                      // the phase ends after this slice, which may be empty
 	Probe         bool                   `protobuf:"varint,3,opt,name=probe,proto3" json:"probe,omitempty"`                    // do nothing: benchctl only checks that the call exists
 	unknownFields protoimpl.UnknownFields

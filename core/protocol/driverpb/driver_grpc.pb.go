@@ -52,6 +52,7 @@ type DriverClient interface {
 	// Provision returns how to start each node of a setup. It starts nothing.
 	Provision(ctx context.Context, in *ProvisionRequest, opts ...grpc.CallOption) (*ProvisionReply, error)
 	// Initiate forms a cluster from the provisioned nodes, once all are ready.
+	// A plugin that needs no such step returns Unimplemented.
 	Initiate(ctx context.Context, in *InitiateRequest, opts ...grpc.CallOption) (*InitiateReply, error)
 	// ControlNode starts, stops or kills a node that lives inside the plugin.
 	ControlNode(ctx context.Context, in *ControlNodeRequest, opts ...grpc.CallOption) (*ControlNodeReply, error)
@@ -67,12 +68,17 @@ type DriverClient interface {
 	Stop(ctx context.Context, in *StopRequest, opts ...grpc.CallOption) (*StopReply, error)
 	// Converse opens a store and sessions and executes single operations, in order
 	// within each session. The conformance suite uses it. Ending the call closes
-	// everything that it opened.
+	// everything that it opened, within one operation timeout.
+	//
+	// Sessions run concurrently. After each operation, the plugin overwrites the key and
+	// value buffers, to expose drivers that retain them. If the store cannot be opened, the
+	// outcome reports the error and the call ends with OK.
 	Converse(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[Instruction, Outcome], error)
 	// The following calls coordinate a run with several load generators.
 	// Clock reads the plugin's monotonic clock, even if no run is in progress.
 	Clock(ctx context.Context, in *ClockRequest, opts ...grpc.CallOption) (*ClockReply, error)
-	// Ready returns once the load generator can begin a phase.
+	// Ready returns once the load generator can begin a phase: its sessions are open
+	// and the previous phase is over.
 	Ready(ctx context.Context, in *ReadyRequest, opts ...grpc.CallOption) (*ReadyReply, error)
 	// Begin sets a phase's start time, and returns when this load generator has finished the phase.
 	Begin(ctx context.Context, in *BeginRequest, opts ...grpc.CallOption) (*BeginReply, error)
@@ -263,6 +269,7 @@ type DriverServer interface {
 	// Provision returns how to start each node of a setup. It starts nothing.
 	Provision(context.Context, *ProvisionRequest) (*ProvisionReply, error)
 	// Initiate forms a cluster from the provisioned nodes, once all are ready.
+	// A plugin that needs no such step returns Unimplemented.
 	Initiate(context.Context, *InitiateRequest) (*InitiateReply, error)
 	// ControlNode starts, stops or kills a node that lives inside the plugin.
 	ControlNode(context.Context, *ControlNodeRequest) (*ControlNodeReply, error)
@@ -278,12 +285,17 @@ type DriverServer interface {
 	Stop(context.Context, *StopRequest) (*StopReply, error)
 	// Converse opens a store and sessions and executes single operations, in order
 	// within each session. The conformance suite uses it. Ending the call closes
-	// everything that it opened.
+	// everything that it opened, within one operation timeout.
+	//
+	// Sessions run concurrently. After each operation, the plugin overwrites the key and
+	// value buffers, to expose drivers that retain them. If the store cannot be opened, the
+	// outcome reports the error and the call ends with OK.
 	Converse(grpc.BidiStreamingServer[Instruction, Outcome]) error
 	// The following calls coordinate a run with several load generators.
 	// Clock reads the plugin's monotonic clock, even if no run is in progress.
 	Clock(context.Context, *ClockRequest) (*ClockReply, error)
-	// Ready returns once the load generator can begin a phase.
+	// Ready returns once the load generator can begin a phase: its sessions are open
+	// and the previous phase is over.
 	Ready(context.Context, *ReadyRequest) (*ReadyReply, error)
 	// Begin sets a phase's start time, and returns when this load generator has finished the phase.
 	Begin(context.Context, *BeginRequest) (*BeginReply, error)
