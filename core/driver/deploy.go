@@ -100,7 +100,7 @@ type Node struct {
 
 	// Data is the subdirectory of the node's directory that holds all of the node's state.
 	// Joins holds the arguments that are appended to Command when the node starts after
-	// losing that state: see [MemberReplacer].
+	// losing that state: see [MemberReplacer]. Files are then written again.
 	Data  string   `json:"data,omitempty"`
 	Joins []string `json:"joins,omitempty"`
 }
@@ -117,9 +117,9 @@ type Process struct {
 	Ready   Probe    `json:"ready,omitzero"` // passes once the next process may start
 }
 
-// Probe is a health check. It passes if the node gives the expected response within a few
-// seconds. A readiness probe is sent fifty times a second until it passes or a minute has
-// elapsed.
+// Probe is a health check. It passes if the node gives the expected response within five
+// seconds. A readiness probe is sent fifty times a second until it passes, the process
+// exits or the ready timeout (by default a minute) has elapsed.
 type Probe struct {
 	// Address gives the target and the protocol:
 	//

@@ -23,8 +23,10 @@
 //   - The store's native locks and elections: [Locker], [Elector].
 //   - Simulating a client crash: [Abandoner].
 //   - On a store: the server version ([Versioner]), session incidents
-//     ([Notifier]), and cleanup after a run ([Cleaner]).
-//   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter].
+//     ([Notifier]), cleanup after a run ([Cleaner]), and quotas ([SpaceReporter]).
+//   - Checking one endpoint of an existing cluster: [EndpointChecker].
+//   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter],
+//     [MemberReplacer].
 //   - Deploying the store: [Provisioner] and, for a few stores,
 //     [Initiator], [NodeController] and [Commander].
 //
@@ -169,7 +171,8 @@ type Setup struct {
 	Paired bool `json:"paired,omitempty"`
 	// Secret is a random alphanumeric string, generated for each deployed cluster, for the
 	// passwords and keys of its nodes. Provision, Initiate and Open receive the same
-	// value. The secret is never archived. Pass it through Node.Files or Node.Env.
+	// value. The secret is never archived, and is redacted from logs. Pass it through
+	// Node.Files or Node.Env.
 	// benchctl rejects a command line that contains the secret, because every user of the
 	// machine could read it there.
 	Secret string `json:"secret,omitempty"`
