@@ -112,7 +112,8 @@ func (a *Archive) explainBackup(path string, err error) error {
 	return err
 }
 
-// copyTo copies all pages to a new file. The file is unusable if copyTo fails.
+// copyTo copies all pages to a new file. The file is unusable if copyTo fails. SQLite's
+// backup API needs far less CPU than `vacuum into`, so it disturbs a run less.
 func (a *Archive) copyTo(ctx context.Context, path string, progress func(done, total int)) (err error) {
 	into, err := connect(path, "mode=rwc&_journal_mode=off&_synchronous=off", 1)
 	if err != nil {

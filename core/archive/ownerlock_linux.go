@@ -42,6 +42,8 @@ func (o owner) holdsLock(directory string) bool {
 	return err == nil && lock.Type != unix.F_UNLCK
 }
 
+// place returns the lock on the owner's byte of the archive's directory. The offset is a
+// hash of the owner, and all releases must compute it in the same way.
 func (o owner) place(kind int16) unix.Flock_t {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %d", o.Boot, o.PID, o.Started))
 	return unix.Flock_t{Type: kind, Start: int64(binary.BigEndian.Uint64(sum[:]) >> 2), Len: 1}
