@@ -87,7 +87,8 @@ func scoreWithout(state ScorecardState) ScorecardCell {
 
 // Scorecard computes the scorecard. It returns nil unless there are several workloads and
 // several stores or setups. The comparison should be read with [Sided], or else rows for
-// latency and resource usage are missing.
+// latency and resource usage are missing. Call it after [Comparison.Summarize], whose
+// rankings and margin it uses.
 func (c *Comparison) Scorecard() *Scorecard {
 	if len(c.Workloads) < 2 {
 		return nil
@@ -123,9 +124,10 @@ type scoring struct {
 // scoredLoad is a workload at the one setting that the scorecard shows.
 type scoredLoad struct {
 	*Workload
-	series   []*Series // by column; nil where the setting was not measured
-	size     string    // nodes and threads
-	settings []string  // the other settings worth naming
+	summarized *Summary
+	series     []*Series // by column; nil where the setting was not measured
+	size       string    // nodes and threads
+	settings   []string  // the other settings worth naming
 }
 
 func newScoring(c *Comparison) *scoring {
@@ -167,7 +169,7 @@ func (b *scoring) addColumns(runs []*Run, loads []*Workload) {
 		}
 		column := ScorecardColumn{Name: selection.Name(b.keys, values), Store: g.Values[0]}
 		if !slices.Contains(b.keys, "store-version") {
-			column.Version = g.Rows[0].StoreVersion
+			column.Version = strings.TrimPrefix(g.Rows[0].StoreVersion, column.Store+" ")
 		}
 		b.card.Columns, b.runs = append(b.card.Columns, column), append(b.runs, g.Rows)
 		for _, r := range g.Rows {
@@ -216,7 +218,7 @@ func (b *scoring) choose(l *Workload) *scoredLoad {
 		middle := values[len(values)/2].Values[k]
 		settings = slices.DeleteFunc(settings, func(g selection.Group[*Run]) bool { return g.Values[k] != middle })
 	}
-	chosen := &scoredLoad{Workload: l, series: make([]*Series, len(b.runs))}
+	chosen := &scoredLoad{Workload: l, summarized: l.Summarize(), series: make([]*Series, len(b.runs))}
 	for _, s := range l.Series {
 		if len(s.Rows) > 0 && slices.Contains(settings[0].Rows, s.Rows[0].Run) {
 			chosen.series[b.column[s.Rows[0].Run]] = s

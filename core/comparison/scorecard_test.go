@@ -2,6 +2,7 @@ package comparison_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -112,6 +113,30 @@ func TestScorecardCells(t *testing.T) {
 				t.Errorf("the cells %q have the caveats %v", got, card.Caveats)
 			}
 		})
+	}
+}
+
+func TestScorecardAgreesWithTheRanking(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 30 {
+		var runs scoredRuns
+		for _, store := range []string{"a", "b", "c", "d"} {
+			runs.add("first", store, 50)
+			for _, threads := range []int{1, 10} { // the second case makes the ranking's tests stricter
+				runs.add("w", store, 100+30*random.Float64(), func(r *comparisontest.Record) {
+					r.Threads, r.Throughput = threads, r.Throughput+15*random.Float64()
+				})
+			}
+		}
+		c := comparisontest.Compare(t, runs)
+		card := c.Scorecard()
+		_, row := scoredRow(t, card, "Throughput, set")
+		for _, e := range row.Workload.Summarize().Ranking[1].Entries {
+			cell := row.Cells[slices.IndexFunc(card.Columns, func(c comparison.ScorecardColumn) bool { return c.Name == e.Side })]
+			if first := e.Rank == 1; cell.Best != first || cell.Tied != (first && e.Tied) || cell.Estimate != e.Estimate {
+				t.Fatalf("the cell is %+v, but the ranking has %+v", cell, e)
+			}
+		}
 	}
 }
 

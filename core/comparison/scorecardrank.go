@@ -4,75 +4,97 @@ import "slices"
 
 // rank marks the best cells within each group of comparable columns. rows holds the rows of
 // each column.
-func (r *ScorecardRow) rank(m Metric, rows [][]*Row) {
-	var groups [][]int
-	under := make([]conditions, len(rows))
+func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
+	var columns []int // those with a number
 	for i, cell := range r.Cells {
-		if cell.State != ScorecardMeasured {
-			continue
-		}
-		for _, row := range rows[i] {
-			under[i].add(row.Run)
-		}
-		if g := slices.IndexFunc(groups, func(g []int) bool { return incomparable(under[g[0]].differ(under[i])) == "" }); g >= 0 {
-			groups[g] = append(groups[g], i)
-		} else {
-			groups = append(groups, []int{i})
+		if cell.State == ScorecardMeasured {
+			columns = append(columns, i)
 		}
 	}
-	slices.SortStableFunc(groups, func(a, b []int) int { return len(b) - len(a) })
-	for g, group := range groups {
-		other := groups[0]
-		if g == 0 && len(group) == 1 && len(groups) > 1 { // no two cells are comparable
-			other = groups[1]
+	if len(columns) < 2 {
+		return
+	}
+	entries, of := l.summaryRanking(m, part, rows, columns)
+	if entries == nil {
+		entries, of = l.ownRanking(m, rows, columns)
+	}
+	under := func(e Entry) (c conditions) {
+		for _, row := range rows[of[e.side]] {
+			c.add(row.Run)
 		}
-		for _, i := range group {
-			if other[0] != group[0] {
-				r.Cells[i].Incomparable = incomparable(under[other[0]].differ(under[i]))
-			}
+		return c
+	}
+	for _, e := range entries {
+		cell := &r.Cells[of[e.side]]
+		switch {
+		case e.Group > 0:
+			cell.Incomparable = incomparable(under(entries[0]).differ(under(e)))
+		case e.Rank == 0 && len(entries) > 1: // no two columns are comparable
+			cell.Incomparable = incomparable(under(entries[1]).differ(under(e)))
 		}
-		if len(group) > 1 && !slices.ContainsFunc(group, func(i int) bool { return r.Cells[i].Invalid }) {
-			r.markBest(m, group, rows)
+		invalid := func(o Entry) bool { return o.Group == e.Group && r.Cells[of[o.side]].Invalid }
+		if e.Rank != 1 || slices.ContainsFunc(entries, invalid) {
+			continue
 		}
+		first := slices.DeleteFunc(slices.Clone(entries), func(o Entry) bool { return o.Group != e.Group || o.Rank != 1 })
+		cell.Best, cell.Tied = true, e.Tied
+		cell.Inconclusive = slices.ContainsFunc(first[1:], func(o Entry) bool { return o.Ratio.Outcome != Equivalent && o.Ratio.Outcome != NotTested })
 	}
 }
 
-// markBest tests every pair of columns, and marks those that are worse than no other.
-func (r *ScorecardRow) markBest(m Metric, group []int, rows [][]*Row) {
-	var sides []*Side
-	for _, i := range group {
-		sides = append(sides, &Side{runs: runsOf(rows[i])})
+// summaryRanking returns the ranking from the workload's summary if that ranks exactly these
+// columns, so that the scorecard cannot contradict it. It also maps the sides to columns.
+func (l *scoredLoad) summaryRanking(m Metric, part Part, rows [][]*Row, columns []int) ([]Entry, map[int]int) {
+	s, run := l.summarized, rows[columns[0]][0].Run
+	if s.Metric.Name != m.Name {
+		return nil, nil
 	}
-	blocks, of, table := blocksOf(sides), &Differences{}, &Table{Metric: m}
-	var tests []Compared
-	var pairs [][2]int
-	for n, a := range group {
-		for _, b := range group[n+1:] {
-			var both []sided
-			for side, i := range []int{a, b} {
-				for _, row := range rows[i] {
-					both = append(both, sided{row, side})
-				}
-			}
-			cells := &Cells{}
-			if cells.fill(m, both, 2, blocks) && cells.Cells[1].Difference != nil {
-				tests, pairs = append(tests, Compared{&cells.Cells[1], of, table, cells, 1}), append(pairs, [2]int{a, b})
-			}
+	values := make([]string, len(s.Keys))
+	for i, key := range s.Keys {
+		values[i] = run.Value(key)
+	}
+	at := slices.IndexFunc(s.Ranking, func(r Ranking) bool {
+		return r.Phase == part.Phase && r.Op == part.Op && slices.Equal(r.Values, values)
+	})
+	if at < 0 {
+		return nil, nil
+	}
+	entries := slices.DeleteFunc(slices.Clone(s.Ranking[at].Entries), func(e Entry) bool { return e.Estimate.N == 0 })
+	of := map[int]int{}
+	for _, e := range entries {
+		i := slices.IndexFunc(columns, func(c int) bool { return slices.Contains(s.Differences.Sides[e.side].runs, rows[c][0].Run) })
+		if i < 0 {
+			return nil, nil
+		}
+		of[e.side] = columns[i]
+	}
+	if len(of) != len(columns) {
+		return nil, nil
+	}
+	return entries, of
+}
+
+// ownRanking ranks columns in the same way as a summary, for a result that the summary does
+// not rank. It also maps the sides to columns.
+func (l *scoredLoad) ownRanking(m Metric, rows [][]*Row, columns []int) ([]Entry, map[int]int) {
+	d, of := &Differences{Workload: l.Workload}, map[int]int{}
+	var all []sided
+	for side, column := range columns {
+		d.Sides, of[side] = append(d.Sides, &Side{runs: runsOf(rows[column])}), column
+		for _, row := range rows[column] {
+			all = append(all, sided{row, side})
 		}
 	}
-	Criteria{}.judge(tests)
-	worse := map[int]bool{}
-	for i, t := range tests {
-		worse[pairs[i][0]] = worse[pairs[i][0]] || t.Verdict == Better
-		worse[pairs[i][1]] = worse[pairs[i][1]] || t.Verdict == Worse
+	row := &Cells{}
+	row.fill(m, all, len(columns), blocksOf(d.Sides))
+	for side := 1; side < len(columns); side++ {
+		row.Cells[side].Primary = true
 	}
-	best := slices.DeleteFunc(slices.Clone(group), func(i int) bool { return worse[i] })
-	open := false
-	for i, t := range tests {
-		open = open || !worse[pairs[i][0]] && !worse[pairs[i][1]] && t.Outcome == Inconclusive
+	d.Tables = []Table{{Metric: m, Rows: []*Cells{row}}}
+	Criteria{Margin: l.summarized.Margin}.Judge([]*Differences{d})
+	rankings := d.rankings(&d.Tables[0])
+	if len(rankings) == 0 {
+		return nil, nil
 	}
-	for _, i := range best {
-		r.Cells[i].Inconclusive = open
-		r.Cells[i].Best, r.Cells[i].Tied = true, len(best) > 1
-	}
+	return slices.DeleteFunc(rankings[0].Entries, func(e Entry) bool { return e.Estimate.N == 0 }), of
 }

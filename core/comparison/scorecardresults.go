@@ -214,7 +214,7 @@ func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Pa
 		row.Cells[i] = cell
 	}
 	if slices.ContainsFunc(row.Cells, func(c ScorecardCell) bool { return c.State != ScorecardNotMeasured }) {
-		row.rank(m, rows)
+		row.rank(l, m, part, rows)
 		b.card.Rows = append(b.card.Rows, row)
 	}
 }
@@ -235,6 +235,8 @@ func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 		return scoreWithout(ScorecardNotMeasured)
 	case cell.Estimate.Value == 0 && m.Name == string(workload.FigureRate):
 		cell.State, cell.Text, cell.Estimate = ScorecardFailed, "no rate found", stats.Estimate{}
+	case cell.Estimate.Value == 0 && m.Unit == Nanoseconds: // a watch event can arrive before the write's acknowledgement
+		cell.Text = "0 ms"
 	default:
 		cell.Text = metric.Unit(m.Unit).Format(cell.Estimate.Value)
 		if m.Unit == PerSecond {

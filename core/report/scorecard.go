@@ -59,7 +59,7 @@ func scoreSymbols(c comparison.ScorecardCell) (symbols string) {
 func (s Scorecard) lead() string {
 	lead := "Medians of the runs"
 	if s.Conditions != "" {
-		lead += ", with " + s.Conditions
+		lead += ", with " + strings.Replace(s.Conditions, ", ", " and ", 1)
 	}
 	if s.Swept {
 		lead += ". Of swept settings, each row shows the middle one that the most columns share"
