@@ -31,8 +31,8 @@ func (a *app) backupCommand() *cobra.Command {
 progress. FILE appears only once the whole copy is on disk. A run in progress is
 marked as interrupted in the copy and keeps the samples recorded so far.
 
-Corrupt runs are copied unchanged. The backup reports the corruption that it
-finds by listing the runs; ` + "`benchctl archive verify`" + ` finds all of it.`,
+Corrupt runs are copied unchanged. The backup reports only the corruption that
+shows when runs are listed; ` + "`benchctl archive verify`" + ` finds all of it.`,
 		Example: `  benchctl archive backup backup.db
   benchctl archive backup --replace backup.db`,
 		Args: cobra.ExactArgs(1),
@@ -43,7 +43,7 @@ finds by listing the runs; ` + "`benchctl archive verify`" + ` finds all of it.`
 			}
 			defer from.Close()
 			from.OnDamage(func(p archive.Problem) {
-				report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt, in the backup too (%s); run `benchctl archive verify` for details", p.RunID, a.archivePath, p.Text)})
+				report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt, and so is its copy in the backup (%s); run `benchctl archive verify` for details", p.RunID, a.archivePath, p.Text)})
 			})
 			if err := readable(cmd.Context(), from); err != nil {
 				return fmt.Errorf("nothing was copied: %w", err)

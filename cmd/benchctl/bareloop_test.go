@@ -125,7 +125,7 @@ func (l *bareLoop) phase(lasts time.Duration, call func(thread, i int) (bool, er
 	var calls atomic.Int64
 	var over atomic.Bool
 	var group sync.WaitGroup
-	began, spent := time.Now(), processorTime()
+	began, spent := time.Now(), cpuTime()
 	for thread := range l.conns {
 		group.Go(func() {
 			for i := 0; !over.Load() && time.Since(began) < lasts; i++ {
@@ -141,11 +141,11 @@ func (l *bareLoop) phase(lasts time.Duration, call func(thread, i int) (bool, er
 	}
 	group.Wait()
 	n := float64(calls.Load())
-	return rate{Ops: n / time.Since(began).Seconds(), CPU: (processorTime() - spent).Seconds() / n}
+	return rate{Ops: n / time.Since(began).Seconds(), CPU: (cpuTime() - spent).Seconds() / n}
 }
 
-// processorTime returns this process's CPU time.
-func processorTime() time.Duration {
+// cpuTime returns this process's CPU time.
+func cpuTime() time.Duration {
 	var usage unix.Rusage
 	must(unix.Getrusage(unix.RUSAGE_SELF, &usage))
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())

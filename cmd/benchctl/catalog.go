@@ -36,7 +36,7 @@ func (a *app) workloadCommand() *cobra.Command {
 			return a.listWorkloads(cmd.Context(), stores, &setup, format)
 		},
 	}
-	list.Flags().StringSliceVar(&stores, "store", nil, "show the features of each workload that the stores with these `NAMES` do not support, in the setup given by the other flags")
+	list.Flags().StringSliceVar(&stores, "store", nil, "show whether the stores with these `NAMES` can run each workload, and which features are missing; the other flags choose the setup")
 	list.Flags().StringVar(&format, "format", format, "output `FORMAT`: table, markdown or json")
 	setup.register(list.Flags())
 	jsonFlag(list, &listJSON)
@@ -122,7 +122,7 @@ func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFl
 			return err
 		}
 		if plugin.Guarantees == nil {
-			report.Notes(a.stderr, "!", []string{"showing the plugin's capabilities without the limits of a particular setup: " + plugin.Impossible})
+			report.Notes(a.stderr, "!", []string{"the requested setup is invalid, so the plugin's general capabilities are shown: " + plugin.Impossible})
 			plugin.Guarantees = &driver.Guarantees{}
 		}
 		plugins = append(plugins, plugin)
@@ -143,7 +143,7 @@ func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFl
 		}
 		for _, plugin := range plugins {
 			missing := lacking(load, plugin)
-			row = append(row, lacks(missing))
+			row = append(row, supportCell(missing))
 			document.Lacks[plugin.Name] = missing
 		}
 		t.Rows = append(t.Rows, row)
@@ -197,11 +197,11 @@ func lacking(l *load.Load, plugin described) []string {
 	return append(missing, experiment.LackingFaults(l, plugin.Description)...)
 }
 
-func lacks(missing []string) string {
+func supportCell(missing []string) string {
 	if len(missing) == 0 {
 		return "runs"
 	}
-	return "lacks " + strings.Join(missing, ", ")
+	return "no " + strings.Join(missing, ", ")
 }
 
 func (a *app) showWorkload(ref string, asJSON bool) error {

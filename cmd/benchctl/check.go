@@ -44,8 +44,8 @@ protocol: the results and errors of each operation, ephemeral and sequential
 keys, transactions, watches and waits, sessions whose client has died,
 cancellation, and whether reads are as consistent as the plugin declares.
 
-If a case fails, the command prints the operations that prove the failure, also
-draws them in an HTML page, and exits with code 1.`,
+If a case fails, the command prints the operations that prove the failure, draws
+them in an HTML page, and exits with code 1.`,
 		Example: `  benchctl plugin check etcd
   benchctl plugin check etcd --case consistency,watch
   benchctl plugin check etcd --nodes 3 --reads sequential --option etcd.binary=/usr/bin/etcd

@@ -72,7 +72,7 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 	foreseen, known := a.foresee(ctx, plan, repeats)
 	if phases := tooClose(runs); len(phases) > 0 {
 		report.Notes(a.stderr, "!", []string{fmt.Sprintf(
-			"recovery time cannot be measured for some faults in %s: it needs %s before the fault, and the outage plus %s before the next fault or the end of the phase",
+			"recovery time cannot be measured for some faults in %s: each fault needs %s of load before it, and %s between the end of its outage and the next fault or the end of the phase",
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	if asJSON {

@@ -106,9 +106,9 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 	case err != nil:
 		return asUsage(err)
 	case outcome.Violated > 0 && !errors.Is(outcome.Failure, experiment.ErrViolated):
-		return fmt.Errorf("%d of %d runs failed, in %d of which %w; the first: %w", outcome.Failed, len(e.plan.Runs)-outcome.Spared, outcome.Violated, experiment.ErrViolated, outcome.Failure)
+		return fmt.Errorf("%d of %d runs failed (in %d of them, %w); first failure: %w", outcome.Failed, len(e.plan.Runs)-outcome.Spared, outcome.Violated, experiment.ErrViolated, outcome.Failure)
 	case outcome.Failed > 0:
-		return fmt.Errorf("%d of %d runs failed; the first: %w", outcome.Failed, len(e.plan.Runs)-outcome.Spared, outcome.Failure)
+		return fmt.Errorf("%d of %d runs failed; first failure: %w", outcome.Failed, len(e.plan.Runs)-outcome.Spared, outcome.Failure)
 	}
 	return nil
 }

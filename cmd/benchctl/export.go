@@ -75,7 +75,7 @@ docs/format/export.md lists the columns and units.`,
 			return nil
 		},
 	}
-	metricFlag(cmd, &metrics, "in benchfmt, also write")
+	metricFlag(cmd, &metrics, "with --format benchfmt, also write")
 	cmd.Flags().StringVar(&as, "format", "", "output `FORMAT`: "+strings.Join(exportFormats(), ", ")+" (default: from the extension of FILE)")
 	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries), "the `DATA` to export: summaries, seconds or samples")
 	cmd.Flags().BoolVar(&warmups, "warmup", false, "include warm-up phases in csv and jsonl summaries")

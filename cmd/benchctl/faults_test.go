@@ -206,7 +206,7 @@ func TestAllNodesAreKilledMidRun(t *testing.T) {
 			if code := s.wait(); code != exitFailed {
 				t.Errorf("exit code %d, want %d", code, exitFailed)
 			}
-			want := "benchctl: 1 of 1 runs failed; the first: all nodes exited during the run: `benchctl show 1` prints their logs\n"
+			want := "benchctl: 1 of 1 runs failed; first failure: all nodes exited during the run: `benchctl show 1` prints their logs\n"
 			if !strings.HasSuffix(s.stderr.String(), want) {
 				t.Errorf("standard error:\n%s\nwant\n%s", s.stderr.String(), want)
 			}

@@ -28,7 +28,7 @@ var remedies = [hint.Count]string{
 	hint.OtherArchive:         "choose another path with --archive",
 	hint.WritableArchive:      "make it writable, or choose another path with --archive",
 	hint.LocalArchive:         "choose a path on a local disk with --archive",
-	hint.RepairArchive:        "`benchctl archive verify --repair` sets the corrupt runs aside",
+	hint.RepairArchive:        "`benchctl archive verify --repair` removes the corrupt runs and keeps a copy of the original",
 	hint.ReplaceFile:          "choose another file, or pass --replace",
 	hint.RaiseWorkloadVersion: "choose another archive with --archive, or raise the workload's version to ",
 	hint.ListUnprunedRuns:     "list them with `benchctl sql \"select id from runs where pruned_at is null\"`",

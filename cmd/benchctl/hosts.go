@@ -26,10 +26,10 @@ func (a *app) hostsCommand() *cobra.Command {
 	var asJSON bool
 	clean := &cobra.Command{
 		Use:   "clean HOST…",
-		Short: "Remove and list the programs that were copied to remote hosts",
-		Long: `Remove the programs that benchctl copied to remote hosts to run nodes, and list
-them. They are copied again when needed. Running nodes keep running, but cannot
-be restarted.`,
+		Short: "Remove the programs that benchctl copied to remote hosts",
+		Long: `Remove the programs that benchctl copied to remote hosts to run nodes, and print
+their names. The programs are copied again when needed. Running nodes keep
+running, but cannot be restarted.`,
 		Example: `  benchctl hosts clean ssh:n1 ssh:n2`,
 		Args:    cobra.MinimumNArgs(1),
 		RunE:    func(cmd *cobra.Command, args []string) error { return a.cleanHosts(cmd.Context(), args, asJSON) },
@@ -56,10 +56,10 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 			return err
 		}
 		if h.pods > 0 {
-			return usagef("pods such as %s leave nothing to clean up: name SSH hosts", name)
+			return usagef("%s needs no cleanup, because benchctl leaves no files on Kubernetes pods: name SSH hosts instead", name)
 		}
 		if h.network {
-			return usagef("an emulated network leaves nothing to clean up: name SSH hosts")
+			return usagef("an emulated network needs no cleanup: name SSH hosts instead")
 		}
 		targets = append(targets, h.ssh)
 	}

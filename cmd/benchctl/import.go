@@ -29,12 +29,12 @@ func (a *app) importCommand() *cobra.Command {
 		Short: "Import results from other tools or from publications",
 		Long: `Import results that benchctl did not measure. They become runs that are marked as
 imported wherever they appear. Anything that the file omits, such as the machine
-or the store's guarantees, is unknown and never counts as equal to another value.
+or the store's guarantees, is unknown. Comparisons never assume that it matches.
 
 FILE is either Go benchmark output, preceded by a line that names the store, or
 CSV with some or all of the columns of ` + "`benchctl export --format csv`" + ` (see
 docs/format/export.md). --published SOURCE marks the results as published and
-records where. Without FILE, --published names a set of published results that is
+records their source. Without FILE, --published names a set of published results
 bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
 
 Results that are already in the archive are skipped.`,

@@ -29,7 +29,7 @@ directory, for packaging.`,
 			root.DisableAutoGenTag = true
 			if output != "" {
 				if len(args) > 0 {
-					return usagef("-o writes the pages of all commands: remove %s", strings.Join(args, " "))
+					return usagef("-o writes the pages of all commands, so it takes no command name: remove %s", strings.Join(args, " "))
 				}
 				return a.writeManual(root, output)
 			}

@@ -58,7 +58,7 @@ func replace(path string, content []byte) error {
 }
 
 // errBeside is the error for an existing file in a directory that is not writable.
-var errBeside = errors.New("cannot create a temporary file in its directory to replace it atomically: choose a file in another directory")
+var errBeside = errors.New("cannot replace the file atomically, because no temporary file can be created in its directory: choose a file in another directory")
 
 // renamed writes a temporary file and renames it to target.
 func renamed(target string, write func(io.Writer) error) error {

@@ -86,7 +86,7 @@ func pairs(b *testing.B, ops []string, ours, theirs func() map[string]rate) {
 	}
 	for _, op := range ops {
 		report(op, "a second", func(of map[string]rate) float64 { return of[op].Ops })
-		report(op+"-cpu", "µs of the load generator's processor each", func(of map[string]rate) float64 { return of[op].CPU * 1e6 })
+		report(op+"-cpu", "µs of load generator CPU time per operation", func(of map[string]rate) float64 { return of[op].CPU * 1e6 })
 	}
 	b.ReportMetric(0, "ns/op") // the time per pair is meaningless
 }

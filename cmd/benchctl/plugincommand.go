@@ -105,7 +105,7 @@ func (a *app) printDescription(d described, path string) error {
 		}
 		value := o.Default
 		for _, from := range slices.Sorted(maps.Keys(o.Defaults)) {
-			value += fmt.Sprintf("; with %d or more nodes %s", from, o.Defaults[from])
+			value += fmt.Sprintf("; with %d or more nodes: %s", from, o.Defaults[from])
 		}
 		t.Rows = append(t.Rows, []string{d.Name + "." + o.Name, kind, value, o.Help})
 	}

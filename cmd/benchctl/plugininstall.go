@@ -74,9 +74,9 @@ func (a *app) install(ctx context.Context, what, sum string) (pluginDocument, er
 	staged := a.listed(ctx, launch.Found{Name: name, Path: binary}, nil)
 	switch {
 	case !staged.Usable:
-		return none, fmt.Errorf("%s is not installed, as it is %s", what, strings.ReplaceAll(staged.Summary, binary, what))
+		return none, fmt.Errorf("%s was not installed, because it is %s", what, strings.ReplaceAll(staged.Summary, binary, what))
 	case sum != "" && staged.SHA256 != sum:
-		return none, fmt.Errorf("%s is not installed: its sha256 is %s", what, staged.SHA256)
+		return none, fmt.Errorf("%s was not installed: its checksum is %s, which does not match --sha256", what, staged.SHA256)
 	}
 	staged.Path = filepath.Join(directory, filepath.Base(binary))
 	return staged, os.Rename(binary, staged.Path)

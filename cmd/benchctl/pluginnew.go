@@ -29,7 +29,7 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 		RunE: func(_ *cobra.Command, args []string) error {
 			p.Name = args[0]
 			if p.Module == "" {
-				return usagef("name the path of the plugin's module with --module, such as example.com/%s", p.Name)
+				return usagef("give the plugin's Go module path with --module, such as example.com/%s", p.Name)
 			}
 			if err := p.Check(); err != nil {
 				return &usageError{err}

@@ -32,7 +32,7 @@ func TestNewPluginWorkflow(t *testing.T) {
 	for line, want := range map[string]string{
 		"benchctl plugin new my-kv --module example.com/kv":              "a plugin for my-kv already exists at " + filepath.Join(data, "benchctl/plugins/benchctl-plugin-my-kv") + ": choose another name",
 		"benchctl plugin new KV --module example.com/kv":                 `invalid store name "KV": use lower-case letters, digits and hyphens, starting with a letter`,
-		"benchctl plugin new kv":                                         "name the path of the plugin's module with --module, such as example.com/kv",
+		"benchctl plugin new kv":                                         "give the plugin's Go module path with --module, such as example.com/kv",
 		"benchctl plugin new kv --module example.com/kv --output .":      "the directory . is not empty: choose another, or empty it first",
 		"benchctl plugin new kv --module example.com/kv --source /":      "/ is not benchctl's source directory: name the directory that contains its go.mod",
 		"benchctl plugin new kv --module example.com/kv --output go.mod": "write the plugin to go.mod: open go.mod: not a directory",

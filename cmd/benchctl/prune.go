@@ -21,7 +21,7 @@ func (a *app) pruneCommand() *cobra.Command {
 	var dryRun, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "prune [SELECT]",
-		Short: "Delete the samples of runs and keep everything else",
+		Short: "Delete the raw samples of runs to save space, and keep their results",
 		Long: `Delete the samples of the selected finished runs and return the disk space to the
 filesystem. Summaries, histograms and per-second results of each thread are kept.
 Commands that need the samples then report that they were dropped.

@@ -110,7 +110,7 @@ func (a *app) sayComplete(plan *experiment.Plan, earlier experiment.Earlier) {
 		fmt.Fprintf(a.stderr, "experiment %d needs no more runs: %d of at most %d are complete\n", earlier.Experiment, n, len(plan.Runs))
 		return
 	}
-	fmt.Fprintf(a.stderr, "experiment %d is complete: none of its %s is missing\n", earlier.Experiment, format.Count(len(plan.Runs), "run"))
+	fmt.Fprintf(a.stderr, "experiment %d is already complete (%s): there is nothing to resume\n", earlier.Experiment, format.Count(len(plan.Runs), "run"))
 }
 
 // resumePlan checks the experiment in the read-only archive, and only then opens the
@@ -220,7 +220,7 @@ func plannedWorkload(ref string, definitions []record.Workload, runs []record.Ru
 	case 1:
 		return archivedWorkload(named[0], ref)
 	}
-	return nil, fmt.Errorf("the archive has %d workloads named %s, merged from several archives, and no run identifies the one this experiment uses: resume the experiment in its original archive", len(named), ref)
+	return nil, fmt.Errorf("merging left %d different workloads named %s in this archive, and it is not known which of them the experiment uses: resume the experiment in its original archive", len(named), ref)
 }
 
 func archivedWorkload(w record.Workload, ref string) (*workload.Definition, error) {

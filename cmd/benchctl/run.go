@@ -65,7 +65,7 @@ func (a *app) runCommand() *cobra.Command {
 		Long: `Run a workload against one or more stores and archive every operation.
 
 Without arguments, this runs create-set-delete on raftembed with one node and with
-three. Flags that take comma-separated lists multiply: benchctl runs every
+three. Several flags take comma-separated lists. benchctl runs every
 combination of stores, nodes, threads and parameters --repeat times, in shuffled
 order.
 
@@ -166,7 +166,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "run each combination `N` times; a confidence interval needs at least 6")
 	flags.StringVar(&f.untilDecided, "until-decided", "", "repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
 	flags.BoolVar(&f.paired, "paired", false, "deploy the compared stores or setups together and measure them in short alternating slices, which cancels most of the machine's noise (see docs/paired.md)")
-	flags.Uint64Var(&f.seed, "seed", 0, "seed the order of runs and the operations with `N` (default: the workload's seed)")
+	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; several values are swept (repeatable)")
 	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS`, one per node, instead of deploying one")
 	registerKeyPrefix(flags, &f.keyPrefix)
@@ -185,8 +185,8 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.Lookup("data-dir").DefValue = ""
 	flags.BoolVar(&f.keepData, "keep-data", false, "do not delete the nodes' data and logs after a run")
 	flags.BoolVar(&f.reuse, "reuse-clusters", false, "deploy each store once for all runs with the same setup instead of once per run; idle clusters still use some resources")
-	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT`, given its number or \"last\"")
-	flags.BoolVar(&f.trustPlan, "trust-plan", false, "resume a plan that names files, programs or endpoints even though it was started on another machine or before the last reboot")
+	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT` (a number or \"last\")")
+	flags.BoolVar(&f.trustPlan, "trust-plan", false, "with --resume, trust the files, programs and endpoints in a plan that was started on another machine or before the last reboot")
 	flags.BoolVar(&f.allowChanged, "allow-changed-plugin", false, "resume even though a plugin's binary has changed; the new runs get a warning")
 	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing")

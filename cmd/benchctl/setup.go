@@ -138,11 +138,11 @@ func (d described) promises() [][2]string {
 	g := d.Guarantees
 	facts := [][2]string{{"guarantees", g.String()}}
 	if len(g.Lacks) > 0 {
-		var lacks []string
+		var missing []string
 		for _, c := range g.Lacks {
-			lacks = append(lacks, string(c))
+			missing = append(missing, string(c))
 		}
-		facts = append(facts, [2]string{"setup lacks", strings.Join(lacks, ", ")})
+		facts = append(facts, [2]string{"not supported in this setup", strings.Join(missing, ", ")})
 	}
 	if g.LargestValue > 0 {
 		facts = append(facts, [2]string{"largest value", format.ExactSize(float64(g.LargestValue))})
@@ -151,7 +151,7 @@ func (d described) promises() [][2]string {
 		facts = append(facts, [2]string{"largest transaction", format.Count(g.LargestTransaction, "key")})
 	}
 	if g.WatchCoalesces {
-		facts = append(facts, [2]string{"watches", "may miss changes that follow each other closely"})
+		facts = append(facts, [2]string{"watches", "may miss changes made in quick succession"})
 	}
 	return facts
 }

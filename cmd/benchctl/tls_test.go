@@ -123,7 +123,7 @@ func TestClustersWithTLS(t *testing.T) {
 					t.Errorf("exit code %d, want %d", code, exitFailed)
 				}
 				want = "plugin " + test.store.name() + ": open the store: " + strings.ReplaceAll(want, "SERVER", servers.Endpoints()[0])
-				if lines := s.stderr.String(); !strings.HasSuffix(lines, "\nbenchctl: 1 of 1 runs failed; the first: "+want+"\n") {
+				if lines := s.stderr.String(); !strings.HasSuffix(lines, "\nbenchctl: 1 of 1 runs failed; first failure: "+want+"\n") {
 					t.Errorf("standard error:\n%s\nwant %s", lines, want)
 				}
 				s.expect(fmt.Sprintf("select state, error = '%s' from runs order by id desc limit 1", want), "failed,1")

@@ -47,7 +47,7 @@ func (a *app) beforeUpgrade(ctx context.Context, preflight func(old *archive.Arc
 
 func (a *app) sayUpgraded(from int64) {
 	if from > 0 && from < archive.Schema {
-		fmt.Fprintf(a.stderr, "archive %s was upgraded from schema %d to %d, older benchctl can no longer open it\n", a.archivePath, from, archive.Schema)
+		fmt.Fprintf(a.stderr, "archive %s was upgraded from schema %d to %d; older versions of benchctl can no longer open it\n", a.archivePath, from, archive.Schema)
 	}
 }
 
@@ -84,7 +84,7 @@ migrated archive.`,
 			}
 			finished := ""
 			if n := len(into.Changes().Settled); n > 0 {
-				finished = fmt.Sprintf("; %s finished as interrupted", format.Count(n, "run"))
+				finished = fmt.Sprintf("; marked %s as interrupted", format.Count(n, "run"))
 			}
 			fmt.Fprintf(a.stdout, "%s has schema %d%s\n", a.archivePath, archive.Schema, finished)
 			return nil

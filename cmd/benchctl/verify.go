@@ -21,8 +21,8 @@ func (a *app) verifyCommand() *cobra.Command {
 		Short: "Check the archive for corruption and modifications",
 		Long: `Check the archive's database pages, its references and every chunk of samples.
 Also check that all results follow from the samples, that no run was modified
-after it ended, and that the last commits were not lost. Everything corrupt is
-listed; the rest is intact.
+after it ended, and that the last commits were not lost. The command lists all
+corrupt data. Anything that it does not list is intact.
 
 --repair removes the corrupt runs from the archive. It keeps the original in the
 same directory as FILE.damaged.`,
@@ -113,7 +113,7 @@ func (a *app) printVerification(found archive.Verification) {
 func (a *app) printRepaired(done archive.Repaired) {
 	fmt.Fprintf(a.stdout, "%s was repaired and now has %s; the original is kept as %s\n", a.archivePath, format.Count(int(done.Runs), "run"), done.Kept)
 	if len(done.SetAside) > 0 {
-		fmt.Fprintf(a.stdout, "only in the original: %s\n", runNumbers(done.SetAside))
+		fmt.Fprintf(a.stdout, "removed, and kept only in the original: %s\n", runNumbers(done.SetAside))
 	}
 	if len(done.Warned) > 0 {
 		fmt.Fprintf(a.stdout, "changed and marked with a warning: %s\n", runNumbers(done.Warned))

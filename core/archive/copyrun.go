@@ -168,7 +168,7 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	case err != nil:
 		return 0, err
 	case other != nil && other.shared: // the row may have been in the destination already
-		return 0, m.theirs(unreadablef("its rows in table %s were modified in one of the two archives after the run ended", other.table))
+		return 0, m.theirs(unreadablef("the run's rows in table %s were modified in one of the two archives after the run ended", other.table))
 	case other != nil:
 		return 0, m.theirs(unreadablef("its rows in table %s were modified after the run ended", other.table))
 	}

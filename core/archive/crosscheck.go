@@ -142,7 +142,7 @@ func (a *Archive) agreed(ctx context.Context, doing string, run int64) error {
 	case err != nil:
 		return explain(a.path, doing, err)
 	case measured && said != found:
-		return a.disagree(doing, "run %d has %d samples, %d of them measured, but its summaries have %d and %d", run, said.all, said.measured, found.all, found.measured)
+		return a.disagree(doing, "run %d has %d samples, %d of them measured, but its summaries count %d, %d of them measured", run, said.all, said.measured, found.all, found.measured)
 	}
 	return nil
 }

@@ -95,9 +95,9 @@ func TestOpenErrors(t *testing.T) {
 			"PATH is not a benchctl archive: it is the database of another program"},
 		{"another program's, to read", func(t *testing.T) string { return changed(t, "pragma application_id = 0") }, OpenReadOnly, ErrNotArchive,
 			"PATH is not a benchctl archive: it is the database of another program"},
-		{"folder", func(t *testing.T) string { return t.TempDir() }, Open, ErrNotArchive,
+		{"directory", func(t *testing.T) string { return t.TempDir() }, Open, ErrNotArchive,
 			"PATH is not a benchctl archive: it is a directory"},
-		{"folder, to read", func(t *testing.T) string { return t.TempDir() }, OpenReadOnly, ErrNotArchive,
+		{"directory, to read", func(t *testing.T) string { return t.TempDir() }, OpenReadOnly, ErrNotArchive,
 			"PATH is not a benchctl archive: it is a directory"},
 		{"newer", func(t *testing.T) string {
 			return changed(t, "insert into goose_db_version (version_id, is_applied) values (1000, 1)")
@@ -105,15 +105,15 @@ func TestOpenErrors(t *testing.T) {
 		{"newer, to read", func(t *testing.T) string {
 			return changed(t, "insert into goose_db_version (version_id, is_applied) values (1000, 1)")
 		}, OpenReadOnly, ErrTooNew, "archive PATH was written by a newer benchctl (schema 1000, this one knows SCHEMA); upgrade benchctl to use it"},
-		{"missing folder", func(t *testing.T) string { return filepath.Join(t.TempDir(), "no", "x.db") }, Open, ErrMissing,
+		{"missing directory", func(t *testing.T) string { return filepath.Join(t.TempDir(), "no", "x.db") }, Open, ErrMissing,
 			"the archive's directory DIR does not exist"},
 		{"missing, to read", func(t *testing.T) string { return filepath.Join(t.TempDir(), "x.db") }, OpenReadOnly, ErrMissing,
 			"no archive at PATH"},
 		{"empty file, to read", func(t *testing.T) string { return write(t, "") }, OpenReadOnly, ErrMissing,
 			"no archive at PATH, only an empty file"},
-		{"file as folder", func(t *testing.T) string { return filepath.Join(write(t, "x"), "x.db") }, Open, ErrMissing,
+		{"file as directory", func(t *testing.T) string { return filepath.Join(write(t, "x"), "x.db") }, Open, ErrMissing,
 			"DIR is not a directory, so it cannot contain an archive"},
-		{"read-only folder", func(t *testing.T) string {
+		{"read-only directory", func(t *testing.T) string {
 			directory := tmpfs(t, "size=4m")
 			setReadOnly(t, directory)
 			return filepath.Join(directory, "x.db")

@@ -156,7 +156,7 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 		known, present := here.runs[r.UID]
 		switch {
 		case present && differ(&known, r):
-			m.leave(r.ID, "the destination has a different copy of this run and keeps it: to use the source's copy, merge both into a new archive, the source first")
+			m.leave(r.ID, "the destination has a different copy of this run, which was kept: to use the source's copy instead, merge the source and then the destination into a new archive")
 		case present:
 			m.Present++
 		case r.State == record.Running:

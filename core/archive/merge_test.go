@@ -353,7 +353,7 @@ func TestMergeChecksSealInDestination(t *testing.T) {
 	whole := eventful(t)
 	a := openAt(t, tampered(t, whole, "pragma foreign_keys = on; delete from runs where id = 2; update experiments set command = 'x' where id = 2"))
 	m := mergeFrom(t, a, whole)
-	if m.Runs != 0 || m.Present != 2 || len(m.LeftOut) != 1 || !strings.Contains(m.LeftOut[0].Why, "its rows in table experiments were modified in one of the two archives") {
+	if m.Runs != 0 || m.Present != 2 || len(m.LeftOut) != 1 || !strings.Contains(m.LeftOut[0].Why, "the run's rows in table experiments were modified in one of the two archives") {
 		t.Errorf("%+v", m)
 	}
 }

@@ -165,7 +165,7 @@ func (a *Archive) rewrite(ctx context.Context) (err error) {
 		_, err = db.ExecContext(ctx, "vacuum")
 	}
 	if err = explain(a.path, shrinking, err); errors.Is(err, ErrFull) {
-		return faultf(ErrFull, "the samples were dropped and later runs will reuse their space, but shrinking archive %s needs free space equal to its remaining data, both on its disk and for temporary files: free some space and prune again", a.path)
+		return faultf(ErrFull, "the samples were dropped, but there is not enough disk space to shrink archive %s; its disk and the temporary directory each need as much free space as the remaining data: free some space and prune again, or let later runs reuse the space", a.path)
 	}
 	return err
 }

@@ -133,7 +133,7 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 			return err
 		}
 		if has != (schema <= version) {
-			return unreadablef("it declares schema %d, but table %s has a different schema", version, table)
+			return unreadablef("the archive declares schema version %d, but table %s does not match that version", version, table)
 		}
 	}
 	return rows.Err()

@@ -221,7 +221,7 @@ func TestRowHashMatchesDocs(t *testing.T) {
 func TestVerifyUnsealedRuns(t *testing.T) {
 	db, copied, restore := changing(t, fewRows(t, 2, testPhases...))
 	for _, c := range []struct{ change, problem, note string }{
-		{"", "", "2 of 2 runs have no checksum (older benchctl releases wrote none), so only their data derived from samples is checked"},
+		{"", "", "2 of 2 runs have no checksum (older benchctl releases wrote none), so their results are checked only against their samples"},
 		{"update runs set ended_at = null where id = 2", "run 2: the run has ended, but has no end time", ""},
 		{"update runs set ended_at = null where id = 2; update summaries set max_ns = max_ns + 1 where run_id = 2 and op = 'get' and phase = 'mixed'", "run 2: table summaries does not match the samples: mixed, get", ""},
 		{"update runs set state = 'running' where id = 2", "run 2: the run is marked as running, but has an end time, checksum or summaries", ""},

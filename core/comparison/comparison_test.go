@@ -42,7 +42,7 @@ func TestWarnings(t *testing.T) {
 	if got := warnings(t, records); len(got) != 0 {
 		t.Errorf("%q", got)
 	}
-	if got, want := warnings(t, records[:5]), "too few repeats for a confidence interval: 5 of the 6 needed; the range is shown, which has 93.75 % confidence [caution: few-repeats]"; !slices.Equal(got, []string{want}) {
+	if got, want := warnings(t, records[:5]), "too few repeats for a confidence interval: 5 of the 6 needed; the range of the runs is shown instead, with 93.75 % confidence [caution: few-repeats]"; !slices.Equal(got, []string{want}) {
 		t.Errorf("%q", got)
 	}
 	weaker := of("memory", 1, 1, "set", 1)

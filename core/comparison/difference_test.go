@@ -286,7 +286,7 @@ func TestOmitsMetricMissingFromSomeRuns(t *testing.T) {
 			t.Errorf("%s: %+v", table.Name, cell)
 		}
 	}
-	if want := "omitted, because only some runs of a side have a value: p99 of set [note: partial-metric]"; !slices.Contains(all[0].Warnings, want) {
+	if want := "metrics omitted because some runs of a side have no value for them: p99 of set [note: partial-metric]"; !slices.Contains(all[0].Warnings, want) {
 		t.Errorf("%q", all[0].Warnings)
 	}
 }
@@ -295,7 +295,7 @@ func TestOmitsSeriesThatOnlyOneSideHas(t *testing.T) {
 	more := blocks(8, 1, func(r *made) { r.Threads = 50 })
 	more = slices.DeleteFunc(more, func(r made) bool { return r.Store == "zookeeper" })
 	all := by(t, slices.Concat(blocks(8, 0.9), more), "store")
-	if rows := all[0].Tables[0].Rows; len(rows) != 1 || rows[0].Values[0] != "10" || !slices.Contains(all[0].Warnings, "not compared, because only one side has it: 50 threads [note: one-sided]") {
+	if rows := all[0].Tables[0].Rows; len(rows) != 1 || rows[0].Values[0] != "10" || !slices.Contains(all[0].Warnings, "not compared, because only one side has these series: 50 threads [note: one-sided]") {
 		t.Errorf("%d rows, %q", len(rows), all[0].Warnings)
 	}
 }

@@ -104,7 +104,7 @@ func distinction(some, all []*Run, promise func(*Run) string) string {
 	}
 	from, otherOrigins := selection.ValuesOf(some, selection.Origin), selection.ValuesOf(others, selection.Origin)
 	if !slices.ContainsFunc(from, func(v string) bool { return slices.Contains(otherOrigins, v) }) {
-		return strings.Join(from, " or ") + " figures"
+		return strings.Join(from, " or ") + " results"
 	}
 	for _, key := range selection.Series(all) {
 		decides := key == "nodes" || key == "reads" || strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix) || strings.HasPrefix(key, selection.LabelPrefix)

@@ -156,7 +156,7 @@ func TestPipelinedOperations(t *testing.T) {
 			}
 		}
 		if !slices.ContainsFunc(s.finished.Warnings, func(w string) bool {
-			return strings.HasPrefix(w, "IPC with the driver's process takes over 5.0 % of the median latency of create, set, get, delete between")
+			return strings.HasPrefix(w, "throughput is understated: between operations, threads wait for IPC with the driver's process for more than 5.0 % of the median latency of create, set, get, delete")
 		}) || s.finished.Client.Hop != time.Minute {
 			t.Errorf("%+v", s.finished)
 		}

@@ -30,7 +30,7 @@ type Laid struct {
 	Rows    int64 // rows written
 }
 
-// Lay exports each run to its own Parquet file under the directory folder:
+// Lay exports each run to its own Parquet file under the given directory:
 //
 //	samples/store=etcd/uid=0198…/samples.parquet
 //

@@ -190,7 +190,7 @@ func (c *collector) checkLookAlike(kind, name string) {
 	if c.archived[[2]string{kind, other}] {
 		where = " in the archive"
 	}
-	c.warn(lookAlikes, "%s:%d: %s %s looks like %s%s, but they differ and are kept apart", c.file, c.line, kind, input.Quote(name), shown, where)
+	c.warn(lookAlikes, "%s:%d: %s %s looks like %s%s, but the names differ and are treated as separate", c.file, c.line, kind, input.Quote(name), shown, where)
 }
 
 // warnOnce adds a warning about the current line, unless the file already has a warning of

@@ -107,7 +107,7 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 	}
 	for i, cell := range ignored {
 		if cell != state.ignored[i] {
-			return fmt.Errorf("this row would become a repeat of an earlier one that differs in the unknown column %s: name the column label.NAME or param.NAME to keep the rows apart, or remove it", input.Quote(cell.column))
+			return fmt.Errorf("this row differs from an earlier row in the unknown column %s, which is ignored, so the two would count as repeats: name the column label.NAME or param.NAME to keep the rows apart, or remove it", input.Quote(cell.column))
 		}
 	}
 	if state.count < len(group.runs) {

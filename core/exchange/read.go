@@ -123,7 +123,7 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 	}
 	if format == Benchfmt {
 		if im.size += repeatedConfigSize(text); im.size > limits.ImportSize.Max {
-			return inFile(name, fmt.Errorf("%w when the configuration lines are counted for each result", limits.ImportSize.Exceeded()))
+			return inFile(name, fmt.Errorf("%w (configuration lines count once for each result that they apply to)", limits.ImportSize.Exceeded()))
 		}
 	}
 	im.files = append(im.files, importFile{name, text, format, origin})

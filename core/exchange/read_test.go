@@ -133,10 +133,10 @@ func TestVariantsReadLikeTheCleanFile(t *testing.T) {
 
 func TestLookAlikeNamesAreReported(t *testing.T) {
 	for name, c := range map[string][3]string{
-		"value-case": {"café", "CAFÉ", `a.csv:3: store "café" looks like "CAFÉ", but they differ and are kept apart`},
-		"nbsp":       {"Xeon Gold", "Xeon\u00a0Gold", `a.csv:3: cpu "Xeon Gold" looks like "Xeon\u00a0Gold", but they differ and are kept apart`},
-		"workload":   {"theirs", "Create-Set-delete", `a.csv:2: workload "Create-Set-delete" looks like "create-set-delete", but they differ and are kept apart`},
-		"operation":  {"theirs,set,", "read-write,SET,", `a.csv:3: op "SET" looks like "set", but they differ and are kept apart`},
+		"value-case": {"café", "CAFÉ", `a.csv:3: store "café" looks like "CAFÉ", but the names differ and are treated as separate`},
+		"nbsp":       {"Xeon Gold", "Xeon\u00a0Gold", `a.csv:3: cpu "Xeon Gold" looks like "Xeon\u00a0Gold", but the names differ and are treated as separate`},
+		"workload":   {"theirs", "Create-Set-delete", `a.csv:2: workload "Create-Set-delete" looks like "create-set-delete", but the names differ and are treated as separate`},
+		"operation":  {"theirs,set,", "read-write,SET,", `a.csv:3: op "SET" looks like "set", but the names differ and are treated as separate`},
 	} {
 		if _, warnings, err := importText("a.csv", strings.Replace(cleanCSV, c[0], c[1], 1)); err != nil || warnings != c[2] {
 			t.Errorf("%s: got %q, %v", name, warnings, err)
@@ -147,8 +147,8 @@ func TestLookAlikeNamesAreReported(t *testing.T) {
 	err := errors.Join(a.Names(t.Context(), im.Archived), im.Add("b.csv", strings.NewReader("store,op,throughput,label.disk\nEtcd,get,5,ssd\n"), "", fromFile))
 	_, warnings, other := im.Runs()
 	if want := []string{
-		`b.csv:2: label.disk "ssd" looks like "SSD" in the archive, but they differ and are kept apart`,
-		`b.csv:2: store "Etcd" looks like "etcd" in the archive, but they differ and are kept apart`,
+		`b.csv:2: label.disk "ssd" looks like "SSD" in the archive, but the names differ and are treated as separate`,
+		`b.csv:2: store "Etcd" looks like "etcd" in the archive, but the names differ and are treated as separate`,
 	}; err != nil || other != nil || !slices.Equal(warnings, want) {
 		t.Errorf("got %q, %v, %v", warnings, err, other)
 	}
@@ -202,7 +202,7 @@ var rejected = [][3]string{
 	{"one-word", strings.Repeat("x", 5000), `a.csv: found no header row such as store,op,throughput; the file begins with "xxx`},
 	{"misspelled-column", "store,opps\netcd,1\n", `a.csv:1: unknown column "opps" (did you mean ops?): `},
 	{"column-twice", "store,op,OP\netcd,set,get\n", `a.csv:1: column "OP" appears twice`},
-	{"unknown-dimension", basic + ",payload\ns,get,5,1\ns,get,9,2\n", `a.csv:3: this row would become a repeat of an earlier one that differs in the unknown column "payload"`},
+	{"unknown-dimension", basic + ",payload\ns,get,5,1\ns,get,9,2\n", `a.csv:3: this row differs from an earlier row in the unknown column "payload"`},
 	{"no-store", "op,throughput\nset,1\n", "a.csv:2: the store is missing"},
 	{"total", basic + "\nTotal,,1\n", "a.csv:2: the operation is missing"},
 	{"no-throughput", "store,op\netcd,set\n", "a.csv:2: the throughput is missing"},

@@ -54,7 +54,7 @@ func (s Spec) checkDecided() error {
 		return nil
 	}
 	if _, err := stats.PlanLooks(s.Repeat); err != nil {
-		return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "when an experiment runs until decided, its repeat count is the maximum number of blocks: %w", err))
+		return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "invalid repeat count for an experiment that runs until decided (each repeat is one block): %w", err))
 	}
 	return nil
 }

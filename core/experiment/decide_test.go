@@ -300,8 +300,8 @@ func TestRejectsUndecidablePlans(t *testing.T) {
 		change func(*Spec)
 		want   string
 	}{
-		"few blocks":  {func(s *Spec) { s.Repeat = 5 }, "when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 5 blocks: want 6"},
-		"many blocks": {func(s *Spec) { s.Repeat = 201 }, "when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 201 blocks"},
+		"few blocks":  {func(s *Spec) { s.Repeat = 5 }, "invalid repeat count for an experiment that runs until decided (each repeat is one block): cannot plan for 5 blocks: want 6"},
+		"many blocks": {func(s *Spec) { s.Repeat = 201 }, "invalid repeat count for an experiment that runs until decided (each repeat is one block): cannot plan for 201 blocks"},
 		"no pair":     {func(s *Spec) { s.Stores, s.Setups[0].Nodes = []string{"a"}, []int{1, 3} }, "there is nothing to decide: "},
 		"many pairs":  {func(s *Spec) { s.Stores = manyStores(46) }, "the experiment has 1035 pairs to compare, and the limit is 1000"},
 	}
@@ -351,7 +351,7 @@ func TestParseFileWithUntilDecided(t *testing.T) {
 	for more, want := range map[string]string{
 		"until_decided: 5\n":             "x.yaml:5:16: until_decided is a number: it should be text",
 		"until_decided: soon\n":          `x.yaml:5:16: until_decided: "soon" is not a percentage above 0 and below 100, such as 5%`,
-		"until_decided: 5%\nrepeat: 3\n": "x.yaml:1:1: when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 3 blocks: want 6 (the minimum for a verdict) to 200",
+		"until_decided: 5%\nrepeat: 3\n": "x.yaml:1:1: invalid repeat count for an experiment that runs until decided (each repeat is one block): cannot plan for 3 blocks: want 6 (the minimum for a verdict) to 200",
 	} {
 		if _, err := parse(file + more); err == nil || err.Error() != want {
 			t.Errorf("%q:\n got %v\nwant %s", more, err, want)

@@ -135,7 +135,7 @@ func (f *faults) come(stage load.Stage, d *due) {
 	d.on = true
 	f.mu.Unlock()
 	if on {
-		f.leave(d.Fault, "the previous one was still active")
+		f.leave(d.Fault, "its previous injection was still active")
 		return
 	}
 	names := f.store.names()

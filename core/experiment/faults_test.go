@@ -113,7 +113,7 @@ func TestFaults(t *testing.T) {
 		"one that is not over when the next is to come": {
 			faults:   "{do: stop, to: each, every: 2s, for: 1950ms}",
 			want:     "2s to 4.05s stop node-1; 6s to 8.05s stop node-2",
-			warnings: "stop each every 2s for 1.95s was skipped 2 times: the previous one was still active",
+			warnings: "stop each every 2s for 1.95s was skipped 2 times: its previous injection was still active",
 		},
 		"one that lasts longer than its phase": {
 			faults:   "{do: kill, to: 2, at: 9s, for: 5s}",
@@ -382,7 +382,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 		},
 		"a lost node with a disk that fails": {
 			fault: "{do: replace-member, to: 1, at: 1s}, {do: power, to: 2, at: 1s}", nodes: 3, node: alone, world: replaces,
-			want: "cannot inject replace-member node 1 at 1s into a with 3 nodes: the run also has disk faults, whose disks would keep the replaced node's data: remove this fault or the disk faults",
+			want: "cannot inject replace-member node 1 at 1s into a with 3 nodes: replacing a member cannot be combined with disk faults, because the fault-injecting disk would keep the old node's data: remove this fault or the disk faults",
 		},
 		"data that is nowhere": {
 			fault: "{do: replace-member, to: 1, at: 1s}", nodes: 3, node: alone, world: replaces,

@@ -135,14 +135,14 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"bad name":              {"name: choice", "name: Choice", `x.yaml:1:7: invalid name "Choice": want lower-case letters, digits and hyphens, starting with a letter`},
 	"two lines":             {"summary: Which", "summary: |\n  x\n  Which", "x.yaml:2:10: summary should be one line"},
 	"bad seed":              {"seed: 7", "seed: seven", `x.yaml:3:7: seed: "seven" is not an integer`},
-	"no repeat":             {"repeat: 2", "repeat: 0", "x.yaml:4:9: repeat: 0 is not within 1 to 100000"},
-	"few blocks":            {"repeat: 2", "repeat: 2\nuntil_decided: 5%", "x.yaml:1:1: when an experiment runs until decided, its repeat count is the maximum number of blocks: cannot plan for 2 blocks: want 6 (the minimum for a verdict) to 200"},
+	"no repeat":             {"repeat: 2", "repeat: 0", "x.yaml:4:9: repeat: 0 is not between 1 and 100000"},
+	"few blocks":            {"repeat: 2", "repeat: 2\nuntil_decided: 5%", "x.yaml:1:1: invalid repeat count for an experiment that runs until decided (each repeat is one block): cannot plan for 2 blocks: want 6 (the minimum for a verdict) to 200"},
 	"no percentage":         {"repeat: 2", "until_decided: 0%", `x.yaml:4:16: until_decided: "0%" is not a percentage above 0 and below 100, such as 5%`},
 	"labels of another":     {"{purpose: review, year: 2026}", "review", "x.yaml:5:9: labels is a single value: it should have fields"},
 	"label of a setup":      {"{purpose: review", "{setup: review", `x.yaml:1:1: the label "setup" is reserved for setup names such as "durable": rename your label`},
 	"bad timeout":           {"timeout: 2s", "timeout: 2", `x.yaml:6:10: timeout: invalid duration "2": want a value such as 500ms, 10s or 2m`},
 	"no timeout":            {"timeout: 2s", "timeout: 0s", "x.yaml:6:10: timeout: invalid duration 0s: want a positive value"},
-	"no threads":            {"[1, 10]", "[1, 0]", "x.yaml:7:14: threads: 0 is not within 1 to 1000000"},
+	"no threads":            {"[1, 10]", "[1, 0]", "x.yaml:7:14: threads: 0 is not between 1 and 1000000"},
 	"threads twice":         {"[1, 10]", "[1, 10, 1]", "x.yaml:7:18: threads lists 1 twice"},
 	"empty list":            {"[1, 10]", "[]", "x.yaml:7:10: threads is an empty list: name at least one, or omit the field"},
 	"bad store":             {"[etcd, raftembed]", "[etcd, Raft]", `x.yaml:8:16: stores: invalid store name "Raft": want a name such as etcd`},
@@ -203,7 +203,7 @@ func TestWorkloadErrorPointsToWorkloadFile(t *testing.T) {
 	_, err := ParseFile("x.yaml", []byte(valid), func(string) (*workload.Definition, error) {
 		return workload.Parse("mine.yaml", []byte("name: Mine"))
 	})
-	if err == nil || err.Error() != "mine.yaml:1:1: the definition lacks version" {
+	if err == nil || err.Error() != "mine.yaml:1:1: the workload is missing the field \"version\"" {
 		t.Error(err)
 	}
 }

@@ -74,7 +74,7 @@ func (p *Plan) checkPaired() error {
 	case p.ReuseClusters:
 		return refuse("clusters cannot be reused, because rounds are independent repeats only on fresh clusters")
 	case p.led():
-		return refuse("the load must come from one load generator on this machine, because slices are too short to coordinate others")
+		return refuse("the load must come from one load generator on this machine, because the time slices are too short to coordinate several or remote load generators")
 	}
 	for _, round := range p.Rounds(p.Runs) {
 		for _, phase := range round[0].load.Phases {
@@ -104,19 +104,19 @@ func unsliceable(p load.Phase) string {
 	case len(p.Faults) > 0:
 		return "injects faults, and the store would recover during the other stores' time slices"
 	case p.Until != nil:
-		return "searches for a rate, and pauses would let the store sustain a rate that it cannot"
+		return "searches for a rate, and pauses between time slices would let the store reach a rate that it cannot sustain"
 	case p.Warmup:
 		return "" // the phase is not sliced
 	case p.Rate > 0:
-		return "is an open loop, and pauses would hide the queueing that it measures"
+		return "is an open loop, and pauses between time slices would hide the queueing that it measures"
 	case p.Think > 0:
 		return "has think time, and every slice would start all threads at the same time"
 	case p.Active > 0:
-		return "limits or ramps its active threads, and every slice starts all threads"
+		return "limits or ramps its active threads, but every time slice starts all threads"
 	case p.Watchers > 0:
 		return "has watchers, whose events would arrive during the other stores' time slices"
 	case has(func(op sample.Op) bool { return op.Target() == sample.TargetBarrier }):
-		return "has a barrier, at which threads would wait for those whose slice has ended"
+		return "has a barrier, at which threads would wait for other threads whose time slice has ended"
 	case has(func(op sample.Op) bool { return op == sample.OpExpire }):
 		return "waits for sessions to expire, which takes longer than a slice"
 	}

@@ -67,7 +67,7 @@ func (e Earlier) checkPlugin(store string, identity Identity) ([]record.Warning,
 			warning.String("plugin", store), warning.String("sha256", short(identity.SHA256)), warning.String("earlier", strings.Join(others, ", ")))}, nil
 	}
 	refused := &Refused{fmt.Sprintf(
-		"plugin %s (sha256 %s) differs from the binary that the complete runs of experiment %d used (%s)",
+		"plugin %s (sha256 %s) differs from the binary used for the completed runs of experiment %d (%s)",
 		store, short(identity.SHA256), e.Experiment, strings.Join(others, ", "))}
 	return nil, hint.With(hint.AllowChangedPlugin, errkind.Errorf(ErrChangedPlugin, "%w", refused))
 }

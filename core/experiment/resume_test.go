@@ -137,7 +137,7 @@ func TestChangedPluginCausesErrorOrWarning(t *testing.T) {
 		}
 	}
 	now := Identity{SHA256: "fedcba9876543210"}
-	const refused = "plugin a (sha256 fedcba987654…) differs from the binary that the complete runs of experiment 3 used (0123456789ab…)"
+	const refused = "plugin a (sha256 fedcba987654…) differs from the binary used for the completed runs of experiment 3 (0123456789ab…)"
 	if warning, err := earlier.CheckPlugin("a", now); warning != "" || err == nil || err.Error() != refused {
 		t.Errorf("%q, %v", warning, err)
 	}
@@ -156,7 +156,7 @@ func TestWarnsAboutChangedMachine(t *testing.T) {
 	}{
 		"the same":     {func(*record.Environment) {}, ""},
 		"a new kernel": {func(e *record.Environment) { e.Kernel, e.MemoryBytes = "6.2", e.MemoryBytes-1<<20 }, ""},
-		"processor":    {func(e *record.Environment) { e.CPU = "Baker" }, "(Baker, 2 cores, 4 GiB of memory; earlier runs used Able, 2 cores, 4 GiB of memory)"},
+		"CPU":          {func(e *record.Environment) { e.CPU = "Baker" }, "(Baker, 2 cores, 4 GiB of memory; earlier runs used Able, 2 cores, 4 GiB of memory)"},
 		"cores":        {func(e *record.Environment) { e.Cores = 1 }, "(Able, 1 core, 4 GiB of memory;"},
 		"memory":       {func(e *record.Environment) { e.MemoryBytes *= 2 }, "(Able, 2 cores, 8 GiB of memory;"},
 	}

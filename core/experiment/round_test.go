@@ -243,7 +243,7 @@ func TestSliceWarnings(t *testing.T) {
 		"little deferred work": {tally{slices: 40, ops: 2000, took: 2 * time.Second, idle: 2 * time.Second, deferred: 0.1}, ""},
 		"much deferred work":   {tally{slices: 40, ops: 2000, took: 2 * time.Second, idle: 2 * time.Second, deferred: 1}, "during the other sides' slices"},
 		"too short to tell":    {tally{slices: 2, ops: 100, took: time.Second / 10, idle: time.Second / 10, deferred: 0.05}, ""},
-		"slow operations":      {tally{slices: 4, ops: 8, took: 4 * time.Second}, "is long for slices"},
+		"slow operations":      {tally{slices: 4, ops: 8, took: 4 * time.Second}, "is too long for time slices"},
 	} {
 		c.tally.side = one
 		if got := strings.Join(warning.Texts(c.tally.warnings(2)), "\n"); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {

@@ -64,7 +64,7 @@ func (s Span[T]) Refuse(value T) string {
 	if value >= s.Least && value <= s.Most {
 		return ""
 	}
-	return fmt.Sprintf("%s is not within %s to %s", plain(value), plain(s.Least), plain(s.Most))
+	return fmt.Sprintf("%s is not between %s and %s", plain(value), plain(s.Least), plain(s.Most))
 }
 
 // plain formats a number without an exponent.

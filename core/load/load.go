@@ -77,7 +77,7 @@ func (l *Load) Validate() error {
 		return fmt.Errorf("values: %w", broken)
 	}
 	if len(l.Phases) == 0 || len(l.Phases) > MaxPhases {
-		return fmt.Errorf("%d phases: there must be 1 to %d", len(l.Phases), MaxPhases)
+		return fmt.Errorf("the workload has %d phases: want 1 to %d", len(l.Phases), MaxPhases)
 	}
 	for _, phase := range l.Phases {
 		if broken := phase.Breach(l); broken != nil {
@@ -93,14 +93,14 @@ func (l *Load) Undivided() string {
 	for _, phase := range l.Phases {
 		why := ""
 		if phase.Searches() {
-			why = "searches for a rate by the latencies of all threads"
+			why = "has a rate search, which needs the latencies of all threads"
 		}
 		for _, share := range phase.Mix {
 			switch target := share.Op.Target(); {
 			case target == sample.TargetElection:
-				why = "measures from when one thread resigns until another leads"
+				why = "measures the time from one thread's resignation until another thread becomes leader"
 			case target == sample.TargetBarrier && phase.For > 0:
-				why = "ends when all threads have left the same barrier: end it with ops instead of for"
+				why = "uses a barrier and ends after a duration (`for`) instead of an operation count (`ops`)"
 			}
 		}
 		if why != "" {

@@ -44,7 +44,7 @@ func (p Phase) validateOps(space Space) *Breach {
 		if broken := cmp.Or(
 			rule(alone == "" || len(p.Mix) == 1, "mix", "%s, so the mix cannot have other operations", alone),
 			rule(alone == "" || p.Rate == 0 && p.Active == 0, "mix", "%s: remove `rate` and `active`", alone),
-			rule(shares == "" || space == SpaceShared, "mix", "%s %s: it needs space: shared", share.Op, shares),
+			rule(shares == "" || space == SpaceShared, "mix", "%s %s: it needs `space: shared`", share.Op, shares),
 		); broken != nil {
 			return broken
 		}

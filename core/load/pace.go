@@ -64,7 +64,7 @@ func (p Phase) validatePace() *Breach {
 		rule(!search || p.For != 0, "until", "`until` needs a phase with a duration: set `for`"),
 		rule(!search || p.ActiveTo == 0, "active-to", "`until` needs a fixed number of threads: remove `active-to`"),
 		rule(!search || p.Steps != 0, "until", "`until` needs `steps`, the number of rates to try"),
-		rule(!search || slices.Contains(Statistics, p.Until.Of) && p.Until.Below > 0, "until", "until needs one of %s, and a duration above 0", Statistics),
+		rule(!search || slices.Contains(Statistics, p.Until.Of) && p.Until.Below > 0, "until", "`until` needs a statistic (one of %s) and a latency above 0", Statistics),
 		rule(!ramp || p.For != 0, "rate-to", "a ramp needs a phase with a duration: set `for`"),
 		rule(p.ActiveTo == 0 || p.For != 0, "active-to", "a ramp needs a phase with a duration: set `for`"),
 		rule(p.Steps == 0 || ramp || p.ActiveTo != 0, "steps", "`steps` needs a ramp: set `rate-to` or `active-to`"),

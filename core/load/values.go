@@ -46,7 +46,7 @@ func (v Values) Breach() *Breach {
 		within("compressible", v.Compressible, Limits.Compressible),
 		rule(v.SizeTo == 0 || v.SizeTo >= v.Size, "size-to", "size-to: %d is less than size, which is %d", v.SizeTo, v.Size),
 		rule(v.Sizes == nil || v.Size == 0 && v.SizeTo == 0, "sizes", "`size` and `sizes` cannot be combined: remove one"),
-		rule(len(v.Sizes) <= MaxSizes, "sizes", "sizes lists %d sizes: there should be 1 to %d", len(v.Sizes), MaxSizes),
+		rule(len(v.Sizes) <= MaxSizes, "sizes", "`sizes` has %d entries: want 1 to %d", len(v.Sizes), MaxSizes),
 	)
 	if broken != nil || v.Sizes == nil {
 		return broken
@@ -56,8 +56,8 @@ func (v Values) Breach() *Breach {
 		problem := Limits.Size.Refuse(int64(s.Size))
 		if broken := cmp.Or(
 			rule(problem == "", "sizes", "sizes: %s", problem),
-			rule(s.Size > before, "sizes", "sizes should ascend, and %d comes after %d", s.Size, before),
-			rule(s.Weight > 0, "sizes", "sizes gives %d the invalid fraction %v", s.Size, s.Weight),
+			rule(s.Size > before, "sizes", "`sizes` must be in ascending order, but %d comes after %d", s.Size, before),
+			rule(s.Weight > 0, "sizes", "`sizes`: size %d has the invalid fraction %v", s.Size, s.Weight),
 		); broken != nil {
 			return broken
 		}

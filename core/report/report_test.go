@@ -316,14 +316,14 @@ etcd       3       10      1,000       2,000  ± 0 %  set  2.00 ms  ± 0 %  5.00
                                                      get  2.00 ms  ± 0 %  5.00 ms  ± 0 %  6.00 ms  ± 0 %
 `},
 		"search that finds": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 707, Bound: record.BoundKept}, `
-store  nodes  threads  found/s         set p50         set p99         set p99.9         runs
-───────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10      707  ± 0 %  2.00 ms  ± 0 %  5.00 ms  ± 0 %    6.00 ms  ± 0 %     6
+store  nodes  threads  sustained/s         set p50         set p99         set p99.9         runs
+───────────────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10          707  ± 0 %  2.00 ms  ± 0 %  5.00 ms  ± 0 %    6.00 ms  ± 0 %     6
 `},
 		"search that does not": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 100, Bound: record.BoundBroken}, `
-store  nodes  threads  found/s    set p50         set p99         set p99.9         runs
-──────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10     none    2.00 ms  ± 0 %  5.00 ms  ± 0 %    6.00 ms  ± 0 %     6
+store  nodes  threads  sustained/s    set p50         set p99         set p99.9         runs
+──────────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10         none    2.00 ms  ± 0 %  5.00 ms  ± 0 %    6.00 ms  ± 0 %     6
 `},
 		"watchers": {"{name: load, mix: {set: 1}, rate: 100, for: 1s, watchers: 5}]}", []string{"set", "watch"}, record.Offered{Rate: 100}, `
 store  nodes  threads  watch p50         watch p99         watch max         runs

@@ -173,7 +173,7 @@ func titled(l *comparison.Workload) string {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		return "Throughput"
 	}
-	return "Figures"
+	return "Results"
 }
 
 // sentence capitalizes the first letter.

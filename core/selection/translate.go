@@ -288,7 +288,7 @@ func (t *translation) value() (value, error) {
 	}
 	text, plain, err := t.word(",()")
 	if err == nil && plain && text == "" {
-		err = errors.New(`a value is missing; no value at all is ""`)
+		err = errors.New(`a value is missing; write "" to match an empty value`)
 	}
 	return value{text: text, plain: plain}, err
 }

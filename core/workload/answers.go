@@ -120,7 +120,7 @@ func (d *Definition) Answers() Answers {
 func (p *reading) readAnswers(e yamlfile.Entry) {
 	entries := p.Fields(e.Value, "answers", "figures", "phases", "ops")
 	if _, ok := entries["figures"]; !ok {
-		p.Fail(e.At, "`answers` needs `figures`, such as [p50, p99]")
+		p.Fail(e.At, "`answers` needs `figures`, a list of metrics such as [p50, p99]")
 	}
 	p.eachWord(entries, "figures", func(at place, word string) {
 		m, known := metric.Find(word)
@@ -128,7 +128,7 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 			p.Fail(at, "answers: %q is not one of %s", word, Figures)
 		}
 		if p.answers.Has(Figure(m.Name)) { // already listed under an alias
-			p.Fail(at, "answers: figures has %q twice", m.Name)
+			p.Fail(at, "answers: `figures` lists %q twice", m.Name)
 		}
 		p.answers.Figures = append(p.answers.Figures, Figure(m.Name))
 	})
@@ -147,7 +147,7 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 	})
 	searched := func(phase phaseDefinition) bool { return phase.fields["until"].given }
 	if p.answers.Has(FigureRate) && !slices.ContainsFunc(p.phases, searched) {
-		p.Fail(e.At, "answers: metric rate needs a phase with a rate search (`until`)")
+		p.Fail(e.At, "answers: the metric `rate` needs a phase with a rate search (`until`)")
 	}
 	hasFaults := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
 	if i := slices.IndexFunc(p.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(p.phases, hasFaults) {
@@ -165,7 +165,7 @@ func (p *reading) eachWord(entries map[string]yamlfile.Entry, name string, take 
 	for _, item := range p.Items(e) {
 		word := p.TextOf(item)
 		if seen[word] {
-			p.Fail(p.At(item.Value), "answers: %s has %q twice", name, word)
+			p.Fail(p.At(item.Value), "answers: `%s` lists %q twice", name, word)
 		}
 		seen[word] = true
 		take(p.At(item.Value), word)

@@ -69,13 +69,13 @@ func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 
 func TestInvalidPrimaryMetrics(t *testing.T) {
 	for text, want := range map[string]string{
-		"{}":                               "w.yaml:10:1: `answers` needs `figures`, such as [p50, p99]",
+		"{}":                               "w.yaml:10:1: `answers` needs `figures`, a list of metrics such as [p50, p99]",
 		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is not one of rate, offered, throughput, throughput-per-thread, p50, p90, p95, p99, p999, max, mean, `,
-		"{figures: [p50, median]}":         `w.yaml:10:26: answers: figures has "p50" twice`,
-		"{figures: [p99, p99]}":            `w.yaml:10:26: answers: figures has "p99" twice`,
+		"{figures: [p50, median]}":         "w.yaml:10:26: answers: `figures` lists \"p50\" twice",
+		"{figures: [p99, p99]}":            "w.yaml:10:26: answers: `figures` lists \"p99\" twice",
 		"{figures: [p99], phases: [fill]}": `w.yaml:10:36: answers: there is no measured phase "fill"`,
 		"{figures: [p99], ops: [sett]}":    `w.yaml:10:33: answers: `,
-		"{figures: [rate]}":                "w.yaml:10:1: answers: metric rate needs a phase with a rate search (`until`)",
+		"{figures: [rate]}":                "w.yaml:10:1: answers: the metric `rate` needs a phase with a rate search (`until`)",
 		"{figures: [p99, recovery]}":       "w.yaml:10:1: answers: metric recovery needs a phase with faults",
 		"{figures: p99}":                   "w.yaml:10:20: figures is a single value: it should be a list",
 		"{figures: [p99], of: [set]}":      `w.yaml:10:27: answers has no field "of"; it can have figures, phases, ops`,

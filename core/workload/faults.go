@@ -204,7 +204,7 @@ func parseFault(word string) (faultDefinition, error) {
 		case known.Way == "" && slices.Contains(load.Ways, load.Way(of)):
 			name, known.Way = "way", load.Way(of)
 		default:
-			return fault, fmt.Errorf("invalid link selector %q: want peers (%s), then a direction (%s)", of, load.AllPeers, load.Ways)
+			return fault, fmt.Errorf("invalid link selector %q: want the other end of the links (%s), then a direction (%s)", of, load.AllPeers, load.Ways)
 		}
 		fault.fields[name] = field{text: of, given: true}
 	}

@@ -64,8 +64,8 @@ func TestRejectsInvalidFaultStrings(t *testing.T) {
 		"kill=1s:any@1s":          "kill takes no amount: remove `by`",
 		"pause:any@1s":            "pause needs a duration, such as @1s+5s (in YAML, `for: 5s`)",
 		"kill:any@1s,stop:any@2s": "separate faults with spaces, or pass each one separately",
-		"loss=5%:1:node@1s+1s":    `invalid link selector "node": want peers (all, nodes, clients), then a direction (both, in, out)`,
-		"loss=5%:1:in:all@1s+1s":  `invalid link selector "all": want peers (all, nodes, clients), then a direction (both, in, out)`,
+		"loss=5%:1:node@1s+1s":    `invalid link selector "node": want the other end of the links (all, nodes, clients), then a direction (both, in, out)`,
+		"loss=5%:1:in:all@1s+1s":  `invalid link selector "all": want the other end of the links (all, nodes, clients), then a direction (both, in, out)`,
 		"burn:any@1s":             `do: "burn" is not one of ` + load.ActionNames().String(),
 		"kill:any@1s burn:any@1s": `burn:any@1s: do: "burn" is not one of ` + load.ActionNames().String(),
 	} {

@@ -50,7 +50,7 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType) field {
 	f := p.scalar(e)
 	if name, ok := f.param(); ok {
 		if !slices.ContainsFunc(p.Params, func(param Param) bool { return param.Name == name }) {
-			p.Fail(f.place, "%s: there is no parameter %q; params has %s", e.Name, name, p.paramNames())
+			p.Fail(f.place, "%s: there is no parameter %q; `params` defines %s", e.Name, name, p.paramNames())
 		}
 		return f
 	}

@@ -34,7 +34,7 @@ var phaseFields = slices.Concat([]fieldType{
 func (p *reading) readPhases(phases yamlfile.Entry) {
 	list, ok := phases.Value.(ast.ArrayNode)
 	if !ok {
-		p.Fail(p.At(phases.Value), "phases is %s: it should be a list", yamlfile.Describe(phases.Value))
+		p.Fail(p.At(phases.Value), "`phases` is %s: it should be a list", yamlfile.Describe(phases.Value))
 	}
 	measured := false
 	for i := list.ArrayRange(); i.Next(); {
@@ -47,11 +47,11 @@ func (p *reading) readPhases(phases yamlfile.Entry) {
 	}
 	switch {
 	case len(p.phases) == 0:
-		p.Fail(phases.At, "phases is empty: there should be at least one that is measured")
+		p.Fail(phases.At, "`phases` is empty: add at least one measured phase")
 	case len(p.phases) > load.MaxPhases:
 		p.Fail(phases.At, "too many phases: %d (the maximum is %d)", len(p.phases), load.MaxPhases)
 	case !measured:
-		p.Fail(phases.At, "all phases are warm-up: there should be at least one that is measured")
+		p.Fail(phases.At, "all phases are warm-up: add at least one measured phase")
 	}
 }
 
@@ -60,7 +60,7 @@ func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "native", "faults"}, names(phaseFields)...)...)
 	name, ok := entries["name"]
 	if !ok {
-		p.Fail(phase.place, "the phase lacks a name")
+		p.Fail(phase.place, "the phase needs a name")
 	}
 	phase.name = p.name(name)
 	if e, ok := entries["warmup"]; ok {
@@ -68,7 +68,7 @@ func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	}
 	mix, ok := entries["mix"]
 	if !ok {
-		p.Fail(phase.place, "phase %s lacks a mix of operations, such as {get: 90, set: 10}", phase.name)
+		p.Fail(phase.place, "phase %s needs a mix of operations, such as {get: 90, set: 10}", phase.name)
 	}
 	phase.mixPlace, phase.mix = p.readMix(mix)
 	phase.fields = p.typedFields(entries, phaseFields)

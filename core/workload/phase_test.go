@@ -25,15 +25,15 @@ func withPhase(keys, phase string) string {
 var phaseMistakes = map[string]struct{ keys, phase, want string }{
 	"locks of a thread":     {own, "ops: 1, mix: {lock: 1}", "8:28: phase p: lock chooses from locks that the threads share: it needs space: shared"},
 	"watching a thread":     {own, "ops: 1, mix: {get: 1}, watchers: 2", "8:48: phase p: `watchers` needs `space: shared`"},
-	"too many watchers":     {together, "ops: 1, mix: {get: 1}, watchers: 10001", "8:48: watchers: 10001 is not within 0 to 10000"},
+	"too many watchers":     {together, "ops: 1, mix: {get: 1}, watchers: 10001", "8:48: watchers: 10001 is not between 0 and 10000"},
 	"native without a lock": {own, "ops: 1, mix: {get: 1}, native: true", "8:38: phase p: `native` needs lock or election in the mix"},
 	"no transaction":        {own, "ops: 1, mix: {get: 1}, keys-per-transaction: 2", "8:60: phase p: `keys-per-transaction` needs transaction in the mix: add the operation, or remove the field"},
-	"one key":               {own, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 1", "8:68: keys-per-transaction: 1 is not within 2 to 100"},
-	"keys there are not":    {together, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 11", "8:68: phase p: a transaction of 11 keys does not fit into a shared space of 10: raise count"},
+	"one key":               {own, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 1", "8:68: keys-per-transaction: 1 is not between 2 and 100"},
+	"keys there are not":    {together, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 11", "8:68: phase p: a transaction of 11 keys needs more than the 10 shared keys: raise `count`"},
 	"think in an open loop": {own, "for: 1s, mix: {get: 1}, think: 1ms, rate: 5", "8:46: phase p: `think` (closed loop) and `rate` (open loop) cannot be combined: remove one"},
 	"negative think":        {own, "for: 1s, mix: {get: 1}, think: -1ms", "8:46: think: -1ms is negative"},
 	"think of what":         {own, "for: 1s, mix: {get: 1}, think: long", `8:46: think: "long" is not a duration such as 500ms, 10s or 2m`},
-	"no rate":               {own, "for: 1s, mix: {get: 1}, rate: 0", "8:45: rate: 0 is not within 0.001 to 10000000"},
+	"no rate":               {own, "for: 1s, mix: {get: 1}, rate: 0", "8:45: rate: 0 is not between 0.001 and 10000000"},
 	"ramp from nothing":     {own, "for: 1s, mix: {get: 1}, rate-to: 5", "8:48: phase p: `rate-to` needs `rate`, the starting rate of the ramp"},
 	"per of nothing":        {own, "for: 1s, mix: {get: 1}, per: total", "8:44: phase p: `per` needs `rate`"},
 	"arrivals of nothing":   {own, "for: 1s, mix: {get: 1}, arrivals: poisson", "8:49: phase p: `arrivals` needs `rate`"},
@@ -41,9 +41,9 @@ var phaseMistakes = map[string]struct{ keys, phase, want string }{
 	"arrivals of whom":      {own, "for: 1s, mix: {get: 1}, rate: 5, arrivals: often", `8:58: arrivals: "often" is not one of constant, poisson`},
 	"ramp without time":     {own, "ops: 5, mix: {get: 1}, rate: 5, rate-to: 6", "8:56: phase p: a ramp needs a phase with a duration: set `for`"},
 	"threads without time":  {own, "ops: 5, mix: {get: 1}, active-to: 6", "8:49: phase p: a ramp needs a phase with a duration: set `for`"},
-	"no threads":            {own, "ops: 5, mix: {get: 1}, active: 0", "8:46: active: 0 is not within 1 to 1000000"},
+	"no threads":            {own, "ops: 5, mix: {get: 1}, active: 0", "8:46: active: 0 is not between 1 and 1000000"},
 	"steps of nothing":      {own, "for: 1s, mix: {get: 1}, rate: 5, steps: 3", "8:55: phase p: `steps` needs a ramp: set `rate-to` or `active-to`"},
-	"one step":              {own, "for: 1s, mix: {get: 1}, rate: 5, rate-to: 6, steps: 1", "8:67: steps: 1 is not within 2 to 1000"},
+	"one step":              {own, "for: 1s, mix: {get: 1}, rate: 5, rate-to: 6, steps: 1", "8:67: steps: 1 is not between 2 and 1000"},
 	"some fill":             {together, "fill: true, mix: {create: 1}, active: 3", "8:53: phase p: a fill phase uses all threads: remove `active`"},
 	"search without rates":  {own, "for: 1s, mix: {get: 1}, until: p99 < 1ms", "8:46: phase p: `until` needs `rate` and `rate-to`, the range to search"},
 	"search with think":     {own, "for: 1s, mix: {get: 1}, until: p99 < 1ms, think: 1s", "8:46: phase p: `until` needs `rate` and `rate-to`, the range to search"},
@@ -147,9 +147,9 @@ func TestInvalidPhaseParameters(t *testing.T) {
 		"params: {low: {default: 10.0, help: h}, steps: {default: 4, help: h}, bound: {default: p99 < 10ms, help: h}}\nkeys:", 1)
 	d := parsed(t, source)
 	for given, want := range map[string]string{
-		"low=0":     "9:45: rate (parameter low): 0 is not within 0.001 to 10000000",
+		"low=0":     "9:45: rate (parameter low): 0 is not between 0.001 and 10000000",
 		"low=50":    "9:60: phase p: `until` searches upwards: set `rate-to` above `rate`",
-		"steps=1":   "9:71: steps (parameter steps): 1 is not within 2 to 1000",
+		"steps=1":   "9:71: steps (parameter steps): 1 is not between 2 and 1000",
 		"bound=p99": `9:86: until (parameter bound): invalid latency target "p99": want a form such as p99 < 10ms`,
 	} {
 		name, value, _ := strings.Cut(given, "=")

@@ -12,7 +12,7 @@ func (p *reading) definition(node ast.Node) {
 	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "keys", "values", "phases", "answers")
 	for _, name := range []string{"name", "version", "summary", "source", "keys", "values", "phases"} {
 		if _, ok := top[name]; !ok {
-			p.Fail(p.At(node), "the definition lacks %s", name)
+			p.Fail(p.At(node), "the workload is missing the field %q", name)
 		}
 	}
 	p.Name = p.name(top["name"])
@@ -57,7 +57,7 @@ func (p *reading) params(params yamlfile.Entry) {
 		fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help")
 		for _, name := range []string{"default", "help"} {
 			if _, ok := fields[name]; !ok {
-				p.Fail(e.At, "parameter %s lacks %s", e.Name, name)
+				p.Fail(e.At, "parameter %s is missing the field %q", e.Name, name)
 			}
 		}
 		f := p.scalar(fields["default"])

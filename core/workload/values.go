@@ -42,7 +42,7 @@ func (p *reading) readValues(e yamlfile.Entry) {
 func (p *reading) readSizes(e yamlfile.Entry) []sizeDefinition {
 	mapping, ok := e.Value.(ast.MapNode)
 	if !ok {
-		p.Fail(p.At(e.Value), "sizes is %s: it should map sizes in bytes to weights, such as {100: 90, 1000: 10}", yamlfile.Describe(e.Value))
+		p.Fail(p.At(e.Value), "`sizes` is %s: it should map sizes in bytes to weights, such as {100: 90, 1000: 10}", yamlfile.Describe(e.Value))
 	}
 	var histogram []sizeDefinition
 	for i := mapping.MapRange(); i.Next(); {
@@ -56,14 +56,14 @@ func (p *reading) readSizes(e yamlfile.Entry) []sizeDefinition {
 			p.Fail(at, "sizes: %s", problem)
 		}
 		if slices.ContainsFunc(histogram, func(s sizeDefinition) bool { return s.size == int(size) }) {
-			p.Fail(at, "sizes has %d twice", size)
+			p.Fail(at, "`sizes` lists %d twice", size)
 		}
 		weight := p.typed(yamlfile.Entry{Name: "the weight of " + text, At: at, Value: i.Value()}, ParamFloat)
 		p.measures(weight, UnitWeight)
 		histogram = append(histogram, sizeDefinition{int(size), weight})
 	}
 	if len(histogram) == 0 || len(histogram) > load.MaxSizes {
-		p.Fail(e.At, "sizes lists %d sizes: there should be 1 to %d", len(histogram), load.MaxSizes)
+		p.Fail(e.At, "`sizes` has %d entries: want 1 to %d", len(histogram), load.MaxSizes)
 	}
 	slices.SortFunc(histogram, func(a, b sizeDefinition) int { return a.size - b.size })
 	return histogram

@@ -60,7 +60,7 @@ var (
 	})
 	FaultLateRecovery = define(Kind{
 		Code: "fault-late-recovery", Scope: phase, Severity: caution,
-		Template: "the nodes hit by {fault} were ready again only after the phase",
+		Template: "the nodes hit by {fault} did not become ready again until after the phase had ended",
 		Meaning:  "The fault was undone in time, but its nodes were still starting when the phase ended.",
 		Effect:   "The effect of the nodes rejoining was not measured.",
 		Remedy:   "Lengthen the phase, or inject the fault earlier.",
@@ -84,6 +84,6 @@ var (
 		Template: "the run's keys were removed, but {detail}",
 		Meaning:  "The driver could not remove something else that it had created in an external cluster.",
 		Effect:   "None on this run.",
-		Remedy:   "Remove what the message names with the store's own client.",
+		Remedy:   "Use the store's own client to remove the objects named in the message.",
 	})
 )

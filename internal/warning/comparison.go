@@ -4,8 +4,8 @@ package warning
 var (
 	FewRepeats = define(Kind{
 		Code: "few-repeats", Scope: operation, Severity: caution,
-		Template: "too few repeats for a confidence interval: {repeats} of the {needed} needed[ in {short} of {results} results][; the range is shown, which has {confidence} confidence]",
-		Meaning:  "A 95 % confidence interval of the median needs 6 runs. With 5, their range is shown instead.",
+		Template: "too few repeats for a confidence interval: {repeats} of the {needed} needed[ in {short} of {results} results][; the range of the runs is shown instead, with {confidence} confidence]",
+		Meaning:  "A 95 % confidence interval of the median needs 6 runs. With 5 runs, the range from minimum to maximum is shown instead.",
 		Effect:   "The run-to-run variation is unknown, so differences may be noise.",
 		Remedy:   "Run at least 6 repeats.",
 	})
@@ -40,13 +40,13 @@ var (
 	OperationsFailed = define(Kind{
 		Code: "operations-failed", Scope: operation, Severity: note, Grade: Grade{By: "fraction", Caution: 0.001, Invalid: 0.5}, Rank: "fraction",
 		Template: "{failed} of {total} {ops} operations failed and are excluded from throughput and latency[; {most_common} failed with {detail}][ (the worst of {cases} results with failures)]",
-		Meaning:  "Operations returned errors or timed out. More than six such results are reported as one warning.",
+		Meaning:  "Operations returned errors or timed out. If more than six results have failures, they share one warning.",
 		Effect:   "Latency covers only the successful operations, so it can look better than clients experienced.",
 		Remedy:   "Unless a fault was injected, fix the cause. `benchctl show RUN` lists all errors.",
 	})
 	SearchWithoutRate = define(Kind{
 		Code: "search-without-rate", Scope: phase, Severity: caution,
-		Template: "no rate met the latency target in {missed} of {runs}; those count as 0 in the median rate, and were measured at the lowest rate",
+		Template: "no rate met the latency target in {missed} of {runs}; those runs count as 0 in the median rate, and their other results are from the lowest rate",
 		Meaning:  "Some runs of a series have the warning target-never-met.",
 		Effect:   "The median rate includes zeros, and the other results mix different rates.",
 		Remedy:   "Start the search at a lower rate, or relax the target.",
@@ -55,7 +55,7 @@ var (
 		Code: "outage-unended", Scope: phase, Severity: caution,
 		Template: "after {fault}, no write was acknowledged before the phase ended or the next fault began ({times} of {faults})[, the worst of {cases} cases]",
 		Meaning:  "The store was still unavailable when the observation ended.",
-		Effect:   "That outage counts as longer than any other. If it is the median, no value is shown.",
+		Effect:   "That outage counts as longer than any other. If the median falls on such an outage, no median is shown.",
 		Remedy:   "Lengthen the phase, or space the faults further apart.",
 	})
 	NotRecovered = define(Kind{
@@ -103,7 +103,7 @@ var (
 	WorkloadNotCompared = define(Kind{
 		Code: "workload-not-compared", Scope: run, Severity: caution,
 		Template: "{workload} is not compared[ for {sides}]: {reason}",
-		Meaning:  "Runs of the workload were selected, but all of them, or all on one side, were skipped or are missing.",
+		Meaning:  "The workload was selected, but at least one side of the comparison has no usable run of it.",
 		Effect:   "The comparison says nothing about this workload. It does not mean that nothing changed.",
 		Remedy:   "Run the workload to completion on every side.",
 	})
@@ -116,15 +116,15 @@ var (
 	})
 	OneSided = define(Kind{
 		Code: "one-sided", Scope: run, Severity: note,
-		Template: "not compared, because only one side has it: {series}",
+		Template: "not compared, because only one side has these series: {series}",
 		Meaning:  "Some setups were measured on only one side.",
 		Effect:   "The comparison says nothing about those setups.",
 		Remedy:   "Run the same setups on every side.",
 	})
 	PartialMetric = define(Kind{
 		Code: "partial-metric", Scope: operation, Severity: note,
-		Template: "omitted, because only some runs of a side have a value: {metrics}",
-		Meaning:  "Some runs lack a metric, usually because they have too few samples for a percentile.",
+		Template: "metrics omitted because some runs of a side have no value for them: {metrics}",
+		Meaning:  "Some runs have no value for a metric, usually because they have too few samples for a percentile.",
 		Effect:   "No value is shown. Using only the other runs would favour the fast ones.",
 		Remedy:   "Lengthen the phase.",
 	})

@@ -35,7 +35,7 @@ var (
 		Template: "published in {source}",
 		Meaning:  "These results were copied from a publication.",
 		Effect:   "They come from other hardware, versions and methods.",
-		Remedy:   "Use them for orientation only.",
+		Remedy:   "Use them only as a rough guide.",
 	})
 	ThreadsAssumed = define(Kind{
 		Code: "threads-assumed", Scope: run, Severity: note,
@@ -54,7 +54,7 @@ var (
 	RecordChanged = define(Kind{
 		Code: "record-changed", Scope: run, Severity: caution,
 		Template: "this run's row in the table {table} was changed after the run had ended",
-		Meaning:  "A repair found that a row which the run shares with others no longer matched the run's checksum.",
+		Meaning:  "The run shares a row with other runs. During a repair, that row no longer matched the run's checksum.",
 		Effect:   "The measurements are intact, but their machine, workload or experiment may be described wrongly.",
 		Remedy:   "Compare with a backup of the archive.",
 	})

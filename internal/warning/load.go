@@ -6,8 +6,8 @@ var (
 		Code: "generator-stalled", Scope: phase, Severity: caution, Grade: Grade{By: "fraction", Invalid: 0.25}, Rank: "duration_ns",
 		Template: "the load generator stalled for {duration_ns} at t={at_ns}[, the longest of {stalls} stalls] (suspended or starved of CPU)",
 		Meaning:  "For at least 1 s of a measured phase, no operation finished and the load generator's own timers did not fire. `fraction` is the part of the phase that all stalls took.",
-		Effect:   "Nothing was measured in that time. Throughput is too low, and the operations in flight have the stall in their latency.",
-		Remedy:   "Find what suspended the process (swapping, a paused VM, a CPU limit), and repeat the run.",
+		Effect:   "Nothing was measured in that time. Throughput is too low, and the latency of the operations in flight includes the stall.",
+		Remedy:   "Find out why the process was suspended (swapping, a paused VM, a CPU limit), and repeat the run.",
 	})
 	StoreStalled = define(Kind{
 		Code: "store-stalled", Scope: phase, Severity: caution, Rank: "duration_ns",
@@ -27,7 +27,7 @@ var (
 		Code: "phase-overrun", Scope: phase, Severity: caution, Rank: "overrun_ns",
 		Template: "the phase took {duration_ns} instead of {planned_ns}, because operations were slow to finish",
 		Meaning:  "A timed phase exceeded its planned duration by more than 25 % and by at least 1 s.",
-		Effect:   "Throughput is computed over the whole time, so it is lower than while the load was running.",
+		Effect:   "Throughput is computed over the whole time, so it is lower than the throughput during the planned duration.",
 		Remedy:   "Look for a stall, shorten the operation timeout, or lengthen the phase.",
 	})
 	RateNotReached = define(Kind{
@@ -88,7 +88,7 @@ var (
 	})
 	TargetMissedAgain = define(Kind{
 		Code: "target-not-confirmed", Scope: phase, Severity: caution,
-		Template: "the latency target {target} was missed when the rate that the search had found was measured again ({detail})",
+		Template: "the latency target {target} was met during the rate search, but missed when that rate was measured again ({detail})",
 		Meaning:  "A rate met the target during the search, but not in the measured phase that followed.",
 		Effect:   "The reported rate may not be sustainable.",
 		Remedy:   "Try each rate for longer.",
@@ -102,14 +102,14 @@ var (
 	})
 	IPCLatency = define(Kind{
 		Code: "ipc-latency", Scope: operation, Severity: caution,
-		Template: "IPC with the driver's process is over {fraction} of the median latency of {ops}",
+		Template: "IPC with the driver's process accounts for more than {fraction} of the median latency of {ops}",
 		Meaning:  "The driver runs in a separate process from the load generator, and each call crosses that boundary.",
 		Effect:   "Latency is too high by the IPC overhead, which is printed with the guarantees.",
 		Remedy:   "Allow for the overhead when comparing with drivers written in Go.",
 	})
 	IPCThroughput = define(Kind{
 		Code: "ipc-throughput", Scope: operation, Severity: caution,
-		Template: "IPC with the driver's process takes over {fraction} of the median latency of {ops} between operations, so throughput is understated",
+		Template: "throughput is understated: between operations, threads wait for IPC with the driver's process for more than {fraction} of the median latency of {ops}",
 		Meaning:  "The driver runs in a separate process, and threads wait for IPC between pipelined operations.",
 		Effect:   "Throughput is too low. Latency is not affected.",
 		Remedy:   "Add threads, or compare latency instead.",
@@ -146,7 +146,7 @@ var (
 		Code: "events-truncated", Scope: run, Severity: note, Rank: "events",
 		Template: "only the first {kept} of {events} session events were archived",
 		Meaning:  "The run had more session events than are archived individually.",
-		Effect:   "None. The counts in other warnings include all events.",
+		Effect:   "The results are not affected. The counts in other warnings include all events.",
 		Remedy:   "See the run's other warnings for the cause.",
 	})
 	EndpointsNotReady = define(Kind{
@@ -165,15 +165,15 @@ var (
 	})
 	GeneratorsStartSkew = define(Kind{
 		Code: "start-skew", Scope: phase, Severity: caution, Rank: "fraction",
-		Template: "the load generators started up to {skew_ns} apart, {fraction} of the phase",
-		Meaning:  "The starts of several load generators may be over 1 % of a measured phase apart, including the uncertainty of their clocks.",
+		Template: "the load generators started up to {skew_ns} apart ({fraction} of the phase)",
+		Meaning:  "The start times of the load generators may differ by more than 1 % of a measured phase, allowing for the uncertainty of their clocks.",
 		Effect:   "Throughput is computed over the whole time, so it is slightly too low.",
 		Remedy:   "Lengthen the phase, or use hosts with a shorter RTT to benchctl.",
 	})
 	GeneratorsStopSkew = define(Kind{
 		Code: "stop-skew", Scope: phase, Severity: caution, Rank: "fraction",
-		Template: "a thread ran out of keys, and the last load generator stopped {skew_ns} later, {fraction} of the phase",
-		Meaning:  "A phase ends when one thread has no key left. The other load generators stopped over 1 % of the phase later.",
+		Template: "a thread ran out of keys, and the last load generator stopped {skew_ns} later ({fraction} of the phase)",
+		Meaning:  "A phase ends when one thread has no key left. The other load generators kept running for more than 1 % of the phase after that.",
 		Effect:   "Throughput is computed over the whole time, so it is slightly too low.",
 		Remedy:   "Create more keys, or use hosts with a shorter RTT to benchctl.",
 	})
@@ -188,7 +188,7 @@ var (
 		Code: "verification-undecided", Scope: phase, Severity: caution,
 		Template: "the check of {property} was inconclusive: {detail}",
 		Meaning:  "A verification could not be completed, for example because keys could not be read back.",
-		Effect:   "Performance results stand, but a violation may have gone unnoticed.",
+		Effect:   "Performance results are still valid, but a violation may have gone unnoticed.",
 		Remedy:   "Remove the cause that the message names, and repeat the run.",
 	})
 )

@@ -12,7 +12,7 @@ var (
 	BackgroundOrStoreLoad = define(Kind{
 		Code: "background-or-store-load", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1}, Rank: "fraction",
 		Template: "other processes used {used} of {cores}[ on {host}] ({fraction}), including the store if it runs there",
-		Meaning:  "Like background-load, but with an external cluster, whose processes benchctl cannot tell from others.",
+		Meaning:  "This is the warning background-load for an external cluster. benchctl cannot distinguish that cluster's processes from unrelated ones.",
 		Effect:   "The load generator competed for CPU with the store or with other processes.",
 		Remedy:   "Generate the load on a machine that runs nothing else.",
 	})
@@ -21,7 +21,7 @@ var (
 		Template: "CPU steal averaged {stolen} of {cores}[ on {host}] ({fraction})",
 		Meaning:  "The hypervisor withheld over 5 % of the virtual machine's CPU time, on average over a measured phase of at least 1 s.",
 		Effect:   "Throughput is too low and tail latency too high, by an amount that varies between runs.",
-		Remedy:   "Use dedicated cores or bare metal. Paired runs expose all sides to nearly the same steal.",
+		Remedy:   "Use dedicated cores or bare metal. Alternatively, use paired runs, which expose all sides to nearly the same CPU steal.",
 	})
 	CPUThrottled = define(Kind{
 		Code: "cpu-throttled", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1}, Rank: "fraction",
@@ -34,7 +34,7 @@ var (
 		Code: "generator-saturated", Scope: run, Severity: caution, Rank: "fraction",
 		Template: "the load generator[ {name}] used {fraction} of {cores} and may have limited throughput",
 		Meaning:  "The load generator used over 90 % of the cores available to it: on average over the measured phases or, on a remote host, in at least one second.",
-		Effect:   "Throughput may be the limit of the load generator, not of the store.",
+		Effect:   "Throughput may be limited by the load generator rather than by the store.",
 		Remedy:   "Give the load generator more cores, or spread the load over several hosts.",
 	})
 	MachineSaturated = define(Kind{
@@ -69,12 +69,12 @@ var (
 		Code: "deferred-work", Scope: phase, Severity: caution, Rank: "fraction",
 		Template: "used {used} of {cores} during the other sides' slices, so pairing may favour it",
 		Meaning:  "In a paired run, the store used over 5 % of the cores while another side was measured, over at least 1 s. Typical causes are garbage collection, compaction and JIT compilation.",
-		Effect:   "The store's own slices are relieved, and the other sides' slices are slowed.",
+		Effect:   "The store does background work outside its own time slices, so it looks faster and the other sides look slower.",
 		Remedy:   "Warm up for longer, or check the ratio with unpaired runs.",
 	})
 	PairingShortSlices = define(Kind{
 		Code: "short-slices", Scope: phase, Severity: caution, Rank: "latency_ns",
-		Template: "a mean latency of {latency_ns} is long for slices of {slice_ns}, so throughput is understated",
+		Template: "a mean latency of {latency_ns} is too long for time slices of {slice_ns}, so throughput is understated",
 		Meaning:  "In a paired run, a slice lasted less than 10 times the mean latency.",
 		Effect:   "Threads are idle at the end of each slice, so throughput is too low.",
 		Remedy:   "Use fewer threads, or run unpaired.",

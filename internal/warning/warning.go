@@ -201,7 +201,7 @@ func Group(w record.Warning) string {
 // Unclassified is the kind of warnings that have only a text.
 var Unclassified = define(Kind{
 	Code: "unclassified", Scope: run, Severity: caution,
-	Meaning: "The warning has only a text. It comes from an archive or a plugin of an earlier release, or from an imported file.",
-	Effect:  "Unknown: read the text. Such warnings are grouped only if their texts are equal.",
+	Meaning: "The warning has a message but no code. It comes from an archive or a plugin of an earlier release, or from an imported file.",
+	Effect:  "The effect is unknown: read the message. Such warnings are grouped only if their messages are identical.",
 	Remedy:  "For future runs, rebuild the plugin with the current SDK.",
 })

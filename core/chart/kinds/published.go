@@ -15,7 +15,7 @@ import (
 )
 
 // ErrPublished marks errors for runs that are not comparable with any published result.
-var ErrPublished = errors.New("published figures")
+var ErrPublished = errors.New("published results")
 
 // withPublished adds published results to the throughput-per-thread panel, whose
 // categories are operations. A published result is comparable only if its load matches a

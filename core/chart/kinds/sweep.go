@@ -31,7 +31,11 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	name := strings.TrimPrefix(key, selection.ParamPrefix)
 	shown := shownOf(l, o)
-	f := figure(shown.title+" over "+name, shown.subtitle, l)
+	title := shown.title + " over " + name
+	if key == "nodes" {
+		title = shown.title + " by number of nodes"
+	}
+	f := figure(title, shown.subtitle, l)
 	f.XLabel = name
 	var unit workload.Unit
 	if param := l.Params[name]; name != key {

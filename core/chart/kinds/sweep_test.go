@@ -154,7 +154,7 @@ func TestSweepChoosesVaryingKey(t *testing.T) {
 	}{
 		{"a parameter", sweptRecords(10), "", "Throughput over reads", ""},
 		{"threads", only(sweptRecords(10, 20), noReads), "", "Throughput over threads", ""},
-		{"nodes, if nothing else", only(sweptRecords(10), noReads), "", "Throughput over nodes", ""},
+		{"nodes, if nothing else", only(sweptRecords(10), noReads), "", "Throughput by number of nodes", ""},
 		{"chosen", sweptRecords(10, 20), "threads", "Throughput over threads", ""},
 		{"chosen by its key", sweptRecords(10, 20), "param.reads", "Throughput over reads", ""},
 		{"a parameter called threads", namesake, "", "Throughput over threads", ""},

@@ -10,7 +10,7 @@ import (
 
 // registry defines every metric, in the order in which they are shown.
 var registry = []Metric{
-	{Name: "rate", Label: "sustainable arrivals/s", Heading: "found/s", Help: "highest request rate that met the latency target",
+	{Name: "rate", Label: "sustainable arrivals/s", Heading: "sustained/s", Help: "highest request rate that met the latency target",
 		Group: Search, Unit: PerSecond, Better: Higher, Scope: Phase, Benchfmt: "found/s", Exported: true, Value: foundRate},
 	{Name: "offered", Label: "arrivals/s offered", Heading: "offered/s", Help: "average request rate of an open loop, all threads together",
 		Group: Arrivals, Unit: PerSecond, Scope: Phase, AnswerOnly: true,
