@@ -50,7 +50,7 @@ func (f *File) Whole(e Entry, least, most uint64) uint64 {
 		f.Fail(at, "%s: %q is not an integer", e.Name, text)
 	}
 	if n < least || n > most {
-		f.Fail(at, "%s: %d is not within %d to %d", e.Name, n, least, most)
+		f.Fail(at, "%s: %d is not between %d and %d", e.Name, n, least, most)
 	}
 	return n
 }
