@@ -88,7 +88,7 @@ func TestValidate(t *testing.T) {
 		"watch":           {func(w *Load) { w.Phases[closed].Mix[0].Op = sample.OpWatch }, "phase closed: watch cannot be used in a mix: set `watchers` in the phase to the number of watching sessions"},
 		"fill":            {func(w *Load) { w.Phases[0].Mix[0].Op = sample.OpPut }, "phase fill: fill only creates keys: its mix can only be {create: 1}"},
 		"lock":            {func(w *Load) { w.Keys.Space, w.Keys.Count, w.Phases = SpaceThread, 0, w.Phases[ramp:] }, "phase ramp: lock chooses from locks that the threads share: it needs space: shared"},
-		"watchers":        {func(w *Load) { w.Phases[closed].Watchers = -1 }, "phase closed: watchers: -1 is not within 0 to 10000"},
+		"watchers":        {func(w *Load) { w.Phases[closed].Watchers = -1 }, "phase closed: watchers: -1 is not between 0 and 10000"},
 		"transaction":     {func(w *Load) { w.Phases[ramp].KeysPerTransaction = 0 }, "phase ramp: a transaction needs keys-per-transaction"},
 		"transactions":    {func(w *Load) { w.Phases[closed].KeysPerTransaction = 2 }, "phase closed: `keys-per-transaction` needs transaction in the mix: add the operation, or remove the field"},
 		"think":           {func(w *Load) { w.Phases[closed].Think = -1 }, "phase closed: think: -1ns is negative"},
