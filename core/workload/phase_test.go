@@ -23,7 +23,7 @@ func withPhase(keys, phase string) string {
 }
 
 var phaseMistakes = map[string]struct{ keys, phase, want string }{
-	"locks of a thread":     {own, "ops: 1, mix: {lock: 1}", "8:28: phase p: lock chooses from locks that the threads share: it needs space: shared"},
+	"locks of a thread":     {own, "ops: 1, mix: {lock: 1}", "8:28: phase p: lock chooses from locks that the threads share: it needs `space: shared`"},
 	"watching a thread":     {own, "ops: 1, mix: {get: 1}, watchers: 2", "8:48: phase p: `watchers` needs `space: shared`"},
 	"too many watchers":     {together, "ops: 1, mix: {get: 1}, watchers: 10001", "8:48: watchers: 10001 is not between 0 and 10000"},
 	"native without a lock": {own, "ops: 1, mix: {get: 1}, native: true", "8:38: phase p: `native` needs lock or election in the mix"},
