@@ -243,7 +243,7 @@ func TestExternalServers(t *testing.T) {
 func awaitClusterVersion(t *testing.T, endpoint string) {
 	t.Helper()
 	for deadline := time.Now().Add(hangThreshold); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
-		request := must(http.NewRequestWithContext(t.Context(), http.MethodGet, endpoint+"/version", nil))(t)
+		request := must(http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+endpoint+"/version", nil))(t)
 		response := must(http.DefaultClient.Do(request))(t)
 		body := must(io.ReadAll(response.Body))(t)
 		response.Body.Close()
