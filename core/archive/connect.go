@@ -51,6 +51,23 @@ func connectReaders(path, settings string) (*sql.DB, error) {
 	return connectWith(lite, path, settings, readers)
 }
 
+// connectWith opens a pool of connections. The archive's SQLite settings have these reasons:
+//
+//   - journal_mode is wal, so that readers and the writer do not block each other.
+//   - auto_vacuum is incremental in archives that were created with schema 7 or later, or
+//     pruned. That frees pages without a long write lock.
+//   - foreign_keys is on, except during migrations, where rebuilding a table must not cascade.
+//   - busy_timeout lets two processes share an archive. The writer retries in steps of one
+//     second, so that a long wait can be reported.
+//   - synchronous is normal, and full when a run or experiment starts or ends, so that a
+//     finished run survives a power loss.
+//   - The writer has one connection and uses `begin immediate`. Waiting is then fair and
+//     cancellable, and no write slips into another's transaction.
+//   - Readers use mode=ro, query_only and an authorizer, so user queries cannot change anything.
+//   - trusted_schema is off, so views and triggers in someone else's archive cannot call
+//     unsafe functions.
+//   - Readers use immutable in a read-only directory without a -wal file, because SQLite
+//     cannot create its shared files there.
 func connectWith(lite *sqlite3.SQLiteDriver, path, settings string, connections int) (*sql.DB, error) {
 	absolute, err := filepath.Abs(path)
 	if err != nil {

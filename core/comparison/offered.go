@@ -57,7 +57,7 @@ func (m *Measured) deriveOffered(ctx context.Context, from Source) error {
 }
 
 // oldSearchResult matches the detail text of a search-ended event in schema versions 3 and
-// 4. Existing archives keep that wording, even if later releases change it.
+// 4. Existing archives keep that wording. Later schemas store the rate as a number.
 var oldSearchResult = regexp.MustCompile(`(?:^(no rate keeps) .*:| is kept at) ([0-9][0-9.e+-]*) arrivals a second`)
 
 // searchResult returns the result of a run's nth search, counted from 0. The rate is in the

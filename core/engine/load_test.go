@@ -225,7 +225,7 @@ func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	// No machine meets the target at 600 a second, and a busy one may not meet it at any
 	// rate.
 	var kept, broken float64
-	if _, err := fmt.Sscanf(ended[0], "p90 < 30ms is kept at %f arrivals a second, and broken at %f", &kept, &broken); kept >= 600 || err != nil && !strings.HasPrefix(ended[0], "no rate keeps p90 < 30ms: 50 arrivals a second, the lowest, break it") {
+	if _, err := fmt.Sscanf(ended[0], "the target p90 < 30ms was met at %f arrivals per second, and missed at %f", &kept, &broken); kept >= 600 || err != nil && !strings.HasPrefix(ended[0], "the target p90 < 30ms was missed even at the lowest rate, 50 arrivals per second") {
 		t.Errorf("%q: %v", ended, err)
 	}
 	phases, err := a.Phases(t.Context(), 1)

@@ -106,11 +106,11 @@ func (s *search) value() int64 {
 func (s *search) result() (rate float64, text string) {
 	switch {
 	case s.kept == 0:
-		return s.phase.Rate, fmt.Sprintf("no rate keeps %s: %.6g arrivals a second, the lowest, break it", s.phase.Until, s.phase.Rate)
+		return s.phase.Rate, fmt.Sprintf("the target %s was missed even at the lowest rate, %.6g arrivals per second", s.phase.Until, s.phase.Rate)
 	case s.broken == 0:
-		return s.kept, fmt.Sprintf("%s is kept at %.6g arrivals a second, the highest rate that was to be tried", s.phase.Until, s.kept)
+		return s.kept, fmt.Sprintf("the target %s was met at %.6g arrivals per second, the upper limit of the search", s.phase.Until, s.kept)
 	}
-	return s.kept, fmt.Sprintf("%s is kept at %.6g arrivals a second, and broken at %.6g", s.phase.Until, s.kept, s.broken)
+	return s.kept, fmt.Sprintf("the target %s was met at %.6g arrivals per second, and missed at %.6g", s.phase.Until, s.kept, s.broken)
 }
 
 // The kinds of events that a search reports.
