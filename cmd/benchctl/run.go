@@ -190,7 +190,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.allowChanged, "allow-changed-plugin", false, "resume even though a plugin's binary has changed; the new runs get a warning")
 	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing")
-	flags.StringVar(&f.plot, "plot", "", "draw the result to `FILE` (.svg, .png or .pdf), over the swept value or as bars")
+	flags.StringVar(&f.plot, "plot", "", "write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a value is swept, otherwise bars")
 	presetFlag(flags, &f.preset)
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby
