@@ -12,7 +12,9 @@ import (
 // seed gives the same sequence regardless of the store's responses and speed. Next does
 // not allocate. A Generator is not safe for concurrent use.
 type Generator struct {
-	load    *Load
+	whole   *Load
+	load    *Load  // the part of the whole load that the thread's group executes
+	owner   string // suffix of the directories of the group's shared keys and locks
 	seed    uint64
 	thread  int64
 	threads int64
@@ -25,6 +27,7 @@ type Generator struct {
 	creates    bool
 	fill       bool
 	filled     int64
+	fillers    int64 // threads that fill the same keys
 	mostKeys   int64 // limit on the keys that the thread owns
 
 	keys           *keySpace
@@ -41,15 +44,20 @@ type Generator struct {
 	buffer   []byte
 	value    []byte
 	writes   int64
-	again    []byte // buffer for ValueOf
+	writers  []writer // for ValueOf, by group
 
 	transaction transaction
 }
 
 // NewGenerator returns the generator of one of several threads. Every key
 // begins with prefix.
-func NewGenerator(l *Load, seed uint64, thread, threads int, prefix string) *Generator {
-	g := &Generator{load: l, seed: seed, thread: int64(thread), threads: int64(threads), prefix: prefix}
+func NewGenerator(whole *Load, seed uint64, thread, threads int, prefix string) *Generator {
+	group := whole.GroupOf(thread, threads)
+	l := whole.Of(group.Group)
+	g := &Generator{whole: whole, load: l, seed: seed, thread: int64(thread), threads: int64(threads), prefix: prefix}
+	if group.Owner != "" {
+		g.owner = "-" + group.Owner
+	}
 	g.source = rand.NewPCG(seed, uint64(thread))
 	g.contents = newContents(l.Values, seed)
 	g.buffer = g.contents.buffer()
@@ -58,12 +66,13 @@ func NewGenerator(l *Load, seed uint64, thread, threads int, prefix string) *Gen
 		return newKeySpace(prefix+keyPrefix, l.Keys, g.thread, g.threads, random)
 	}
 	if l.Keys.Space == SpaceShared {
-		g.steady = space("/k/")
+		g.steady = space("/k" + g.owner + "/")
+		g.steady.start = int64(thread-group.First) * g.steady.shared / int64(group.Threads)
 	} else {
 		g.steady = space(fmt.Sprintf("/t%03d/", thread))
 		g.warmup = space(fmt.Sprintf("/w%03d/", thread))
 	}
-	g.key = make([]byte, 0, max(g.steady.room(), len(prefix)+outsideRoom))
+	g.key = make([]byte, 0, max(g.steady.room(), len(prefix)+len(g.owner)+outsideRoom))
 	g.transaction = newTransaction(l, &g.steady, &g.contents)
 	return g
 }
@@ -80,7 +89,10 @@ func (g *Generator) StartPhase(index int) {
 		g.thresholds = appendThreshold(g.thresholds, sum)
 		g.creates = g.creates || share.Op.Target() == sample.TargetNewKey
 	}
-	g.fill, g.filled = phase.Fill, g.thread
+	if g.fill = phase.Fill; g.fill {
+		f := g.whole.filler(g.whole.Phases[index], int(g.thread), int(g.threads))
+		g.filled, g.fillers = f.rank, f.of
+	}
 	g.keys = &g.steady
 	if phase.Warmup && g.load.Keys.Space == SpaceThread {
 		g.keys = &g.warmup
@@ -177,7 +189,7 @@ func (g *Generator) nextToFill() bool {
 		return false
 	}
 	g.name(g.filled)
-	g.filled += g.threads
+	g.filled += g.fillers
 	return true
 }
 
@@ -255,8 +267,25 @@ func (g *Generator) LastWrite() int64 { return g.writes - 1 }
 // was read. ReadStamp provides the arguments. The result is valid until the next call of
 // ValueOf.
 func (g *Generator) ValueOf(thread int, write int64) []byte {
-	if g.again == nil {
-		g.again = g.contents.buffer()
+	if g.writers == nil {
+		for _, m := range g.whole.Members(int(g.threads)) {
+			g.writers = append(g.writers, writer{first: m.First, contents: newContents(m.Values, g.seed)})
+		}
 	}
-	return g.contents.fill(g.again, thread, write)
+	i := len(g.writers) - 1
+	for i > 0 && thread < g.writers[i].first {
+		i--
+	}
+	w := &g.writers[i]
+	if w.buffer == nil {
+		w.buffer = w.contents.buffer()
+	}
+	return w.contents.fill(w.buffer, thread, write)
+}
+
+// writer regenerates the values of a group.
+type writer struct {
+	first    int // the group's first thread
+	contents contents
+	buffer   []byte
 }

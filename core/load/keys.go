@@ -31,6 +31,9 @@ var (
 	Choices = Words[Choice]{ChooseSequential, ChooseUniform, ChooseZipfian, ChooseLatest, ChooseHotspot, ChooseScrambledZipfian}
 )
 
+// MaxKeyLength is the longest key, in bytes, that every driver accepts.
+const MaxKeyLength = 250
+
 // Keys describes the keys of a load. Binding a definition fills in the defaults for the
 // distribution and the key tree.
 type Keys struct {
@@ -42,6 +45,7 @@ type Keys struct {
 	HotOps  float64 `json:"hot_ops,omitempty"`  // hotspot: percent of the operations that use hot keys
 	Depth   int     `json:"depth,omitempty"`    // levels of the key tree between the space's prefix and a key
 	FanOut  int     `json:"fan_out,omitempty"`  // children of each inner node of the tree
+	Length  int     `json:"length,omitempty"`   // shorter keys are padded to this many bytes, including the prefix
 }
 
 // Ranked reports whether keys are chosen by their rank, with a skew.
@@ -56,6 +60,7 @@ func (k Keys) Breach() *Breach {
 		oneOf("space", k.Space, Spaces),
 		oneOf("choose", k.Choose, Choices),
 		within("count", k.Count, Limits.Count),
+		within("length", k.Length, Span[int64]{1, MaxKeyLength}),
 		within("skew", k.Skew, Limits.Skew),
 		within("hot-keys", k.HotKeys, Limits.HotShare),
 		within("hot-ops", k.HotOps, Limits.HotShare),

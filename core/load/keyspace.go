@@ -1,6 +1,7 @@
 package load
 
 import (
+	"bytes"
 	"math/rand/v2"
 	"strconv"
 )
@@ -16,6 +17,8 @@ type keySpace struct {
 	shared          int64
 	thread, threads int64
 	head, next      int64
+	start           int64  // the shared key at which sequential choice begins
+	padding         []byte // zeros before the number in a key's name
 
 	depth  int
 	fanOut int64
@@ -37,6 +40,8 @@ func newKeySpace(keyPrefix string, keys Keys, thread, threads int64, random *ran
 		depth: keys.Depth, fanOut: int64(keys.FanOut), digits: len(strconv.Itoa(max(keys.FanOut-1, 0))),
 		choice: keys.Choose, uniform: keys.Choose == ChooseUniform, latest: keys.Choose == ChooseLatest, random: random, hotKeys: keys.HotKeys, hotShare: keys.HotOps / 100,
 	}
+	k.start = thread * k.shared / threads
+	k.padding = bytes.Repeat([]byte{'0'}, max(keys.Length-len(keyPrefix)-k.depth*(k.digits+1)-keyDigits, 0))
 	if keys.Choose.Ranked() {
 		k.zipf = newZipf(keys.Skew)
 	}
@@ -44,14 +49,14 @@ func newKeySpace(keyPrefix string, keys Keys, thread, threads int64, random *ran
 }
 
 // room returns the maximum length of a key name in bytes.
-func (k *keySpace) room() int { return len(k.keyPrefix) + k.depth*(k.digits+1) + 20 }
+func (k *keySpace) room() int { return len(k.keyPrefix) + k.depth*(k.digits+1) + len(k.padding) + 20 }
 
 // rewind resets the sequential cursor for a new phase. In a shared space each thread
 // starts at a different key, so that threads do not move in lockstep.
 func (k *keySpace) rewind() {
 	k.cursor = k.head
 	if k.shared > 0 {
-		k.cursor = k.thread * k.shared / k.threads
+		k.cursor = k.start
 	}
 }
 
@@ -150,7 +155,11 @@ func (k *keySpace) pick() (int64, bool) {
 
 // appendName appends the full name of the key with the given number.
 func (k *keySpace) appendName(to []byte, number int64) []byte {
-	return appendDecimal(k.appendPrefix(to, number), number, keyDigits)
+	to = k.appendPrefix(to, number)
+	if len(k.padding) > 0 {
+		to = append(to, k.padding...)
+	}
+	return appendDecimal(to, number, keyDigits)
 }
 
 // appendPrefix appends the parent prefix of the key with the given number. In a tree, the

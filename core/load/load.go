@@ -19,6 +19,12 @@ type Load struct {
 	Keys    Keys    `json:"keys"`
 	Values  Values  `json:"values"`
 	Phases  []Phase `json:"phases"`
+
+	// Groups, if set, fix the run's threads. Their keys and values replace the load's.
+	Groups []Group `json:"groups,omitempty"`
+	// Leader is the number, from 1, of the endpoint that is the leader at the run start.
+	// benchctl sets it for a cluster that it has deployed, if a group is aimed.
+	Leader int `json:"leader,omitempty"`
 }
 
 // Ops returns the operations that the load needs, in numeric order: those in its mixes,
@@ -42,6 +48,12 @@ func (l *Load) Ops() []sample.Op {
 // Watchers returns how many watchers the load needs in addition to its threads.
 func (l *Load) Watchers() int {
 	most := 0
+	if len(l.Groups) > 0 {
+		for _, m := range l.Members(0) {
+			most += m.Watchers
+		}
+		return most
+	}
 	for _, phase := range l.Phases {
 		most = max(most, phase.Watchers)
 	}
@@ -70,7 +82,11 @@ func (p Phase) Duration() time.Duration {
 // Validate checks a load from an outside source, such as JSON, by the same rules as a
 // workload file.
 func (l *Load) Validate() error {
-	if broken := l.Keys.Breach(); broken != nil {
+	if len(l.Groups) > 0 {
+		if broken := l.GroupsBreach(); broken != nil {
+			return broken
+		}
+	} else if broken := l.Keys.Breach(); broken != nil {
 		return fmt.Errorf("keys: %w", broken)
 	}
 	if broken := l.Values.Breach(); broken != nil {
@@ -91,7 +107,7 @@ func (l *Load) Validate() error {
 // generators, or "" if they can. Load generators do not communicate during a phase.
 func (l *Load) Undivided() string {
 	for _, phase := range l.Phases {
-		why := ""
+		why := l.undividedGroups(phase)
 		if phase.Searches() {
 			why = "has a rate search, which needs the latencies of all threads"
 		}

@@ -44,10 +44,19 @@ type Phase struct {
 	// Faulty, which tells it to wait after the phase until the cluster is healthy again.
 	Faults []Fault `json:"-"`
 	Faulty bool    `json:"faulty,omitempty"`
+
+	// Groups has the mix, pace and watchers of each group that takes part, under the group's
+	// name. Read them with [Phase.Of] or [Phase.Each], which add the fields that all groups
+	// have in common. The phase's own Mix then lists the operations of all groups, and
+	// Watchers is their total.
+	Groups []Phase `json:"groups,omitempty"`
 }
 
 // Breach validates the phase as part of l and returns the first error, or nil.
 func (p Phase) Breach(l *Load) *Breach {
+	if len(l.Groups)+len(p.Groups) > 0 {
+		return p.validateGroups(l)
+	}
 	ends := 0
 	for _, is := range []bool{p.For != 0, p.Ops != 0, p.Fill} {
 		if is {

@@ -19,7 +19,7 @@ func (g *Generator) nameOutside(target sample.Target) {
 	switch target {
 	case sample.TargetLock:
 		number := g.keys.choose(g.keys.shared)
-		g.key = appendDecimal(append(g.key, "/l/"...), number, keyDigits)
+		g.key = appendDecimal(append(append(append(g.key, "/l"...), g.owner...), '/'), number, keyDigits)
 	case sample.TargetClient:
 		number := g.thread + g.expires*g.threads
 		g.expires++
