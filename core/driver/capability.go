@@ -22,6 +22,12 @@ const (
 	CapabilityTransaction         = sample.CapabilityTransaction
 	CapabilityAwait               = sample.CapabilityAwait
 	CapabilityAbandon             = sample.CapabilityAbandon
+	CapabilityRange               = sample.CapabilityRange
+	CapabilityVersionedWrite      = sample.CapabilityVersionedWrite
+	CapabilityCreateLeased        = sample.CapabilityCreateLeased
+	CapabilityMulti               = sample.CapabilityMulti
+	CapabilityCompactHistory      = Capability("compact-history")
+	CapabilityShare               = Capability("share")
 	CapabilityProvision           = Capability("provision")
 )
 
@@ -42,6 +48,12 @@ var ofSessions = []struct {
 	{CapabilityAbandon, is[Abandoner]},
 	{CapabilityNativeLock, is[Locker]},
 	{CapabilityNativeElection, is[Elector]},
+	{CapabilityRange, is[RangeReader]},
+	{CapabilityVersionedWrite, is[VersionedWriter]},
+	{CapabilityCreateLeased, is[LeasedCreator]},
+	{CapabilityMulti, is[MultiWriter]},
+	{CapabilityCompactHistory, is[HistoryCompactor]},
+	{CapabilityShare, is[Sharer]},
 }
 
 func is[Optional any](s Session) bool {

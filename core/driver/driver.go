@@ -19,6 +19,8 @@
 //
 //   - Session operations: [Putter], [CompareAndSetter], [Transactor],
 //     [SequentialCreator], [EphemeralCreator], [EphemeralSequentialCreator].
+//   - The requests of production clients: [RangeReader], [VersionedWriter],
+//     [LeasedCreator], [MultiWriter], [HistoryCompactor], [Sharer], [KubernetesClient].
 //   - Watching and waiting: [Watcher], [Awaiter], [Syncer].
 //   - The store's native locks and elections: [Locker], [Elector].
 //   - Simulating a client crash: [Abandoner].
@@ -113,7 +115,8 @@ type Store interface {
 //
 // Optional interfaces: Putter, EphemeralCreator, SequentialCreator,
 // EphemeralSequentialCreator, CompareAndSetter, Transactor, Watcher, Awaiter, Syncer,
-// Abandoner, Locker, Elector.
+// Abandoner, Locker, Elector, RangeReader, VersionedWriter, LeasedCreator, MultiWriter,
+// HistoryCompactor, Sharer, KubernetesClient.
 type Session interface {
 	// Create writes a new key. It fails with ErrExists if the key is present.
 	Create(ctx context.Context, key, value []byte) error

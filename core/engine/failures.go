@@ -130,4 +130,4 @@ func neverWorked(phase string, failed failures, worked uint64) []record.Warning 
 }
 
 // Compile-time check that worker.worked has a bit for every operation.
-const _ = uint(64 - sample.OpCount)
+const _ = uint(64 - sample.OpLimit)

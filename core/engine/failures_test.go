@@ -32,14 +32,14 @@ type unwilling struct {
 
 func (d unwilling) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	opened, err := d.Driver.Open(ctx, setup)
-	return &unwillingStore{opened, d.answer, d.creates, [sample.OpCount]atomic.Int64{}}, err
+	return &unwillingStore{opened, d.answer, d.creates, [sample.OpLimit]atomic.Int64{}}, err
 }
 
 type unwillingStore struct {
 	driver.Store
 	answer  func(op sample.Op, number int64) error
 	creates bool
-	numbers [sample.OpCount]atomic.Int64
+	numbers [sample.OpLimit]atomic.Int64
 }
 
 func (s *unwillingStore) Session(ctx context.Context, thread int) (driver.Session, error) {

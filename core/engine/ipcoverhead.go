@@ -20,7 +20,7 @@ const worthHop = 0.05
 type hops struct {
 	store     Distant // nil if the driver is in this process
 	before    int64   // round trips made before the phase
-	latencies [sample.OpCount]*hdrhistogram.Histogram
+	latencies [sample.OpLimit]*hdrhistogram.Histogram
 	within    []string // operations whose latency includes the overhead
 	between   []string // pipelined operations, for which the overhead lowers throughput but does not add to latency
 }

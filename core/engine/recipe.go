@@ -78,7 +78,7 @@ func meets(p load.Phase) bool {
 
 // recipes are the operations that consist of several requests. They record their own
 // samples, one per step.
-var recipes = [sample.OpCount]func(r *recipe, ctx context.Context, key []byte){
+var recipes = [sample.OpLimit]func(r *recipe, ctx context.Context, key []byte){
 	sample.OpCompareAndSet: (*recipe).compareAndSet,
 	sample.OpOpenSession:   (*recipe).openAndClose,
 	sample.OpExpire:        (*recipe).expire,

@@ -209,7 +209,7 @@ func (w *worker) call(ctx context.Context, op sample.Op) error {
 }
 
 // requests holds the operations that consist of a single request.
-var requests = [sample.OpCount]func(w *worker, ctx context.Context, key []byte) error{
+var requests = [sample.OpLimit]func(w *worker, ctx context.Context, key []byte) error{
 	sample.OpCreate: func(w *worker, ctx context.Context, key []byte) error {
 		return w.session.Create(ctx, key, w.operations.Value())
 	},

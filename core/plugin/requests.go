@@ -68,13 +68,13 @@ func do(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome 
 // executeOne executes a single-request operation.
 func executeOne(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error {
 	op := sample.Op(i.Op)
-	if int(op) >= sample.OpCount || requests[op] == nil {
+	if int(op) >= sample.OpLimit || requests[op] == nil {
 		return fmt.Errorf("operation %s cannot be sent as a single request", op)
 	}
 	return requests[op](ctx, s, i, outcome)
 }
 
-var requests = [sample.OpCount]func(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error{
+var requests = [sample.OpLimit]func(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error{
 	sample.OpCreate: func(ctx context.Context, s driver.Session, i *driverpb.Instruction, _ *driverpb.Outcome) error {
 		return s.Create(ctx, i.Key, i.Value)
 	},

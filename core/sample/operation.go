@@ -9,26 +9,31 @@ type Op uint8
 // The operations. Each comment gives the operation's semantics, or the interval that its
 // latency covers.
 const (
-	OpCreate           Op = iota + 1 // fails if the key is present
-	OpSet                            // fails if the key is absent
-	OpPut                            // creates or overwrites
-	OpGet                            // reads one key
-	OpDelete                         // fails if the key is absent
-	OpList                           // lists the keys below a prefix
-	OpCreateEphemeral                // creates a key that lives as long as the session
-	OpCreateSequential               // creates a key with a sequence number from the store
-	OpCompareAndSet                  // writes if the key's version is unchanged
-	OpReadModifyWrite                // reads, then compares and sets; retries on conflict
-	OpTransaction                    // writes several keys atomically
-	OpOpenSession                    // until the session can be used
-	OpCloseSession                   // closes the session gracefully
-	OpExpire                         // from a client's death until its ephemeral key is gone
-	OpWatch                          // from a change until a watcher receives the event
-	OpLock                           // until the lock is held
-	OpUnlock                         // until the lock is released
-	OpElection                       // until the thread is the leader
-	OpBarrierEnter                   // until all threads have entered
-	OpBarrierLeave                   // until all threads have left
+	OpCreate            Op = iota + 1 // fails if the key is present
+	OpSet                             // fails if the key is absent
+	OpPut                             // creates or overwrites
+	OpGet                             // reads one key
+	OpDelete                          // fails if the key is absent
+	OpList                            // lists the keys below a prefix
+	OpCreateEphemeral                 // creates a key that lives as long as the session
+	OpCreateSequential                // creates a key with a sequence number from the store
+	OpCompareAndSet                   // writes if the key's version is unchanged
+	OpReadModifyWrite                 // reads, then compares and sets; retries on conflict
+	OpTransaction                     // writes several keys atomically
+	OpOpenSession                     // until the session can be used
+	OpCloseSession                    // closes the session gracefully
+	OpExpire                          // from a client's death until its ephemeral key is gone
+	OpWatch                           // from a change until a watcher receives the event
+	OpLock                            // until the lock is held
+	OpUnlock                          // until the lock is released
+	OpElection                        // until the thread is the leader
+	OpBarrierEnter                    // until all threads have entered
+	OpBarrierLeave                    // until all threads have left
+	OpRange                           // reads keys and values below a prefix, all pages at one revision
+	OpUpdate                          // writes if the key has the remembered version
+	OpConditionalDelete               // deletes if the key has the remembered version
+	OpCreateLeased                    // creates a key on a lease that many keys share
+	OpMulti                           // creates, sets, deletes and checks keys atomically
 )
 
 // operation holds the store-independent properties of an Op. All code that depends on the
@@ -130,10 +135,38 @@ var operations = [...]operation{
 		name: "barrier-leave", origin: FromRecipe, instead: "barrier-enter leaves the barrier once all threads have entered", passing: true,
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
+	OpRange: {
+		name: "range", origin: FromRecipe, instead: notExecuted,
+		needs: []Capability{CapabilityRange},
+	},
+	OpUpdate: {
+		name: "update", origin: FromRecipe, instead: notExecuted,
+		needs: []Capability{CapabilityVersionedWrite},
+	},
+	OpConditionalDelete: {
+		name: "conditional-delete", origin: FromRecipe, instead: notExecuted,
+		needs: []Capability{CapabilityVersionedWrite},
+	},
+	OpCreateLeased: {
+		name: "create-leased", origin: FromRecipe, instead: notExecuted,
+		needs: []Capability{CapabilityCreateLeased},
+	},
+	OpMulti: {
+		name: "multi", origin: FromRecipe, instead: notExecuted,
+		needs: []Capability{CapabilityMulti},
+	},
 }
 
-// OpCount is the length of an array indexed by Op.
-const OpCount = len(operations)
+// notExecuted is the reason why an operation that only drivers implement is not allowed in a mix.
+const notExecuted = "the engine does not execute it yet"
+
+// OpLimit is the length of an array indexed by Op. It grows with every new operation.
+const OpLimit = len(operations)
+
+// OpCount is the length of an array indexed by the operations up to OpBarrierLeave.
+//
+// Deprecated: Use OpLimit, which covers all operations.
+const OpCount = int(OpBarrierLeave) + 1
 
 // row returns an operation's properties, or an empty row if it is unknown.
 func (o Op) row() *operation {

@@ -53,7 +53,7 @@ func TestNamesAndNumbers(t *testing.T) {
 			t.Errorf("%s is read as %s: %v", op, read, err)
 		}
 	}
-	for _, op := range []Op{0, OpBarrierLeave + 1, 255} {
+	for _, op := range []Op{0, Op(OpLimit), 255} {
 		name := fmt.Sprintf("op-%d", uint8(op))
 		if op.Known() || op.String() != name || op.Needs() != nil || op.TakesValue() {
 			t.Errorf("%d is %s", uint8(op), op)
@@ -80,7 +80,7 @@ func TestFormatDocListsEveryNumber(t *testing.T) {
 
 func TestLookingUpAllocatesNothing(t *testing.T) {
 	if n := testing.AllocsPerRun(100, func() {
-		for op := range OpBarrierLeave + 2 {
+		for op := range Op(OpLimit + 1) {
 			_, _, _, _ = op.Target(), op.Effect(), op.TakesValue(), op.Recipe()
 		}
 	}); n != 0 {

@@ -118,6 +118,10 @@ const (
 	CapabilityWatch               Capability = "watch"
 	CapabilityAwait               Capability = "await"
 	CapabilityAbandon             Capability = "abandon"
+	CapabilityRange               Capability = "range"
+	CapabilityVersionedWrite      Capability = "versioned-write"
+	CapabilityCreateLeased        Capability = "create-leased"
+	CapabilityMulti               Capability = "multi"
 )
 
 // Needs returns the capabilities that a session must have to execute the

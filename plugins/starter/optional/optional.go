@@ -3,6 +3,7 @@ package mystore
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -66,6 +67,47 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 func (s *session) Sync(ctx context.Context) error {
 	return errors.ErrUnsupported
 }
+
+// RangeReader: read keys with their values, in pages from one snapshot.
+func (s *session) Range(ctx context.Context, prefix []byte, limit, pageSize int, visit func(key, value []byte)) (int, error) {
+	return 0, errors.ErrUnsupported
+}
+
+// VersionedWriter: write or delete a key only if it has a remembered version.
+func (s *session) CreateVersioned(ctx context.Context, key, value []byte) (version int64, err error) {
+	return 0, errors.ErrUnsupported
+}
+
+func (s *session) Update(ctx context.Context, key, value []byte, version int64) (current int64, err error) {
+	return 0, errors.ErrUnsupported
+}
+
+func (s *session) DeleteVersion(ctx context.Context, key []byte, version int64) (current int64, err error) {
+	return 0, errors.ErrUnsupported
+}
+
+// LeasedCreator: create a key that expires. Import "time" for it.
+func (s *session) CreateLeased(ctx context.Context, key, value []byte, ttl time.Duration) (version int64, err error) {
+	return 0, errors.ErrUnsupported
+}
+
+// MultiWriter: create, set, delete and check several keys atomically.
+func (s *session) Multi(ctx context.Context, steps []driver.Step) error {
+	return errors.ErrUnsupported
+}
+
+// HistoryCompactor: discard old revisions on a schedule.
+func (s *session) CompactHistory(ctx context.Context, prefix []byte) (compacted bool, err error) {
+	return false, errors.ErrUnsupported
+}
+
+// Sharer: have several requests in flight on one session.
+func (s *session) Share() (driver.Session, error) {
+	return nil, errors.ErrUnsupported
+}
+
+// KubernetesClient: read and watch with the requests of kube-apiserver.
+func (s *session) UseKubernetesRequests() {}
 
 // Abandoner: drop the session without cleanup, as a crashed client would.
 func (s *session) Abandon() error {

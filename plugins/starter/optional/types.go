@@ -36,5 +36,12 @@ var (
 		driver.Awaiter
 		driver.Syncer
 		driver.Abandoner
+		driver.RangeReader
+		driver.VersionedWriter
+		driver.LeasedCreator
+		driver.MultiWriter
+		driver.HistoryCompactor
+		driver.Sharer
+		driver.KubernetesClient
 	} = (*session)(nil)
 )
