@@ -43,6 +43,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
   benchctl plot throughput workload:create-set-delete op:create,set -o writes.pdf
   benchctl plot sweep workload:read-write --over reads -o reads.svg
   benchctl plot verdict --by store --vs etcd workload:create-set-delete -o verdict.svg
+  benchctl plot grid workload:read-write --over reads,size -o grid.svg
   benchctl plot all workload:create-set-delete -o charts
   benchctl plot --from reads.svg --dark --size 1280x720 -o reads.png`,
 		Annotations: map[string]string{selects: "yes"},
@@ -134,9 +135,9 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write to `FILE` (.svg, .png or .pdf), or for plot all to a directory")
 	cmd.Flags().StringVar(&format, "format", "", "file `FORMAT` for plot all: svg, png or pdf (default svg)")
 	cmd.Flags().StringVar(&from, "from", "", "redraw `CHART` from the runs recorded in it")
-	cmd.Flags().StringVar(&options.Over, "over", "", "for sweep and tradeoff, the parameter `NAME`, threads or nodes to plot over if several vary; for history, a label or key to plot over instead of time")
+	cmd.Flags().StringVar(&options.Over, "over", "", "for sweep and tradeoff, the parameter `NAME`, threads or nodes to plot over if several vary; for grid, two of them as X,Y; for history, a label or key to plot over instead of time")
 	cmd.Flags().StringVar(&options.By, "by", "", "for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key that varies)")
-	cmd.Flags().StringVar(&options.Versus, "vs", "", "for verdict, use the group with this `VALUE` of --by as the baseline")
+	cmd.Flags().StringVar(&options.Versus, "vs", "", "for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
 	marginFlag(cmd, &options.Margin)
 	metricFlag(cmd, &metrics, "draw")
 	cmd.Flags().BoolVar(&options.Published, "published", false, "add published results for the same workload")

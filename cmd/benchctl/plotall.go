@@ -65,6 +65,10 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *l
 	var warnings []string
 	drawn := 0
 	for _, kind := range kinds.All {
+		if other := kind.Duplicates(load); other != "" {
+			fmt.Fprintf(a.stderr, "no %s: the %s chart shows the same results\n", kind.Name, other)
+			continue
+		}
 		of := load
 		if errors.Is(kind.Fits(load), kinds.ErrSeveralRuns) {
 			if of, err = newestAlone(ctx, from, load, selection, kind); err != nil {

@@ -1,7 +1,6 @@
 package kinds
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -15,11 +14,7 @@ import (
 // answers draws a workload's primary metrics: a bar panel for each metric, by operation and
 // setup.
 func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
-	subtitle := "of successful operations"
-	if l.Answers.Figures[0].OfFaults() {
-		subtitle = withoutWrites
-	}
-	f := figure(titleOf(l.Answers.Figures), cmp.Or(legendOf(l.Answers.Figures), subtitle), l)
+	f := figure(headline(l, l.Answers.Figures...), meaningOf(l), l)
 	f.Series = legend(l)
 	var without missing
 	for _, figure := range l.Answers.Figures {
@@ -45,8 +40,22 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// titleOf builds a chart title from the metrics' groups.
-func titleOf(figures []workload.Figure) string {
+// meaningOf says what a workload's primary metrics measure.
+func meaningOf(l *comparison.Workload) string {
+	figures := l.Answers.Figures
+	switch legend := legendOf(figures); {
+	case legend != "":
+		return legend
+	case figures[0].OfFaults():
+		return withoutWrites
+	case l.Answers.Has(workload.FigureRate):
+		return "the highest request rate that met the latency target, and the latency at that rate"
+	}
+	return topicOf(figures) + " of successful operations"
+}
+
+// topicOf lists the metrics' groups, as in "throughput and latency".
+func topicOf(figures []workload.Figure) string {
 	var all []string
 	for _, figure := range figures {
 		of := string(metric.Of(figure).Group)
@@ -59,7 +68,7 @@ func titleOf(figures []workload.Figure) string {
 	if last > 0 {
 		title = strings.Join(all[:last], ", ") + " and " + title
 	}
-	return strings.ToUpper(title[:1]) + title[1:]
+	return title
 }
 
 // legendOf explains the metrics that the usual subtitles do not cover, or returns "".
@@ -140,7 +149,9 @@ func label(l *comparison.Workload, of workload.Figure) string {
 	case of == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):
 		return "ops/s achieved in total"
 	case of == workload.FigureRate && l.Bound != "":
-		return "arrivals/s meeting " + l.Bound
+		return "highest requests/s with " + l.Bound
+	case of == workload.FigureRate:
+		return "highest sustainable requests/s"
 	}
 	return metric.Of(of).Label
 }

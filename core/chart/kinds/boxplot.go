@@ -12,7 +12,7 @@ import (
 // boxplot shows the spread of each series' repeats in the workload's primary metrics. If
 // the only primary metric is throughput per thread, it also shows p99 latency.
 func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("Spread of the repeats", "each repeat is a point", l)
+	f := figure("How much do repeated runs vary?", "each point is one run", l)
 	f.Series = legend(l)
 	figures := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(of workload.Figure) bool { return of == workload.FigureOffered })
 	switch {

@@ -34,11 +34,11 @@ func cdf(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			continue
 		}
 		drawn = append(drawn, part)
-		within = append(within, chart.Panel{YLabel: part.Name + ", cumulative fraction", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{faster}})
-		beyond = append(beyond, chart.Panel{YLabel: part.Name + ", fraction slower", X: axis, Y: chart.Scale{Unit: chart.Share, Log: true}, Marks: []chart.Mark{slower}})
+		within = append(within, chart.Panel{YLabel: part.Name + ", share at or below", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{faster}})
+		beyond = append(beyond, chart.Panel{YLabel: part.Name + ", share that took longer", X: axis, Y: chart.Scale{Unit: chart.Share, Log: true}, Marks: []chart.Mark{slower}})
 	}
 	chart.Align(beyond)
-	f := figure("Latency distribution", "successful operations, "+measuredFrom(l, drawn), l)
+	f := figure("How is latency distributed, and how long is its tail?", "latency of successful operations, "+measuredFrom(l, drawn), l)
 	f.Series, f.XLabel, f.Missing = legend(l), "latency", without.lines()
 	f.Panels, f.Columns = rowed(within, beyond)
 	return f, nil

@@ -38,7 +38,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			continue
 		}
 		drawn = append(drawn, part)
-		shares = append(shares, chart.Panel{YLabel: part.Name + ", ops (1 = even split)", X: axis, Marks: []chart.Mark{fair, share}})
+		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Marks: []chart.Mark{fair, share}})
 		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p99}})
 	}
 	if axis.High < mostPlaces {
@@ -52,8 +52,8 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		slowest = nil
 		without.few = append(without.few, "per-thread p99")
 	}
-	f := figure("Thread fairness", "operations by thread; latency "+measuredFrom(l, drawn), l)
-	f.Series, f.XLabel, f.Missing = legend(l), "thread number", without.lines()
+	f := figure("Is every client thread served equally?", "each thread's share of the operations, and its latency "+measuredFrom(l, drawn), l)
+	f.Series, f.XLabel, f.Missing = legend(l), "client thread number", without.lines()
 	f.Panels, f.Columns = rowed(shares, slowest)
 	f.Notes = jainOf(l, drawn)
 	if alone > 0 {
@@ -184,5 +184,5 @@ func jainOf(l *comparison.Workload, parts []comparison.Part) []string {
 	if len(all) > few {
 		said = append(said, fmt.Sprintf("all others up to %.3f", all[len(all)-1].value))
 	}
-	return []string{"Jain's fairness index of operations per thread (1 = even), for the least fair operation: " + strings.Join(said, "; ")}
+	return []string{"Jain's fairness index (1 = even) of the least fair operation: " + strings.Join(said, "; ")}
 }

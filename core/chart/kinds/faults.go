@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/published"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
@@ -27,7 +28,7 @@ func withFaults(l *comparison.Workload) error {
 	return nil
 }
 
-const withoutWrites = "outage: the longest time without an acknowledged write"
+const withoutWrites = "an outage is the longest time without an acknowledged write after a fault"
 
 // costsOfFaults lists the durations that the outage chart shows. Each entry's function
 // also returns the number of faults for which the duration never ended.
@@ -36,8 +37,8 @@ var costsOfFaults = []struct {
 	of   func(*comparison.Fault) (e stats.Estimate, endless int)
 }{
 	{"outage", func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
-	{"per-thread outage", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
-	{"throughput recovery", func(f *comparison.Fault) (stats.Estimate, int) {
+	{"outage of the worst thread", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
+	{"until throughput recovered", func(f *comparison.Fault) (stats.Estimate, int) {
 		if f.LostOps.N == 0 { // without a pre-fault throughput, recovery is undefined
 			return f.Recovered, 0
 		}
@@ -54,11 +55,11 @@ var spans = [...]struct {
 // outage shows the impact of faults on each series. It has a panel for each kind of fault, or a
 // single panel if each series had only one kind.
 func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Fault impact", withoutWrites, l)
-	f.Series, f.Notes = legend(l), l.FailureDetection()
+	f := figure(headline(l, workload.FigureOutage), withoutWrites, l)
+	f.Series = legend(l)
 	var endless, partly bool
 	for _, part := range l.Suffered() {
-		panel := chart.Panel{Title: part.Name, YLabel: "time", Y: chart.Scale{Unit: chart.Time}}
+		panel := chart.Panel{Title: part.Name, YLabel: "duration, less is better", Y: chart.Scale{Unit: chart.Time}}
 		bars, flags := make(chart.Estimates, len(l.Series)), make(chart.Flags, len(l.Series))
 		some := false
 		for _, cost := range costsOfFaults {
@@ -90,15 +91,15 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if partly {
 		f.Notes = append(f.Notes, "circled: did not finish in some runs")
 	}
+	f.Notes = append(f.Notes, l.FailureDetection()...)
 	return f, nil
 }
 
 // recovery shows the CDF of outage and recovery times for each kind of fault, in the style of
 // Figure 16 of the Raft paper.
 func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("Recovery time CDF", withoutWrites, l)
+	f := figure("How soon does service return after a fault?", withoutWrites, l)
 	f.Series, f.XLabel = legend(l), "time since the fault"
-	f.Notes = l.FailureDetection()
 	var rows [len(spans)][]chart.Panel
 	var some [len(spans)]bool // whether any panel in the row has a curve
 	for _, part := range l.Suffered() {
@@ -114,7 +115,7 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 				f.Missing = append(f.Missing, part.Name+", "+span.name+": did not finish after any fault")
 			}
 			rows[row] = append(rows[row], chart.Panel{
-				Title: part.Name, YLabel: span.name + ", % of faults", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
+				Title: part.Name, YLabel: span.name + " complete, share of faults", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
 			})
 		}
 		if o.Published && (killsLeaders(part) || part.Op == comparison.AnyFault && slices.ContainsFunc(l.Faults, killsLeaders)) {
@@ -134,8 +135,12 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Panels, f.Columns = rowed(rows[0], rows[1])
 	if o.Published {
-		return ofOthers(f, l)
+		var err error
+		if f, err = ofOthers(f, l); err != nil {
+			return f, err
+		}
 	}
+	f.Notes = append(f.Notes, l.FailureDetection()...)
 	return f, nil
 }
 
@@ -180,8 +185,9 @@ func ofOthers(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(l.Faults, killsLeaders) {
 		return f, errkind.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")
 	}
+	f.Notes = append(f.Notes, "dashed: published leader election times, which end before the first write succeeds")
 	for _, e := range published.Elections {
-		f.Notes = append(f.Notes, fmt.Sprintf("dashed, %s %s: published in %s: %s", e.Label, format.Duration(e.Took), e.Source, e.Lacks))
+		f.Caption = append(f.Caption, fmt.Sprintf("dashed, %s %s: published in %s: %s", e.Label, format.Duration(e.Took), e.Source, e.Lacks))
 	}
 	return f, nil
 }

@@ -31,8 +31,8 @@ func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) 
 	for i := range f.Panels {
 		f.Panels[i].Marks = append(f.Panels[i].Marks, chart.Rules{Y: []chart.Rule{{At: float64(fsync), Label: "fsync"}}})
 	}
-	f.Notes = append(f.Notes, fmt.Sprintf("fsync: median of a small write and fsync in the data directory before each run, %s; the round trip between nodes is not measured", format.Duration(fsync)))
-	times := false
+	f.Notes = append(f.Notes, fmt.Sprintf("dashed: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync)))
+	var multiples []string
 	for i, s := range l.Series {
 		runs := runsOf(s.Rows)
 		own := fsyncOf(runs)
@@ -46,11 +46,12 @@ func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) 
 			}
 		}
 		if len(said) > 0 {
-			times = true
-			f.Notes = append(f.Notes, "p50 in fsyncs: "+f.Series[i].Name()+": "+strings.Join(said, ", "))
+			multiples = append(multiples, f.Series[i].Name()+": "+strings.Join(said, ", "))
 		}
 	}
-	if !times {
+	if len(multiples) > 0 {
+		f.Notes = append(f.Notes, "p50 as a multiple of the fsync time: "+strings.Join(multiples, "; "))
+	} else {
 		f.Notes = append(f.Notes, "no series guarantees that acknowledged writes are on disk, so none has to wait for an fsync")
 	}
 	return f, nil

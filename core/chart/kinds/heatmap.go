@@ -14,8 +14,8 @@ import (
 // heatmap shows latency over time. Each series has one panel, which counts the operations
 // of all the series' runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Latency over time", "successful operations by end time, latency "+measuredFrom(l, l.Parts), l)
-	f.XLabel = "time since load start"
+	f := figure("How does latency change during a run?", "colour counts successful operations; latency is "+measuredFrom(l, l.Parts), l)
+	f.XLabel = "time since the load started"
 	edges := rowsOf(l)
 	common, titles := toldApart(legend(l))
 	if common != "" {

@@ -31,7 +31,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	shown := shownOf(l, o)
-	f := figure(shown.title+" over time", shown.subtitle, l)
+	f := figure("Has "+shown.topic+" changed over time?", shown.subtitle, l)
 	moments := momentsOf(l.Runs, key)
 	f.XLabel = key + "s in time order (UTC)"
 	switch {
@@ -41,7 +41,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.XLabel = "experiments in time order (UTC)"
 	case !isTime(key):
 		name := selection.Short(key)
-		f.Title, f.XLabel = shown.title+" over "+name, name+", in order of first measurement"
+		f.Title, f.XLabel = "Has "+shown.topic+" changed from one "+name+" to the next?", name+", in order of first measurement"
 	}
 	over := recurring(along(l, key), l.Runs)
 	f.Series = over.legend()
@@ -87,20 +87,38 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 	level(f.Panels, of)
 	switch {
 	case len(worse)+len(others) > 0:
-		f.Notes = append([]string{"dashed: levels, labelled with the change; circled: a regression"}, worse...)
+		f.Title = changesFound(len(worse), len(others))
+		f.Notes = append([]string{"dashed: the level before and after each change; circled: a regression"}, worse...)
 		f.Caption = append(f.Caption, others...)
 	case covered.searched == 0:
-		f.Notes = []string{fmt.Sprintf("finding a change needs at least %d points", stats.FewestForChanges)}
+		f.Title += " Too few points to tell"
+		f.Notes = []string{fmt.Sprintf("detecting a change needs at least %d points per line, and the longest line has %d", stats.FewestForChanges, covered.longest)}
 	case len(covered.gaps) > 0:
-		f.Notes = []string{"no change point was found in the available values, but some are missing"}
+		f.Notes = []string{"inconclusive: the lines with enough points show no change point, but values are missing"}
 	default:
+		f.Title = "No change in " + shown.topic + " was detected"
 		f.Notes = []string{"no change point was found"}
 	}
 	f.Missing = without.lines()
-	if len(moments) >= stats.FewestForChanges { // otherwise the note applies to all lines
+	if covered.searched > 0 { // otherwise the note applies to all lines
 		f.Missing = append(f.Missing, covered.lines()...)
 	}
 	return f, nil
+}
+
+// changesFound returns the title of a history that has change points.
+func changesFound(regressions, improvements int) string {
+	var found []string
+	if regressions > 0 {
+		found = append(found, format.Count(regressions, "regression"))
+	}
+	if improvements > 0 {
+		found = append(found, format.Count(improvements, "improvement"))
+	}
+	if regressions+improvements == 1 {
+		return found[0] + " was detected"
+	}
+	return strings.Join(found, " and ") + " were detected"
 }
 
 // coverage tracks where a history has too few values to show a change. A series must not
@@ -108,6 +126,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 // failed.
 type coverage struct {
 	searched int // lines with enough points to find a change
+	longest  int // the most points in any line
 	gaps     []string
 }
 
@@ -123,6 +142,7 @@ func (c *coverage) add(line string, values []stats.Estimate, rows [][]*compariso
 			lacking++
 		}
 	}
+	c.longest = max(c.longest, points)
 	if points >= stats.FewestForChanges {
 		c.searched++
 	}

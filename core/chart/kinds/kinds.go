@@ -4,15 +4,12 @@ package kinds
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -50,19 +47,8 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if len(f.Series) > 0 { // otherwise f.Missing already covers all series
 		f.Missing = append(f.Missing, nothingOf(l, all, empty)...)
 	}
-	switch {
-	case k.says != "":
-		f.Subtitle += "; " + k.says
-	case f.Single() || l.Compared == len(l.Series):
-		f.Subtitle += "; one run per value"
-	case f.Intervals():
-		f.Subtitle += "; median of the runs, whiskers show the " + l.Interval
-	default:
-		f.Subtitle += "; median of the runs"
-	}
-	if k.omits != nil {
-		f.Warnings = slices.DeleteFunc(slices.Clone(f.Warnings), func(w string) bool { return slices.Contains(k.omits(l), w) })
-	}
+	f.Subtitle = k.subtitle(f, l)
+	k.footer(&f, l)
 	f.Provenance = chart.Provenance{Kind: k.Name, Options: o.given(), Workload: l.Ref(), SHA256: l.SHA256}
 	for _, run := range l.Runs {
 		if run.UID != "" { // every archived run has a UID
@@ -107,7 +93,7 @@ const (
 
 // Options holds the values of the kinds' flags.
 type Options struct {
-	Over      string // the x axis key of a sweep, tradeoff or history; empty means automatic
+	Over      string // the x axis key of a sweep, tradeoff or history, or X,Y for a grid; empty means automatic
 	By        string // comma-separated keys that a verdict compares by; empty means automatic
 	Versus    string // the baseline's values for those keys; empty means the first side
 	Margin    string // a verdict's equivalence margin, such as 5%; empty means the default
@@ -143,28 +129,30 @@ var All = []Kind{
 	{Name: "answers", Help: "the workload's primary metrics, as bars with confidence intervals",
 		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers},
 	{Name: "boxplot", Help: "the repeats of each series, as a box plot with one point per repeat",
-		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, says: "boxes: quartiles, with a line at the median and whiskers at the minimum and maximum", make: boxplot},
+		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
 	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, make: cdf},
 	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Needs: []Input{Costs}, make: cost},
 	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, fits: severalThreads, make: fairness},
+	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
+		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, make: grid},
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
-		Needs: []Input{Moments}, omits: ofIntervals, says: "all runs of a series combined", make: heatmap},
+		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
 	{Name: "history", Help: "the workload's primary metrics over time or over a label,\nwith change points and regressions marked",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofSeveralExperiments, make: history},
 	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor"}, Needs: []Input{Latency}, make: latency},
 	{Name: "outage", Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
 	{Name: "recovery", Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
-		says: "a step for each fault", omits: ofIntervals, fits: withFaults, make: recovery},
-	{Name: "replication", Help: "throughput and latency over the number of nodes", Needs: []Input{Latency}, make: replication},
-	{Name: "sweep", Help: "the workload's primary metrics over a swept parameter, the\nround-trip time between nodes, or else threads or nodes",
+		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
+	{Name: "replication", Help: "throughput and latency against the number of nodes", Needs: []Input{Latency}, make: replication},
+	{Name: "sweep", Help: "the workload's primary metrics against a swept parameter, the\nround-trip time between nodes, or else threads or nodes",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
-	{Name: "threads", Help: "throughput per thread and in total over the number of threads", make: threads},
+	{Name: "threads", Help: "throughput per thread and in total against the number of threads", make: threads},
 	{Name: "throughput", Help: "throughput per thread, as bars with confidence intervals", Flags: []string{"published"}, make: throughput},
 	{Name: "timeline", Help: "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
-		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50, thick ones p99", fits: oneRun, make: timeline},
+		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},
 	{Name: "tradeoff", Help: "latency against throughput, with one point per load level", Flags: []string{"over"}, Needs: []Input{Latency}, make: tradeoff},
-	{Name: "verdict", Help: "differences from the baseline, with confidence intervals",
-		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, says: "relative differences with confidence intervals", make: verdict},
+	{Name: "verdict", Help: "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
+		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, says: "horizontal lines show confidence intervals", make: verdict},
 }
 
 // ofIntervals returns the warnings about too few repeats, which do not apply to charts without
@@ -218,7 +206,7 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 		}
 	}
 	name, options := "answers", Options{}
-	perThread := slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread})
+	perThread := onlyPerThread(l)
 	switch {
 	case len(l.Faults) > 0:
 		name = "outage"
@@ -235,9 +223,30 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 	return kind, options
 }
 
+// onlyPerThread reports whether throughput per thread is the only primary metric.
+func onlyPerThread(l *comparison.Workload) bool {
+	return slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread})
+}
+
+// Duplicates returns the name of another kind that shows everything that this kind would show
+// with default options, or "".
+func (k Kind) Duplicates(l *comparison.Workload) string {
+	switch {
+	case k.Name == "answers" && onlyPerThread(l):
+		return "throughput"
+	case k.Name == "answers" && !slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() }):
+		return "outage"
+	case k.Name == "sweep" && onlyPerThread(l) && !l.Mixed():
+		if key, err := swept(l.Runs, ""); err == nil && key == "nodes" {
+			return "replication"
+		}
+	}
+	return ""
+}
+
 // throughput draws throughput per thread as bars, by operation and setup.
 func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("Throughput per thread", "successful operations per second and thread", l)
+	f := figure(headline(l, workload.FigurePerThread), "successful operations per second per thread", l)
 	f.Series = legend(l)
 	panel, _ := bars(l, workload.FigurePerThread, l.Executed(), nil)
 	f.Panels = []chart.Panel{panel}
@@ -250,10 +259,10 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 // threads shows how each operation's throughput scales with the thread count. The upper
 // panels show throughput per thread, and the lower panels show total throughput.
 func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Throughput over threads", "per thread (top) and in total (bottom)", l)
+	f := figure("How does throughput scale with the number of client threads?", "successful operations per second, per thread (top) and in total (bottom)", l)
 	over := along(l, "threads")
 	axis := axisOf(over.values, "")
-	f.Series, f.XLabel, f.Columns = over.legend(), "threads", min(len(l.Executed()), mostPanels)
+	f.Series, f.XLabel, f.Columns = over.legend(), keyLabel(l, "threads"), min(len(l.Executed()), mostPanels)
 	rows := []struct {
 		label string
 		total bool
@@ -293,34 +302,6 @@ func ideal(threads []float64, throughput chart.Estimates) chart.Proportions {
 		}
 	}
 	return slopes
-}
-
-// figure returns a figure with the caption and warnings that all kinds share.
-func figure(title, subtitle string, l *comparison.Workload) chart.Figure {
-	dates := l.From.UTC().Format(time.DateOnly)
-	if day := l.Until.UTC().Format(time.DateOnly); day != dates {
-		dates += " to " + day
-	}
-	return chart.Figure{
-		Title:    title,
-		Subtitle: subtitle,
-		Caption:  slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), dates)}, sources(l), l.Guarantees, l.Verified),
-		Warnings: l.Warnings,
-	}
-}
-
-// sources lists the sources of imported results.
-func sources(l *comparison.Workload) []string {
-	var all []string
-	for _, r := range l.Runs {
-		if r.Origin == nil {
-			continue
-		}
-		if source := fmt.Sprintf("%s: %s", r.Origin.Kind, r.Origin.Source); !slices.Contains(all, source) {
-			all = append(all, source)
-		}
-	}
-	return all
 }
 
 // legend returns the legend entries for a workload's series.

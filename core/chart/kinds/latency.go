@@ -47,7 +47,7 @@ func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	chart.Align(panels)
-	f := figure("Latency", "percentiles of successful operations, "+measuredFrom(l, drawn), l)
+	f := figure("How long do typical and slow operations take?", "latency percentiles of successful operations, "+measuredFrom(l, drawn), l)
 	f.Series, f.Panels, f.Missing = legend(l), panels, without.lines()
 	if o.Floor {
 		return withFloor(f, l, drawn)
@@ -83,7 +83,7 @@ func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 	var said []string
 	for i, k := range kinds {
 		if i > 0 {
-			k.from = "of " + k.op + " " + k.from
+			k.from = "for " + k.op + " " + k.from
 		}
 		said = append(said, k.from)
 	}

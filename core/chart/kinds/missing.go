@@ -96,7 +96,7 @@ func nothingOf(l *comparison.Workload, all, empty []chart.Series) []string {
 		lines = append(lines, "no operation succeeded in any run of "+strings.Join(failed, "; "))
 	}
 	if len(others) > 0 {
-		lines = append(lines, "there is nothing to draw for "+strings.Join(others, "; "))
+		lines = append(lines, "no value was measured for "+strings.Join(others, "; "))
 	}
 	return lines
 }

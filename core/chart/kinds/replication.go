@@ -22,9 +22,9 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
 		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
 	}
-	f := figure("Throughput and latency by number of nodes", "total throughput, and latency "+measuredFrom(l, l.Executed()), l)
+	f := figure("How does cluster size affect throughput and latency?", "total throughput, and latency "+measuredFrom(l, l.Executed()), l)
 	over := along(l, "nodes")
-	f.Series, f.XLabel = over.legend(), "nodes"
+	f.Series, f.XLabel = over.legend(), keyLabel(l, "nodes")
 	axis := axisOf(over.values, "")
 	axis.Log = false // node counts are small, and their ratios do not matter
 	parts := l.Executed()

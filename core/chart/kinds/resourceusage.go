@@ -1,6 +1,9 @@
 package kinds
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/metric"
@@ -10,8 +13,9 @@ import (
 // cost shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory.
 func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("Resource usage", "total of all server nodes; CPU time and bytes are per successful operation", l)
+	f := figure(questions[metric.Resources], "totals of all server nodes, by phase; less is better", l)
 	f.Series = legend(l)
+	var unmeasured []string // the series that lack a bar
 	for _, m := range l.Metrics() {
 		if metric.Of(m.Name).Group != metric.Resources {
 			continue
@@ -21,7 +25,7 @@ func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		case m.Unit == comparison.Nanoseconds:
 			panel.Y.Unit = chart.Time
 		case m.Name == "memory":
-			panel.YLabel, per = panel.YLabel+", MiB", 1<<20
+			panel.YLabel, per = "peak memory, MiB", 1<<20
 		}
 		bars := make(chart.Estimates, len(l.Series))
 		for _, part := range m.Parts(l) {
@@ -38,9 +42,17 @@ func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			f.Missing = append(f.Missing, panel.YLabel+": unknown in all runs")
 			continue
 		}
+		for i, s := range l.Series {
+			if !slices.Contains(unmeasured, s.Name) && slices.ContainsFunc(bars[i], func(e stats.Estimate) bool { return e.N == 0 }) {
+				unmeasured = append(unmeasured, s.Name)
+			}
+		}
 		panel.Y.Log = apart(bars)
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars}}
 		f.Panels = append(f.Panels, panel)
+	}
+	if len(unmeasured) > 0 {
+		f.Missing = append(f.Missing, "a missing bar means not measured, not zero: "+strings.Join(unmeasured, "; "))
 	}
 	if len(f.Panels) == 0 {
 		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, or every phase was shorter than 1 s"}

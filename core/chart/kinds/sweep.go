@@ -29,24 +29,12 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	name := strings.TrimPrefix(key, selection.ParamPrefix)
 	shown := shownOf(l, o)
-	title := shown.title + " over " + name
-	if key == "nodes" {
-		title = shown.title + " by number of nodes"
-	}
-	f := figure(title, shown.subtitle, l)
-	f.XLabel = name
-	var unit workload.Unit
-	if param := l.Params[name]; name != key {
-		unit = param.Unit
-		if param.Help != "" {
-			f.XLabel = param.Help
-		}
-	}
+	f := figure("How does "+shown.topic+" depend on "+keyPhrase(key)+"?", shown.subtitle, l)
+	f.XLabel = keyLabel(l, key)
 	over := along(l, key)
 	f.Series = over.legend()
-	axis := axisOf(over.values, unit)
+	axis := axisOf(over.values, unitOf(l, key))
 	var without missing
 	var of []workload.Figure // the metric of each panel
 	for _, a := range shown.figures {
@@ -72,9 +60,17 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// shown holds the titles and metrics of a sweep or history.
+// unitOf returns the unit of a key that is a parameter.
+func unitOf(l *comparison.Workload, key string) (unit workload.Unit) {
+	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
+		unit = l.Params[name].Unit
+	}
+	return unit
+}
+
+// shown holds the topic, subtitle and metrics of a sweep or history.
 type shown struct {
-	title, subtitle string
+	topic, subtitle string
 	figures         []answering
 }
 
@@ -87,8 +83,8 @@ type answering struct {
 // primary metric is throughput per thread, it shows total throughput and p99 latency
 // instead, which are more informative.
 func shownOf(l *comparison.Workload, o Options) shown {
-	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
-		s := shown{title: "Throughput", subtitle: "total of all threads, and p99 latency of each operation"}
+	if onlyPerThread(l) {
+		s := shown{topic: "throughput", subtitle: "successful operations per second of all threads, and p99 latency of each operation"}
 		for _, phase := range l.Phases {
 			s.figures = append(s.figures, answering{workload.FigureThroughput, comparison.Part{Phase: phase, Name: phase}})
 		}
@@ -97,7 +93,7 @@ func shownOf(l *comparison.Workload, o Options) shown {
 		}
 		return s
 	}
-	s := shown{title: "Latency", subtitle: "of successful operations"}
+	s := shown{topic: "latency", subtitle: meaningOf(l)}
 	var latencies []workload.Figure
 	for _, of := range l.Answers.Figures {
 		switch {
@@ -107,19 +103,19 @@ func shownOf(l *comparison.Workload, o Options) shown {
 			latencies = append(latencies, of)
 			continue
 		case of.OfFaults():
-			s.title, s.subtitle = "Fault impact", withoutWrites
-		case s.subtitle == withoutWrites: // keep the title about faults
+			s.topic, s.subtitle = "fault impact", withoutWrites
+		case s.subtitle == withoutWrites: // keep the topic about faults
 		case of == workload.FigureRate:
-			s.title = "Sustainable rate"
+			s.topic = "the sustainable rate"
 		case !l.Answers.Has(workload.FigureOffered) && !l.Answers.Has(workload.FigureRate):
-			s.title = "Throughput"
+			s.topic = "throughput"
 		}
 		for _, p := range partsOf(l, of) {
 			s.figures = append(s.figures, answering{of, p})
 		}
 	}
 	if legend := legendOf(l.Answers.Figures); legend != "" {
-		s.title, s.subtitle = titleOf(l.Answers.Figures), legend
+		s.topic, s.subtitle = topicOf(l.Answers.Figures[:1]), legend
 	}
 	parts := l.Answering()
 	if len(s.figures)+len(parts)*len(latencies) > mostPanels && o.Metric == "" {
@@ -131,7 +127,7 @@ func shownOf(l *comparison.Workload, o Options) shown {
 		}
 	}
 	if len(latencies) > 0 {
-		s.subtitle += ", latency " + measuredFrom(l, parts)
+		s.subtitle += "; latency is " + measuredFrom(l, parts)
 	}
 	return s
 }

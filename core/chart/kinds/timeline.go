@@ -38,8 +38,8 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if c.Width != time.Second {
 		width = format.ExactDuration(c.Width)
 	}
-	f := figure("Timeline", fmt.Sprintf("run %d, %s: one point every %s, latency %s", run.ID, l.Series[0].Name, width, measuredFrom(l, l.Parts)), l)
-	f.XLabel = "time since load start"
+	f := figure(fmt.Sprintf("What happened during run %d?", run.ID), fmt.Sprintf("run %d, %s: one point every %s; latency is %s", run.ID, l.Series[0].Name, width, measuredFrom(l, l.Parts)), l)
+	f.XLabel = "time since the load started"
 	t := timed{runTimeline: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
 	for i, op := range t.ops {
 		f.Series = append(f.Series, chart.Series{Words: []string{op}, Hue: i + 1})
@@ -100,7 +100,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f.Columns = (len(f.Panels) + 1) / 2
 	f.Tables = t.tables()
 	if len(bands) > 0 {
-		f.Notes = append(f.Notes, "shaded: fault active; lighter: until the nodes were ready again")
+		f.Notes = slices.Insert(f.Notes, 0, "shaded: fault active; lighter: until the nodes were ready again")
 	}
 	if run.State != measured.Complete {
 		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))

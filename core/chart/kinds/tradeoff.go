@@ -4,11 +4,9 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -30,13 +28,13 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if len(parts) > mostPanels {
 		figures = figures[1:]
 	}
-	f := figure("Latency vs throughput", "latency "+measuredFrom(l, parts), l)
+	f := figure("What latency comes with what throughput?", "lower right is better; latency is "+measuredFrom(l, parts), l)
 	f.Series, f.XLabel = over.legend(), label(l, workload.FigureThroughput)
 	if len(parts) > 1 {
 		f.Columns = min(len(parts), mostPanels)
 	}
 	if len(over.values) > 1 {
-		f.Notes = []string{"point labels: " + strings.TrimPrefix(key, selection.ParamPrefix)}
+		f.Notes = []string{"point labels: " + keyLabel(l, key)}
 	}
 	var without missing
 	for _, of := range figures {

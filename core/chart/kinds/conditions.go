@@ -1,0 +1,140 @@
+package kinds
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// figure returns a figure with the caption and warnings that all kinds share. `shows` names
+// the plotted quantity; [Kind.Make] completes it to a subtitle.
+func figure(title, shows string, l *comparison.Workload) chart.Figure {
+	dates := l.From.UTC().Format(time.DateOnly)
+	if day := l.Until.UTC().Format(time.DateOnly); day != dates {
+		dates += " to " + day
+	}
+	return chart.Figure{
+		Title:    title,
+		Subtitle: shows,
+		Caption:  slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), dates)}, sources(l), l.Guarantees, l.Verified),
+		Warnings: l.Warnings,
+	}
+}
+
+// subtitle states the conditions, the plotted quantity and how runs were combined. It does not
+// rely on the title, which a report shows elsewhere.
+func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
+	combined := k.says
+	switch {
+	case combined != "":
+	case f.Single() || l.Compared == len(l.Series):
+		combined = "each value is from one run"
+	case f.Intervals():
+		combined = medians(l, k) + "; whiskers show the " + strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
+	default:
+		combined = medians(l, k)
+	}
+	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))
+}
+
+// medians says how many runs each value summarises.
+func medians(l *comparison.Workload, k Kind) string {
+	if k.Name == "history" { // a point has only some of its series' runs
+		return "medians of the runs at each point"
+	}
+	least, most := l.Compared, 0
+	for _, s := range l.Series {
+		least, most = min(least, s.Runs), max(most, s.Runs)
+	}
+	if least < most {
+		return fmt.Sprintf("medians of %s to %s", format.Integer(least), format.Count(most, "run"))
+	}
+	return "medians of " + format.Count(most, "run")
+}
+
+// conditions describes the load, as in "Workload read-write (reads 90) on 3 nodes with 10
+// client threads".
+func conditions(l *comparison.Workload) string {
+	text := "Workload " + l.Name
+	if params := fixedParams(l); len(params) > 0 {
+		text += " (" + strings.Join(params, ", ") + ")"
+	}
+	if nodes := counted(l, "nodes", "node"); nodes != "" {
+		text += " on " + nodes
+	}
+	if threads := counted(l, "threads", "client thread"); threads != "" {
+		text += " with " + threads
+	}
+	return text
+}
+
+// fixedParams returns the parameters that shape the load and are equal in all runs.
+func fixedParams(l *comparison.Workload) []string {
+	var params []string
+	first := l.Runs[0].Params
+	for _, name := range slices.Sorted(maps.Keys(first)) {
+		if name != "duration" && name != "warmup" && !slices.Contains(l.Keys, selection.ParamPrefix+name) {
+			params = append(params, name+"="+first[name])
+		}
+	}
+	return params
+}
+
+// counted formats the values of a numeric key, such as "3 nodes" or "1 to 5 nodes". It returns
+// "" if no run has a value, as with some imported results.
+func counted(l *comparison.Workload, key, noun string) string {
+	values := slices.DeleteFunc(selection.ValuesOf(l.Runs, key), func(v string) bool { return v == "" || v == "0" })
+	switch n := len(values); {
+	case n == 0:
+		return ""
+	case n == 1 && values[0] == "1":
+		return "1 " + noun
+	case n > 2:
+		return values[0] + " to " + values[n-1] + " " + noun + "s"
+	}
+	return strings.Join(values, " or ") + " " + noun + "s"
+}
+
+// keyPhrase names a swept key within a sentence.
+func keyPhrase(key string) string {
+	phrases := map[string]string{"threads": "the number of client threads", "nodes": "the number of nodes", selection.Distance: "the round-trip time between nodes"}
+	return cmp.Or(phrases[key], "the "+selection.Short(key)+" parameter")
+}
+
+// keyLabel returns the axis label of a swept key.
+func keyLabel(l *comparison.Workload, key string) string {
+	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
+		return cmp.Or(l.Params[name].Help, name)
+	}
+	return strings.TrimPrefix(keyPhrase(key), "the ")
+}
+
+// capital capitalises text that starts with an ordinary word. Percentiles keep their spelling.
+func capital(text string) string {
+	if len(text) < 2 || text[0] < 'a' || text[0] > 'z' || text[1] >= '0' && text[1] <= '9' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// sources lists the sources of imported results.
+func sources(l *comparison.Workload) []string {
+	var all []string
+	for _, r := range l.Runs {
+		if r.Origin == nil {
+			continue
+		}
+		if source := fmt.Sprintf("%s: %s", r.Origin.Kind, r.Origin.Source); !slices.Contains(all, source) {
+			all = append(all, source)
+		}
+	}
+	return all
+}

@@ -1,0 +1,255 @@
+package kinds
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/hint"
+)
+
+// grid shows one metric against two swept keys. The other keys that vary define the sides. Each
+// side has a panel, and each side but the baseline has another with its ratio to the baseline.
+// A metric of single operations has a row of such panels for each operation.
+func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
+	x, y, err := gridAxes(l.Runs, o.Over)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	of, err := gridMetric(l, o.Metric)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	g := plane{l: l, of: of, x: x, y: y, columns: selection.ValuesOf(l.Runs, x), rows: selection.ValuesOf(l.Runs, y)}
+	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == x || k == y || !selection.Differs(l.Runs, k) })
+	d, err := gridSides(l, keys, o)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	noun := nounOf(string(of))
+	f := figure(fmt.Sprintf("How does %s depend on %s and %s?", noun, selection.Short(x), selection.Short(y)),
+		fmt.Sprintf("%s (%s is better)", metric.Of(of).Help, metric.Of(of).Better), l)
+	f.XLabel = keyLabel(l, x)
+	parts := partsOf(l, of)
+	var without missing
+	for _, part := range parts {
+		row := g.sides(keys, part)
+		if !slices.ContainsFunc(row, filled) {
+			without.add(l, of, part)
+			continue
+		}
+		oneScale(row, label(l, of))
+		if d != nil {
+			ratios := g.ratios(d, part)
+			oneScale(ratios, "ratio")
+			row = append(row, ratios...)
+		}
+		for i := range row {
+			if len(parts) > 1 {
+				row[i].Title = part.Name + ": " + row[i].Title
+			}
+		}
+		f.Panels, f.Columns = append(f.Panels, row...), min(len(row), mostGrids)
+	}
+	f.Missing = without.lines()
+	if d != nil {
+		f.Notes = []string{fmt.Sprintf("a ratio in parentheses is not significantly different from 1; ≈ marks one that is within ±%s %%", format.Exact(100*d.Margin))}
+		f.Warnings = append(slices.Clone(f.Warnings), d.Warnings...)
+	}
+	return f, nil
+}
+
+// mostGrids is the maximum number of grids side by side.
+const mostGrids = 3
+
+// gridAxes returns the keys of the x and y axes. `over` names them as X,Y. If it is empty, exactly
+// two keys must vary, not counting the node count if two others do.
+func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
+	var keys []string
+	if over != "" {
+		names := strings.Split(over, ",")
+		for _, name := range names {
+			key, err := swept(runs, cmp.Or(strings.TrimSpace(name), `""`))
+			if err != nil {
+				return "", "", err
+			}
+			keys = append(keys, key)
+		}
+		if len(keys) != 2 || keys[0] == keys[1] {
+			return "", "", hint.With(hint.ChangeOver, errkind.Errorf(ErrOver, "cannot plot a grid over %s: want two different names, as X,Y", over))
+		}
+		return keys[0], keys[1], nil
+	}
+	keys = slices.DeleteFunc(selection.KeysOf(runs), func(key string) bool { return !strings.HasPrefix(key, selection.ParamPrefix) })
+	keys = slices.DeleteFunc(append(keys, selection.Distance, "threads"), func(key string) bool { return !selection.Differs(runs, key) })
+	if len(keys) < 2 && selection.Differs(runs, "nodes") {
+		keys = append(keys, "nodes")
+	}
+	switch len(keys) {
+	case 0:
+		return "", "", hint.With(hint.RunSweep, errkind.Errorf(ErrNothingSwept, "a grid needs two swept parameters, but the selected runs all have the same parameters, threads and nodes"))
+	case 1:
+		return "", "", hint.With(hint.RunSweep, errkind.Errorf(ErrNothingSwept, "a grid needs two swept parameters, but only %s varies in the selected runs", nameOf(keys[0])))
+	case 2:
+		return keys[0], keys[1], nil
+	}
+	return "", "", hint.WithValue(hint.ChooseOver, nameOf(keys[0])+","+nameOf(keys[1]),
+		errkind.Errorf(ErrManySwept, "the selected runs differ in %s, but a grid shows only one pair of them", nameAll(keys)))
+}
+
+// gridMetric returns the requested metric, or else the primary one.
+func gridMetric(l *comparison.Workload, list string) (workload.Figure, error) {
+	names, err := comparison.ParseMetrics(list)
+	switch {
+	case err != nil:
+		return "", err
+	case len(names) > 1:
+		return "", fmt.Errorf("a grid shows one metric, but %d are requested: %s", len(names), strings.Join(names, ", "))
+	case len(names) == 0:
+		return workload.Figure(l.Primary().Name), nil
+	}
+	of := workload.Figure(names[0])
+	if of.OfFaults() {
+		return of, withFaults(l)
+	}
+	return of, nil
+}
+
+// gridSides compares the sides that the keys define. It returns nil if there is only one side.
+func gridSides(l *comparison.Workload, keys []string, o Options) (*comparison.Differences, error) {
+	criteria, err := comparison.WithMargin(o.Margin)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(keys) == 0 && o.Versus != "":
+		return nil, errkind.Errorf(ErrBy, "cannot compare with %s: the selected runs differ only along the grid's axes", o.Versus)
+	case len(keys) == 0:
+		return nil, nil
+	}
+	all, err := (&comparison.Comparison{Workloads: []*comparison.Workload{l}}).By(keys, o.Versus)
+	if err != nil {
+		return nil, err
+	}
+	criteria.Judge(all)
+	return all[0], nil
+}
+
+// plane places the values of a metric on a grid.
+type plane struct {
+	l             *comparison.Workload
+	of            workload.Figure
+	x, y          string
+	columns, rows []string // the values of x and y
+}
+
+// panel returns a panel whose cells are all empty, and its cells.
+func (g plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
+	cells := chart.Grid{Unit: unit}
+	for range g.columns {
+		cells.Values = append(cells.Values, slices.Repeat([]float64{math.NaN()}, len(g.rows)))
+		if unit == chart.Ratio {
+			cells.Labels = append(cells.Labels, make([]string, len(g.rows)))
+		}
+	}
+	return chart.Panel{Title: title, YLabel: keyLabel(g.l, g.y), Groups: g.columns, Rows: g.rows, Marks: []chart.Mark{cells}}, cells
+}
+
+// sides returns a panel of medians for each side.
+func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel) {
+	value := func(s *comparison.Series, key string) string { return s.Values[slices.Index(g.l.Keys, key)] }
+	sides := map[string]chart.Grid{}
+	for _, s := range g.l.Series {
+		var values []string
+		for _, key := range keys {
+			values = append(values, value(s, key))
+		}
+		cells, known := sides[idOf(values)]
+		if !known {
+			var panel chart.Panel
+			panel, cells = g.panel(cmp.Or(selection.Name(keys, values), s.Store), scaleOf(g.of).Unit)
+			panels, sides[idOf(values)] = append(panels, panel), cells
+		}
+		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))
+		if e := answer(s, g.of, part); e.N > 0 && column >= 0 && row >= 0 {
+			cells.Values[column][row] = e.Value
+		}
+	}
+	return panels
+}
+
+// ratios returns a panel of ratios to the baseline for each other side.
+func (g plane) ratios(d *comparison.Differences, part comparison.Part) (panels []chart.Panel) {
+	compared := slices.DeleteFunc(d.Compared(), func(c comparison.Compared) bool {
+		return c.Table.Name != string(g.of) || c.Row.Phase != part.Phase || !g.covers(c.Row, part)
+	})
+	for side := 1; side < len(d.Sides); side++ {
+		panel, cells := g.panel(d.Label(side)+" ÷ "+d.Label(0), chart.Ratio)
+		for _, c := range compared {
+			column, row := place(d, c.Row, g.x, g.columns), place(d, c.Row, g.y, g.rows)
+			ratio := 1 + c.Difference.Effect
+			if c.Side != side || column < 0 || row < 0 || !(ratio > 0) || math.IsInf(ratio, 0) {
+				continue
+			}
+			cells.Values[column][row], cells.Labels[column][row] = ratio, times(ratio)
+			if c.Outcome == comparison.Equivalent {
+				cells.Labels[column][row] = "≈" + times(ratio)
+			} else if c.Outcome != comparison.Differs {
+				cells.Labels[column][row] = "(" + times(ratio) + ")"
+			}
+		}
+		panels = append(panels, panel)
+	}
+	return panels
+}
+
+// covers reports whether a table row of the part's phase has the result that the grid shows.
+// Throughput is the total of all operations.
+func (g plane) covers(row *comparison.Cells, part comparison.Part) bool {
+	other := func(p comparison.Part) bool { return p.Phase == part.Phase && p.Op != part.Op }
+	if g.of == workload.FigureThroughput && slices.ContainsFunc(g.l.Executed(), other) {
+		return row.Name == "all"
+	}
+	return row.Op == "" || row.Op == part.Op
+}
+
+// place returns the position of a table row along a key, or -1.
+func place(d *comparison.Differences, row *comparison.Cells, key string, values []string) int {
+	if i := slices.Index(d.Keys, key); i >= 0 {
+		return slices.Index(values, row.Values[i])
+	}
+	return -1
+}
+
+// filled reports whether a panel has any value.
+func filled(p chart.Panel) bool {
+	return slices.ContainsFunc(slices.Concat(p.Marks[0].(chart.Grid).Values...), func(v float64) bool { return !math.IsNaN(v) })
+}
+
+// oneScale gives panels a common colour scale, and labels their colour bars.
+func oneScale(panels []chart.Panel, label string) {
+	low, high := math.Inf(1), math.Inf(-1)
+	for _, p := range panels {
+		for _, v := range slices.Concat(p.Marks[0].(chart.Grid).Values...) {
+			if !math.IsNaN(v) && !math.IsInf(v, 0) {
+				low, high = min(low, v), max(high, v)
+			}
+		}
+	}
+	if low > high {
+		return
+	}
+	for _, p := range panels {
+		cells := p.Marks[0].(chart.Grid)
+		cells.Low, cells.High, cells.Of = low, high, label
+		p.Marks[0] = cells
+	}
+}
