@@ -50,14 +50,14 @@ func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 func TestSubtitleMentionsWhiskersOnlyIfDrawn(t *testing.T) {
 	few := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() > 4 })
 	for _, kind := range []string{"throughput", "threads", "latency"} {
-		if got := figureOf(t, kind, records()).Subtitle; !strings.HasSuffix(got, "; median of the runs, whiskers show the 95 % interval") {
+		if got := figureOf(t, kind, records()).Subtitle; !strings.HasSuffix(got, ". Medians of 6 runs; whiskers show the 95 % confidence interval.") {
 			t.Errorf("%s: %q", kind, got)
 		}
-		if got := figureOf(t, kind, few).Subtitle; !strings.HasSuffix(got, "; median of the runs") {
+		if got := figureOf(t, kind, few).Subtitle; !strings.HasSuffix(got, ". Medians of 3 runs.") {
 			t.Errorf("%s of few runs: %q", kind, got)
 		}
 		one := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() != few[0].Started.Day() })
-		if got := figureOf(t, kind, one).Subtitle; !strings.HasSuffix(got, "; one run per value") {
+		if got := figureOf(t, kind, one).Subtitle; !strings.HasSuffix(got, ". Each value is from one run.") {
 			t.Errorf("%s of one run each: %q", kind, got)
 		}
 	}
@@ -92,7 +92,7 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 		}
 	}
 	f, err := sweepOf(t, rare, "")
-	if want := "there is nothing to draw for etcd, 3 nodes, 10 threads"; err != nil || !slices.Contains(f.Missing, want) {
+	if want := "no value was measured for etcd, 3 nodes, 10 threads"; err != nil || !slices.Contains(f.Missing, want) {
 		t.Errorf("%v, missing %q", err, f.Missing)
 	}
 }

@@ -86,13 +86,13 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 		title  string
 		labels string
 	}{
-		"closed":     {[]string{"get", "set"}, "Throughput over rate", "ops/s in total; set, p99 latency; get, p99 latency"},
-		"open":       {[]string{"get", "set"}, "Latency over rate", "ops/s achieved in total; set, p50 latency; set, p99 latency; get, p50 latency; get, p99 latency"},
-		"search":     {[]string{"set"}, "Sustainable rate over rate", "sustainable arrivals/s; set, p50 latency; set, p99 latency; set, p99.9 latency"},
-		"watchers":   {[]string{"set", "watch"}, "Latency over rate", "watch, p50 latency; watch, p99 latency; watch, maximum latency"},
-		"expiry":     {[]string{"expire"}, "Latency over rate", "expire, p50 latency; expire, maximum latency"},
-		"throughput": {[]string{"get", "set"}, "Throughput over rate", "ops/s in total; get, p99 latency"},
-		"per thread": {[]string{"set", "watch"}, "Throughput over rate", "set, ops/s per thread; set, maximum latency; watch, maximum latency"},
+		"closed":     {[]string{"get", "set"}, "How does throughput depend on the rate parameter?", "ops/s in total; set, p99 latency; get, p99 latency"},
+		"open":       {[]string{"get", "set"}, "How does latency depend on the rate parameter?", "ops/s achieved in total; set, p50 latency; set, p99 latency; get, p50 latency; get, p99 latency"},
+		"search":     {[]string{"set"}, "How does the sustainable rate depend on the rate parameter?", "highest sustainable requests/s; set, p50 latency; set, p99 latency; set, p99.9 latency"},
+		"watchers":   {[]string{"set", "watch"}, "How does latency depend on the rate parameter?", "watch, p50 latency; watch, p99 latency; watch, maximum latency"},
+		"expiry":     {[]string{"expire"}, "How does latency depend on the rate parameter?", "expire, p50 latency; expire, maximum latency"},
+		"throughput": {[]string{"get", "set"}, "How does throughput depend on the rate parameter?", "ops/s in total; get, p99 latency"},
+		"per thread": {[]string{"set", "watch"}, "How does throughput depend on the rate parameter?", "set, ops/s per thread; set, maximum latency; watch, maximum latency"},
 	}
 	for load := range loads {
 		c, ok := cases[load]

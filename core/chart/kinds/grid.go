@@ -62,7 +62,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Missing = without.lines()
 	if d != nil {
-		f.Notes = []string{fmt.Sprintf("a ratio in parentheses is not significantly different from 1; ≈ marks one that is within ±%s %%", format.Exact(100*d.Margin))}
+		f.Subtitle += fmt.Sprintf("; ratios in parentheses are inconclusive, and ≈ means equivalent within %s %%", format.Exact(100*d.Margin))
 		f.Warnings = append(slices.Clone(f.Warnings), d.Warnings...)
 	}
 	return f, nil

@@ -187,6 +187,9 @@ func shownBy(f chart.Figure) string {
 		} else {
 			fmt.Fprintf(&b, "groups: %s\n", strings.Join(p.Groups, ", "))
 		}
+		if p.Rows != nil {
+			fmt.Fprintf(&b, "x label: %s\nrows: %s\n", p.XLabel, strings.Join(p.Rows, "; "))
+		}
 		for _, m := range p.Marks {
 			estimates, flags := shownIn(m)
 			fmt.Fprintf(&b, "%T\n%s", m, markedWith(m))
@@ -220,8 +223,6 @@ func shownIn(m chart.Mark) (chart.Estimates, chart.Flags) {
 		return m.Estimates, m.Flags
 	case chart.Bars:
 		return m.Estimates, m.Flags
-	case chart.Differences:
-		return m.Estimates, m.Shown
 	}
 	return nil, nil
 }

@@ -105,6 +105,7 @@ func moreFigures(t *testing.T) map[string]chart.Figure {
 		"cost":                 mustMake(t, "cost", costed(), Options{}),
 		"history":              mustMake(t, "history", nightly(30, 20, 12), Options{}),
 		"verdict":              mustMake(t, "verdict", costed(), Options{Versus: "etcd"}),
+		"grid":                 mustMake(t, "grid", gridded(), Options{}),
 		"latency-floor":        mustMake(t, "latency", costed(), Options{Floor: true}),
 		"outage":               mustMake(t, "outage", faulted(), Options{}),
 		"outage-kinds":         mustMake(t, "outage", heldApart(), Options{}),
@@ -127,6 +128,10 @@ func saidOf(m chart.Mark) string {
 			}
 			b.WriteByte('\n')
 		}
+	case forest:
+		return saidOf(m.Points)
+	case chart.Grid:
+		fmt.Fprintf(&b, "  %.4g %q, %s from %.4g to %.4g\n", m.Values, m.Labels, m.Of, m.Low, m.High)
 	case chart.Boxes:
 		for _, boxes := range m.Boxes {
 			for _, box := range boxes {
@@ -203,7 +208,7 @@ func hardRecords() map[string][]record {
 // it cannot.
 func TestEdgeCaseRunsAreDrawnOrRejected(t *testing.T) {
 	for name, records := range hardRecords() {
-		for _, kind := range []string{"replication", "tradeoff", "boxplot", "cost", "history", "verdict"} {
+		for _, kind := range []string{"replication", "tradeoff", "boxplot", "cost", "history", "verdict", "grid"} {
 			f, err := made(t, kind, records, Options{})
 			if err != nil {
 				if len(err.Error()) < 20 {
@@ -261,11 +266,11 @@ func TestHistoryFindsChangePoint(t *testing.T) {
 		t.Errorf("a change where there is none:\n%s", text)
 	}
 	flat := mustMake(t, "history", nightly(30, 99, 99), Options{})
-	if !slices.Equal(flat.Notes, []string{"no change point was found"}) {
+	if !slices.Equal(flat.Notes, []string{"no change point was found"}) || flat.Title != "No change in throughput was detected" {
 		t.Errorf("of a flat one: %q", flat.Notes)
 	}
 	few := mustMake(t, "history", nightly(4, 2, 2), Options{})
-	if !slices.Equal(few.Notes, []string{fmt.Sprintf("finding a change needs at least %d points", stats.FewestForChanges)}) {
+	if !slices.Equal(few.Notes, []string{fmt.Sprintf("detecting a change needs at least %d points per line, and the longest line has 4", stats.FewestForChanges)}) || !strings.HasSuffix(few.Title, "Too few points to tell") {
 		t.Errorf("of four days: %q", few.Notes)
 	}
 }
@@ -287,7 +292,7 @@ func TestHistoryDoesNotCallMissingValuesUnchanged(t *testing.T) {
 		"a short series":     {slices.DeleteFunc(nightly(14, 99, 99), func(r record) bool { return r.Store == "etcd" && !late(r) }), "has 4 points, too few to find a change"},
 	} {
 		f := mustMake(t, "history", c.records, Options{})
-		if slices.Contains(f.Notes, "no change point was found") || !strings.Contains(strings.Join(f.Missing, "\n"), c.want) {
+		if slices.Contains(f.Notes, "no change point was found") || strings.HasPrefix(f.Title, "No change") || !strings.Contains(strings.Join(f.Missing, "\n"), c.want) {
 			t.Errorf("%s: notes %q, missing %q", name, f.Notes, f.Missing)
 		}
 	}
@@ -304,19 +309,26 @@ func TestHistoryOverLabelIsChronological(t *testing.T) {
 // medians.
 func TestVerdictChartMatchesComparison(t *testing.T) {
 	f := mustMake(t, "verdict", costed(), Options{By: "nodes", Versus: "1"})
-	if f.Title != "Differences from 1 node" || len(f.Series) != 2 || f.Series[0].Name() != "3 nodes, etcd" || f.Series[0].Store != "etcd" {
-		t.Fatalf("%q: %v", f.Title, f.Series)
+	if !strings.HasPrefix(f.Title, "The setup with 1 node has ") || len(f.Series) != 1 || f.Series[0].Name() != "3 nodes" || len(f.Panels) != 1 {
+		t.Fatalf("%q: %v, %d panels", f.Title, f.Series, len(f.Panels))
 	}
-	d := f.Panels[0].Marks[0].(chart.Differences) // throughput
-	// etcd's latencies are 200 µs and 600 µs; ZooKeeper's are 400 µs and 800 µs.
-	for i, want := range []float64{1. / 3, 1. / 2} {
-		got := d.Estimates[i][0].Value
-		if f.Panels[0].Y.Unit == chart.Percent {
-			got++
+	p := f.Panels[0]
+	points := p.Marks[0].(forest).Series[0]
+	if len(points) != 6 {
+		t.Fatalf("rows %q", p.Rows)
+	}
+	for _, point := range points {
+		// etcd's latencies are 200 µs and 600 µs; ZooKeeper's are 400 µs and 800 µs.
+		row, want := p.Rows[int(point.Y)], 1./2
+		if strings.Contains(row, "etcd") {
+			want = 1. / 3
 		}
-		if math.Abs(got/want-1) > 0.05 || !d.Shown[i][0] || !d.Worse[i][0] {
-			t.Errorf("%v, %v, %v; want %v", got, d.Shown[i][0], d.Worse[i][0], want)
+		if math.Abs(point.X/want-1) > 0.05 || !point.Across.Known() || !strings.HasSuffix(row, ", worse") {
+			t.Errorf("%s: %+v; want %v", row, point, want)
 		}
+	}
+	if more := mustMake(t, "verdict", costed(), Options{Metric: "p99,cpu"}); len(more.Panels) != 3 || len(more.Values()) != 3 {
+		t.Errorf("with two more metrics: %d panels, %d tables", len(more.Panels), len(more.Values()))
 	}
 }
 

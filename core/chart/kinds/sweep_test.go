@@ -130,7 +130,7 @@ func TestSweepHasAPanelForEachPhase(t *testing.T) {
 		labels = append(labels, p.YLabel)
 	}
 	want := []string{"create, ops/s in total", "set, ops/s in total", "delete, ops/s in total", "create, p99 latency", "set, p99 latency", "delete, p99 latency"}
-	if !slices.Equal(labels, want) || f.Title != "Throughput over threads" || f.Series[0].Name() != "etcd, 1 node" {
+	if !slices.Equal(labels, want) || f.Title != "How does throughput depend on the number of client threads?" || f.Series[0].Name() != "etcd, 1 node" {
 		t.Errorf("%q: panels %q, series %v", f.Title, labels, f.Series)
 	}
 }
@@ -152,12 +152,12 @@ func TestSweepChoosesVaryingKey(t *testing.T) {
 		title   string
 		err     string
 	}{
-		{"a parameter", sweptRecords(10), "", "Throughput over reads", ""},
-		{"threads", only(sweptRecords(10, 20), noReads), "", "Throughput over threads", ""},
-		{"nodes, if nothing else", only(sweptRecords(10), noReads), "", "Throughput by number of nodes", ""},
-		{"chosen", sweptRecords(10, 20), "threads", "Throughput over threads", ""},
-		{"chosen by its key", sweptRecords(10, 20), "param.reads", "Throughput over reads", ""},
-		{"a parameter called threads", namesake, "", "Throughput over threads", ""},
+		{"a parameter", sweptRecords(10), "", "How does throughput depend on the reads parameter?", ""},
+		{"threads", only(sweptRecords(10, 20), noReads), "", "How does throughput depend on the number of client threads?", ""},
+		{"nodes, if nothing else", only(sweptRecords(10), noReads), "", "How does throughput depend on the number of nodes?", ""},
+		{"chosen", sweptRecords(10, 20), "threads", "How does throughput depend on the number of client threads?", ""},
+		{"chosen by its key", sweptRecords(10, 20), "param.reads", "How does throughput depend on the reads parameter?", ""},
+		{"a parameter called threads", namesake, "", "How does throughput depend on the threads parameter?", ""},
 		{"threads beside it", namesake, "threads", "", "cannot plot over threads: it is 10 in all selected runs, and a sweep needs at least two values"},
 		{"two", sweptRecords(10, 20), "", "", "the selected runs differ in threads, reads, but the chart can be drawn over only one of them"},
 		{"none", only(sweptRecords(10), small), "", "", "nothing was swept: the selected runs all have the same parameters, threads and nodes"},

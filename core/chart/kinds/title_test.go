@@ -1,0 +1,93 @@
+package kinds
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	measured "github.com/benchctl/benchctl/core/record"
+)
+
+// at returns the runs of gridded with the given shares of reads.
+func at(reads ...string) []record {
+	return only(gridded(), func(r record) bool { return r.Params["size"] == "256" && slices.Contains(reads, r.Params["reads"]) })
+}
+
+func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
+	unequal := at("90")
+	for i, r := range unequal {
+		if r.Store == "zookeeper" {
+			unequal[i].Durability = "memory"
+		}
+	}
+	const inconclusive = "Does throughput differ between etcd and zookeeper? Inconclusive"
+	for name, c := range map[string]struct {
+		records []record
+		want    string
+	}{
+		"different":   {at("90"), "zookeeper has 2.00× the throughput of etcd"},
+		"unequal":     {unequal, "zookeeper has 2.00× the throughput of etcd, but guarantees differ"},
+		"equivalent":  {at("10"), "Throughput of zookeeper is equivalent to that of etcd, within 5 %"},
+		"noisy":       {at("50"), inconclusive},
+		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), inconclusive},
+		"partly sure": {at("50", "90"), "zookeeper has higher throughput than etcd in 3 of 6 cases"},
+	} {
+		for _, kind := range []string{"verdict", "throughput", "answers"} {
+			if got := figureOf(t, kind, c.records).Title; got != c.want {
+				t.Errorf("%s, %s: %q; want %q", name, kind, got, c.want)
+			}
+		}
+	}
+}
+
+func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
+	l := comparisontest.Workload(t, only(at("90"), func(r record) bool { return r.Repeat < 5 }))
+	busy := comparison.Caveat{
+		Warning: measured.Warning{Code: "background-load", Severity: measured.SeverityInvalid, Text: "other processes were busy"}, Runs: 1,
+		Affects: []comparison.Affected{{Series: l.Series[0].Name, Severity: measured.SeverityInvalid}},
+	}
+	l.Caveats = append(l.Caveats, busy)
+	for _, name := range []string{"verdict", "throughput", "latency"} {
+		kind, _ := Find(name)
+		f, err := kind.Make(l, Options{})
+		if err != nil || len(f.Warnings) < 2 || f.Warnings[0] != busy.String() || !strings.HasSuffix(f.Title, "?") {
+			t.Errorf("%s: %v, title %q, warnings %q", name, err, f.Title, f.Warnings)
+		}
+	}
+}
+
+func TestSubtitleStatesTheConditions(t *testing.T) {
+	const want = "Workload read-write (reads=90, size=256) on 3 nodes with 10 client threads. Successful operations per second per thread. " +
+		"Medians of 10 runs; whiskers show the 95 % confidence interval."
+	if got := figureOf(t, "throughput", at("90")).Subtitle; got != want {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestDuplicateKinds(t *testing.T) {
+	ten := only(records(), func(r record) bool { return r.Threads == 10 })
+	for _, c := range []struct {
+		kind    string
+		records []record
+		want    string
+	}{{"answers", ten, "throughput"}, {"answers", searched(), ""}, {"sweep", ten, "replication"}, {"sweep", records(), ""}, {"throughput", ten, ""}} {
+		kind, _ := Find(c.kind)
+		if got := kind.Duplicates(comparisontest.Workload(t, c.records)); got != c.want {
+			t.Errorf("%s duplicates %q; want %q", c.kind, got, c.want)
+		}
+	}
+}
+
+func TestCostNamesUnmeasuredSeries(t *testing.T) {
+	all := costed()
+	for i, r := range all {
+		if r.Store == "etcd" && r.Nodes == 1 && r.Op == "set" {
+			all[i].Cost = measured.Cost{}
+		}
+	}
+	if f := figureOf(t, "cost", all); !slices.Contains(f.Missing, "a missing bar means not measured, not zero: etcd, 1 node, 10 threads") {
+		t.Errorf("missing: %q", f.Missing)
+	}
+}
