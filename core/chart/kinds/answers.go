@@ -14,7 +14,10 @@ import (
 // answers draws a workload's primary metrics: a bar panel for each metric, by operation and
 // setup.
 func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure(headline(l, l.Answers.Figures...), meaningOf(l), l)
+	f := figure(question(l.Answers.Figures[0]), meaningOf(l), l)
+	if o.Metric == "" { // a requested metric is not the primary one, whatever its place in the list
+		f.Title = headline(l, l.Answers.Figures...)
+	}
 	f.Series = legend(l)
 	var without missing
 	for _, figure := range l.Answers.Figures {

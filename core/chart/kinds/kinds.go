@@ -95,7 +95,7 @@ const (
 type Options struct {
 	Over      string // the x axis key of a sweep, tradeoff or history, or X,Y for a grid; empty means automatic
 	By        string // comma-separated keys that a verdict compares by; empty means automatic
-	Versus    string // the baseline's values for those keys; empty means the first side
+	Versus    string // the baseline's values for those keys; empty means automatic
 	Margin    string // a verdict's equivalence margin, such as 5%; empty means the default
 	Published bool   // add published results
 	Floor     bool   // add the machine's fsync time

@@ -37,7 +37,13 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	all, err := (&comparison.Comparison{Workloads: []*comparison.Workload{l}}).By(keys, o.Versus)
+	c := &comparison.Comparison{Workloads: []*comparison.Workload{l}}
+	var all []*comparison.Differences
+	if o.By == "" && o.Versus == "" {
+		all, err = c.Contrasts("") // the same baseline as in a report
+	} else {
+		all, err = c.By(keys, o.Versus)
+	}
 	if err != nil {
 		return chart.Figure{}, err
 	}
@@ -57,7 +63,7 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 		return chart.Figure{}, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
 	noun := nounOf(groups[0][0].Table.Name)
-	title := cmp.Or(finding(d, primaryCells(d)), fmt.Sprintf("How does %s compare with that of %s?", noun, d.Label(0)))
+	title := cmp.Or(finding(d.Summarize()), fmt.Sprintf("How does %s compare with that of %s?", noun, d.Label(0)))
 	f := figure(title, "each point is a ratio to "+d.Label(0), l)
 	for i, side := range d.Sides[1:] {
 		store := l.Runs[0].Store
@@ -96,7 +102,7 @@ func shownCells(d *comparison.Differences, requested []string) (groups [][]compa
 	of := func(name string) []comparison.Compared {
 		return slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return c.Table.Name != name })
 	}
-	first := primaryCells(d)
+	first := slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return !c.Primary })
 	if len(first) == 0 {
 		first = of(all[0].Table.Name)
 	}
