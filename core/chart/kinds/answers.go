@@ -15,6 +15,9 @@ import (
 // setup.
 func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure(question(l.Answers.Figures[0]), meaningOf(l), l)
+	if slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfLatency) {
+		f.Subtitle += "; latency is " + measuredFrom(l, l.Answering())
+	}
 	if o.Metric == "" { // a requested metric is not the primary one, whatever its place in the list
 		f.Title = headline(l, l.Answers.Figures...)
 	}

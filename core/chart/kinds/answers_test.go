@@ -195,10 +195,10 @@ func TestSubtitleStatesHowLatencyIsMeasured(t *testing.T) {
 		"open loop":              {"open", 500, []string{"get", "set"}, due},
 		"declared answers":       {"per thread", 500, []string{"set"}, due},
 		"watch alone":            {"watchers", 500, []string{"watch"}, told},
-		"watch in a closed loop": {"closed", 0, []string{"set", "watch"}, request + ", of watch " + told},
-		"watch in an open loop":  {"watchers", 500, []string{"set", "watch"}, due + ", of watch " + told},
+		"watch in a closed loop": {"closed", 0, []string{"set", "watch"}, request + ", for watch " + told},
+		"watch in an open loop":  {"watchers", 500, []string{"set", "watch"}, due + ", for watch " + told},
 		"expiry":                 {"expiry", 0, []string{"expire"}, gone},
-		"expiry of some":         {"expiry", 0, []string{"expire", "open-session"}, request + ", of expire " + gone},
+		"expiry of some":         {"expiry", 0, []string{"expire", "open-session"}, request + ", for expire " + gone},
 	}
 	for name, c := range cases {
 		l := comparisontest.Workload(t, recordsOf(c.load, c.rate, 2000, c.ops...))
@@ -206,7 +206,7 @@ func TestSubtitleStatesHowLatencyIsMeasured(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 		f := figureOf(t, "latency", recordsOf(c.load, c.rate, 2000, c.ops...))
-		if !strings.Contains(f.Subtitle, ", "+c.want+"; ") {
+		if !strings.Contains(f.Subtitle, ", "+c.want+". ") {
 			t.Errorf("%s: %q", name, f.Subtitle)
 		}
 	}

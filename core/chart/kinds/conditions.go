@@ -67,7 +67,11 @@ func conditions(l *comparison.Workload) string {
 	if params := fixedParams(l); len(params) > 0 {
 		text += " (" + strings.Join(params, ", ") + ")"
 	}
-	if nodes := counted(l, "nodes", "node"); nodes != "" {
+	node := "node"
+	if !selection.Varies(l.Runs, "store") {
+		node = l.Runs[0].Store + " node"
+	}
+	if nodes := counted(l, "nodes", node); nodes != "" {
 		text += " on " + nodes
 	}
 	if threads := counted(l, "threads", "client thread"); threads != "" {

@@ -48,9 +48,9 @@ var costsOfFaults = []struct {
 
 // spans are the durations whose distributions the recovery chart shows.
 var spans = [...]struct {
-	name string
-	of   func(measured.Fault) (float64, bool)
-}{{"outage", comparison.OutageOf}, {"throughput recovery", comparison.RecoveredOf}}
+	name, ended string
+	of          func(measured.Fault) (float64, bool)
+}{{"outage", "whose outage had ended", comparison.OutageOf}, {"throughput recovery", "after which throughput had recovered", comparison.RecoveredOf}}
 
 // outage shows the impact of faults on each series. It has a panel for each kind of fault, or a
 // single panel if each series had only one kind.
@@ -86,10 +86,10 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	chart.Match(f.Panels)
 	if endless {
-		f.Notes = append(f.Notes, "dashed, to the top: did not finish in at least half of the runs")
+		f.Notes = append(f.Notes, "dashed arrow: no recovery in at least half of the runs")
 	}
 	if partly {
-		f.Notes = append(f.Notes, "circled: did not finish in some runs")
+		f.Notes = append(f.Notes, "circled: no recovery in some runs")
 	}
 	f.Notes = append(f.Notes, l.FailureDetection()...)
 	return f, nil
@@ -115,7 +115,7 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 				f.Missing = append(f.Missing, part.Name+", "+span.name+": did not finish after any fault")
 			}
 			rows[row] = append(rows[row], chart.Panel{
-				Title: part.Name, YLabel: span.name + " complete, share of faults", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
+				Title: part.Name, YLabel: "share of faults " + span.ended, X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
 			})
 		}
 		if o.Published && (killsLeaders(part) || part.Op == comparison.AnyFault && slices.ContainsFunc(l.Faults, killsLeaders)) {

@@ -21,7 +21,8 @@ func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 		}
 	}
 	for _, c := range l.Caveats {
-		if line := c.String(); slices.Contains(f.Warnings, line) && c.Severity != measured.SeverityNote && !slices.Contains(first, line) {
+		if line := c.String(); slices.Contains(f.Warnings, line) && c.Severity != measured.SeverityNote && !slices.Contains(first, line) &&
+			!slices.Contains(l.FewRepeats, line) { // the subtitle gives the number of runs, so other warnings matter more
 			first = append(first, line)
 		}
 	}

@@ -160,7 +160,18 @@ func (g plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
 			cells.Labels = append(cells.Labels, make([]string, len(g.rows)))
 		}
 	}
-	return chart.Panel{Title: title, YLabel: keyLabel(g.l, g.y), Groups: g.columns, Rows: g.rows, Marks: []chart.Mark{cells}}, cells
+	return chart.Panel{Title: title, YLabel: "rows: " + keyLabel(g.l, g.y), Groups: g.names(g.x, g.columns), Rows: g.names(g.y, g.rows), Marks: []chart.Mark{cells}}, cells
+}
+
+// names returns the labels of a key's values.
+func (g plane) names(key string, values []string) []string {
+	names := slices.Clone(values)
+	if axis := axisOf(values, unitOf(g.l, key)); axis != nil && axis.Unit == chart.Bytes {
+		for i, size := range axis.Places {
+			names[i] = format.ExactSize(size)
+		}
+	}
+	return names
 }
 
 // sides returns a panel of medians for each side.

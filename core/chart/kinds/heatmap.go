@@ -3,7 +3,6 @@ package kinds
 import (
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
@@ -17,10 +16,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("How does latency change during a run?", "colour counts successful operations; latency is "+measuredFrom(l, l.Parts), l)
 	f.XLabel = "time since the load started"
 	edges := rowsOf(l)
-	common, titles := toldApart(legend(l))
-	if common != "" {
-		f.Subtitle += "; " + common
-	}
+	titles := toldApart(legend(l))
 	most := 0.0
 	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
 	for i, s := range l.Series {
@@ -71,9 +67,8 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 // mostNamed is the number of panels above which phase labels no longer fit.
 const mostNamed = 6
 
-// toldApart splits the names of several series into their common words and the remainder of
-// each.
-func toldApart(series []chart.Series) (common string, names []string) {
+// toldApart returns the names of series without their common words, which the subtitle has.
+func toldApart(series []chart.Series) (names []string) {
 	var shared []string
 	for i, word := range series[0].Words {
 		differs := func(s chart.Series) bool { return s.Words[i] != word }
@@ -85,7 +80,7 @@ func toldApart(series []chart.Series) (common string, names []string) {
 		s.Words = slices.DeleteFunc(slices.Clone(s.Words), func(word string) bool { return slices.Contains(shared, word) })
 		names = append(names, s.Name())
 	}
-	return strings.Join(shared, ", "), names
+	return names
 }
 
 // The maximum number of rows in a heat map: mostRows for up to two series, and fewRows for more.

@@ -129,12 +129,12 @@ var All = []Kind{
 	{Name: "answers", Help: "the workload's primary metrics, as bars with confidence intervals",
 		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers},
 	{Name: "boxplot", Help: "the repeats of each series, as a box plot with one point per repeat",
-		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
-	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, make: cdf},
+		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
+	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
 	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Needs: []Input{Costs}, make: cost},
-	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, fits: severalThreads, make: fairness},
+	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
-		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, make: grid},
+		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
 	{Name: "history", Help: "the workload's primary metrics over time or over a label,\nwith change points and regressions marked",
@@ -152,11 +152,11 @@ var All = []Kind{
 		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},
 	{Name: "tradeoff", Help: "latency against throughput, with one point per load level", Flags: []string{"over"}, Needs: []Input{Latency}, make: tradeoff},
 	{Name: "verdict", Help: "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
-		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, says: "horizontal lines show confidence intervals", make: verdict},
+		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, says: "horizontal lines show confidence intervals", make: verdict},
 }
 
 // ofIntervals returns the warnings about too few repeats, which do not apply to charts without
-// confidence intervals.
+// confidence intervals of medians.
 func ofIntervals(l *comparison.Workload) []string { return l.FewRepeats }
 
 // ofSeveralExperiments returns the warnings about pooled experiments, which do not apply to
@@ -232,7 +232,7 @@ func onlyPerThread(l *comparison.Workload) bool {
 // with default options, or "".
 func (k Kind) Duplicates(l *comparison.Workload) string {
 	switch {
-	case k.Name == "answers" && onlyPerThread(l):
+	case k.Name == "answers" && onlyPerThread(l), k.Name == "threads" && !selection.Differs(l.Runs, "threads"):
 		return "throughput"
 	case k.Name == "answers" && !slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() }):
 		return "outage"

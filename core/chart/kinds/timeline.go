@@ -38,7 +38,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if c.Width != time.Second {
 		width = format.ExactDuration(c.Width)
 	}
-	f := figure(fmt.Sprintf("What happened during run %d?", run.ID), fmt.Sprintf("run %d, %s: one point every %s; latency is %s", run.ID, l.Series[0].Name, width, measuredFrom(l, l.Parts)), l)
+	f := figure(fmt.Sprintf("What happened during run %d?", run.ID), fmt.Sprintf("run %d has one point every %s; latency is %s", run.ID, width, measuredFrom(l, l.Parts)), l)
 	f.XLabel = "time since the load started"
 	t := timed{runTimeline: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
 	for i, op := range t.ops {

@@ -64,7 +64,7 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 	}
 	noun := nounOf(groups[0][0].Table.Name)
 	title := cmp.Or(finding(d.Summarize()), fmt.Sprintf("How does %s compare with that of %s?", noun, d.Label(0)))
-	f := figure(title, "each point is a ratio to "+d.Label(0), l)
+	f := figure(title, fmt.Sprintf("ratios to %s, from %s in all", d.Label(0), format.Count(l.Compared, "run")), l)
 	for i, side := range d.Sides[1:] {
 		store := l.Runs[0].Store
 		if values, at := strings.Split(side.Name, ","), slices.Index(keys, "store"); at >= 0 && len(values) == len(keys) {
@@ -80,9 +80,10 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 		}
 	}
 	f.Notes = judgement(d, slices.Concat(groups...))
-	if len(d.Gaps) > 0 {
-		g := d.Gaps[0]
-		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(d.Gaps), "result"), g.Metric, g.Name, g.Reason))
+	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
+	if len(gaps) > 0 {
+		g := gaps[0]
+		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
 	if undrawn > 0 {
 		f.Missing = append(f.Missing, format.Count(undrawn, "difference")+" from or to zero: no ratio to show")
