@@ -58,7 +58,7 @@ baseline (the first group) with a confidence interval, the p-value and a verdict
 The workload's primary metric is tested separately from the others. Repeats of
 one experiment are paired by block, which cancels the machine's performance
 drift. Neither group is called better if they differ in a guarantee that the
-workload uses, or if only one of them is called in-process.
+workload uses, or if only one of them is called in-process or uses TLS.
 
 --fail-on exits with code 6 if a difference is significantly beyond a threshold,
 such as p99>+10% or throughput<-5%. To test one operation or phase, put its name

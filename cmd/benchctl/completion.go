@@ -276,11 +276,14 @@ func (a *app) options(cmd *cobra.Command, args []string, begun string) ([]string
 	for _, d := range a.describeAll(ctx, names) {
 		for _, o := range d.Options {
 			name := d.Name + "." + o.Name + "="
+			if strings.HasSuffix(o.Name, ".*") { // the user completes the name
+				name = strings.TrimSuffix(name, "*=")
+			}
 			values := o.Allowed
 			if o.Type == driver.Bool {
 				values = []string{"true", "false"}
 			}
-			if begunAlready(cmd, "option", name) {
+			if strings.HasSuffix(name, "=") && begunAlready(cmd, "option", name) {
 				continue
 			}
 			if name != begun && strings.HasPrefix(name, begun) {

@@ -2,13 +2,14 @@ package comparison
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
 // DifferentTransports is the result of Cell.Incomparable for an in-process store that is compared
-// with one reached over sockets.
+// with one reached over sockets, and for connections with TLS that are compared with plain ones.
 const DifferentTransports = "different transports"
 
 // usage is the set of guarantees that operations depend on.
@@ -84,12 +85,19 @@ func (r *Run) inProcess() bool {
 	return r.Guarantees.Connections == 0 && r.Guarantees.SharedConnections == 0
 }
 
+// encrypted reports whether the store is reached over TLS. Not every driver declares TLS, so
+// the options and endpoints of an existing cluster count too.
+func (r *Run) encrypted() bool {
+	return r.Guarantees.TLS || r.Setup.Option("tls-ca") != "" || r.Setup.Option("tls-cert") != "" ||
+		r.Setup.External && slices.ContainsFunc(r.Setup.Endpoints, func(e string) bool { return strings.HasPrefix(e, "https://") })
+}
+
 // conditions holds, for a set of runs, the guarantees that their workload depends on and
 // their transports.
 type conditions struct {
-	promises           []string // sorted
-	unknown, unsettled bool
-	inProcess, sockets bool
+	promises                []string // sorted
+	unknown, unsettled      bool
+	inProcess, sockets, tls bool // sockets means without TLS
 }
 
 func (c *conditions) add(r *Run) {
@@ -97,14 +105,15 @@ func (c *conditions) add(r *Run) {
 		c.promises = slices.Insert(c.promises, i, r.promise)
 	}
 	c.unknown, c.unsettled = c.unknown || !r.known, c.unsettled || r.unsettled
-	c.inProcess, c.sockets = c.inProcess || r.inProcess(), c.sockets || !r.inProcess()
+	c.inProcess, c.sockets = c.inProcess || r.inProcess(), c.sockets || !r.inProcess() && !r.encrypted()
+	c.tls = c.tls || r.encrypted()
 }
 
 // differ reports whether two sides differ in their guarantees, and whether they differ in
 // their transports.
 func (c conditions) differ(other conditions) (guarantees, transports bool) {
 	return c.unknown || other.unknown || !slices.Equal(c.promises, other.promises),
-		c.inProcess != other.inProcess || c.sockets != other.sockets
+		c.inProcess != other.inProcess || c.sockets != other.sockets || c.tls != other.tls
 }
 
 // incomparable returns the reason why neither side can be called better, or "".

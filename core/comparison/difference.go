@@ -85,7 +85,8 @@ type Cell struct {
 	Adjusted float64           `json:"-"` // the p-value, corrected for multiple comparisons
 	Unequal  bool              `json:"unequal_guarantees,omitempty"`
 	Verdict  Verdict           `json:"verdict,omitempty"`
-	// OtherTransport is set if one of the two sides is called in-process and the other over sockets.
+	// OtherTransport is set if one of the two sides is called in-process and the other over sockets,
+	// or if only one uses TLS.
 	OtherTransport bool `json:"different_transports,omitempty"`
 
 	Primary       bool    `json:"primary,omitempty"` // the cell belongs to the workload's primary metric

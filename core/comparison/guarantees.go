@@ -89,6 +89,15 @@ func mixedTransports(runs []*Run) []Caveat {
 	return caveat(warning.DifferentTransports.New(warning.String("stores", strings.Join(selection.ValuesOf(called, "store"), ", "))), everything)
 }
 
+// mixedTLS warns if only some of the runs over sockets use TLS.
+func mixedTLS(runs []*Run) []Caveat {
+	if !slices.ContainsFunc(runs, (*Run).encrypted) || !slices.ContainsFunc(runs, func(r *Run) bool { return !r.encrypted() && !r.inProcess() }) {
+		return nil
+	}
+	encrypted := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.encrypted() })
+	return caveat(warning.MixedTLS.New(warning.String("stores", strings.Join(selection.ValuesOf(encrypted, "store"), ", "))), everything)
+}
+
 // distinction names the setting that separates the runs in `some` from the store's runs
 // that have other guarantees. The setting is the origin, the node count, an option or a
 // label. It returns "" if all runs have the same guarantees.
@@ -145,7 +154,7 @@ func (w writer) guarantees() string {
 			own := r.row.samples[e.side].under
 			g, t := own.differ(r.row.samples[r.Entries[0].side].under)
 			unequal, transports, all.unknown = unequal || g, transports || t, all.unknown || own.unknown
-			all.promises = append(all.promises, own.promises...)
+			all.promises, all.inProcess = append(all.promises, own.promises...), all.inProcess || own.inProcess
 			if _, seen := under[e.side]; !seen || g {
 				under[e.side] = own
 			}
@@ -159,6 +168,8 @@ func (w writer) guarantees() string {
 		reason = "some guarantees are unknown"
 	case unequal:
 		reason = "the guarantees differ" + w.promises(under)
+	case transports && !all.inProcess:
+		reason = "only some connections use TLS"
 	case transports:
 		reason = "a store that is called in-process saves a network round trip"
 	case len(all.promises) > 1:

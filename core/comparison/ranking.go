@@ -96,7 +96,7 @@ func comparableGroups(row *Cells, m Metric) [][]int {
 	known := map[string]int{}
 	for _, side := range bestFirst(row, m) {
 		under := row.samples[side].under
-		id := fmt.Sprintf("%q %t %t", under.promises, under.inProcess, under.sockets)
+		id := fmt.Sprintf("%q %t %t %t", under.promises, under.inProcess, under.sockets, under.tls)
 		g, is := known[id]
 		if !is || under.unknown { // unknown guarantees never count as equal
 			g, known[id] = len(groups), len(groups)

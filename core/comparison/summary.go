@@ -165,7 +165,7 @@ func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 		parts = append(parts, l.Suffered()...) // the sentences also give the outage
 	}
 	for _, c := range caveats {
-		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code ||
+		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code ||
 			c.Code == warning.FewRepeats.Code && s.RepeatsNeeded > 0
 		switch severity := c.severityIn(l, parts); {
 		case severity == record.SeverityInvalid:

@@ -218,7 +218,7 @@ func (c Compared) unjudged() string {
 	case c.Unequal:
 		return "the sides have unequal guarantees, or some that are not known"
 	case c.OtherTransport:
-		return "one side is called in-process and the other over sockets"
+		return "only one side is called in-process or uses TLS"
 	}
 	return ""
 }

@@ -38,7 +38,7 @@ func failsOver(c claims) bool {
 		_, _, err := net.SplitHostPort(addressOf(endpoint))
 		return err != nil || strings.HasPrefix(endpoint, "https:") || strings.HasPrefix(endpoint, "tls:") || strings.HasPrefix(endpoint, "unix")
 	}
-	return c.guarantees.FailureDetection != "" && len(c.setup.Endpoints) > 1 && err == nil && config == nil &&
+	return c.guarantees.FailureDetection != "" && len(c.setup.Endpoints) > 1 && err == nil && config == nil && !c.guarantees.TLS &&
 		!slices.ContainsFunc(c.setup.Endpoints, unproxied)
 }
 

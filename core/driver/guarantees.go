@@ -29,6 +29,8 @@ type Guarantees struct {
 	// unknown.
 	Connections       int `json:"connections"`
 	SharedConnections int `json:"shared_connections,omitempty"`
+	// TLS means that the sessions' connections are encrypted.
+	TLS bool `json:"tls,omitempty"`
 
 	// Lacks lists the session capabilities that the driver has but this setup does not
 	// support, for example because the servers are too old.
@@ -179,7 +181,11 @@ func (g Guarantees) writes() string {
 // String returns the text shown with results: the guarantees, the connections and the
 // notes.
 func (g Guarantees) String() string {
-	return strings.Join(append([]string{g.Promise() + ", " + g.connections()}, g.Notes...), "; ")
+	connections := g.connections()
+	if g.TLS {
+		connections += ", over TLS"
+	}
+	return strings.Join(append([]string{g.Promise() + ", " + connections}, g.Notes...), "; ")
 }
 
 func (g Guarantees) connections() string {

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/spelling"
@@ -29,6 +30,9 @@ const (
 )
 
 // Option is a setting of a driver, which is given as store.name=value.
+//
+// A name that ends in ".*", such as "flag.*", declares a family of options that the user
+// names, such as flag.snapshot-count. A family has no default: see [Setup.Family].
 type Option struct {
 	Name    string     `json:"name"`
 	Type    OptionType `json:"type"`
@@ -63,8 +67,11 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 	filled := make(map[string]string, len(options))
 	names := make([]string, 0, len(options))
 	for _, o := range options {
-		filled[o.Name] = o.Default
 		names = append(names, o.Name)
+		if strings.HasSuffix(o.Name, ".*") {
+			continue
+		}
+		filled[o.Name] = o.Default
 		value, ok := given[o.Name]
 		if !ok {
 			continue
@@ -77,12 +84,46 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 			return nil, fmt.Errorf("option %s.%s: %w", store, o.Name, err)
 		}
 	}
-	for name := range given {
-		if _, ok := filled[name]; !ok {
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		family := slices.IndexFunc(options, func(o Option) bool { _, ok := member(o.Name, name); return ok })
+		if _, ok := filled[name]; ok || family >= 0 && given[name] == "" {
+			continue
+		}
+		if family < 0 {
 			return nil, fmt.Errorf("store %s has no option %q%s; it has %s: see `benchctl plugin describe %s`", store, name, spelling.Meant(name, names), strings.Join(names, ", "), store)
+		}
+		var err error
+		if filled[name], err = options[family].resolveMember(name, given[name]); err != nil {
+			return nil, fmt.Errorf("option %s.%s: %w", store, name, err)
 		}
 	}
 	return filled, nil
+}
+
+// member returns an option's name within a family, and whether it belongs to the family.
+func member(family, option string) (string, bool) {
+	prefix, ok := strings.CutSuffix(family, ".*")
+	if !ok {
+		return "", false
+	}
+	return strings.CutPrefix(option, prefix+".")
+}
+
+var memberPattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
+
+// resolveMember validates and resolves an option of the family o. Drivers put these names
+// and values into command lines and configuration files.
+func (o Option) resolveMember(option, value string) (string, error) {
+	if name, _ := member(o.Name, option); !memberPattern.MatchString(name) {
+		return "", fmt.Errorf("invalid name %q: use letters, digits, dots, hyphens and underscores, without leading hyphens", name)
+	}
+	if !utf8.ValidString(value) || strings.ContainsFunc(value, unicode.IsControl) {
+		return "", fmt.Errorf("invalid value %q: want one line of text", value)
+	}
+	if err := o.check(value); err != nil {
+		return "", err
+	}
+	return o.resolve(value)
 }
 
 // forms describes the valid values of each type, for error messages.
@@ -95,7 +136,9 @@ func (o Option) check(value string) error {
 	case Int:
 		_, err = strconv.Atoi(value)
 	case Bool:
-		_, err = strconv.ParseBool(value)
+		if value != "" || o.Default != "" { // a switch without a default is off until it is given
+			_, err = strconv.ParseBool(value)
+		}
 	case Duration:
 		_, err = time.ParseDuration(value)
 	default:
@@ -131,6 +174,18 @@ func (o Option) resolve(value string) (string, error) {
 
 // Option returns an option's text.
 func (s Setup) Option(name string) string { return s.Options[name] }
+
+// Family returns the options of a family such as "flag.*", by their names within the family.
+// An option with an empty value counts as not given, so that a sweep can include the default.
+func (s Setup) Family(family string) map[string]string {
+	members := map[string]string{}
+	for option, value := range s.Options {
+		if name, ok := member(family, option); ok && value != "" {
+			members[name] = value
+		}
+	}
+	return members
+}
 
 // Bool returns the value of an option of type bool.
 func (s Setup) Bool(name string) bool {

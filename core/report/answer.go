@@ -185,7 +185,7 @@ func verdict(d *comparison.Differences, t comparison.Table, side int, gaps []com
 	none := ""
 	switch incomparable {
 	case comparison.DifferentTransports:
-		none = " Neither is called better: one is called in-process and the other over sockets."
+		none = " Neither is called better: only one is called in-process or uses TLS."
 	case comparison.UnequalGuarantees:
 		none = fmt.Sprintf(" Neither is called better: %s and %s have unequal guarantees.", d.Sides[side].Name, d.Sides[0].Name)
 	}

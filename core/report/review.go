@@ -40,7 +40,7 @@ func NewPage(r Review) (Page, error) {
 			return page, err
 		}
 	}
-	page.add(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process."},
+	page.add(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
 		Groups: []Group{{Notes: slices.Concat(r.Guarantees, r.Verified)}}})
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
 	page.add(r.failures())

@@ -97,7 +97,7 @@ func TestReportStartsWithConclusion(t *testing.T) {
 				r.Connections = 1
 			}
 		}),
-			"- b against a, throughput (higher is better): higher in the only case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: one is called in-process and the other over sockets."},
+			"- b against a, throughput (higher is better): higher in the only case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: only one is called in-process or uses TLS."},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, one}),
 			"- b against a, throughput (higher is better): higher in 1 of 2 cases, by N % (p \\< N in each, corrected for the number of tests); not compared in 1 of 2 cases (3 nodes, set: no complete run of b measured it)."},
 		"none": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 1.001, driver.DurableFsync, one}),

@@ -86,6 +86,13 @@ var (
 		Effect:   "The embedded store saves a round trip in every operation.",
 		Remedy:   "Compare stores that use the same transport.",
 	})
+	MixedTLS = define(Kind{
+		Code: "mixed-tls", Scope: run, Severity: caution,
+		Template: "different transports: runs of {stores} with TLS are compared with runs without it, so neither is called better",
+		Meaning:  "Only some of the compared runs encrypt their connections.",
+		Effect:   "TLS costs CPU time in every request, and a handshake for every connection.",
+		Remedy:   "Use TLS in all setups or in none, unless its cost is what you measure.",
+	})
 	RunsIncomplete = define(Kind{
 		Code: "runs-incomplete", Scope: run, Severity: caution, Grade: Grade{By: "violations", Invalid: 1},
 		Template: "only complete runs are compared: of {runs}, skipped {states}[; {violations} of them violated a guarantee, first {first}]",

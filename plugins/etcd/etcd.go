@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"go.etcd.io/etcd/api/v3/version"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 )
 
 const (
@@ -51,14 +53,16 @@ func (etcd) Info() driver.Info {
 			{Name: "quota", Type: driver.Int, Default: "8", Help: "maximum size of a node's database, in GiB"},
 			{Name: optionConnections, Type: driver.Int, Default: "0", Help: "number of connections shared by all threads; 0: one connection per thread"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "lease TTL: ephemeral keys expire this long after their client's last keep-alive"},
+			{Name: optionFlags, Type: driver.String, Help: "any other flag of the deployed servers, such as flag.snapshot-count=1000"},
+			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
 		Session: (*session)(nil),
 	}
 }
 
 func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g := driver.Guarantees{Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1}
-	err := cmp.Or(setup.CheckEndpoints(2379), checkSchemes(setup.Endpoints), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	g := driver.Guarantees{Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1, TLS: clustertls.Enabled(setup)}
+	err := cmp.Or(setup.CheckEndpoints(2379), checkSchemes(setup.Endpoints), setup.CheckExternal(name), clustertls.Check(name, setup), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
 	if err != nil {
 		return g, err
 	}
@@ -81,6 +85,9 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 			return g, err
 		}
 	}
+	if err := checkFlags(ctx, setup); err != nil {
+		return g, err
+	}
 	if shared := setup.Int(optionConnections); shared > 0 {
 		g.Connections, g.SharedConnections = 0, shared
 	}
@@ -97,8 +104,8 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 			g.FailureDetection = "election timeout " + setup.Duration("election").String()
 		}
 	}
-	g.LargestValue = max(1, envInt(setup, "ETCD_MAX_REQUEST_BYTES", 3<<19)-requestOverhead)
-	g.LargestTransaction = envInt(setup, "ETCD_MAX_TXN_OPS", limits.transaction)
+	g.LargestValue = max(1, intSetting(setup, "max-request-bytes", 3<<19)-requestOverhead)
+	g.LargestTransaction = intSetting(setup, "max-txn-ops", limits.transaction)
 	if limits.lease > leaseSeconds(setup) {
 		g.Notes = append(g.Notes, fmt.Sprintf("the servers grant no lease shorter than %ds, so ephemeral keys outlive etcd.session-timeout", limits.lease))
 	}
@@ -113,7 +120,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 
 // deployedDurability returns the durability of servers that benchctl deploys.
 func deployedDurability(setup driver.Setup) (durability driver.Durability, note string) {
-	if unsafe, err := strconv.ParseBool(setup.Env["ETCD_UNSAFE_NO_FSYNC"]); !setup.Bool("sync") || err == nil && unsafe {
+	if !synced(setup) {
 		return driver.DurableMemory, ""
 	}
 	binary := setup.Option("binary")
@@ -127,27 +134,26 @@ func deployedDurability(setup driver.Setup) (durability driver.Durability, note 
 	return singleNodeDurability(version)
 }
 
-// envInt returns the integer value of a variable in the setup's environment, or fallback
-// if there is none.
-func envInt(setup driver.Setup, variable string, fallback int) int {
-	if n, err := strconv.Atoi(setup.Env[variable]); err == nil {
-		return n
-	}
-	return fallback
-}
-
 func (etcd) Ports(context.Context, driver.Setup) (int, error) { return 2, nil }
 
-// Provision returns the command line of each node. It uses only flags that all etcd
-// versions accept.
+// Provision returns the command line of each node. Apart from the user's flags, it uses
+// only flags that all etcd versions accept.
 func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	command, err := setup.Server(name, "binary", commandServer)
 	if err != nil {
 		return nil, err
 	}
+	files, err := clustertls.Files(setup, places)
+	if err != nil {
+		return nil, err
+	}
+	scheme, probe := "http://", driver.Files{}
+	if clustertls.Enabled(setup) {
+		scheme, probe = "https://", clustertls.Probe
+	}
 	var members []string
 	for i, place := range places {
-		members = append(members, driver.NodeName(i)+"=http://"+place.Address(1))
+		members = append(members, driver.NodeName(i)+"="+scheme+place.Address(1))
 	}
 	flags := []string{
 		"--initial-cluster", strings.Join(members, ","),
@@ -161,6 +167,12 @@ func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Pla
 	if !setup.Bool("sync") {
 		flags = append(flags, "--unsafe-no-fsync")
 	}
+	if clustertls.Enabled(setup) {
+		for _, side := range []string{"--", "--peer-"} {
+			flags = append(flags, side+"cert-file", clustertls.Pair, side+"key-file", clustertls.Pair, side+"trusted-ca-file", clustertls.CA, side+"client-cert-auth")
+		}
+	}
+	flags = append(flags, extraFlags(setup)...)
 	var nodes []driver.Node
 	for i, place := range places {
 		client, peer := place.Address(0), place.Address(1)
@@ -169,11 +181,12 @@ func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Pla
 			Endpoint: client,
 			Command: slices.Concat(command, []string{
 				"--name", driver.NodeName(i), "--data-dir", "data",
-				"--listen-client-urls", "http://" + client, "--advertise-client-urls", "http://" + client,
-				"--listen-peer-urls", "http://" + peer, "--initial-advertise-peer-urls", "http://" + peer,
+				"--listen-client-urls", scheme + client, "--advertise-client-urls", scheme + client,
+				"--listen-peer-urls", scheme + peer, "--initial-advertise-peer-urls", scheme + peer,
 			}, flags),
-			Ready: driver.Probe{Address: "http://" + client + "/health", Field: "health", Expect: "true"},
-			Leads: driver.Probe{Address: "http://" + client + "/metrics", Expect: "etcd_server_is_leader 1"},
+			Files: maps.Clone(files),
+			Ready: driver.Probe{Address: scheme + client + "/health", Field: "health", Expect: "true", TLS: probe},
+			Leads: driver.Probe{Address: scheme + client + "/metrics", Expect: "etcd_server_is_leader 1", TLS: probe},
 			Data:  "data", Joins: []string{"--initial-cluster-state", "existing"},
 		})
 	}

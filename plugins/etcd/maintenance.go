@@ -160,7 +160,7 @@ func memberAt(ctx context.Context, client *clientv3.Client, endpoint string) (*p
 		return nil, fmt.Errorf("list members: %w", err)
 	}
 	for _, m := range list.Members {
-		if slices.Contains(m.ClientURLs, "http://"+endpoint) {
+		if slices.Contains(m.ClientURLs, "http://"+endpoint) || slices.Contains(m.ClientURLs, "https://"+endpoint) {
 			return m, nil
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 )
 
 // connectParams replaces gRPC's exponential backoff with the fixed pause that all drivers
@@ -43,7 +44,7 @@ type store struct {
 func newStore(setup driver.Setup) (*store, error) {
 	s := &store{setup: setup, shared: make([]connection, setup.Int(optionConnections)), gauges: make([]gauge, len(setup.Endpoints))}
 	var err error
-	if s.tls, err = setup.TLS(); err != nil {
+	if s.tls, err = clustertls.Client(setup); err != nil {
 		return nil, err
 	}
 	if s.user, s.password, err = setup.Credentials(name); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"os"
 	"os/exec"
@@ -13,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 )
 
 // mainClass runs a standalone server or an ensemble member, depending on the
@@ -38,11 +40,19 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 	if err != nil {
 		return nil, err
 	}
+	certificates, err := clustertls.Files(setup, places)
+	if err != nil {
+		return nil, err
+	}
 	var nodes []driver.Node
 	for i, place := range places {
 		client := place.Address(0)
 		serves := driver.Probe{Address: client, Send: "srvr", Expect: "Mode: "}
-		leads := driver.Probe{Address: client, Send: "srvr", Expect: "Mode: leader"}
+		if clustertls.Enabled(setup) {
+			serves.Address, serves.TLS = "tls://"+client, clustertls.Probe
+		}
+		leads := serves
+		leads.Expect = "Mode: leader"
 		if len(places) == 1 {
 			leads.Expect = "Mode: standalone"
 		}
@@ -60,6 +70,7 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 			Leads: leads,
 			Data:  "data",
 		})
+		maps.Copy(nodes[i].Files, certificates)
 	}
 	return nodes, nil
 }
@@ -68,7 +79,7 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 // that special characters in its name never reach a class path or a configuration file.
 func arguments(setup driver.Setup, jars string, places []driver.Place) []string {
 	forceSync := "yes"
-	if !setup.Bool("sync") {
+	if !synced(setup) { // the command line overrides JAVA_TOOL_OPTIONS, so it repeats that setting
 		forceSync = "no"
 	}
 	args := []string{
@@ -104,14 +115,28 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	set("initLimit", 10)
 	set("syncLimit", syncLimit)
 	set("dataDir", "./data") // relative, because Java could misread special characters in the full path
-	set("clientPortAddress", places[index].Host)
-	set("clientPort", places[index].Ports[0])
+	port := "clientPort"
+	if clustertls.Enabled(setup) {
+		port = "secureClientPort"
+		set("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory") // the default has no TLS
+		set("sslQuorum", true)
+		for _, side := range []string{"ssl.", "ssl.quorum."} {
+			set(side+"keyStore.location", clustertls.Pair)
+			set(side+"trustStore.location", clustertls.CA)
+		}
+	}
+	set(port+"Address", places[index].Host)
+	set(port, places[index].Ports[0])
 	set("maxClientCnxns", 0) // all threads come from one address
 	set("4lw.commands.whitelist", "srvr,ruok,mntr,conf,envi")
 	if len(places) > 1 {
 		for i, place := range places {
 			set(fmt.Sprintf("server.%d", i+1), fmt.Sprintf("%s:%d", place.Address(1), place.Ports[2]))
 		}
+	}
+	config := setup.Family(optionConfig)
+	for _, key := range slices.Sorted(maps.Keys(config)) { // the last line for a key wins
+		set(key, strings.ReplaceAll(config[key], `\`, `\\`))
 	}
 	return b.String()
 }
@@ -162,7 +187,7 @@ func findJava() (string, error) {
 const debianJars = "/usr/share/java"
 
 // findJars returns the class path of a release or of Debian's package. Debian's main jar
-// references all its dependencies except a logger.
+// references all its dependencies except a logger and a Netty jar that TLS needs.
 func findJars() (string, error) {
 	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
 		if strings.ContainsRune(home, os.PathListSeparator) {
@@ -179,7 +204,7 @@ func findJars() (string, error) {
 	if _, err := os.Stat(main); err != nil {
 		return "", errors.New("ZooKeeper's libraries are missing: install Debian's package with `apt-get install zookeeper`, or set ZOOKEEPER_HOME to the directory of an unpacked release")
 	}
-	return main + string(os.PathListSeparator) + filepath.Join(debianJars, "slf4j-simple.jar"), nil
+	return strings.Join([]string{main, filepath.Join(debianJars, "slf4j-simple.jar"), filepath.Join(debianJars, "netty-codec.jar")}, string(os.PathListSeparator)), nil
 }
 
 // hasServer reports whether a directory contains ZooKeeper's main jar.

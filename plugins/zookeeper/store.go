@@ -15,6 +15,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 )
 
 const pollInterval = 50 * time.Millisecond
@@ -39,7 +40,7 @@ func newStore(setup driver.Setup) (*store, error) {
 	s := &store{setup: setup, acl: zk.WorldACL(zk.PermAll), adminPort: adminPort}
 	s.transactionLimit = min(largestValue(setup), defaultMaxRequest-requestOverhead)
 	var err error
-	if s.tls, err = setup.TLS(); err != nil {
+	if s.tls, err = clustertls.Client(setup); err != nil {
 		return nil, err
 	}
 	if s.user, s.password, err = setup.Credentials(name); err != nil {

@@ -10,10 +10,10 @@ import (
 	"fmt"
 	"math"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 )
 
 const (
@@ -41,6 +41,8 @@ func (zookeeper) Info() driver.Info {
 			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "base time unit of the servers' heartbeats and timeouts (tickTime)"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "a session and its ephemeral keys expire this long after the client's last request or ping"},
+			{Name: optionConfig, Type: driver.String, Help: "any other line of the deployed servers' zoo.cfg, such as config.commitLogCount=1000"},
+			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
 		WatchCoalesces: true, // see Guarantees
@@ -53,20 +55,24 @@ func (zookeeper) Info() driver.Info {
 
 func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
-		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1,
+		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1, TLS: clustertls.Enabled(setup),
 		// A one-shot watch sees only the latest state when it is set again, not the
 		// intermediate changes.
 		WatchCoalesces: true,
 	}
-	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), clustertls.Check(name, setup), checkConfig(setup), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
 	if err != nil {
 		return g, err
 	}
 	timeout, tick := setup.Duration(driver.OptionSessionTimeout), setup.Duration("tick-time")
+	shortest := time.Duration(configInt(setup, "minSessionTimeout", int(2*tick.Milliseconds()))) * time.Millisecond
+	longest := time.Duration(configInt(setup, "maxSessionTimeout", int(20*tick.Milliseconds()))) * time.Millisecond
 	switch {
 	case tick < 100*time.Millisecond:
 		return g, errors.New("zookeeper.tick-time should be at least 100ms")
-	case !setup.External && (timeout < 2*tick || timeout > 20*tick):
+	case (timeout < shortest || timeout > longest) && (shortest != 2*tick || longest != 20*tick) && tick%time.Millisecond == 0:
+		return g, fmt.Errorf("zookeeper.session-timeout should be between %v and %v (minSessionTimeout, maxSessionTimeout)", shortest, longest)
+	case !setup.External && (timeout < shortest || timeout > longest):
 		return g, fmt.Errorf("zookeeper.session-timeout should be 2 to 20 times zookeeper.tick-time (%v), the range that the servers allow", tick)
 	case setup.Int("snap-count") < 2 || setup.Int("snap-count") > math.MaxInt32:
 		return g, fmt.Errorf("zookeeper.snap-count should be at least 2 and at most %d", math.MaxInt32)
@@ -92,11 +98,11 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		if err != nil {
 			return g, err
 		}
-	} else if !synced(setup) {
-		g.Durability = driver.DurableMemory
+	} else {
+		g.Durability, g.Notes = deployedDurability(setup)
 	}
 	if !setup.External && !alone {
-		g.FailureDetection = failureDetection(syncLimit, tick)
+		g.FailureDetection = failureDetection(configInt(setup, "syncLimit", syncLimit), tick)
 	}
 	g.LargestValue = largestValue(setup)
 	if setup.Reads == driver.Linearizable {
@@ -124,14 +130,6 @@ func failureDetection(ticks int, tick time.Duration) string {
 // milliseconds and add several together.
 const maxDuration = 24 * time.Hour
 
-// synced reports whether the servers sync a write before they acknowledge it.
-func synced(setup driver.Setup) bool {
-	if value := property(setup, "zookeeper.forceSync"); value != "" {
-		return value != "no"
-	}
-	return setup.Bool("sync")
-}
-
 // These are the sizes of the largest request that servers accept by default, and of the
 // largest request that the client library can send.
 const (
@@ -150,15 +148,4 @@ func largestValue(setup driver.Setup) int {
 		request = int(min(n, clientMaxRequest))
 	}
 	return max(1, request-requestOverhead)
-}
-
-// property returns the value that the JVM flags give a system property. The last flag
-// wins.
-func property(setup driver.Setup, name string) (value string) {
-	for _, flag := range strings.Fields(setup.Option("jvm-flags") + " " + setup.Env["_JAVA_OPTIONS"]) {
-		if given, ok := strings.CutPrefix(strings.Trim(flag, `"'`), "-D"+name+"="); ok {
-			value = given
-		}
-	}
-	return value
 }

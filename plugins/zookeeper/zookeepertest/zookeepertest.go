@@ -11,7 +11,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -44,9 +43,6 @@ func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 				"ssl.trustStore.location=" + files.CA,
 				"ssl.clientAuth=need",
 			}, "\n") + "\n"
-			if i := slices.Index(n.Command, "-cp"); i > 0 { // Debian's class path omits a Netty jar that TLS needs
-				n.Command[i+1] += string(os.PathListSeparator) + "/usr/share/java/netty-codec.jar"
-			}
 			n.Ready = driver.Probe{Address: n.Endpoint}
 		}
 		return nodes, err

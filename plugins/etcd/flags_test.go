@@ -1,0 +1,86 @@
+package etcd
+
+import (
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+)
+
+func TestFlagsAreCheckedAndChangeGuarantees(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct {
+		option, value string
+		external      bool
+		want          string // part of the guarantees or of the error
+	}{
+		{"flag.unsafe-no-fsync", "1", false, "in memory"},
+		{"flag.unsafe-no-fsync", "false", false, "after fsync"},
+		{"flag.unsafe-no-fsync", "", false, "after fsync"},
+		{"tls", "true", false, "over TLS"},
+		{"flag.data-dir", "x", false, "etcd.flag.data-dir cannot be set"},
+		{"flag.listen-peer-urls", "x", false, "etcd.flag.listen-peer-urls cannot be set"},
+		{"flag.-data-dir", "x", false, "without leading hyphens"},
+		{"flag.snapshot-cuont", "1", false, "flag provided but not defined: -snapshot-cuont"},
+		{"flag.snapshot-count", "many", false, `invalid value "many" for flag -snapshot-count`},
+		{"flag.snapshot-count", "1", true, "only to clusters that benchctl deploys"},
+		{"tls", "true", true, "only to clusters that benchctl deploys"},
+	} {
+		setup := driver.Setup{Nodes: 1, Reads: driver.Linearizable, External: test.external}
+		var g driver.Guarantees
+		var err error
+		if setup.Options, err = driver.FillOptions(name, Driver().Info().Options, map[string]string{test.option: test.value}); err == nil {
+			g, err = Driver().Guarantees(t.Context(), setup)
+		}
+		got := g.String()
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, test.want) {
+			t.Errorf("%s=%s: got %q, want %q", test.option, test.value, got, test.want)
+		}
+	}
+}
+
+func TestDeployWithTLSAndFlags(t *testing.T) {
+	t.Parallel()
+	for server, binary := range map[string]string{"bundled": "", "installed": "etcd"} {
+		t.Run(server, func(t *testing.T) {
+			t.Parallel()
+			if _, err := exec.LookPath(binary); binary != "" && err != nil {
+				drivertest.Lacks(t, err.Error())
+			}
+			ctx := t.Context()
+			deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: hangThreshold, Options: map[string]string{
+				"binary": binary, "tls": "true", "flag.max-request-bytes": "4096",
+			}})
+			leader := must(deployed.Leader(ctx))(t)
+			if err := deployed.KillNode(ctx, leader); err != nil {
+				t.Fatal(err)
+			}
+			if err := deployed.StartNode(ctx, leader); err != nil {
+				t.Fatal(err)
+			}
+			largest := must(Driver().Guarantees(ctx, deployed.Setup))(t).LargestValue
+			s := openAll(t, deployed.Setup, 1)[0]
+			if err := s.Create(ctx, []byte("/benchctl/fits"), make([]byte, largest)); err != nil {
+				t.Errorf("create a value of the declared limit, %d bytes: %v", largest, err)
+			}
+			if err := s.Create(ctx, []byte("/benchctl/large"), make([]byte, 4097)); err == nil {
+				t.Error("the server ignores max-request-bytes")
+			}
+			for _, m := range must(s.client.MemberList(ctx))(t).Members {
+				if !strings.HasPrefix(m.PeerURLs[0], "https://") || !strings.HasPrefix(m.ClientURLs[0], "https://") {
+					t.Errorf("member without TLS: %v", m)
+				}
+			}
+			other := deployed.Setup
+			other.Secret = "another"
+			if _, err := Driver().Open(ctx, other); err == nil || !strings.Contains(err.Error(), "x509") {
+				t.Errorf("open with the certificates of another cluster: %v", err)
+			}
+		})
+	}
+}

@@ -1,0 +1,60 @@
+package zookeeper
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+)
+
+func TestSettingsAreCheckedAndChangeGuarantees(t *testing.T) {
+	drivertest.Needs(t, Driver())
+	type pairs = map[string]string
+	const off = "-Dzookeeper.forceSync=no"
+	for _, test := range []struct {
+		options, env pairs
+		external     bool
+		want         string // part of the guarantees or of the error
+	}{
+		{options: pairs{"config.forceSync": "no"}, want: "in memory"},
+		{options: pairs{"config.forceSync": "yes", "jvm-flags": off}, want: "after fsync"},
+		{env: pairs{"JAVA_TOOL_OPTIONS": off}, want: "in memory"},
+		{env: pairs{"JDK_JAVA_OPTIONS": off}, want: "in memory"},
+		{options: pairs{"jvm-flags": "@flags"}, want: "fsync not known"},
+		{options: pairs{"config.syncLimit": "2"}, want: "sync limit 4s"},
+		{options: pairs{"tls": "true"}, want: "over TLS"},
+		{options: pairs{"config.maxSessionTimeout": "5000"}, want: "between 4s and 5s"},
+		{options: pairs{"config.forceSync": "false"}, want: "would have no effect"},
+		{options: pairs{"config.server.4": "x"}, want: "zookeeper.config.server.4 cannot be set"},
+		{options: pairs{"config.snapCount": "5\ndataDir=x"}, want: "want one line"},
+		{options: pairs{"config.snapCount": "5"}, external: true, want: "only to clusters that benchctl deploys"},
+	} {
+		setup := driver.Setup{Nodes: 3, Reads: driver.Sequential, Env: test.env, External: test.external}
+		var g driver.Guarantees
+		var err error
+		if setup.Options, err = driver.FillOptions(name, Driver().Info().Options, test.options); err == nil {
+			g, err = Driver().Guarantees(t.Context(), setup)
+		}
+		got := g.String() + g.FailureDetection
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, test.want) {
+			t.Errorf("%v %v: got %q, want %q", test.options, test.env, got, test.want)
+		}
+	}
+}
+
+func TestDeployWithTLSAndConfig(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	deployed := deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: hangThreshold, Options: quick("tls", "true", "config.maxClientCnxns", "77")})
+	if _, err := deployed.Leader(ctx); err != nil {
+		t.Error(err)
+	}
+	s := open(t, deployed.Setup) // writes through the quorum
+	if conf, err := s.ask(ctx, deployed.Endpoints()[0], "conf"); s.tls == nil || fields(conf)["maxClientCnxns"] != "77" {
+		t.Errorf("conf over TLS: %q, %v", conf, err)
+	}
+}
