@@ -1,6 +1,7 @@
 package comparison_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -72,4 +73,17 @@ func unequal(t *testing.T, records []made) []string {
 		}
 	}
 	return messages
+}
+
+func TestTLSIsADifferentTransport(t *testing.T) {
+	with := func(store, ca string) made {
+		return promising(store, 1, "fsync", "linearizable", map[string]string{"tls-ca": ca})
+	}
+	for ca, want := range map[string]bool{"": true, "other.pem": false} {
+		c := comparisontest.Compare(t, []made{with("etcd", "ca.pem"), with("zookeeper", ca)})
+		warnings := strings.Join(c.Workloads[0].Warnings, "\n")
+		if got := strings.Contains(warnings, "different transports: runs of etcd with TLS"); got != want {
+			t.Errorf("zookeeper.tls-ca=%s: warnings %q", ca, warnings)
+		}
+	}
 }
