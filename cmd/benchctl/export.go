@@ -35,6 +35,7 @@ func (a *app) exportCommand() *cobra.Command {
   parquet      the same columns, for DuckDB, ClickHouse, Spark and pandas
   openmetrics  text for Prometheus, with the timestamps of the measurements
   hdrlog       an HdrHistogram interval log
+  perfdash     latency percentiles as JSON for Kubernetes' performance dashboard
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without -o, the export goes to
 standard output. If -o names a directory (one that exists, or a path that ends in
@@ -130,8 +131,8 @@ func (e *export) toDir() bool {
 }
 
 func (e *export) write(ctx context.Context, from *archive.Archive, expression *selection.Expression) error {
-	if e.format == exchange.Benchfmt {
-		return e.benchfmt(ctx, from, expression)
+	if e.format == exchange.Benchfmt || e.format == exchange.Perfdash {
+		return e.compared(ctx, from, expression)
 	}
 	ids, missing, err := comparison.Find(ctx, from, expression)
 	if err != nil {
@@ -170,9 +171,9 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 	})
 }
 
-// benchfmt exports the same runs that tables and charts compare. The format cannot hold
+// compared exports the same runs that tables and charts compare. These formats cannot hold
 // warnings, so they go to standard error.
-func (e *export) benchfmt(ctx context.Context, from *archive.Archive, expression *selection.Expression) error {
+func (e *export) compared(ctx context.Context, from *archive.Archive, expression *selection.Expression) error {
 	c, err := comparison.Select(ctx, from, expression, comparison.Criteria{Metrics: e.metrics}.Needs())
 	if err != nil {
 		return err
@@ -182,6 +183,9 @@ func (e *export) benchfmt(ctx context.Context, from *archive.Archive, expression
 		return fmt.Errorf("there is nothing to export: %s", c.Nothing())
 	}
 	err = e.put(func(to io.Writer) error {
+		if e.format == exchange.Perfdash {
+			return exchange.WritePerfdash(to, c)
+		}
 		_, err := exchange.WriteBenchfmt(to, c)
 		return err
 	})

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/ycsb"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/workloads"
@@ -14,6 +15,29 @@ import (
 // isFile reports whether ref names a file rather than a built-in workload.
 func isFile(ref string) bool {
 	return strings.ContainsAny(ref, "/\\") || strings.HasSuffix(ref, ".yaml") || strings.HasSuffix(ref, ".yml")
+}
+
+// isLocalFile reports whether a bare name, such as YCSB's workloada, is a file in a
+// directory. A built-in workload of the same name takes precedence.
+func isLocalFile(directory, ref string) bool {
+	if info, err := os.Stat(filepath.Join(directory, ref)); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	_, err := workloads.Find(ref)
+	return err != nil
+}
+
+// parseWorkload parses a workload file in YAML or as YCSB properties. Only the latter has
+// a thread count; otherwise `threads` is 0.
+func parseWorkload(path string, source []byte) (definition *workload.Definition, threads int, err error) {
+	if !ycsb.IsFile(path, source) {
+		definition, err = workload.Parse(path, source)
+		return definition, 0, err
+	}
+	if definition, threads, err = ycsb.Parse(path, source); err != nil {
+		return nil, 0, &usageError{err}
+	}
+	return definition, threads, nil
 }
 
 // standardInput is the conventional name for standard input. benchctl rejects it with a
@@ -46,7 +70,7 @@ func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 		directory = "." // a pipe has no directory
 	}
 	return experiment.ParseFile(path, source, func(named string) (*workload.Definition, error) {
-		if isFile(named) && !filepath.IsAbs(named) {
+		if (isFile(named) || isLocalFile(directory, named)) && !filepath.IsAbs(named) {
 			named = filepath.Join(directory, named)
 			if !isFile(named) {
 				named = "./" + named
@@ -61,7 +85,7 @@ func findWorkload(ref string) (*workload.Definition, error) {
 	if ref == standardInput {
 		return nil, usagef("%s is not a workload: use /dev/stdin to read a workload from standard input", ref)
 	}
-	if !isFile(ref) {
+	if !isFile(ref) && !isLocalFile(".", ref) {
 		definition, err := workloads.Find(ref)
 		if err != nil {
 			return nil, &usageError{err}
@@ -72,5 +96,6 @@ func findWorkload(ref string) (*workload.Definition, error) {
 	if err != nil {
 		return nil, err
 	}
-	return workload.Parse(ref, source)
+	definition, _, err := parseWorkload(ref, source)
+	return definition, err
 }

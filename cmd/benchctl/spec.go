@@ -64,7 +64,8 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 // readSpec reads an experiment file, or returns the default specification for a workload.
 func readSpec(ref string) (spec experiment.Spec, fromFile bool, err error) {
 	var definition *workload.Definition
-	if isFile(ref) {
+	var threads int
+	if isFile(ref) || isLocalFile(".", ref) {
 		source, err := readSource(ref)
 		if err != nil {
 			return spec, false, err
@@ -73,7 +74,7 @@ func readSpec(ref string) (spec experiment.Spec, fromFile bool, err error) {
 			spec, err = parseExperiment(ref, source)
 			return spec, true, err
 		}
-		definition, err = workload.Parse(ref, source)
+		definition, threads, err = parseWorkload(ref, source)
 		if err != nil {
 			return spec, false, err
 		}
@@ -83,6 +84,9 @@ func readSpec(ref string) (spec experiment.Spec, fromFile bool, err error) {
 	spec = experiment.Defaults()
 	spec.Workloads = []experiment.Workload{{Definition: definition}}
 	spec.Seed = definition.Seed
+	if threads > 0 {
+		spec.Threads = []int{threads}
+	}
 	return spec, false, nil
 }
 

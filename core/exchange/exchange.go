@@ -42,6 +42,7 @@ const (
 	Parquet     Format = "parquet"
 	OpenMetrics Format = "openmetrics"
 	HDRLog      Format = "hdrlog"
+	Perfdash    Format = "perfdash"
 )
 
 // Formats lists each format with the kinds of data that it supports.
@@ -55,6 +56,7 @@ var Formats = []struct {
 	{Parquet, []Of{Summaries, Seconds, Samples}},
 	{OpenMetrics, []Of{Summaries, Seconds}},
 	{HDRLog, []Of{Summaries, Seconds}},
+	{Perfdash, []Of{Summaries}},
 }
 
 // Binary reports whether the format is unsuitable for a terminal.
@@ -129,8 +131,8 @@ func (m *meter) say() {
 
 // Write exports the runs with the given ids and returns the number of rows, lines or
 // intervals written. CSV and JSON Lines summaries include warm-up phases only if `warmups`
-// is set, because users tend to average all rows. For benchfmt, which needs a comparison,
-// use WriteBenchfmt.
+// is set, because users tend to average all rows. For benchfmt and perfdash, which need a
+// comparison, use WriteBenchfmt and WritePerfdash.
 func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, format Format, warmups bool, to io.Writer, progress Progress) (int64, error) {
 	if err := format.Check(of); err != nil {
 		return 0, err

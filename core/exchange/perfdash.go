@@ -1,0 +1,69 @@
+package exchange
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// perfdashItem is a data item of Kubernetes' performance dashboard.
+type perfdashItem struct {
+	Data   map[string]float64 `json:"data"`
+	Unit   string             `json:"unit"`
+	Labels map[string]string  `json:"labels"`
+}
+
+// WritePerfdash writes a comparison as perfdash JSON, with one data item for each operation
+// of each series. An item holds the medians of the runs' latency percentiles. The comparison
+// must have been computed with latencies.
+func WritePerfdash(to io.Writer, c *comparison.Comparison) error {
+	var items []perfdashItem
+	for _, l := range c.Workloads {
+		for _, s := range l.Series {
+			for _, o := range s.Operations {
+				if data := perfdashData(o.Latency); len(data) > 0 {
+					items = append(items, perfdashItem{Data: data, Unit: "ms", Labels: perfdashLabels(l, s, o)})
+				}
+			}
+		}
+	}
+	if len(items) == 0 {
+		return errors.New("there is nothing to export: the selected runs have no latency percentiles")
+	}
+	encoder := json.NewEncoder(to)
+	encoder.SetIndent("", "  ")
+	return encoder.Encode(struct {
+		Version string         `json:"version"`
+		Items   []perfdashItem `json:"dataItems"`
+	}{"v1", items})
+}
+
+// perfdashData returns the percentiles that have enough samples, in milliseconds.
+func perfdashData(latency *comparison.Latency) map[string]float64 {
+	if latency == nil {
+		return nil
+	}
+	data := map[string]float64{}
+	for name, e := range map[string]stats.Estimate{"Perc50": latency.P50, "Perc90": latency.P90, "Perc99": latency.P99} {
+		if e.N > 0 {
+			data[name] = e.Value / 1e6
+		}
+	}
+	return data
+}
+
+// perfdashLabels identifies an item. The keys of a series keep their lower-case names, so
+// they cannot collide with the fixed labels.
+func perfdashLabels(l *comparison.Workload, s *comparison.Series, o comparison.Operation) map[string]string {
+	labels := map[string]string{"Operation": strings.ToUpper(o.Op), "Phase": o.Phase, "Workload": l.Ref()}
+	for i, key := range l.Keys {
+		if s.Values[i] != "" && key != "workload" {
+			labels[key] = s.Values[i]
+		}
+	}
+	return labels
+}
