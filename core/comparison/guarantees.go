@@ -66,7 +66,9 @@ func unequal(runs []*Run, series int) []Caveat {
 		var names []string
 		for _, store := range selection.GroupBy(g.Rows, "store") {
 			name := store.Values[0]
-			if which := distinction(store.Rows, whole[name], func(r *Run) string { return r.promise }); which != "" {
+			if which := distinction(store.Rows, whole[name], func(r *Run) string { return r.promise }); strings.HasPrefix(which, "without ") {
+				name += " " + which
+			} else if which != "" {
 				name += " with " + which
 			}
 			names = append(names, name)
