@@ -42,6 +42,9 @@ func (b Bars) draw(a area) {
 				line := draw.LineStyle{Color: look.color, Width: 1.6, Dashes: []vg.Length{4, 3}}
 				a.StrokeLine2(line, x, a.Min.Y, x, a.Max.Y)
 				a.arrow(line, x, a.Max.Y, width*0.3, 1)
+				if valued {
+					a.theme.text(a.Canvas, style, x, b.label(a, i, j), draw.XCenter, draw.YBottom, a.unit.measured(e.Value))
+				}
 				continue
 			}
 			direction, outside := a.off(e.Value)
@@ -120,7 +123,7 @@ func (b Bars) taken(a area) []vg.Rectangle {
 			}
 			high = max(high, a.height(e.Value)+b.ringed(i, j, width))
 			all = append(all, vg.Rectangle{Min: vg.Point{X: middle - half, Y: low}, Max: vg.Point{X: middle + half, Y: high}})
-			if valued && !endless(e) {
+			if valued {
 				text := style.Width(a.unit.measured(e.Value)) / 2
 				all = append(all, vg.Rectangle{Min: vg.Point{X: middle - text, Y: high}, Max: vg.Point{X: middle + text, Y: high + a.clearance(e) + style.Font.Size}})
 			}
@@ -143,7 +146,7 @@ func (b Bars) values(a area, width vg.Length) (style draw.TextStyle, valued bool
 	for _, scale := range []vg.Length{1, 0.9, 0.8, 0.7} {
 		style = sized(a.theme.Value, scale)
 		narrow := func(e stats.Estimate) bool {
-			return e.N > 0 && !endless(e) && style.Width(a.unit.measured(e.Value)) > width-1
+			return e.N > 0 && style.Width(a.unit.measured(e.Value)) > width-1
 		}
 		if !slices.ContainsFunc(slices.Concat(b.Estimates...), narrow) {
 			return style, true

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -22,6 +23,9 @@ func (a arrangement) direct() (arrangement, bool) {
 		return a, false
 	}
 	common, names := apart(a.Series)
+	if strings.Contains(a.Subtitle, common) {
+		common = ""
+	}
 	a.key = heading{wrapped(a.theme.Label, common, a.area.Size().X, mostLines), a.theme.Label}
 	if !slices.ContainsFunc(a.Panels, func(p Panel) bool { return !p.barred() }) {
 		return a.underBars(names)

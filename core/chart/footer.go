@@ -25,12 +25,19 @@ type footerLine struct {
 func (f Figure) footer(theme Theme, width vg.Length) footer {
 	lines := f.warning(theme.Warning, width)
 	first := len(lines) // the first line that is not part of the warning
-	for _, text := range slices.Concat(f.Missing, f.Notes, f.Caption) {
+	for _, text := range slices.Concat(f.Missing, f.Notes) {
 		for _, short := range clauses(text) {
 			if longer, ok := lines.with(first, short, theme.Caption, width); ok {
 				lines = longer
 				break
 			}
+		}
+	}
+	// The later entries of the caption describe one series each, so some of them alone
+	// would mislead.
+	for _, some := range [][]string{f.Caption, f.Caption[:min(len(f.Caption), 1)]} {
+		if longer, ok := lines.with(first, strings.Join(some, " · "), theme.Caption, width); ok && len(some) > 0 {
+			return longer
 		}
 	}
 	return lines
@@ -82,8 +89,9 @@ func (c footer) and(style draw.TextStyle, lines ...string) footer {
 	return c
 }
 
-// clauses returns a text, followed by its beginnings that end with a sentence or at a
-// semicolon, the longest first. It does not split inside parentheses.
+// clauses returns a text, followed by its beginnings that end with a sentence, at a
+// semicolon, or before a final code in brackets, the longest first. It does not split inside
+// parentheses.
 func clauses(text string) []string {
 	const longest = 600 // no footer holds more bytes
 	var all []string
@@ -94,6 +102,10 @@ func clauses(text string) []string {
 			depth++
 		case ')':
 			depth--
+		case '[':
+			if depth <= 0 && i > 0 && strings.IndexByte(text[i:], ']') == len(text)-i-1 {
+				all = append(all, strings.TrimSpace(text[:i]))
+			}
 		case ';', '.':
 			if depth <= 0 && strings.HasPrefix(text[i+1:], " ") && !strings.HasSuffix(text[:i], "et al") {
 				all = append(all, text[:i])

@@ -44,7 +44,7 @@ func TestPresetsShowWholeTexts(t *testing.T) {
 	long.Subtitle = strings.Repeat("3 nodes, 10 threads, median of 6 runs; ", 10) + "closed loop"
 	missing := hardCases()["six-bars"]
 	missing.Series = missing.Series[:2]
-	missing.Panels[0].Marks = []Mark{Bars{Estimates: Estimates{{estimate(12, 0.1), {}, {}}, {estimate(7, 0.1), {N: 1}, {}}}}}
+	missing.Panels[0].Marks = []Mark{Bars{Estimates: Estimates{{estimate(12, 0.1), {}, {}}, {estimate(7, 0.1), {N: 1}, Endless(3)}}}}
 	heat, last := Figure{Title: "Latency over time"}, ""
 	for _, s := range seriesOf(three, []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads", "50 threads"}) {
 		cells := Cells{X: []float64{0, 1}, Y: []float64{1, 2}, Counts: [][]float64{{40}}, Most: 750, Of: "operations"}
@@ -56,7 +56,7 @@ func TestPresetsShowWholeTexts(t *testing.T) {
 		want   []string
 	}{
 		"long titles": {long, []string{long.Title, long.Subtitle}},
-		"missing bar": {missing, []string{"not measured", "12.0"}},
+		"missing bar": {missing, []string{"not measured", "12.0", "no end"}},
 		"heat maps":   {heat, []string{last, "operations: 1 750"}},
 		"grid":        {gridFigure(Ratio), []string{"1.04×", "not measured", "64 KiB", "zookeeper: 0.250× 4.00×"}},
 	} {
@@ -96,11 +96,12 @@ func TestFooterHasTwoLinesOfWholeClauses(t *testing.T) {
 		figure Figure
 		want   []string
 	}{
-		"short texts share a line": {Figure{Notes: []string{"b"}, Missing: []string{"a"}, Caption: []string{"c"}}, []string{"a · b · c"}},
-		"a warning comes first":    {Figure{Notes: []string{"a"}, Warnings: []string{"busy", "few"}}, []string{"! busy (first of 2 warnings)", "a"}},
-		"cut after a clause":       {Figure{Warnings: []string{"busy (a; b); " + filler}, Caption: []string{"One. " + filler}}, []string{"! busy (a; b)", "One"}},
-		"too long to show":         {Figure{Notes: []string{filler}, Caption: []string{"c"}}, []string{"c"}},
-		"an endless warning":       {Figure{Warnings: []string{filler}}, []string{"! Read the warning in this file's description."}},
+		"short texts share a line":  {Figure{Notes: []string{"b"}, Missing: []string{"a"}, Caption: []string{"c"}}, []string{"a · b · c"}},
+		"a warning comes first":     {Figure{Notes: []string{"a"}, Warnings: []string{"busy", "few"}}, []string{"! busy (first of 2 warnings)", "a"}},
+		"cut after a clause":        {Figure{Warnings: []string{"busy (a; b); " + filler}, Notes: []string{"One. " + filler}}, []string{"! busy (a; b)", "One"}},
+		"a caption is all or first": {Figure{Caption: []string{"a", "b", filler}}, []string{"a"}},
+		"too long to show":          {Figure{Notes: []string{filler}, Caption: []string{"c"}}, []string{"c"}},
+		"an endless warning":        {Figure{Warnings: []string{filler}}, []string{"! Read the warning in this file's description."}},
 	} {
 		for preset, theme := range presetsOfTests {
 			var got []string

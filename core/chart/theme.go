@@ -56,7 +56,7 @@ var ColumnPreset = growing(newTheme(480, 320, 0.7, light))
 
 func shrinking(t Theme) Theme {
 	t.sized, t.shrinks = true, true
-	return t
+	return t.restyled(t.scale)
 }
 
 func growing(t Theme) Theme {
@@ -79,6 +79,9 @@ func (t Theme) restyled(scale vg.Length) Theme {
 	u := newTheme(t.Width, t.Height, scale, on)
 	u.DPI, u.Text, u.Live, u.Glyphs = t.DPI, t.Text, t.Live, t.Glyphs
 	u.Grows, u.least, u.sized, u.shrinks, u.dark = t.Grows, t.least, t.sized, t.shrinks, t.dark
+	if t.shrinks { // a slide has margins of its own
+		u.Margin, u.Gap = 24*scale, 20*scale
+	}
 	return u
 }
 
