@@ -33,10 +33,13 @@ func (f Figure) footer(theme Theme, width vg.Length) footer {
 			}
 		}
 	}
+	if len(f.Caption) == 0 {
+		return lines
+	}
 	// The later entries of the caption describe one series each, so some of them alone
 	// would mislead.
-	for _, some := range [][]string{f.Caption, f.Caption[:min(len(f.Caption), 1)]} {
-		if longer, ok := lines.with(first, strings.Join(some, " · "), theme.Caption, width); ok && len(some) > 0 {
+	for _, some := range [][]string{f.Caption, f.Caption[:1]} {
+		if longer, ok := lines.with(first, strings.Join(some, " · "), theme.Caption, width); ok {
 			return longer
 		}
 	}
