@@ -24,7 +24,7 @@ func (b Bars) only(series []int) Mark { return Bars{b.Estimates.only(series), ch
 
 func (b Bars) draw(a area) {
 	width, begin := a.barred()
-	style, valued := b.values(a, width)
+	style, valued := b.values(a)
 	pointed := a.y.log || a.y.low != 0
 	radius := a.marker(width)
 	for i, look := range a.looks {
@@ -102,34 +102,50 @@ func (a area) barred() (width, begin vg.Length) {
 	return width, -width * vg.Length(len(a.looks)) / 2
 }
 
-// taken returns the areas covered by the bars, their error bars and their labels.
-func (b Bars) taken(a area) []vg.Rectangle {
-	var all []vg.Rectangle
+// extent returns the area covered by a bar and its error bar.
+func (b Bars) extent(a area, series, place int) vg.Rectangle {
+	e := b.Estimates[series][place]
 	width, begin := a.barred()
-	style, valued := b.values(a, width)
+	middle := a.at(place) + begin + width*(vg.Length(series)+0.5)
+	half, low, high := width/2, a.Min.Y, a.height(e.Value)
+	switch {
+	case e.N == 0: // labelled as not measured
+		high = low + 3 + 2.2*a.theme.Caption.Font.Size
+	case (a.y.log || a.y.low != 0) && !endless(e): // drawn as a point
+		half = a.marker(width) + 1
+		low, high = high-half, high+half
+	}
+	if known(e) {
+		low, high = min(low, a.height(e.Low)), max(high, a.height(e.High))
+	}
+	high = max(high, a.height(e.Value)+b.ringed(series, place, width))
+	return vg.Rectangle{Min: vg.Point{X: middle - half, Y: low}, Max: vg.Point{X: middle + half, Y: high}}
+}
+
+// areas returns the areas covered by the bars, and by their value labels in a style.
+func (b Bars) areas(a area, style draw.TextStyle) (bars, labels []vg.Rectangle) {
 	for i, estimates := range b.Estimates {
 		for j, e := range estimates {
-			middle := a.at(j) + begin + width*(vg.Length(i)+0.5)
-			half, low, high := width/2, a.Min.Y, a.height(e.Value)
-			if e.N == 0 { // labelled as not measured
-				all = append(all, vg.Rectangle{Min: vg.Point{X: middle - half, Y: low}, Max: vg.Point{X: middle + half, Y: low + 3 + 2.2*a.theme.Caption.Font.Size}})
+			bar := b.extent(a, i, j)
+			bars = append(bars, bar)
+			if e.N == 0 {
 				continue
 			}
-			if (a.y.log || a.y.low != 0) && !endless(e) { // drawn as a point
-				half, low, high = 5, high-5, high+5
-			}
-			if e.Known() {
-				low, high = min(low, a.height(e.Low)), max(high, a.height(e.High))
-			}
-			high = max(high, a.height(e.Value)+b.ringed(i, j, width))
-			all = append(all, vg.Rectangle{Min: vg.Point{X: middle - half, Y: low}, Max: vg.Point{X: middle + half, Y: high}})
-			if valued {
-				text := style.Width(a.unit.measured(e.Value)) / 2
-				all = append(all, vg.Rectangle{Min: vg.Point{X: middle - text, Y: high}, Max: vg.Point{X: middle + text, Y: high + a.clearance(e) + style.Font.Size}})
-			}
+			middle, half, bottom := (bar.Min.X+bar.Max.X)/2, style.Width(a.unit.measured(e.Value))/2+0.5, b.label(a, i, j)
+			labels = append(labels, vg.Rectangle{Min: vg.Point{X: middle - half, Y: bottom}, Max: vg.Point{X: middle + half, Y: bottom + style.Font.Size}})
 		}
 	}
-	return all
+	return bars, labels
+}
+
+// taken returns the areas covered by the bars, their error bars and their labels.
+func (b Bars) taken(a area) []vg.Rectangle {
+	style, valued := b.values(a)
+	bars, labels := b.areas(a, style)
+	if !valued {
+		return bars
+	}
+	return append(bars, labels...)
 }
 
 // clearance returns the gap between a bar and its value label.
@@ -140,19 +156,27 @@ func (a area) clearance(e stats.Estimate) vg.Length {
 	return 3
 }
 
-// values returns the largest text style in which every value label fits its bar, and
-// whether such a style exists.
-func (b Bars) values(a area, width vg.Length) (style draw.TextStyle, valued bool) {
+// values returns the largest text style in which no value label touches a bar, another label
+// or the y axis, and whether such a style exists.
+func (b Bars) values(a area) (style draw.TextStyle, valued bool) {
+	width, _ := a.barred()
 	for _, scale := range []vg.Length{1, 0.9, 0.8, 0.7} {
 		style = sized(a.theme.Value, scale)
-		narrow := func(e stats.Estimate) bool {
-			return e.N > 0 && style.Width(a.unit.measured(e.Value)) > width-1
+		if width < style.Font.Size {
+			continue // it would not be clear which bar a label belongs to
 		}
-		if !slices.ContainsFunc(slices.Concat(b.Estimates...), narrow) {
-			return style, true
+		taken, labels := b.areas(a, style)
+		valued = true
+		for _, label := range labels {
+			on := func(other vg.Rectangle) bool { return overlap(label, other) }
+			valued = valued && label.Min.X >= a.Min.X-4 && label.Max.X <= a.Max.X+a.theme.Gap/2 && !slices.ContainsFunc(taken, on)
+			taken = append(taken, label)
+		}
+		if valued {
+			break
 		}
 	}
-	return style, false
+	return style, valued
 }
 
 // bar draws a bar in its pattern.

@@ -43,6 +43,7 @@ func (a Axis) draw(in *area) {
 	for _, t := range a.named(s, place, in.theme.Label.Width) {
 		x := place(t.at)
 		in.StrokeLine2(line, x, in.Min.Y, x, in.Min.Y-4)
+		x = min(x, in.theme.Width-2-in.theme.Label.Width(t.name)/2) // a long last label must stay in the figure
 		in.theme.text(in.Canvas, in.theme.Label, x, in.Min.Y-5*max(in.theme.scale, 1), draw.XCenter, draw.YTop, t.name)
 	}
 	in.x, in.across = place, s
