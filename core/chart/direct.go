@@ -23,7 +23,7 @@ func (a arrangement) direct() (arrangement, bool) {
 		return a, false
 	}
 	common, names := apart(a.Series)
-	if strings.Contains(a.Subtitle, common) {
+	if mentions(a.Subtitle, common) {
 		common = ""
 	}
 	a.key = heading{wrapped(a.theme.Label, common, a.area.Size().X, mostLines), a.theme.Label}
@@ -31,6 +31,13 @@ func (a arrangement) direct() (arrangement, bool) {
 		return a.underBars(names)
 	}
 	return a.atEnds(names)
+}
+
+// mentions reports whether a text has all the words of a name.
+func mentions(text, name string) bool {
+	between := func(r rune) bool { return strings.ContainsRune(" ,.;()", r) }
+	has := strings.FieldsFunc(text, between)
+	return !slices.ContainsFunc(strings.FieldsFunc(name, between), func(word string) bool { return !slices.Contains(has, word) })
 }
 
 // heading is the text that remains of a legend if the series are labelled directly.

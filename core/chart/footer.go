@@ -55,9 +55,11 @@ func (f Figure) warning(full draw.TextStyle, width vg.Length) footer {
 	if len(f.Warnings) > 1 {
 		count = fmt.Sprintf(" (first of %d warnings)", len(f.Warnings))
 	}
-	texts := clauses(f.Warnings[0])
-	for _, most := range []int{1, footerLines} {
-		for _, text := range texts {
+	for _, text := range clauses(f.Warnings[0]) {
+		for most := 1; most <= footerLines; most++ {
+			if most > 1 && strings.HasSuffix(text, "]") {
+				break // the warning's code is not worth a second line
+			}
 			for _, scale := range []vg.Length{1, 0.92, 0.85} {
 				style := sized(full, scale)
 				if lines := wrapped(style, "! "+text+count, width, most+1); len(lines) <= most {

@@ -113,6 +113,10 @@ func TestFooterHasTwoLinesOfWholeClauses(t *testing.T) {
 			}
 		}
 	}
+	both := Figure{Warnings: []string{"a is " + filler[:150] + "; b is " + filler[:150] + "too [code]"}}
+	if got := both.footer(SlidePreset, 1200); len(got) != 2 || !strings.HasSuffix(got[1].text, "too") {
+		t.Errorf("a warning that fits two lines: %v", got)
+	}
 	f := hardCases()["seventy-warnings"]
 	if n := len(f.footer(Page, 500)); n != footerLines || !strings.Contains(f.description(), f.Warnings[69]) {
 		t.Errorf("%d lines, and the description %q", n, f.description())
