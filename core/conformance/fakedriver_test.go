@@ -130,6 +130,7 @@ type wholeSession struct {
 	id     int
 	reads  int
 	given  int
+	ticks  int       // calls of CompactHistory
 	owned  []string  // keys that were created as ephemeral
 	acted  time.Time // time of the last operation other than a read
 

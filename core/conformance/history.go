@@ -32,7 +32,7 @@ func (h *history) add(o client.Operation) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.operations = append(h.operations, o)
-	if !slices.Contains([]string{"get", "get-version", "list", "sync"}, o.Name) {
+	if !slices.Contains([]string{"get", "get-version", "list", "range", "sync"}, o.Name) {
 		h.writes++
 		h.written = o.To
 	}
@@ -140,7 +140,7 @@ func answer(o client.Operation) string {
 		return driver.Classify(o.Err).String()
 	case o.Event() && o.Found == nil:
 		return ""
-	case o.Name == "list":
+	case o.Name == "list", o.Name == "range":
 		return fmt.Sprintf("%d keys", len(o.Listed))
 	case len(o.Listed) > 0:
 		return o.Listed[0]

@@ -52,24 +52,33 @@ type Function string
 
 // The functions that the suite covers.
 const (
-	Create        Function = "create"
-	Set           Function = "set"
-	Delete        Function = "delete"
-	List          Function = "list"
-	Ephemeral     Function = "ephemeral"
-	Sequence      Function = "sequence"
-	Watch         Function = "watch"
-	Get           Function = "get"
-	Put           Function = "put"
-	CompareAndSet Function = "compare-and-set"
-	Transaction   Function = "transaction"
-	Reads         Function = "reads"
-	Conduct       Function = "conduct" // sessions, cancellation, counting
+	Create         Function = "create"
+	Set            Function = "set"
+	Delete         Function = "delete"
+	List           Function = "list"
+	Ephemeral      Function = "ephemeral"
+	Sequence       Function = "sequence"
+	Watch          Function = "watch"
+	Get            Function = "get"
+	Put            Function = "put"
+	CompareAndSet  Function = "compare-and-set"
+	Transaction    Function = "transaction"
+	Range          Function = "range"
+	VersionedWrite Function = "versioned-write"
+	Lease          Function = "lease"
+	Multi          Function = "multi"
+	Compaction     Function = "compaction"
+	InFlight       Function = "in-flight"
+	Reads          Function = "reads"
+	Conduct        Function = "conduct" // sessions, cancellation, counting
 )
 
 // Functions returns the functions in the order in which tables show them.
 func Functions() []Function {
-	return []Function{Create, Set, Delete, List, Ephemeral, Sequence, Watch, Get, Put, CompareAndSet, Transaction, Reads, Conduct}
+	return []Function{
+		Create, Set, Delete, List, Ephemeral, Sequence, Watch, Get, Put, CompareAndSet, Transaction,
+		Range, VersionedWrite, Lease, Multi, Compaction, InFlight, Reads, Conduct,
+	}
 }
 
 // caseWithin is the timeout of a case. It must allow for cases that observe ephemeral keys

@@ -62,7 +62,7 @@ func do(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome 
 	case driverpb.Instruction_VERB_CLOSE_SESSION:
 		return s.Close()
 	}
-	return fmt.Errorf("unknown request verb %v", i.Verb)
+	return doProduction(ctx, s, i, outcome)
 }
 
 // executeOne executes a single-request operation.

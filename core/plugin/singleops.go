@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -170,9 +171,15 @@ func (c *conversation) openSession(i *driverpb.Instruction) error {
 	if err != nil {
 		return err
 	}
+	c.serve(i.Session, opened)
+	return nil
+}
+
+// serve starts to execute the instructions of a session.
+func (c *conversation) serve(number int32, opened driver.Session) {
 	s := &conversing{session: opened, more: make(chan struct{}, 1)}
 	c.mu.Lock()
-	c.sessions[i.Session] = s
+	c.sessions[number] = s
 	c.mu.Unlock()
 	c.running.Go(func() {
 		for {
@@ -186,7 +193,6 @@ func (c *conversation) openSession(i *driverpb.Instruction) error {
 			}
 		}
 	})
-	return nil
 }
 
 // execute runs one instruction of a session and sends its outcome.
@@ -196,7 +202,12 @@ func (c *conversation) execute(ctx context.Context, s driver.Session, i *driverp
 		return
 	}
 	outcome := &driverpb.Outcome{Id: i.Id, Last: true}
-	err := do(ctx, s, i, outcome)
+	var err error
+	if i.Verb == driverpb.Instruction_VERB_SHARE {
+		err = c.share(s, i)
+	} else {
+		err = do(ctx, s, i, outcome)
+	}
 	c.cancel(i.Id)
 	// Overwrite the buffers, to expose a driver that has retained them.
 	scribble(i.Key)
@@ -264,8 +275,9 @@ func (c *conversation) close() {
 	go func() {
 		defer close(done)
 		c.running.Wait()
-		for _, s := range c.sessions {
-			_ = s.session.Close() // the caller is gone, so nobody could act on the error
+		// A handle has a higher number than its session, and must be closed first.
+		for _, number := range slices.Backward(slices.Sorted(maps.Keys(c.sessions))) {
+			_ = c.sessions[number].session.Close() // the caller is gone, so nobody could act on the error
 		}
 		if c.store != nil {
 			_ = c.store.Close()

@@ -25,7 +25,7 @@ type lease struct {
 
 // CreateEphemeral creates a key that is attached to the session's lease.
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
-	id, err := s.lease.acquire(ctx)
+	id, err := s.lease.acquire(ctx, s)
 	if err != nil {
 		return err
 	}
@@ -35,7 +35,7 @@ func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error 
 // CreateEphemeralSequential creates a sequential key that is attached to the session's
 // lease.
 func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (string, error) {
-	id, err := s.lease.acquire(ctx)
+	id, err := s.lease.acquire(ctx, s)
 	if err != nil {
 		return "", err
 	}
@@ -49,14 +49,14 @@ func leaseSeconds(setup driver.Setup) int64 {
 
 func ceilSeconds(d time.Duration) int64 { return int64((d + time.Second - 1) / time.Second) }
 
-// acquire returns the lease ID, requesting a lease first if the session has none.
-func (l *lease) acquire(ctx context.Context) (clientv3.LeaseID, error) {
+// acquire returns the lease ID, requesting a lease first if the session has none. It
+// sends the request through s, which may be a handle of the session.
+func (l *lease) acquire(ctx context.Context, s *session) (clientv3.LeaseID, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.id != 0 {
 		return l.id, nil
 	}
-	s := l.session
 	granted, err := pb.NewLeaseClient(s.client.ActiveConnection()).LeaseGrant(s.begin(ctx), &pb.LeaseGrantRequest{TTL: leaseSeconds(s.store.setup)})
 	if err := s.end(err); err != nil {
 		return 0, err

@@ -74,7 +74,7 @@ func (s *session) Resign(ctx context.Context, prefix []byte) error {
 // enqueue creates the session's key, unless a failed attempt already created it, and
 // returns its create revision. The transaction also executes the given requests.
 func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.RequestOp) (key []byte, revision int64, resp *pb.TxnResponse, err error) {
-	id, err := s.lease.acquire(ctx)
+	id, err := s.lease.acquire(ctx, s)
 	if err != nil {
 		return nil, 0, nil, err
 	}

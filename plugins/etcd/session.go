@@ -10,12 +10,15 @@ import (
 	"google.golang.org/grpc/connectivity"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 )
 
 // session is one client. It calls the generated gRPC stubs instead of clientv3's wrappers.
 // The requests are the same, but they are never retried, so each latency covers exactly
 // one request, and the request structs can be reused.
 type session struct {
+	*kubeshape.Requests
+
 	store      *store
 	connection *connection
 	client     *clientv3.Client // copied from the field `connection`
@@ -23,13 +26,15 @@ type session struct {
 	kv         pb.KVClient
 	guard      *driver.Guard
 	moves      int64 // value of connection.moves when the current request began
+	shared     bool  // a handle from Share, which owns neither the connection nor the lease
+	kubernetes bool  // see UseKubernetesRequests
 
 	get    pb.RangeRequest
 	put    pb.PutRequest
 	delete pb.DeleteRangeRequest
 	txn    transaction
 
-	lease     lease
+	lease     *lease
 	sequences map[string]int64 // last known value of each prefix's sequence counter
 	campaign  int64            // create revision of the last Campaign's key; 0 if unknown
 
@@ -39,7 +44,8 @@ type session struct {
 	monitoring sync.WaitGroup
 }
 
-func newSession(s *store, l *connection) *session {
+// newHandle returns the part of a session that each request in flight needs for itself.
+func newHandle(s *store, l *connection) *session {
 	opened := &session{
 		store: s, connection: l, client: l.client, at: l.at, kv: pb.NewKVClient(l.client.ActiveConnection()),
 		guard:     driver.NewGuard(s.setup.Timeout, nil),
@@ -47,7 +53,16 @@ func newSession(s *store, l *connection) *session {
 		sequences: map[string]int64{},
 	}
 	opened.txn.init()
-	opened.lease.session = opened
+	opened.Requests = kubeshape.New(kubeshape.Config{
+		KV: opened.kv, Lease: pb.NewLeaseClient(l.client.ActiveConnection()), Leases: &s.leases,
+		Serializable: opened.get.Serializable, Begin: opened.begin, End: opened.end,
+	})
+	return opened
+}
+
+func newSession(s *store, l *connection) *session {
+	opened := newHandle(s, l)
+	opened.lease = &lease{session: opened}
 	opened.lifetime, opened.leave = context.WithCancel(context.Background())
 	opened.monitoring.Go(opened.monitorConnection)
 	return opened
@@ -166,6 +181,9 @@ func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 
 // GetVersion returns the key's value, and its mod revision as the version.
 func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
+	if s.kubernetes {
+		return s.Current(ctx, key)
+	}
 	s.get.Key = key
 	resp, err := s.kv.Range(s.begin(ctx), &s.get)
 	if err := s.end(err); err != nil {
@@ -259,10 +277,14 @@ func (s *session) Abandon() error {
 func (s *session) disconnect(releaseLease func() error) error {
 	var err error
 	s.closing.Do(func() {
+		defer s.guard.Release()
+		if s.shared {
+			s.leave()
+			return
+		}
 		err = releaseLease()
 		s.leave()
 		s.monitoring.Wait()
-		s.guard.Release()
 		s.connection.leave()
 	})
 	return err

@@ -20,6 +20,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 )
 
 // connectParams replaces gRPC's exponential backoff with the fixed pause that all drivers
@@ -38,6 +39,7 @@ type store struct {
 	user, password string
 	shared         []connection // shared by all sessions; empty if each session has its own
 	gauges         []gauge      // one for each endpoint
+	leases         kubeshape.Leases
 }
 
 // newStore returns a store without connecting to the cluster.

@@ -10,6 +10,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 )
 
 // watchBuffer is the capacity of a watch's event channel.
@@ -25,10 +26,16 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		return nil, err
 	}
 	ctx, cancel := s.sessionContext(ctx)
-	responses, err := s.openWatch(ctx, cancel, string(prefix), clientv3.WithPrefix(), clientv3.WithRev(now.Header.Revision+1))
+	if s.kubernetes {
+		ctx = clientv3.WithRequireLeader(ctx)
+	}
+	responses, err := s.openWatch(ctx, cancel, string(prefix), s.watchOptions(now.Header.Revision+1)...)
 	if err != nil {
 		cancel()
 		return nil, err
+	}
+	if s.kubernetes {
+		go kubeshape.RequestProgress(ctx, s.client)
 	}
 	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
@@ -37,6 +44,14 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		s.forward(ctx, string(prefix), now.Header.Revision, responses, events)
 	}()
 	return events, nil
+}
+
+// watchOptions returns the options of a prefix watch that starts at a revision.
+func (s *session) watchOptions(revision int64) []clientv3.OpOption {
+	if s.kubernetes {
+		return kubeshape.WatchOptions(revision)
+	}
+	return []clientv3.OpOption{clientv3.WithPrefix(), clientv3.WithRev(revision)}
 }
 
 // sessionContext returns a child of ctx that is also cancelled when the session ends.
@@ -87,12 +102,15 @@ func (s *session) forward(ctx context.Context, prefix string, seen int64, respon
 					return
 				}
 			}
-			seen = max(seen, response.Header.Revision)
+			seen = max(seen, response.Header.GetRevision())
+		}
+		if s.kubernetes && ctx.Err() == nil {
+			time.Sleep(retryPause) // a node without a leader rejects the watch at once
 		}
 		if ctx.Err() != nil {
 			return
 		}
-		responses = s.client.Watch(ctx, prefix, clientv3.WithPrefix(), clientv3.WithRev(seen+1))
+		responses = s.client.Watch(ctx, prefix, s.watchOptions(seen+1)...)
 	}
 }
 

@@ -60,3 +60,32 @@ func (s *slowSession) List(ctx context.Context, prefix []byte) ([]string, error)
 	s.wait()
 	return s.session.List(ctx, prefix)
 }
+
+func (s *slowSession) CreateVersioned(ctx context.Context, key, value []byte) (int64, error) {
+	s.wait()
+	return s.session.CreateVersioned(ctx, key, value)
+}
+
+func (s *slowSession) Update(ctx context.Context, key, value []byte, version int64) (int64, error) {
+	s.wait()
+	return s.session.Update(ctx, key, value, version)
+}
+
+func (s *slowSession) DeleteVersion(ctx context.Context, key []byte, version int64) (int64, error) {
+	s.wait()
+	return s.session.DeleteVersion(ctx, key, version)
+}
+
+func (s *slowSession) Range(ctx context.Context, prefix []byte, limit, pageSize int, visit func(key, value []byte)) (int, error) {
+	s.wait()
+	return s.session.Range(ctx, prefix, limit, pageSize, visit)
+}
+
+func (s *slowSession) Multi(ctx context.Context, steps []driver.Step) error {
+	s.wait()
+	return s.session.Multi(ctx, steps)
+}
+
+func (s *slowSession) Share() (driver.Session, error) {
+	return &slowSession{session{store: s.store}, s.delay}, nil
+}

@@ -1,16 +1,12 @@
-// Package memory is the driver for a map inside the plugin's own process. It implements
-// only the five required operations, which makes it the smallest example of a driver. The
-// map is so fast that a run against it measures the harness overhead.
+// Package memory is the driver for a map inside the plugin's own process. The map is
+// so fast that a run against it measures the harness overhead.
 package memory
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"hash/maphash"
-	"slices"
-	"strings"
 	"sync"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -23,7 +19,7 @@ const version = "0.1.0"
 func Driver() driver.Driver {
 	s := &store{seed: maphash.MakeSeed()}
 	for i := range s.shards {
-		s.shards[i].values = map[string][]byte{}
+		s.shards[i].values = map[string]entry{}
 	}
 	return memory{s}
 }
@@ -71,8 +67,9 @@ type store struct {
 
 type shard struct {
 	mu     sync.RWMutex
-	values map[string][]byte
-	_      [32]byte // padding that puts the next shard's lock on another cache line
+	values map[string]entry
+	writes int64    // the version of the last write
+	_      [24]byte // padding that puts the next shard's lock on another cache line
 }
 
 func (s *store) shard(key []byte) *shard {
@@ -88,15 +85,9 @@ type session struct {
 	value []byte
 }
 
-func (s *session) Create(_ context.Context, key, value []byte) error {
-	shard := s.store.shard(key)
-	shard.mu.Lock()
-	defer shard.mu.Unlock()
-	if _, ok := shard.values[string(key)]; ok {
-		return driver.ErrExists
-	}
-	shard.values[string(key)] = bytes.Clone(value)
-	return nil
+func (s *session) Create(ctx context.Context, key, value []byte) error {
+	_, err := s.CreateVersioned(ctx, key, value)
+	return err
 }
 
 func (s *session) Set(_ context.Context, key, value []byte) error {
@@ -107,11 +98,7 @@ func (s *session) Set(_ context.Context, key, value []byte) error {
 	if !ok {
 		return driver.ErrNotFound
 	}
-	if len(old) == len(value) {
-		copy(old, value)
-		return nil
-	}
-	shard.values[string(key)] = bytes.Clone(value)
+	shard.write(key, old, value)
 	return nil
 }
 
@@ -119,11 +106,11 @@ func (s *session) Get(_ context.Context, key []byte) ([]byte, error) {
 	shard := s.store.shard(key)
 	shard.mu.RLock()
 	defer shard.mu.RUnlock()
-	value, ok := shard.values[string(key)]
+	found, ok := shard.values[string(key)]
 	if !ok {
 		return nil, driver.ErrNotFound
 	}
-	s.value = append(s.value[:0], value...)
+	s.value = append(s.value[:0], found.value()...)
 	return s.value, nil
 }
 
@@ -140,21 +127,9 @@ func (s *session) Delete(_ context.Context, key []byte) error {
 
 // List locks all shards before it reads any, so that it returns a consistent snapshot.
 func (s *session) List(_ context.Context, prefix []byte) ([]string, error) {
-	for i := range s.store.shards {
-		shard := &s.store.shards[i]
-		shard.mu.RLock()
-		defer shard.mu.RUnlock()
-	}
-	var keys []string
-	for i := range s.store.shards {
-		for key := range s.store.shards[i].values {
-			if strings.HasPrefix(key, string(prefix)) {
-				keys = append(keys, key)
-			}
-		}
-	}
-	slices.Sort(keys)
-	return keys, nil
+	s.store.each((*shard).readLock)
+	defer s.store.each((*shard).readUnlock)
+	return s.store.keys(string(prefix)), nil
 }
 
 func (s *session) Close() error { return nil }

@@ -72,7 +72,7 @@ func TestAwaitSurvivesQueueFlush(t *testing.T) {
 	time.Sleep(300 * time.Millisecond)
 	waiter.abort(true)
 	time.Sleep(100 * time.Millisecond)
-	waiter.stuck.Store(false) // as the operation does when it returns
+	waiter.dequeue() // as the operation does when it returns
 	if err := other.Create(ctx, []byte("/a"), nil); err != nil {
 		t.Fatal(err)
 	}

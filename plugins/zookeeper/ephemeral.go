@@ -45,11 +45,22 @@ func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value [
 
 func (s *session) createEphemeral(ctx context.Context, key string, value []byte, flags int32) (string, error) {
 	most := loggedSize(key) + sequenceLength
+	s.owning.Lock()
 	owner, err := s.ownerFor(ctx, most)
 	if err != nil {
+		s.owning.Unlock()
 		return "", err
 	}
+	owner.owned.size += most // reserved, because other handles may create znodes meanwhile
+	s.owning.Unlock()
+	if s.handle && owner != s {
+		owner = owner.newHandle()
+		defer owner.Close()
+	}
 	created, err := owner.create(ctx, key, value, flags)
+	s.owning.Lock()
+	defer s.owning.Unlock()
+	owner.owned.size -= most
 	switch {
 	case err == nil:
 		if _, counted := owner.owned.paths[created]; !counted {
@@ -65,7 +76,7 @@ func (s *session) createEphemeral(ctx context.Context, key string, value []byte,
 }
 
 // ownerFor returns a session with capacity for size more bytes of paths. It opens an extra
-// session if all are full.
+// session if all are full. The caller holds s.owning.
 func (s *session) ownerFor(ctx context.Context, size int) (*session, error) {
 	fits := func(owner *session) bool {
 		return owner.owned.size == 0 || owner.owned.size+size <= s.store.transactionLimit
@@ -102,6 +113,8 @@ func (s *session) ownerFor(ctx context.Context, size int) (*session, error) {
 
 // disown stops counting a deleted znode.
 func (s *session) disown(path string) {
+	s.owning.Lock()
+	defer s.owning.Unlock()
 	if _, owned := s.owned.paths[path]; owned {
 		delete(s.owned.paths, path)
 		s.owned.size -= loggedSize(path)

@@ -60,7 +60,7 @@ func (h *hostProvider) Next() (endpoint string, flush bool) {
 		// Skip unresponsive endpoints for at most two rounds. Two rounds include a pause,
 		// which gives the probes of live servers time to return.
 		if _, silent := s.store.silent.Load(endpoint); !silent || skipped == 2*h.Len() {
-			return endpoint, flush || s.stuck.Load()
+			return endpoint, flush || s.stuck.Load() > 0
 		}
 	}
 }
@@ -173,7 +173,9 @@ func (s *session) abort(again bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if again {
-		s.stuck.Store(true)
+		if !s.queued.Swap(true) {
+			s.stuck.Add(1)
+		}
 		s.cancelDial()
 	}
 	if s.online.Swap(false) || again {

@@ -17,22 +17,30 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session is one ZooKeeper session on one connection.
+// session executes one operation at a time on a link, which it shares with its handles.
 type session struct {
+	*link
+	handle bool // the session comes from Share, and does not own the link
+	guard  *driver.Guard
+	queued atomic.Bool     // the operation in flight waits in the client library's queue
+	made   map[string]bool // parents known to exist
+}
+
+// link is one ZooKeeper session on one connection.
+type link struct {
 	store  *store
 	number int // index among the store's sessions
 	hosts  *hostProvider
 	synced bool // each read is preceded by a sync
 
 	conn   atomic.Pointer[zk.Conn]
-	guard  *driver.Guard
-	online atomic.Bool     // a request would be sent now, not queued
-	stuck  atomic.Bool     // the operation in flight waits in the client library's queue
-	made   map[string]bool // parents known to exist
+	online atomic.Bool  // a request would be sent now, not queued
+	stuck  atomic.Int32 // number of operations that wait in the client library's queue
 
 	granted atomic.Int64 // the session timeout that the server chose, in nanoseconds
+	owning  sync.Mutex   // guards `owned` of this link and of the extra sessions
 	owned   ephemerals
-	extra   []*session // sessions that own the ephemeral znodes that do not fit in this one; appends need mu
+	extra   []*session // sessions that own the ephemeral znodes that do not fit in this one; appends need mu and owning
 
 	life    context.Context // context of dials and probes; cancelled only after the close request was sent
 	release context.CancelFunc
@@ -54,9 +62,10 @@ type session struct {
 }
 
 func newSession(s *store, first int) *session {
-	opened := &session{
+	opened := &session{made: map[string]bool{}}
+	opened.link = &link{
 		store: s, number: first, synced: s.setup.Reads == driver.Linearizable,
-		made: map[string]bool{}, watches: map[*watch]struct{}{},
+		watches:     map[*watch]struct{}{},
 		owned:       ephemerals{paths: map[string]struct{}{}},
 		established: make(chan struct{}), changed: make(chan struct{}), done: make(chan struct{}),
 	}
@@ -193,7 +202,7 @@ func (s *session) begin(ctx context.Context) error {
 		return nil
 	}
 	over := s.guard.End()
-	s.stuck.Store(false)
+	s.dequeue()
 	if over != nil {
 		return fmt.Errorf("%w: %w", over, errOffline)
 	}
@@ -202,7 +211,7 @@ func (s *session) begin(ctx context.Context) error {
 
 func (s *session) end(err error) error {
 	over := s.guard.End()
-	s.stuck.Store(false)
+	s.dequeue()
 	switch {
 	case err == nil:
 		return nil
@@ -210,6 +219,13 @@ func (s *session) end(err error) error {
 		return over
 	}
 	return classify(err)
+}
+
+// dequeue records that the operation has left the client library's queue.
+func (s *session) dequeue() {
+	if s.queued.Swap(false) {
+		s.stuck.Add(-1)
+	}
 }
 
 // Create creates a znode, and its parents if they are missing.
@@ -336,6 +352,10 @@ func (s *session) Sync(ctx context.Context) error {
 
 // Close ends the session, which deletes its ephemeral keys.
 func (s *session) Close() error {
+	if s.handle {
+		s.guard.Release()
+		return nil
+	}
 	s.mu.Lock()
 	closed := s.closed
 	s.closed = true

@@ -79,11 +79,12 @@ var (
 	EveryRequest = []string{
 		"create", "set", "delete", "list", "put", "compare-and-set", "transaction-contended", "ephemeral-vanishes",
 		"ephemeral-sequence", "abandon", "sequence", "watch", "await", "sync", "cancellation", "close-twice",
+		"range", "versioned-write", "multi", "share",
 	}
 	// EveryRead lists the cases that depend on read consistency. Use it for a store's
 	// other read modes.
 	EveryRead = []string{
 		"get", "list", "compare-and-set", "transaction-readers", "ephemeral-vanishes", "sequence",
-		"await", "await-many", "await-recreated", "sync", "consistency", "isolation",
+		"await", "await-many", "await-recreated", "sync", "consistency", "isolation", "range", "range-snapshot", "versioned-write",
 	}
 )

@@ -97,6 +97,14 @@ const (
 	Instruction_VERB_AWAIT_PRESENT               Instruction_Verb = 13  // session, key; a wait ends when its condition holds or it is cancelled
 	Instruction_VERB_AWAIT_ABSENT                Instruction_Verb = 14  // session, key
 	Instruction_VERB_ABANDON                     Instruction_Verb = 15  // session
+	Instruction_VERB_RANGE                       Instruction_Verb = 16  // session, key (the prefix), limit, page_size
+	Instruction_VERB_CREATE_VERSIONED            Instruction_Verb = 17  // session, key, value
+	Instruction_VERB_UPDATE                      Instruction_Verb = 18  // session, key, value, version
+	Instruction_VERB_DELETE_VERSION              Instruction_Verb = 19  // session, key, version
+	Instruction_VERB_CREATE_LEASED               Instruction_Verb = 20  // session, key, value, ttl_ns
+	Instruction_VERB_MULTI                       Instruction_Verb = 21  // session, kinds, keys, values
+	Instruction_VERB_COMPACT_HISTORY             Instruction_Verb = 22  // session, key (the run's prefix)
+	Instruction_VERB_SHARE                       Instruction_Verb = 23  // session, target: opens a handle of the session, as the session with that number
 	Instruction_VERB_CLEAN                       Instruction_Verb = 300 // key (a prefix that ends in a slash): removes all keys that begin with it
 )
 
@@ -119,6 +127,14 @@ var (
 		13:  "VERB_AWAIT_PRESENT",
 		14:  "VERB_AWAIT_ABSENT",
 		15:  "VERB_ABANDON",
+		16:  "VERB_RANGE",
+		17:  "VERB_CREATE_VERSIONED",
+		18:  "VERB_UPDATE",
+		19:  "VERB_DELETE_VERSION",
+		20:  "VERB_CREATE_LEASED",
+		21:  "VERB_MULTI",
+		22:  "VERB_COMPACT_HISTORY",
+		23:  "VERB_SHARE",
 		300: "VERB_CLEAN",
 	}
 	Instruction_Verb_value = map[string]int32{
@@ -138,6 +154,14 @@ var (
 		"VERB_AWAIT_PRESENT":               13,
 		"VERB_AWAIT_ABSENT":                14,
 		"VERB_ABANDON":                     15,
+		"VERB_RANGE":                       16,
+		"VERB_CREATE_VERSIONED":            17,
+		"VERB_UPDATE":                      18,
+		"VERB_DELETE_VERSION":              19,
+		"VERB_CREATE_LEASED":               20,
+		"VERB_MULTI":                       21,
+		"VERB_COMPACT_HISTORY":             22,
+		"VERB_SHARE":                       23,
 		"VERB_CLEAN":                       300,
 	}
 )
@@ -2061,11 +2085,15 @@ type Instruction struct {
 	Value         []byte                 `protobuf:"bytes,6,opt,name=value,proto3" json:"value,omitempty"`
 	Version       int64                  `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"`
 	SetupJson     []byte                 `protobuf:"bytes,8,opt,name=setup_json,json=setupJson,proto3" json:"setup_json,omitempty"`
-	Target        int64                  `protobuf:"varint,9,opt,name=target,proto3" json:"target,omitempty"`                         // the instruction to cancel
+	Target        int64                  `protobuf:"varint,9,opt,name=target,proto3" json:"target,omitempty"`                         // the instruction to cancel, or the number of a new handle
 	TimeoutNs     int64                  `protobuf:"varint,10,opt,name=timeout_ns,json=timeoutNs,proto3" json:"timeout_ns,omitempty"` // to open the store or a session
 	Cancelled     bool                   `protobuf:"varint,11,opt,name=cancelled,proto3" json:"cancelled,omitempty"`                  // start with a context that is already cancelled
 	Keys          [][]byte               `protobuf:"bytes,12,rep,name=keys,proto3" json:"keys,omitempty"`
-	Values        [][]byte               `protobuf:"bytes,13,rep,name=values,proto3" json:"values,omitempty"` // one for each key
+	Values        [][]byte               `protobuf:"bytes,13,rep,name=values,proto3" json:"values,omitempty"`                      // one for each key
+	Kinds         []int32                `protobuf:"varint,14,rep,packed,name=kinds,proto3" json:"kinds,omitempty"`                // one for each key: 1 create, 2 set, 3 delete, 4 check
+	Limit         int64                  `protobuf:"varint,15,opt,name=limit,proto3" json:"limit,omitempty"`                       // 0: all keys
+	PageSize      int64                  `protobuf:"varint,16,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"` // 0: one page
+	TtlNs         int64                  `protobuf:"varint,17,opt,name=ttl_ns,json=ttlNs,proto3" json:"ttl_ns,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2191,17 +2219,47 @@ func (x *Instruction) GetValues() [][]byte {
 	return nil
 }
 
+func (x *Instruction) GetKinds() []int32 {
+	if x != nil {
+		return x.Kinds
+	}
+	return nil
+}
+
+func (x *Instruction) GetLimit() int64 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+func (x *Instruction) GetPageSize() int64 {
+	if x != nil {
+		return x.PageSize
+	}
+	return 0
+}
+
+func (x *Instruction) GetTtlNs() int64 {
+	if x != nil {
+		return x.TtlNs
+	}
+	return 0
+}
+
 // Outcome is the result of an instruction.
 type Outcome struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"`   // as in docs/format/chunk.md
-	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`      // error message, if the status is not ok
-	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`      // of get and GET_VERSION
-	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`        // of list, or the new key of a sequential create
-	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"` // of GET_VERSION, or the new version after COMPARE_AND_SET
-	Change        *Change                `protobuf:"bytes,7,opt,name=change,proto3" json:"change,omitempty"`    // of a watch
-	Last          bool                   `protobuf:"varint,8,opt,name=last,proto3" json:"last,omitempty"`       // no other outcome of this instruction follows
+	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"`        // as in docs/format/chunk.md
+	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`           // error message, if the status is not ok
+	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`           // of get and GET_VERSION
+	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`             // of list and RANGE, or the new key of a sequential create
+	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`      // of GET_VERSION, or the new version after a conditional write; with a conflict of UPDATE or DELETE_VERSION, the current version
+	Change        *Change                `protobuf:"bytes,7,opt,name=change,proto3" json:"change,omitempty"`         // of a watch
+	Last          bool                   `protobuf:"varint,8,opt,name=last,proto3" json:"last,omitempty"`            // no other outcome of this instruction follows
+	Values        [][]byte               `protobuf:"bytes,9,rep,name=values,proto3" json:"values,omitempty"`         // of RANGE, one for each key
+	Compacted     bool                   `protobuf:"varint,10,opt,name=compacted,proto3" json:"compacted,omitempty"` // of COMPACT_HISTORY
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2288,6 +2346,20 @@ func (x *Outcome) GetChange() *Change {
 func (x *Outcome) GetLast() bool {
 	if x != nil {
 		return x.Last
+	}
+	return false
+}
+
+func (x *Outcome) GetValues() [][]byte {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
+func (x *Outcome) GetCompacted() bool {
+	if x != nil {
+		return x.Compacted
 	}
 	return false
 }
@@ -3183,7 +3255,7 @@ const file_driver_proto_rawDesc = "" +
 	"\x0eProceedRequest\"\x0e\n" +
 	"\fProceedReply\"\r\n" +
 	"\vStopRequest\"\v\n" +
-	"\tStopReply\"\xd8\x05\n" +
+	"\tStopReply\"\xdf\a\n" +
 	"\vInstruction\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x03R\x02id\x128\n" +
 	"\x04verb\x18\x02 \x01(\x0e2$.benchctl.driver.v1.Instruction.VerbR\x04verb\x12\x18\n" +
@@ -3200,7 +3272,11 @@ const file_driver_proto_rawDesc = "" +
 	" \x01(\x03R\ttimeoutNs\x12\x1c\n" +
 	"\tcancelled\x18\v \x01(\bR\tcancelled\x12\x12\n" +
 	"\x04keys\x18\f \x03(\fR\x04keys\x12\x16\n" +
-	"\x06values\x18\r \x03(\fR\x06values\"\xf2\x02\n" +
+	"\x06values\x18\r \x03(\fR\x06values\x12\x14\n" +
+	"\x05kinds\x18\x0e \x03(\x05R\x05kinds\x12\x14\n" +
+	"\x05limit\x18\x0f \x01(\x03R\x05limit\x12\x1b\n" +
+	"\tpage_size\x18\x10 \x01(\x03R\bpageSize\x12\x15\n" +
+	"\x06ttl_ns\x18\x11 \x01(\x03R\x05ttlNs\"\x99\x04\n" +
 	"\x04Verb\x12\x14\n" +
 	"\x10VERB_UNSPECIFIED\x10\x00\x12\x13\n" +
 	"\x0fVERB_OPEN_STORE\x10\x01\x12\x15\n" +
@@ -3219,9 +3295,20 @@ const file_driver_proto_rawDesc = "" +
 	" VERB_CREATE_EPHEMERAL_SEQUENTIAL\x10\f\x12\x16\n" +
 	"\x12VERB_AWAIT_PRESENT\x10\r\x12\x15\n" +
 	"\x11VERB_AWAIT_ABSENT\x10\x0e\x12\x10\n" +
-	"\fVERB_ABANDON\x10\x0f\x12\x0f\n" +
+	"\fVERB_ABANDON\x10\x0f\x12\x0e\n" +
 	"\n" +
-	"VERB_CLEAN\x10\xac\x02\"\xd3\x01\n" +
+	"VERB_RANGE\x10\x10\x12\x19\n" +
+	"\x15VERB_CREATE_VERSIONED\x10\x11\x12\x0f\n" +
+	"\vVERB_UPDATE\x10\x12\x12\x17\n" +
+	"\x13VERB_DELETE_VERSION\x10\x13\x12\x16\n" +
+	"\x12VERB_CREATE_LEASED\x10\x14\x12\x0e\n" +
+	"\n" +
+	"VERB_MULTI\x10\x15\x12\x18\n" +
+	"\x14VERB_COMPACT_HISTORY\x10\x16\x12\x0e\n" +
+	"\n" +
+	"VERB_SHARE\x10\x17\x12\x0f\n" +
+	"\n" +
+	"VERB_CLEAN\x10\xac\x02\"\x89\x02\n" +
 	"\aOutcome\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x03R\x02id\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\x05R\x06status\x12\x14\n" +
@@ -3230,7 +3317,10 @@ const file_driver_proto_rawDesc = "" +
 	"\x04keys\x18\x05 \x03(\tR\x04keys\x12\x18\n" +
 	"\aversion\x18\x06 \x01(\x03R\aversion\x122\n" +
 	"\x06change\x18\a \x01(\v2\x1a.benchctl.driver.v1.ChangeR\x06change\x12\x12\n" +
-	"\x04last\x18\b \x01(\bR\x04last\"\\\n" +
+	"\x04last\x18\b \x01(\bR\x04last\x12\x16\n" +
+	"\x06values\x18\t \x03(\fR\x06values\x12\x1c\n" +
+	"\tcompacted\x18\n" +
+	" \x01(\bR\tcompacted\"\\\n" +
 	"\x06Change\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x16\n" +

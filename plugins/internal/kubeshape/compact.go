@@ -1,0 +1,44 @@
+package kubeshape
+
+import (
+	"context"
+	"errors"
+	"strconv"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+)
+
+// CompactKey is the key with which kube-apiservers agree on who compacts.
+const CompactKey = "compact_rev_key"
+
+// CompactOn executes one tick of the compaction schedule. The session that advances the
+// key's version compacts up to the revision that it saw at its previous tick.
+func (r *Requests) CompactOn(ctx context.Context, key []byte) (compacted bool, err error) {
+	revision := r.compactRevision
+	resp, err := r.config.KV.Txn(r.config.Begin(ctx), &pb.TxnRequest{
+		Compare: []*pb.Compare{{
+			Key: key, Target: pb.Compare_VERSION, Result: pb.Compare_EQUAL, TargetUnion: &pb.Compare_Version{Version: r.compactVersion},
+		}},
+		Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: key, Value: strconv.AppendInt(nil, revision, 10)}}}},
+		Failure: []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: key}}}},
+	})
+	if err := r.config.End(err); err != nil {
+		return false, err
+	}
+	r.compactRevision = resp.Header.Revision
+	if !resp.Succeeded {
+		r.compactVersion = found(resp).GetVersion()
+		return false, nil
+	}
+	r.compactVersion++
+	if revision == 0 {
+		return false, nil
+	}
+	_, err = r.config.KV.Compact(r.config.Begin(ctx), &pb.CompactionRequest{Revision: revision})
+	if errors.Is(rpctypes.Error(err), rpctypes.ErrCompacted) { // another client has compacted further
+		return false, r.config.End(nil)
+	}
+	err = r.config.End(err)
+	return err == nil, err
+}
