@@ -31,8 +31,16 @@ func TestOutOfProcessDriver(t *testing.T) {
 		t.Fatal(err)
 	}
 	results := drivertest.Results(t, d, driver.Setup{})
+	// The driver declares these functions, but frames cannot carry their requests.
+	notForwarded := []conformance.Function{
+		conformance.Range, conformance.VersionedWrite, conformance.Lease, conformance.Multi, conformance.Compaction, conformance.InFlight,
+	}
 	for _, r := range results {
-		if r.Verdict != conformance.Passed && r.Case != "failover" { // failover needs several nodes
+		want := conformance.Passed
+		if slices.Contains(notForwarded, r.Function) || r.Case == "failover" { // failover needs several nodes
+			want = conformance.Lacking
+		}
+		if r.Verdict != want {
 			t.Errorf("%+v", r)
 		}
 	}
