@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/benchctl/benchctl/cmd/benchctl/internal/ycsb"
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/ycsbfile"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/workloads"
@@ -30,11 +30,11 @@ func isLocalFile(directory, ref string) bool {
 // parseWorkload parses a workload file in YAML or as YCSB properties. Only the latter has
 // a thread count; otherwise `threads` is 0.
 func parseWorkload(path string, source []byte) (definition *workload.Definition, threads int, err error) {
-	if !ycsb.IsFile(path, source) {
+	if !ycsbfile.IsFile(path, source) {
 		definition, err = workload.Parse(path, source)
 		return definition, 0, err
 	}
-	if definition, threads, err = ycsb.Parse(path, source); err != nil {
+	if definition, threads, err = ycsbfile.Parse(path, source); err != nil {
 		return nil, 0, &usageError{err}
 	}
 	return definition, threads, nil

@@ -1,6 +1,6 @@
-// Package ycsb translates a property file of YCSB's core workload into a workload
+// Package ycsbfile translates a property file of YCSB's core workload into a workload
 // definition.
-package ycsb
+package ycsbfile
 
 import (
 	"fmt"

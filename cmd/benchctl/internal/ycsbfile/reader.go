@@ -1,4 +1,4 @@
-package ycsb
+package ycsbfile
 
 import (
 	"cmp"
