@@ -57,11 +57,12 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 		return nil
 	}
 	l := run.Load()
-	each := float64(threadMemory)
-	if slices.ContainsFunc(l.Ops(), sample.Op.TakesValue) {
-		each += meanSize(l.Values) // the thread's value buffer
+	need := float64(run.Threads+l.Watchers()) * threadMemory
+	for _, m := range l.Members(run.Threads) {
+		if slices.ContainsFunc(l.Of(m.Group).Ops(), sample.Op.TakesValue) {
+			need += float64(m.Threads) * meanSize(m.Values) // the threads' value buffers
+		}
 	}
-	need := float64(run.Threads)*each + float64(l.Watchers())*threadMemory
 	if have := min(c.memory, c.process*float64(max(1, len(hosts)))); need > have {
 		return usagef("the load generator needs at least %s of memory for %s, and the limit on this machine is %s",
 			byteSize(need), format.Count(run.Threads, "thread"), byteSize(have))
@@ -94,11 +95,28 @@ func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarante
 // storedBytes returns a lower bound on the incompressible bytes that a store holds at the
 // end of its fullest phase. The number of keys that a timed phase creates is not known in
 // advance.
-func storedBytes(l *load.Load, threads int) float64 {
+func storedBytes(l *load.Load, threads int) (bytes float64) {
+	shared := map[string]float64{} // by owner, because several groups may fill the same keys
+	for _, m := range l.Members(threads) {
+		own := groupBytes(l.Of(m.Group), m.Threads)
+		if m.Keys.Space != load.SpaceShared {
+			bytes += own
+		} else if least, ok := shared[m.Owner]; own > 0 && (!ok || own < least) {
+			shared[m.Owner] = own
+		}
+	}
+	for _, own := range shared {
+		bytes += own
+	}
+	return bytes
+}
+
+// groupBytes is storedBytes for a load without groups.
+func groupBytes(l *load.Load, threads int) float64 {
 	keys := 0.0
 	for _, phase := range l.Phases {
 		switch {
-		case phase.Fill:
+		case phase.Fill && len(phase.Mix) > 0:
 			keys = max(keys, float64(l.Keys.Count))
 		case l.Keys.Space == load.SpaceThread && len(phase.Mix) == 1 && phase.Mix[0].Op == sample.OpCreate:
 			keys = max(keys, float64(phase.Ops)*float64(threads))

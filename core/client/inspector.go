@@ -195,7 +195,7 @@ func (i *inspector) offer(e *driverpb.Offered) error {
 	stage := i.stages[i.next]
 	bound := record.Bound(e.Bound)
 	switch {
-	case stage.Rate == 0 || i.offered:
+	case !paced(stage.Phase) || i.offered:
 		return violationf("Offered of phase %s arrived twice, or for a phase without a rate", stage.Name)
 	case !(e.Rate > 0 && e.Rate <= load.Limits.Rate.Most*float64(i.threads)): // the negation also rejects NaN
 		return violationf("Offered of phase %s has the invalid rate %g per second", stage.Name, e.Rate)
@@ -300,15 +300,22 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 }
 
 // arrivals returns a generous upper bound for the number of arrivals in a phase.
-func (i *inspector) arrivals(p load.Phase) float64 {
-	if p.Rate == 0 {
-		return 0
+func (i *inspector) arrivals(phase load.Phase) (most float64) {
+	for _, p := range phase.Each() {
+		rate := max(p.Rate, p.RateTo)
+		if p.Per == load.PerThread {
+			rate *= float64(i.threads)
+		}
+		if rate > 0 {
+			most += 1000 + 2*rate*p.For.Seconds()
+		}
 	}
-	rate := max(p.Rate, p.RateTo)
-	if p.Per == load.PerThread {
-		rate *= float64(i.threads)
-	}
-	return 1000 + 2*rate*p.For.Seconds()
+	return most
+}
+
+// paced reports whether all threads of a phase run in an open loop.
+func paced(p load.Phase) bool {
+	return !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate == 0 })
 }
 
 func (i *inspector) progress(e *driverpb.Progress) error {

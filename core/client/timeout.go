@@ -74,9 +74,11 @@ func (i *inspector) overdue(waited time.Duration) string {
 	if done := max(p.samples, p.told); done > p.done {
 		p.done, p.waited = done, 0
 	}
-	late += stage.Think
-	if stage.Rate > 0 {
-		late += time.Duration(min(gaps/stage.Rate, 1e6) * float64(time.Second))
+	for _, own := range stage.Each() {
+		late += own.Think
+		if own.Rate > 0 {
+			late += time.Duration(min(gaps/own.Rate, 1e6) * float64(time.Second))
+		}
 	}
 	if p.waited > late {
 		return fmt.Sprintf("no operation of phase %s has ended for %v", stage.Name, late)

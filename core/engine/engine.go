@@ -48,6 +48,7 @@ type engine struct {
 	relay      *relay        // shares acknowledgement times between load generators; nil if the run has only one generator
 	guarantees driver.Guarantees
 	watchers   []*watcher
+	leader     int    // index of the leader's endpoint at the run start, if a group is aimed
 	version    string // the version that the servers report
 	zero       time.Time
 	busy       time.Duration           // CPU time used before the run start

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
@@ -18,6 +19,20 @@ type phaseLoop struct {
 	begins, ends time.Duration // the thread's active period, relative to the phase start
 	arrivals     *load.Arrivals
 	unstarted    int64 // arrivals that were due and were not started
+}
+
+// newLoop returns a thread's schedule for the load's phase with the given index.
+func (e *engine) newLoop(w *worker, index int, phase load.Phase, stop *atomic.Bool) *phaseLoop {
+	own, present := phase.Of(w.group.Name)
+	thread, threads := w.thread-w.group.First, w.group.Threads
+	l := &phaseLoop{bounds: bounds{ops: own.Ops, fill: own.Fill, meets: meets(own), think: own.Think, quantum: quantum(own, threads), stop: stop}}
+	l.begins, l.ends, l.active = own.Activity(thread, threads)
+	l.active, l.ahead = l.active && present, canBeSentAhead(own)
+	if own.Rate > 0 {
+		// Each group needs its own seed, or the Poisson arrivals of two groups would coincide.
+		l.arrivals = load.NewArrivals(own, e.Seed^uint64(w.group.First)<<32, index, thread, threads)
+	}
+	return l
 }
 
 // begin sets the start time and the deadline of a phase that begins now.

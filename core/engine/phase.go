@@ -35,12 +35,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	loops := make([]*phaseLoop, len(e.workers))
 	for i, w := range e.workers {
 		ready.Add(1)
-		l := &phaseLoop{bounds: bounds{ops: phase.Ops, fill: phase.Fill, meets: meets(phase), think: phase.Think, quantum: quantum(phase, e.Threads), stop: &stop}}
-		l.begins, l.ends, l.active = phase.Activity(w.thread, e.Threads)
-		l.ahead = canBeSentAhead(phase)
-		if phase.Rate > 0 {
-			l.arrivals = load.NewArrivals(phase, e.Seed, stage.Of, w.thread, e.Threads)
-		}
+		l := e.newLoop(w, stage.Of, phase, &stop)
 		loops[i] = l
 		go func() {
 			w.operations.StartPhase(stage.Of)
@@ -48,7 +43,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 				w.journal.Begin(index)
 			}
 			w.failed, w.worked, w.priming = w.failed[:0], 0, e.newPriming(phase, w.thread)
-			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of])
+			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of], w.group.Keys)
 			ready.Done()
 			<-release
 			slicer.through(ctx, i, w, l)

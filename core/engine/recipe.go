@@ -144,7 +144,7 @@ func (r *recipe) compareAndSet(ctx context.Context, key []byte) {
 // openAndClose opens an extra session and closes it. The session counts as open once it
 // has completed a request, because many clients connect lazily.
 func (r *recipe) openAndClose(ctx context.Context, _ []byte) {
-	opened, err := r.store.Session(ctx, r.thread)
+	opened, err := r.store.Session(ctx, r.number)
 	if err != nil {
 		r.part(sample.OpOpenSession, err)
 		return
@@ -163,7 +163,7 @@ func (r *recipe) openAndClose(ctx context.Context, _ []byte) {
 // expire simulates the crash of a client that holds an ephemeral key. It measures the time
 // from the crash until another session sees that the key is gone.
 func (r *recipe) expire(ctx context.Context, key []byte) {
-	mortal, err := r.store.Session(ctx, r.thread)
+	mortal, err := r.store.Session(ctx, r.number)
 	if err != nil {
 		r.part(sample.OpExpire, step("open the session to be expired", err))
 		return

@@ -26,6 +26,10 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		return nil, err
 	}
 	e.guarantees.WatchCoalesces = e.guarantees.WatchCoalesces || e.Driver.Info().WatchCoalesces
+	if err := e.findLeader(ctx); err != nil {
+		e.close(store)
+		return nil, err
+	}
 	if v, ok := store.(driver.Versioner); ok {
 		if e.version, err = v.Version(ctx); err != nil {
 			e.close(store)
@@ -51,7 +55,7 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 	for i := range e.workers {
 		group.Go(func() error {
 			thread := e.own.First + i
-			session, err := store.Session(ctx, thread)
+			session, err := store.Session(ctx, e.sessionNumber(e.Load.GroupOf(thread, e.Threads).Target, thread))
 			if err != nil {
 				return fmt.Errorf("open the session of thread %d: %w", thread, err)
 			}
@@ -60,15 +64,16 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		})
 	}
 	firstWatcher, watchers := e.Watchers()
+	audiences := e.audiences()
 	e.watchers = make([]*watcher, watchers)
 	for i := range e.watchers {
 		group.Go(func() error {
 			number := firstWatcher + i
-			session, err := store.Session(ctx, e.Threads+number)
+			session, err := store.Session(ctx, e.sessionNumber(audiences[number].Target, e.Threads+number))
 			if err != nil {
 				return fmt.Errorf("open the session of watcher %d: %w", number, err)
 			}
-			e.watchers[i] = &watcher{engine: e, number: number, session: session, able: abilitiesOf(session), samples: newRing(len(e.workers) + len(e.watchers))}
+			e.watchers[i] = &watcher{engine: e, number: number, audience: audiences[number], session: session, able: abilitiesOf(session), samples: newRing(len(e.workers) + len(e.watchers))}
 			return nil
 		})
 	}
@@ -90,11 +95,12 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 		operations: load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix),
 		samples:    newRing(e.own.Threads + e.Load.Watchers()),
 	}
-	w.memory = memory{thread: thread}
+	w.memory, w.group = memory{thread: thread}, e.Load.GroupOf(thread, e.Threads)
+	w.number = e.sessionNumber(w.group.Target, thread)
 	if a, ok := session.(Ahead); ok && a.Ahead() > 1 {
 		w.ahead, w.coming = a, load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix)
 	}
-	if err := check(session, e.Load.Ops()); err != nil || !paced(e.Load) {
+	if err := check(session, e.Load.Ops()); err != nil || !paced(e.Load.Of(w.group.Group)) {
 		return w, err
 	}
 	var err error

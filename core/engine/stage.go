@@ -45,7 +45,7 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			}
 			encoder.observe = searching.observe
 		}
-		if phase.Rate > 0 {
+		if e.Load.Offered(phase, e.Threads) > 0 {
 			if err := e.outbox.Put(protocol.Offered(i, e.offered(phase, stage, searching))); err != nil {
 				return total, err
 			}
@@ -90,7 +90,7 @@ func (e *engine) recovered(ctx context.Context) {
 // offered returns the offered load of a phase. For the measured phase after a search, it
 // also reports whether any rate met the latency target.
 func (e *engine) offered(phase load.Phase, stage load.Stage, s *search) record.Offered {
-	o := record.Offered{Rate: phase.Offered(e.Threads)}
+	o := record.Offered{Rate: e.Load.Offered(phase, e.Threads)}
 	switch {
 	case stage.Until == nil || stage.Try > 0:
 	case s.kept > 0:

@@ -55,7 +55,7 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 		}
 	}
 	if n := v.unfilled(); phase.Fill && n > 0 {
-		v.warn(warning.FillIncomplete.New(warning.Phase(phase.Name), warning.Int("missing", n), warning.Int("keys", v.Load.Keys.Count)))
+		v.warn(warning.FillIncomplete.New(warning.Phase(phase.Name), warning.Int("missing", n), warning.Int("keys", v.sharedKeys())))
 	}
 	if v.Verify == load.VerifyNone || ctx.Err() != nil || len(v.hung) > 0 || !readsBack(phase) {
 		return nil
@@ -118,6 +118,17 @@ func (v *verifier) unfilled() (n int64) {
 	return n
 }
 
+// sharedKeys counts the shared keys of all groups.
+func (v *verifier) sharedKeys() (n int) {
+	groups := v.Load.Members(v.Threads)
+	for i, m := range groups {
+		if !slices.ContainsFunc(groups[:i], func(o load.Members) bool { return o.Shares(m.Group) }) {
+			n += m.Keys.Count
+		}
+	}
+	return n
+}
+
 // journals returns the journals of all threads of the run, by thread number.
 func (v *verifier) journals() []*journal.Journal {
 	var all []*journal.Journal
@@ -163,9 +174,12 @@ func (v *verifier) sequence() record.Verdict {
 	if verdict.Result == record.Violated {
 		return verdict
 	}
-	if v.Load.Keys.Space == load.SpaceShared && len(journals) > 1 { // otherwise each thread has its own sequence
-		var number int64
-		if number, verdict.Checked = journal.Duplicate(journals); number >= 0 {
+	for _, sharing := range v.journaled().Sharing(journals) { // any other thread has its own sequence
+		number, compared := journal.Duplicate(sharing)
+		for _, j := range sharing {
+			verdict.Checked -= j.Sequence.Created
+		}
+		if verdict.Checked += compared; number >= 0 {
 			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequence number %d was assigned to two threads", number)
 			return verdict
 		}

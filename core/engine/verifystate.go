@@ -15,7 +15,7 @@ import (
 const (
 	ledgerRoom      = 8 << 10 // keys across all threads
 	ledgerRoomLeast = 64      // smallest capacity per thread
-	keyRoom         = 96      // longest key in a ledger or a history, in bytes
+	keyRoom         = 96      // longest key in a ledger or a history, in bytes, unless the workload sets a greater length
 )
 
 // memory is a thread's verification state.
@@ -35,15 +35,19 @@ func (e *engine) journaled() journal.Run {
 
 // remembering gives every thread its verification state.
 func (e *engine) remembering() {
+	longest := keyRoom
+	for _, m := range e.Load.Members(e.Threads) {
+		longest = max(longest, m.Keys.Length)
+	}
 	for _, w := range e.workers {
 		if e.Verify != load.VerifyNone {
-			w.journal = journal.New(e.journaled())
+			w.journal = journal.New(e.journaled().Of(w.group.Group))
 		}
 		if e.Load.Watchers() > 0 {
-			w.written = ledger.New(e.Seed, max(ledgerRoom/e.Threads, ledgerRoomLeast), keyRoom)
+			w.written = ledger.New(e.Seed, max(ledgerRoom/e.Threads, ledgerRoomLeast), longest)
 		}
 		if e.recordsHistories() {
-			w.history = history.New(e.Seed, max(historyRoom/e.Threads, historyRoomLeast), keyRoom)
+			w.history = history.New(e.Seed, max(historyRoom/e.Threads, historyRoomLeast), longest)
 			w.history.WritesOnly = e.readsLate()
 		}
 	}
@@ -51,8 +55,8 @@ func (e *engine) remembering() {
 
 // remembers reports whether the writes of a phase are recorded for verification. A warm-up
 // on per-thread keys leaves nothing behind for later phases, so it is not recorded.
-func (e *engine) remembers(phase load.Phase) bool {
-	return (e.Verify != load.VerifyNone || phase.Watchers > 0) && (!phase.Warmup || e.Load.Keys.Space == load.SpaceShared)
+func (e *engine) remembers(phase load.Phase, keys load.Keys) bool {
+	return (e.Verify != load.VerifyNone || phase.Watchers > 0) && (!phase.Warmup || keys.Space == load.SpaceShared)
 }
 
 // account adds the generator's latest operation to the journal. Unlike [worker.note], it

@@ -52,11 +52,12 @@ func (e *engine) watchWarmUp(phase load.Phase, encoder *encoder, end func()) *wa
 		return nil
 	}
 	active := min(cmp.Or(phase.Active, e.Threads), e.Threads)
+	offered := e.Load.Offered(phase, e.Threads)
 	w := &warmUp{
 		Auto: *phase.Auto, began: e.began, end: end,
 		width:  min(max(phase.Auto.Least/steadyShort, finestWindow), steadyWindow),
 		weight: float64(active) / float64(min(active, e.own.Threads)),
-		slow:   phase.Rate > 0 && phase.Offered(e.Threads)*phase.For.Seconds() < float64(phase.Auto.Ops),
+		slow:   offered > 0 && offered*phase.For.Seconds() < float64(phase.Auto.Ops),
 		slope:  latestSlope(nil),
 	}
 	encoder.observe = w.observe

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -25,11 +26,12 @@ const (
 
 // watcher is a session that watches the keys that threads share.
 type watcher struct {
-	engine  *engine
-	number  int
-	session driver.Session
-	able    abilities
-	samples *ring
+	engine   *engine
+	number   int
+	audience *audience
+	session  driver.Session
+	able     abilities
+	samples  *ring
 
 	events       <-chan driver.WatchEvent
 	cancel       context.CancelFunc
@@ -58,7 +60,8 @@ type stamp struct {
 }
 
 // watch establishes the watch. It is called before the threads of a phase start.
-func (w *watcher) watch(ctx context.Context, keyPrefix []byte, hasFaults bool) error {
+func (w *watcher) watch(ctx context.Context, hasFaults bool) error {
+	keyPrefix := w.audience.keyPrefix
 	ctx, w.cancel = context.WithCancel(ctx)
 	w.told.Store(0)
 	w.missed.Store(0)
@@ -67,8 +70,8 @@ func (w *watcher) watch(ctx context.Context, keyPrefix []byte, hasFaults bool) e
 	if hasFaults {
 		w.watchResume = w.newWatchResume(ctx, keyPrefix)
 	}
-	if e := w.engine; e.Load.Keys.Count*len(e.watchers) <= watchLastKeys {
-		w.last = make(map[string]stamp, e.Load.Keys.Count)
+	if keys := w.audience.Keys.Count; keys*len(w.engine.watchers) <= watchLastKeys {
+		w.last = make(map[string]stamp, keys)
 	}
 	var err error
 	if w.events, err = w.able.watcher.Watch(ctx, keyPrefix); err != nil {
@@ -184,10 +187,9 @@ func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
 	}
 	var group errgroup.Group
 	group.SetLimit(openAtOnce)
-	keyPrefix := e.workers[0].operations.Folder()
-	watchers := e.firstWatchers(n)
+	watchers := e.watchersOf(phase)
 	for _, w := range watchers {
-		group.Go(func() error { return w.watch(ctx, keyPrefix, phase.Faulty) })
+		group.Go(func() error { return w.watch(ctx, phase.Faulty) })
 	}
 	err := group.Wait()
 	if err != nil {
@@ -200,16 +202,6 @@ func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
 	return err
 }
 
-// firstWatchers returns the local watchers among the run's first n.
-func (e *engine) firstWatchers(n int) []*watcher {
-	for i, w := range e.watchers {
-		if w.number >= n {
-			return e.watchers[:i]
-		}
-	}
-	return e.watchers
-}
-
 // watching is the group of running watchers in a phase.
 type watching struct {
 	engine    *engine
@@ -220,7 +212,7 @@ type watching struct {
 
 // startWatching starts receiving events on the established watches of a phase.
 func (e *engine) startWatching(phase load.Phase) *watching {
-	on := &watching{engine: e, watchers: e.firstWatchers(phase.Watchers), hasFaults: phase.Faulty}
+	on := &watching{engine: e, watchers: e.watchersOf(phase), hasFaults: phase.Faulty}
 	e.received = nil
 	for _, w := range on.watchers {
 		on.following.Go(w.follow)
@@ -256,7 +248,25 @@ func (on *watching) stop(ctx context.Context, ended time.Duration) {
 
 // await waits up to watchGrace for the watchers to receive all changes.
 func (on *watching) await(ctx context.Context, watchers []*watcher) {
-	all := on.changes()
+	deadline := time.Now().Add(watchGrace)
+	for _, watchers := range byAudience(watchers) {
+		on.awaitAudience(ctx, watchers, deadline)
+	}
+}
+
+// byAudience splits watchers, which are in order, by their group.
+func byAudience(watchers []*watcher) (groups [][]*watcher) {
+	for i, w := range watchers {
+		if i == 0 || w.audience != watchers[i-1].audience {
+			groups = append(groups, nil)
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], w)
+	}
+	return groups
+}
+
+func (on *watching) awaitAudience(ctx context.Context, watchers []*watcher, deadline time.Time) {
+	all := on.changes(watchers[0].audience)
 	changes := all.Acknowledged
 	var last []int64 // by thread, the last acknowledged write
 	switch {
@@ -266,7 +276,6 @@ func (on *watching) await(ctx context.Context, watchers []*watcher) {
 		last = lastOf(on.engine.acks)
 	}
 	complete := func(w *watcher) bool { return w.told.Load()+w.missed.Load() >= changes && w.hasReceived(last) }
-	deadline := time.Now().Add(watchGrace)
 	for _, w := range watchers {
 		for !complete(w) && time.Now().Before(deadline) && ctx.Err() == nil {
 			time.Sleep(watchPoll)
@@ -274,10 +283,10 @@ func (on *watching) await(ctx context.Context, watchers []*watcher) {
 	}
 }
 
-// changes returns the changes that each watcher should receive, summed over all threads
-// that have finished the phase.
-func (on *watching) changes() changes {
-	all := changesOf(on.engine.workers)
+// changes returns the changes that each watcher of a group should receive, summed over the
+// threads that have finished the phase. Only a load without groups has a relay.
+func (on *watching) changes(a *audience) changes {
+	all := changesOf(slices.DeleteFunc(slices.Clone(on.engine.workers), func(w *worker) bool { return !a.writers[w.thread] }))
 	if on.engine.relay != nil {
 		on.engine.relay.mu.Lock()
 		defer on.engine.relay.mu.Unlock()

@@ -30,7 +30,7 @@ type watchResume struct {
 
 func (w *watcher) newWatchResume(ctx context.Context, keyPrefix []byte) *watchResume {
 	s := &watchResume{ended: ctx.Done(), renew: func() (<-chan driver.WatchEvent, error) { return w.able.watcher.Watch(ctx, keyPrefix) }}
-	if w.engine.Load.Values.Stamped() {
+	if w.audience.stamped {
 		s.next, s.received = make([]int64, w.engine.Threads), make([]atomic.Int64, w.engine.Threads)
 	}
 	return s
@@ -51,7 +51,7 @@ func (w *watcher) hasReceived(writes []int64) bool {
 		return true
 	}
 	for thread, write := range writes {
-		if w.watchResume.received[thread].Load() <= write {
+		if w.audience.writers[thread] && w.watchResume.received[thread].Load() <= write {
 			return false
 		}
 	}
@@ -142,7 +142,7 @@ func (on *watching) missRest(ended time.Duration) {
 	for _, w := range on.watchers {
 		until := max(ended, w.latest)
 		for thread := range w.watchResume.next {
-			if !coalesces {
+			if !coalesces && w.audience.writers[thread] {
 				w.missUntil(thread, acks[thread].next.Load(), until)
 			}
 		}
@@ -150,7 +150,7 @@ func (on *watching) missRest(ended time.Duration) {
 			continue
 		}
 		for key, write := range last {
-			if write.Number >= acks[write.Thread].first.Load() && !w.toldSince(key, write) {
+			if w.audience.writers[write.Thread] && write.Number >= acks[write.Thread].first.Load() && !w.toldSince(key, write) {
 				w.miss(write.Thread, write.Number, until)
 			}
 		}

@@ -13,6 +13,7 @@ type received struct {
 	Watchers     int
 	Told, Missed int64  // changes received and missed, summed over all watchers
 	Changes      int64  // acknowledged changes
+	Uneven       bool   // the watchers of some groups expected fewer changes
 	Broken       string // how the store violated its guarantee; empty if it did not
 }
 
@@ -26,7 +27,11 @@ func (h *received) add(other received) {
 
 func (h *received) verdict() record.Verdict {
 	v := record.Verdict{Property: propertyWatch, Result: record.Held, Checked: h.Told}
-	v.Detail = fmt.Sprintf("%d watchers received %d events in total and missed %d; %d were expected per watcher", h.Watchers, h.Told, h.Missed, h.Changes)
+	expected := fmt.Sprint(h.Changes)
+	if h.Uneven {
+		expected = "up to " + expected
+	}
+	v.Detail = fmt.Sprintf("%d watchers received %d events in total and missed %d; %s were expected per watcher", h.Watchers, h.Told, h.Missed, expected)
 	if h.Broken != "" {
 		v.Result, v.Detail = record.Violated, h.Broken
 	}
@@ -37,17 +42,24 @@ func (h *received) verdict() record.Verdict {
 // If the driver declares that watches coalesce, each watcher needs to receive only the
 // last change of every key.
 func (on *watching) received() *received {
-	changes := on.changes()
-	least, most := changes.Acknowledged, changes.Acknowledged+changes.Doubtful
 	coalesces := on.engine.guarantees.WatchCoalesces
-	h := &received{Watchers: len(on.watchers), Changes: least}
+	h := &received{Watchers: len(on.watchers)}
 	violate := func(format string, args ...any) {
 		if h.Broken == "" {
 			h.Broken = fmt.Sprintf(format, args...)
 		}
 	}
 	expected := ledger.Expect(on.ledgers())
-	for _, w := range on.watchers {
+	var of *audience
+	var least, most int64
+	for i, w := range on.watchers {
+		if w.audience != of {
+			of = w.audience
+			changes := on.changes(of)
+			least, most = changes.Acknowledged, changes.Acknowledged+changes.Doubtful
+		}
+		h.Uneven = h.Uneven || i > 0 && least != h.Changes
+		h.Changes = max(h.Changes, least)
 		told, missed := w.told.Load(), w.missed.Load()
 		h.Told, h.Missed = h.Told+told, h.Missed+missed
 		switch {

@@ -24,6 +24,8 @@ type worker struct {
 	setup   driver.Setup
 	session driver.Session
 	able    abilities
+	group   load.Members
+	number  int // the number with which the thread opens sessions
 
 	operations *load.Generator
 	samples    *ring

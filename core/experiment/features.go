@@ -20,6 +20,11 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 	refuse := func(feature string) error {
 		return &Refused{fmt.Sprintf("plugin %s does not support %s: rebuild it with the current SDK", r.Store, feature)}
 	}
+	for _, feature := range r.load.Features() {
+		if !slices.Contains(plugin.LoadFeatures, feature) {
+			return refuse(fmt.Sprintf("`%s` in workload %s", feature, r.Workload))
+		}
+	}
 	hasFaults := slices.ContainsFunc(r.load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 	switch {
 	case hasFaults && !plugin.Supports(protocol.FeatureFaults):

@@ -55,7 +55,11 @@ func (t Terms) checkKeyPrefix(runs []Run) error {
 	}
 	for _, run := range runs {
 		const fixed = 3 // the run, the key space and the key's name
-		if parts := strings.Count(t.KeyPrefix, "/") + fixed + run.load.Keys.Depth; parts > maxKeyParts {
+		depth := 0
+		for _, own := range run.load.Each() {
+			depth = max(depth, own.Keys.Depth)
+		}
+		if parts := strings.Count(t.KeyPrefix, "/") + fixed + depth; parts > maxKeyParts {
 			return fmt.Errorf("keys of workload %s would have %d parts below the key prefix %s, and the limit is %d: shorten the prefix or reduce \"depth\"",
 				run.Workload, parts, t.KeyPrefix, maxKeyParts)
 		}

@@ -78,8 +78,10 @@ func (p *Plan) checkPaired() error {
 	}
 	for _, round := range p.Rounds(p.Runs) {
 		for _, phase := range round[0].load.Phases {
-			if why := unsliceable(phase); why != "" {
-				return refuse("phase %s of workload %s %s", phase.Name, round[0].Workload, why)
+			for _, own := range phase.Each() {
+				if why := unsliceable(own); why != "" {
+					return refuse("phase %s of workload %s %s", phase.Name, round[0].Workload, why)
+				}
 			}
 		}
 		switch n := len(round); {

@@ -6,6 +6,7 @@
 package experiment
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -128,6 +129,9 @@ func NewPlan(spec Spec) (*Plan, error) {
 		if err := spec.checkDivided(run); err != nil {
 			return nil, err
 		}
+	}
+	if err := spec.checkGroups(left); err != nil {
+		return nil, err
 	}
 	if err := spec.checkKeyPrefix(left); err != nil {
 		return nil, err
@@ -270,7 +274,7 @@ func (s Spec) combinations() ([]Run, error) {
 		for _, run := range s.deployed(store) {
 			for _, threads := range s.Threads {
 				for _, load := range loads {
-					run.Threads = threads
+					run.Threads = cmp.Or(load.load.GroupThreads(), threads)
 					run.Workload, run.Params, run.definition, run.load = load.Workload, load.Params, load.definition, load.load
 					add(run.onNetwork())
 				}

@@ -112,6 +112,10 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		}
 	}
 	r.keys = keyPrefix(p.setup, r.writer.ID())
+	request, err := r.request(ctx, p)
+	if err != nil {
+		return err
+	}
 	x.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
@@ -135,13 +139,12 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err := r.archiveHosts(ctx, p); err != nil {
 		return err
 	}
-	var err error
 	if s.remoteUsage, err = r.remoteUsage(ctx, p); err != nil {
 		return err
 	}
 	s.sampling.used.apart, s.sampling.used.remoteCPUs = len(p.site.hosts) > 0, r.remoteCPUs()
 	r.losses.load(true)
-	err = r.execute(loading, r.request(p), s)
+	err = r.execute(loading, request, s)
 	r.losses.load(false)
 	if err != nil { // the load may have stopped in the middle of a phase
 		stop()
@@ -192,16 +195,17 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 }
 
 // request builds the run request for the plugin.
-func (r *running) request(p prepared) protocol.RunRequest {
+func (r *running) request(ctx context.Context, p prepared) (protocol.RunRequest, error) {
+	aimed, err := r.aimedLoad(ctx, p.setup)
 	return protocol.RunRequest{
 		Setup:        p.setup,
-		Load:         r.run.load,
+		Load:         aimed,
 		Threads:      r.run.Threads,
 		Seed:         r.run.Seed,
 		KeyPrefix:    r.keys,
 		StartTimeout: startTimeout,
 		Verify:       cmp.Or(r.execution.plan.Verify, load.VerifyReadBack),
-	}
+	}, err
 }
 
 // end releases the deployment and archives the outcome of the run.

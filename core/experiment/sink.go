@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -98,7 +99,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	}
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
-	closed := p.Rate == 0 && p.Active == 0 && !p.Faulty // with a rate, ramp or fault, throughput is expected to change
+	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 }) // with a rate, ramp or fault, throughput is expected to change
 	if !p.Warmup && closed && s.trend.rising(at, samples) {
 		s.warn(warning.ThroughputRising.New(warning.Phase(p.Name)))
 		if err := s.writer.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + p.Name}); err != nil {

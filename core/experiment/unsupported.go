@@ -37,6 +37,15 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 			add(op, "", "does not support it; it supports "+names(here.Ops))
 		}
 	}
+	for _, own := range l.Each() {
+		tooLarge(own, g, add)
+	}
+	return lacks
+}
+
+// tooLarge calls `add` for each operation of a load without groups that exceeds the store's
+// size limits.
+func tooLarge(l *load.Load, g driver.Guarantees, add func(op sample.Op, more, but string)) {
 	value := l.Values.Largest()
 	large := func(bytes int) bool { return g.LargestValue > 0 && bytes > g.LargestValue }
 	size := func(bytes int) string { return format.ExactSize(float64(bytes)) }
@@ -55,5 +64,4 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 			}
 		}
 	}
-	return lacks
 }

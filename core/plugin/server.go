@@ -309,6 +309,9 @@ func (s *server) plan(message *driverpb.RunRequest) (engine.Plan, error) {
 	if r.Threads < 1 || r.Threads > protocol.MaxThreads {
 		return refuse("invalid thread count %d: want 1 to %d", r.Threads, protocol.MaxThreads)
 	}
+	if n := r.Load.GroupThreads(); n > 0 && n != r.Threads {
+		return refuse("the run has %d threads, but the workload's groups have %d", r.Threads, n)
+	}
 	if own := r.Own(); own.First < 0 || own.Threads < 1 || own.First+own.Threads > r.Threads {
 		return refuse("%d threads starting at thread %d are outside the run's %d threads", own.Threads, own.First, r.Threads)
 	}

@@ -33,6 +33,9 @@ type Description struct {
 	// releases omit it.
 	AutoWarmUp bool          `json:"auto_warm_up,omitempty"`
 	MinWarmUp  driver.WarmUp `json:"min_warm_up,omitzero"`
+	// LoadFeatures lists the parts of the workload language that the plugin's engine
+	// implements. Plugins of earlier releases omit it.
+	LoadFeatures []load.Feature `json:"load_features,omitempty"`
 	// Unsupported lists the features that the plugin does not implement. A plugin does not
 	// send this list: client.Describe fills it in by probing the plugin.
 	Unsupported []Feature `json:"unsupported,omitempty"`
@@ -72,6 +75,7 @@ func Describe(d driver.Driver) Description {
 		WatchCoalesces:  info.WatchCoalesces,
 		KeyChoices:      load.Choices,
 		AutoWarmUp:      true,
+		LoadFeatures:    load.Features,
 		MinWarmUp:       info.MinWarmUp,
 	}
 	for _, op := range sample.Ops() {

@@ -76,7 +76,8 @@ func (a Answers) Of(phase, op string) bool {
 // Answers returns the primary metrics that the definition declares. If it declares none,
 // Answers uses the first entry of this list that applies to the workload: the rate found
 // by a search; watch latency; fault impact; the offered and achieved rate of an open loop;
-// session expiry time; throughput per thread.
+// session expiry time; throughput per thread. A workload with groups and without faults
+// answers with throughput and latency.
 func (d *Definition) Answers() Answers {
 	if len(d.answers.Figures) > 0 {
 		return d.answers
@@ -94,6 +95,9 @@ func (d *Definition) Answers() Answers {
 		return func(p phaseDefinition) bool { return p.fields[field].given }
 	}
 	latency := []Figure{FigureP50, FigureP99, FigureP999}
+	if len(d.groups) > 0 && !slices.ContainsFunc(measured, func(p phaseDefinition) bool { return len(p.faults) > 0 }) {
+		return Answers{Figures: []Figure{FigureThroughput, FigureP50, FigureP99}}
+	}
 	if phases := having(given("until")); len(phases) > 0 {
 		return Answers{Figures: append([]Figure{FigureRate}, latency...), Phases: phases}
 	}

@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -22,12 +21,22 @@ type binder struct {
 func (b *binder) load() *load.Load {
 	d := b.definition
 	l := &load.Load{Name: d.Name, Version: d.Version}
-	l.Keys = b.bindKeys(d.keys)
-	b.keep(place{Line: 1, Column: 1}, d.keys, l.Keys.Breach())
-	l.Values = b.bindValues(d)
-	b.keep(cmp.Or(d.sizesPlace, place{Line: 1, Column: 1}), d.values, l.Values.Breach())
+	if d.keys != nil {
+		l.Keys = b.bindKeys(d.keys)
+		b.keep(place{Line: 1, Column: 1}, d.keys, l.Keys.Breach())
+	}
+	l.Values = b.bindValues(d.values, place{Line: 1, Column: 1})
+	b.groups(l)
 	for _, p := range d.phases {
-		l.Phases = append(l.Phases, b.phase(p, l))
+		phase := b.phase(p, l)
+		if p.warmup && len(l.Groups) > 0 && len(phase.Groups) == 0 {
+			continue // all of its groups are off, so there is nothing to warm up
+		}
+		b.keepIn(p, nil, "phase "+p.name, phase.Breach(l))
+		l.Phases = append(l.Phases, phase)
+	}
+	if len(l.Groups) > 0 {
+		b.keep(d.groups[0].place, nil, l.GroupsBreach()) // again, now that the watchers are known
 	}
 	return l
 }

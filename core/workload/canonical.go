@@ -27,6 +27,7 @@ type canonicalForm struct {
 	canonicalKeys
 	canonicalValues
 	Phases []canonicalPhase `json:"phases"`
+	Groups []canonicalGroup `json:"groups,omitempty"`
 }
 
 type canonicalParam struct {
@@ -47,6 +48,7 @@ type canonicalPhase struct {
 	Watchers           string           `json:"watchers,omitempty"`
 	Faults             []canonicalFault `json:"faults,omitempty"`
 	Native             bool             `json:"native,omitempty"`
+	Groups             []canonicalPhase `json:"groups,omitempty"`
 }
 
 type canonicalShare struct {
@@ -76,9 +78,9 @@ func (d *Definition) form() canonicalForm {
 		Space:           d.keys.text("space", ""),
 		Choose:          d.keys.text("choose", string(load.ChooseSequential)),
 		Count:           d.keys.text("count", ""),
-		Size:            d.values.text("size", ""),
+		Size:            d.values.fields.text("size", ""),
 		canonicalKeys:   d.keys.canonicalKeys(),
-		canonicalValues: d.canonicalValues(),
+		canonicalValues: d.values.canonical(),
 		Params:          []canonicalParam{}, Phases: []canonicalPhase{},
 	}
 	for _, p := range d.Params {
@@ -87,6 +89,9 @@ func (d *Definition) form() canonicalForm {
 	slices.SortFunc(form.Params, func(a, b canonicalParam) int { return strings.Compare(a.Name, b.Name) })
 	for _, p := range d.phases {
 		form.Phases = append(form.Phases, p.canonical())
+	}
+	for _, g := range d.groups {
+		form.Groups = append(form.Groups, g.canonical())
 	}
 	return form
 }
@@ -109,6 +114,10 @@ func (p phaseDefinition) canonical() canonicalPhase {
 		KeysPerTransaction: p.fields.text("keys-per-transaction", ""),
 		Watchers:           p.fields.used("watchers", "0"),
 	}
+	for _, own := range p.groups {
+		form.Groups = append(form.Groups, own.canonical())
+	}
+	slices.SortFunc(form.Groups, func(a, b canonicalPhase) int { return strings.Compare(a.Name, b.Name) })
 	for _, f := range p.faults {
 		form.Faults = append(form.Faults, f.canonical())
 	}

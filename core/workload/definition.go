@@ -26,14 +26,13 @@ type Definition struct {
 	Seed        uint64 // default seed
 	Params      []Param
 
-	file       string
-	text       []byte
-	keys       fields
-	values     fields
-	sizes      []sizeDefinition
-	sizesPlace place
-	phases     []phaseDefinition
-	answers    Answers // as declared; Figures is empty if there is no declaration
+	file    string
+	text    []byte
+	keys    fields
+	values  valuesDefinition
+	groups  []groupDefinition
+	phases  []phaseDefinition
+	answers Answers // as declared; Figures is empty if there is no declaration
 }
 
 // Param is a parameter of a definition.

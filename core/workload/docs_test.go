@@ -40,7 +40,7 @@ func TestDocsNameEverything(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := slices.Concat(names(keyFields), names(valueFields), names(phaseFields), names(faultFields), words(load.ActionNames()), words(load.Targets), words(load.Choices), inAMix(),
+	rows := slices.Concat(names(keyFields), names(valueFields), names(phaseFields), names(groupFields), names(faultFields), words(load.ActionNames()), words(load.Targets), words(load.Choices), inAMix(),
 		[]string{"name", "version", "summary", "source", "description", "seed", "params", "sizes", "warmup", "mix", "fill", "native", "faults"})
 	for _, row := range rows {
 		if !strings.Contains(string(page), "\n| "+row+" | ") {

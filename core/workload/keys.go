@@ -21,14 +21,15 @@ const (
 var keyFields = []fieldType{
 	{"space", ParamString, UnitNone}, {"choose", ParamString, UnitNone}, {"count", ParamInt, UnitNone},
 	{"skew", ParamFloat, UnitNone}, {"hot-keys", ParamFloat, UnitPercent}, {"hot-ops", ParamFloat, UnitPercent},
-	{"depth", ParamInt, UnitNone}, {"fan-out", ParamInt, UnitNone},
+	{"depth", ParamInt, UnitNone}, {"fan-out", ParamInt, UnitNone}, {"length", ParamInt, UnitBytes},
 }
 
-func (p *reading) readKeys(e yamlfile.Entry) {
-	p.keys = p.scalars(e.Value, "keys", keyFields)
-	if !p.keys["space"].given {
+func (p *reading) readKeys(e yamlfile.Entry) fields {
+	keys := p.scalars(e.Value, "keys", keyFields)
+	if !keys["space"].given {
 		p.Fail(e.At, "`keys` needs `space`: thread (each thread has its own keys) or shared (all use the same keys)")
 	}
+	return keys
 }
 
 func (b *binder) bindKeys(fs fields) load.Keys {
@@ -41,6 +42,7 @@ func (b *binder) bindKeys(fs fields) load.Keys {
 		HotOps:  b.number(fs, "hot-ops", load.Limits.HotShare),
 		Depth:   int(b.integer(fs, "depth", load.Limits.Depth)),
 		FanOut:  int(b.integer(fs, "fan-out", load.Limits.FanOut)),
+		Length:  int(b.integer(fs, "length", load.Span[int64]{Most: load.MaxKeyLength})),
 	}
 	if k.Choose.Ranked() {
 		k.Skew = cmp.Or(k.Skew, defaultSkew)
@@ -66,6 +68,7 @@ type canonicalKeys struct {
 	HotOps  string `json:"hot_ops,omitempty"`
 	Depth   string `json:"depth,omitempty"`
 	FanOut  string `json:"fan_out,omitempty"`
+	Length  string `json:"length,omitempty"`
 }
 
 func (fs fields) canonicalKeys() canonicalKeys {
@@ -80,6 +83,7 @@ func (fs fields) canonicalKeys() canonicalKeys {
 		Skew:    fs.text("skew", skew),
 		HotKeys: fs.text("hot-keys", hotKeys),
 		HotOps:  fs.text("hot-ops", hotOps),
+		Length:  fs.used("length", "0"),
 	}
 	if form.Depth = fs.used("depth", "0"); form.Depth != "" {
 		form.FanOut = fs.text("fan-out", strconv.Itoa(defaultFanOut))

@@ -24,10 +24,13 @@ type phaseDefinition struct {
 	mix      []shareDefinition
 	mixPlace place
 	faults   []faultDefinition
+	groups   []phaseDefinition // each has a name, a mix and clientFields
 }
 
-var phaseFields = slices.Concat([]fieldType{
-	{"for", ParamDuration, UnitDuration}, {"ops", ParamInt, UnitNone},
+var phaseFields = slices.Concat([]fieldType{{"for", ParamDuration, UnitDuration}, {"ops", ParamInt, UnitNone}}, clientFields)
+
+// clientFields belong to a group if the phase has groups, and otherwise to the phase.
+var clientFields = slices.Concat([]fieldType{
 	{"keys-per-transaction", ParamInt, UnitNone}, {"watchers", ParamInt, UnitNone},
 }, paceFields)
 
@@ -57,7 +60,7 @@ func (p *reading) readPhases(phases yamlfile.Entry) {
 
 func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	phase := phaseDefinition{place: p.At(node)}
-	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "native", "faults"}, names(phaseFields)...)...)
+	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "native", "faults", "groups"}, names(phaseFields)...)...)
 	name, ok := entries["name"]
 	if !ok {
 		p.Fail(phase.place, "the phase needs a name")
@@ -66,11 +69,13 @@ func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	if e, ok := entries["warmup"]; ok {
 		phase.warmup = p.Boolean(e)
 	}
-	mix, ok := entries["mix"]
-	if !ok {
+	if _, ok := entries["groups"]; ok {
+		p.readGroups(&phase, entries)
+	} else if mix, ok := entries["mix"]; ok {
+		phase.mixPlace, phase.mix = p.readMix(mix)
+	} else {
 		p.Fail(phase.place, "phase %s needs a mix of operations, such as {get: 90, set: 10}", phase.name)
 	}
-	phase.mixPlace, phase.mix = p.readMix(mix)
 	phase.fields = p.typedFields(entries, phaseFields)
 	p.readPace(phase.fields)
 	if e, ok := entries["fill"]; ok {
@@ -78,7 +83,9 @@ func (p *reading) readPhase(node ast.Node) phaseDefinition {
 	}
 	if e, ok := entries["native"]; ok {
 		phase.native = p.Boolean(e)
-		if !slices.ContainsFunc(phase.mix, func(s shareDefinition) bool { return contends(s.op) }) {
+		if !phase.has(func(own phaseDefinition) bool {
+			return slices.ContainsFunc(own.mix, func(s shareDefinition) bool { return contends(s.op) })
+		}) {
 			p.Fail(e.At, "phase %s: `native` needs lock or election in the mix", phase.name)
 		}
 	}
@@ -113,14 +120,26 @@ func (p *reading) oneEnd(phase phaseDefinition) {
 }
 
 func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
-	phase := load.Phase{Name: p.name, Warmup: p.warmup, Fill: p.fill, Mix: b.mix(p)}
-	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return contends(s.Op) })
+	phase := load.Phase{Name: p.name, Warmup: p.warmup, Fill: p.fill}
 	b.length(p.fields, &phase)
 	if f := p.fields["for"]; f.given && phase.For <= 0 {
 		b.fail(f.place, "%s: a phase of %v can never be measured: give it a duration above 0", b.what("for", f), phase.For)
 	}
 	phase.Ops = b.integer(p.fields, "ops", load.Limits.Ops)
-	b.pace(p.fields, &phase)
+	if len(l.Groups) > 0 {
+		phase = b.groupedPhase(p, phase, l)
+	} else {
+		b.clients(p, &phase)
+	}
+	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return contends(s.Op) })
+	b.faults(p, &phase)
+	return phase
+}
+
+// clients binds the mix and the clientFields of a phase, or of a group in a phase.
+func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
+	phase.Mix = b.mix(p)
+	b.pace(p.fields, phase)
 	phase.KeysPerTransaction = int(b.integer(p.fields, "keys-per-transaction", load.Limits.KeysPerTransaction))
 	switch {
 	case phase.Transacts():
@@ -129,13 +148,22 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 		phase.KeysPerTransaction = 0 // so that a sweep of the transaction weight can begin with 0
 	}
 	phase.Watchers = int(b.integer(p.fields, "watchers", load.Limits.Watchers))
-	b.faults(p, &phase)
-	if broken := phase.Breach(l); broken != nil {
-		if broken.Field == "mix" {
-			b.fail(p.mixPlace, "phase %s: %s", p.name, broken.Problem)
-		}
-		broken.Problem = "phase " + p.name + ": " + broken.Problem
-		b.keep(p.place, p.fields, broken)
+}
+
+// keepIn records a validation error of a phase, or of a group in a phase. For a group,
+// `outer` holds the fields of its phase.
+func (b *binder) keepIn(p phaseDefinition, outer fields, subject string, broken *load.Breach) {
+	if broken == nil {
+		return
 	}
-	return phase
+	at := cmp.Or(outer[broken.Field].place, p.place)
+	if broken.Field == "mix" {
+		at = cmp.Or(p.mixPlace, at)
+	}
+	b.keep(at, p.fields, &load.Breach{Field: broken.Field, Problem: subject + ": " + broken.Problem})
+}
+
+// has reports whether the phase or one of its groups meets a condition.
+func (p phaseDefinition) has(is func(phaseDefinition) bool) bool {
+	return is(p) || slices.ContainsFunc(p.groups, is)
 }

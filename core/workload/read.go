@@ -10,7 +10,7 @@ import (
 
 func (p *reading) definition(node ast.Node) {
 	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "keys", "values", "phases", "answers")
-	for _, name := range []string{"name", "version", "summary", "source", "keys", "values", "phases"} {
+	for _, name := range []string{"name", "version", "summary", "source", "phases"} {
 		if _, ok := top[name]; !ok {
 			p.Fail(p.At(node), "the workload is missing the field %q", name)
 		}
@@ -31,9 +31,21 @@ func (p *reading) definition(node ast.Node) {
 	if e, ok := top["params"]; ok {
 		p.params(e)
 	}
-	p.readKeys(top["keys"])
-	p.readValues(top["values"])
+	if e, ok := top["keys"]; ok {
+		p.keys = p.readKeys(e)
+	}
+	if e, ok := top["values"]; ok {
+		p.values = p.readValues(e)
+	}
 	p.readPhases(top["phases"])
+	switch {
+	case p.groups != nil:
+		p.checkGroups()
+	case p.keys == nil:
+		p.Fail(p.At(node), "the definition lacks keys")
+	case p.values.fields == nil:
+		p.Fail(p.At(node), "the definition lacks values")
+	}
 	if e, ok := top["answers"]; ok {
 		p.readAnswers(e)
 	}

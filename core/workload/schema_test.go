@@ -37,7 +37,8 @@ func TestSchemaHasTheFields(t *testing.T) {
 	for mapping, fields := range map[string][]string{
 		"keys":   names(keyFields),
 		"values": append(names(valueFields), "sizes"),
-		"phase":  append(names(phaseFields), "name", "warmup", "mix", "fill", "native", "faults"),
+		"phase":  append(names(phaseFields), "name", "warmup", "mix", "fill", "native", "faults", "groups"),
+		"group":  groupNames(),
 		"fault":  names(faultFields),
 		"mix":    inAMix(),
 	} {

@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -11,6 +12,12 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
+type valuesDefinition struct {
+	fields     fields // nil if no values are declared
+	sizes      []sizeDefinition
+	sizesPlace place
+}
+
 type sizeDefinition struct {
 	size   int
 	weight field
@@ -20,15 +27,15 @@ var valueFields = []fieldType{
 	{"size", ParamInt, UnitBytes}, {"size-to", ParamInt, UnitBytes}, {"compressible", ParamFloat, UnitPercent},
 }
 
-func (p *reading) readValues(e yamlfile.Entry) {
+func (p *reading) readValues(e yamlfile.Entry) (v valuesDefinition) {
 	entries := p.Fields(e.Value, "values", append(names(valueFields), "sizes")...)
-	p.values = p.typedFields(entries, valueFields)
+	v.fields = p.typedFields(entries, valueFields)
 	weighed, histogram := entries["sizes"]
 	if histogram {
-		p.sizesPlace = weighed.At
-		p.sizes = p.readSizes(weighed)
+		v.sizesPlace = weighed.At
+		v.sizes = p.readSizes(weighed)
 	}
-	switch size, to := p.values["size"], p.values["size-to"]; {
+	switch size, to := v.fields["size"], v.fields["size-to"]; {
 	case !size.given && !histogram:
 		p.Fail(e.At, "`values` needs `size` (in bytes) or `sizes`, such as {100: 90, 1000: 10}")
 	case size.given && histogram:
@@ -36,6 +43,7 @@ func (p *reading) readValues(e yamlfile.Entry) {
 	case to.given && histogram:
 		p.Fail(to.place, "`size-to` needs `size`: use `size` instead of `sizes`, or remove `size-to`")
 	}
+	return v
 }
 
 // readSizes reads a histogram of sizes, whose field names are numbers.
@@ -69,8 +77,9 @@ func (p *reading) readSizes(e yamlfile.Entry) []sizeDefinition {
 	return histogram
 }
 
-func (b *binder) bindValues(d *Definition) load.Values {
-	fs := d.values
+// bindValues binds values that are declared in the section at `whole`.
+func (b *binder) bindValues(d valuesDefinition, whole place) load.Values {
+	fs := d.fields
 	v := load.Values{
 		Size:         int(b.integer(fs, "size", load.Limits.Size)),
 		SizeTo:       int(b.integer(fs, "size-to", load.Limits.Size)),
@@ -95,6 +104,7 @@ func (b *binder) bindValues(d *Definition) load.Values {
 	for i := range v.Sizes {
 		v.Sizes[i].Weight /= sum
 	}
+	b.keep(cmp.Or(d.sizesPlace, whole), fs, v.Breach())
 	return v
 }
 
@@ -111,10 +121,10 @@ type canonicalSize struct {
 	Weight string `json:"weight"`
 }
 
-func (d *Definition) canonicalValues() canonicalValues {
+func (d valuesDefinition) canonical() canonicalValues {
 	form := canonicalValues{
-		SizeTo:       d.values.used("size-to", d.values["size"].text),
-		Compressible: d.values.used("compressible", "0"),
+		SizeTo:       d.fields.used("size-to", d.fields["size"].text),
+		Compressible: d.fields.used("compressible", "0"),
 	}
 	for _, s := range d.sizes {
 		form.Sizes = append(form.Sizes, canonicalSize{s.size, s.weight.text})

@@ -3,7 +3,6 @@ package journal
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
@@ -47,7 +46,6 @@ type Totals struct {
 // walk is one pass over the keys of a run.
 type walk struct {
 	Run
-	stages   []load.Stage
 	journals []*Journal // by thread
 	visit    func(Key)
 	proceed  func() bool
@@ -63,25 +61,25 @@ type walk struct {
 // `journals` has one journal for each thread, in order. Expect calls `proceed` after every
 // few milliseconds of work, and stops early if `proceed` returns false.
 func (r Run) Expect(journals []*Journal, visit func(Key), proceed func() bool) Totals {
-	w := &walk{Run: r, stages: r.Load.Stages(), journals: journals, visit: visit, proceed: proceed}
+	w := &walk{Run: r, journals: journals, visit: visit, proceed: proceed}
 	sequential := slices.ContainsFunc(r.Load.Ops(), sample.Op.Numbered)
-	shared, stride := int64(r.Load.Keys.Count), int64(1)
-	if shared > 0 {
-		w.enter(0)
-		w.keys(space{threads: len(journals), stride: 1, end: shared})
-		stride = int64(r.Threads) // the threads' own keys follow the shared ones, interleaved
-	}
-	for thread, j := range journals {
-		first := shared + int64(thread)
-		if shared == 0 {
-			w.enter(thread)
-			first = 0
+	for _, threads := range r.keySets(len(journals)) {
+		w.enter(threads[0])
+		shared := int64(r.Load.GroupOf(threads[0], r.Threads).Keys.Count)
+		if shared > 0 {
+			w.keys(space{threads: threads, stride: 1, end: shared})
 		}
-		if j.Adds {
-			w.keys(space{thread: thread, threads: 1, first: first, stride: stride, end: endless})
-		}
-		if sequential {
-			w.sequentialKeys(thread)
+		for i, thread := range threads {
+			own := space{threads: threads[i : i+1], stride: 1, end: endless}
+			if shared > 0 { // the threads' own keys follow the shared ones, interleaved
+				own.first, own.stride = shared+int64(thread), int64(r.Threads)
+			}
+			if journals[thread].Adds {
+				w.keys(own)
+			}
+			if sequential {
+				w.sequentialKeys(thread)
+			}
 		}
 	}
 	return w.Totals
@@ -104,7 +102,7 @@ func (w *walk) step() bool {
 
 // keys visits the keys of a space, a page at a time.
 func (w *walk) keys(s space) {
-	names := w.generator(s.thread)
+	names := w.generator(s.threads[0])
 	for offset, more := int64(0), true; more && !w.stopped; offset += int64(w.Limits.Page) {
 		more = w.page.load(w, s, offset)
 		for i, c := range w.page.cells {

@@ -49,6 +49,45 @@ type Run struct {
 	Limits  Limits
 }
 
+// Of returns the run as the threads of one group execute it.
+func (r Run) Of(g load.Group) Run {
+	r.Load = r.Load.Of(g)
+	return r
+}
+
+// Sharing returns the journals of each set of shared keys that several threads use.
+func (r Run) Sharing(journals []*Journal) (sets [][]*Journal) {
+	for _, threads := range r.keySets(len(journals)) {
+		var set []*Journal
+		for _, thread := range threads {
+			set = append(set, journals[thread])
+		}
+		if len(set) > 1 {
+			sets = append(sets, set)
+		}
+	}
+	return sets
+}
+
+// keySets partitions the first n threads by the keys that they use. A thread without shared
+// keys is alone in its set.
+func (r Run) keySets(n int) (sets [][]int) {
+	groups, shared := r.Load.Members(r.Threads), map[string]int{}
+	for _, m := range groups {
+		for thread := m.First; thread < min(m.First+m.Threads, n); thread++ {
+			i, known := shared[m.Owner]
+			if !known || m.Keys.Space != load.SpaceShared {
+				i, sets = len(sets), append(sets, nil)
+			}
+			if m.Keys.Space == load.SpaceShared {
+				shared[m.Owner] = i
+			}
+			sets[i] = append(sets[i], thread)
+		}
+	}
+	return sets
+}
+
 // tracks reports whether the writes of a stage are verified. With per-thread keys, a
 // warm-up uses separate keys that no later phase touches, so it is not verified.
 func (r Run) tracks(stage load.Stage) bool {
@@ -78,7 +117,8 @@ type Journal struct {
 	shared  int64  // number of shared keys
 }
 
-// New returns an empty journal for one thread of a run.
+// New returns an empty journal for one thread of a run. If the load has groups, pass
+// [Run.Of] the thread's group.
 func New(r Run) *Journal {
 	const least = 64 // minimum size in bytes or entries, however many threads there are
 	share := func(limit int) int { return max(limit/r.Threads, least) }

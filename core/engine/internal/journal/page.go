@@ -7,10 +7,10 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// space is a set of keys together with the range of threads that write them. The keys are
+// space is a set of keys together with the threads that write them. The keys are
 // numbered first, first+stride, … up to but excluding `end`.
 type space struct {
-	thread, threads    int
+	threads            []int
 	first, stride, end int64
 }
 
@@ -63,10 +63,10 @@ func (p *page) number(i int) int64 { return p.first + (p.offset+int64(i))*p.stri
 func (p *page) load(w *walk, s space, offset int64) (more bool) {
 	*p = page{walk: w, space: s, offset: offset, cells: p.cells[:0], own: p.own, touched: p.touched, rivals: map[int][]cell{}, uncertainWrites: map[int][]uncertainWrite{}}
 	cells := &p.cells
-	if s.threads > 1 {
+	if len(s.threads) > 1 {
 		cells = &p.own
 	}
-	for thread := s.thread; thread < s.thread+s.threads; thread++ {
+	for _, thread := range s.threads {
 		for c := range w.replay(thread) {
 			if c.op.Numbered() {
 				continue
@@ -78,7 +78,7 @@ func (p *page) load(w *walk, s space, offset int64) (more bool) {
 				more = true
 			default:
 				at := reach(cells, int(i))
-				if s.threads > 1 && at.flags == 0 {
+				if len(s.threads) > 1 && at.flags == 0 {
 					p.touched = append(p.touched, int(i))
 				}
 				p.apply(at, int(i), thread, c)

@@ -22,6 +22,10 @@ type change struct {
 func (r Run) generator(thread int) *load.Generator {
 	keysOnly := *r.Load
 	keysOnly.Values = load.Values{}
+	keysOnly.Groups = slices.Clone(r.Load.Groups)
+	for i := range keysOnly.Groups {
+		keysOnly.Groups[i].Values = load.Values{}
+	}
 	return load.NewGenerator(&keysOnly, r.Seed, thread, r.Threads, r.Prefix)
 }
 
@@ -30,12 +34,13 @@ func (w *walk) replay(thread int) iter.Seq[change] {
 	return func(yield func(change) bool) {
 		j, g := w.journals[thread], w.generator(thread)
 		outcome := j.outcomes()
-		for index, stage := range w.stages {
+		own := w.Of(w.Load.GroupOf(thread, w.Threads).Group)
+		for index, stage := range own.Load.Stages() {
 			if j.Ops[index] == 0 || !slices.ContainsFunc(stage.Mix, movesGenerator) {
 				continue
 			}
 			g.StartPhase(stage.Of)
-			tracked := w.tracks(stage)
+			tracked := own.tracks(stage)
 			for range j.Ops[index] {
 				if !w.step() {
 					return

@@ -1,0 +1,53 @@
+package experiment
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/hint"
+)
+
+// checkGroups rejects a target that a cluster is too small for, and a thread count that
+// would have no effect because groups fix the threads of every run.
+func (s Spec) checkGroups(runs []Run) error {
+	for _, r := range runs {
+		for _, g := range r.load.Groups {
+			if g.Aimed() && g.Target == load.AimFollowers && r.Nodes == 1 {
+				return hint.With(hint.ChangeNodes, errkind.Errorf(ErrNumber, "workload %s aims group %s at the followers, but a cluster of 1 node has none", r.Workload, g.Name))
+			}
+		}
+	}
+	if slices.Equal(s.Threads, Defaults().Threads) || slices.ContainsFunc(runs, func(r Run) bool { return len(r.load.Groups) == 0 }) {
+		return nil
+	}
+	for _, threads := range s.Threads {
+		if !slices.ContainsFunc(runs, func(r Run) bool { return r.Threads == threads }) {
+			return errkind.Errorf(ErrNumber, "workload %s takes its %s from its groups, so it cannot run with %d: omit the thread count, and change the groups or their parameters",
+				runs[0].Workload, count(runs[0].Threads, "thread"), threads)
+		}
+	}
+	return nil
+}
+
+// aimedLoad returns the run's load. If a group is aimed and benchctl has deployed the
+// cluster, the result names the current leader.
+func (r *running) aimedLoad(ctx context.Context, setup driver.Setup) (*load.Load, error) {
+	l, cluster := *r.run.load, r.deployment.cluster
+	i := slices.IndexFunc(l.Groups, load.Group.Aimed)
+	if i < 0 || cluster == nil || setup.Nodes == 1 {
+		return r.run.load, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, node.ReadyWithin)
+	defer cancel()
+	leader, err := cluster.Leader(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("group %s has `target: %s`: %w", l.Groups[i].Name, l.Groups[i].Target, err)
+	}
+	l.Leader = slices.Index(cluster.Names(), leader) + 1
+	return &l, nil
+}

@@ -1,0 +1,223 @@
+package workload
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"github.com/goccy/go-yaml/ast"
+
+	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/limits"
+)
+
+// groupDefinition holds the properties of a group that are the same in every phase.
+type groupDefinition struct {
+	place
+	name   string
+	fields fields // of groupFields
+	keys   fields // nil unless the group declares keys
+	keysOf field  // the group whose keys it uses
+	values valuesDefinition
+}
+
+var groupFields = []fieldType{{"threads", ParamInt, UnitNone}, {"target", ParamString, UnitNone}}
+
+// groupNames returns the names of the fields that a group in a phase can have.
+func groupNames() []string {
+	return slices.Concat([]string{"name", "mix", "keys", "values"}, names(groupFields), names(clientFields))
+}
+
+// readGroups reads the groups of a phase. `entries` are the phase's fields.
+func (p *reading) readGroups(phase *phaseDefinition, entries map[string]yamlfile.Entry) {
+	for _, name := range append(names(clientFields), "mix") {
+		if e, ok := entries[name]; ok {
+			p.Fail(e.At, "phase %s has groups: move `%s` into a group", phase.name, name)
+		}
+	}
+	for _, item := range p.Items(entries["groups"]) {
+		own := phaseDefinition{place: p.At(item.Value)}
+		entries := p.Fields(item.Value, "a group", groupNames()...)
+		name, ok := entries["name"]
+		if !ok {
+			p.Fail(own.place, "the group needs a name")
+		}
+		own.name = p.name(name)
+		if slices.ContainsFunc(phase.groups, func(other phaseDefinition) bool { return other.name == own.name }) {
+			p.Fail(own.place, "phase %s lists group %s twice", phase.name, own.name)
+		}
+		mix, ok := entries["mix"]
+		if !ok {
+			p.Fail(own.place, "group %s needs a mix of operations, such as {get: 90, set: 10}", own.name)
+		}
+		own.mixPlace, own.mix = p.readMix(mix)
+		own.fields = p.typedFields(entries, clientFields)
+		p.readPace(own.fields)
+		p.declareGroup(own, entries)
+		phase.groups = append(phase.groups, own)
+	}
+	if len(phase.groups) == 0 {
+		p.Fail(entries["groups"].At, "`groups` is empty: add a group, such as {name: readers, threads: 4, mix: {get: 1}}")
+	}
+}
+
+// declareGroup merges the properties that one phase gives a group with those from the
+// earlier phases.
+func (p *reading) declareGroup(own phaseDefinition, entries map[string]yamlfile.Entry) {
+	if p.group(own.name) == nil {
+		p.groups = append(p.groups, groupDefinition{place: own.place, name: own.name, fields: fields{}})
+	}
+	g := p.group(own.name)
+	keep := func(name string, same bool) {
+		if !same {
+			p.Fail(entries[name].At, "group %s has a different `%s` in an earlier phase, but it is the same in every phase: set it once", g.name, name)
+		}
+	}
+	read := p.typedFields(entries, groupFields)
+	for _, name := range names(groupFields) {
+		if f := read[name]; f.given {
+			keep(name, g.fields.text(name, f.text) == f.text)
+			g.fields[name] = f
+		}
+	}
+	if e, ok := entries["keys"]; ok {
+		before := *g
+		if _, mapping := e.Value.(ast.MapNode); mapping {
+			g.keys, g.keysOf = p.readKeys(e), field{}
+		} else {
+			g.keys, g.keysOf = nil, p.scalar(e)
+		}
+		keep("keys", before.keys == nil && !before.keysOf.given || reflect.DeepEqual(before.canonical(), g.canonical()))
+	}
+	if e, ok := entries["values"]; ok {
+		before := *g
+		g.values = p.readValues(e)
+		keep("values", before.values.fields == nil || reflect.DeepEqual(before.canonical(), g.canonical()))
+	}
+}
+
+// group returns the named group, or nil.
+func (d *Definition) group(name string) *groupDefinition {
+	for i := range d.groups {
+		if d.groups[i].name == name {
+			return &d.groups[i]
+		}
+	}
+	return nil
+}
+
+// checkGroups checks that every group is complete, once all phases have been read.
+func (p *reading) checkGroups() {
+	for _, g := range p.groups {
+		owner := p.group(g.keysOf.text)
+		switch {
+		case !g.fields["threads"].given:
+			p.Fail(g.place, "group %s needs `threads`", g.name)
+		case g.keysOf.given && owner == nil:
+			p.Fail(g.keysOf.place, "keys: there is no group %q: name a group, or write a mapping such as {space: shared, count: 1000}", g.keysOf.text)
+		case g.keysOf.given && owner.keysOf.given:
+			p.Fail(g.keysOf.place, "keys: group %s declares no keys: name the group that does", owner.name)
+		case !g.keysOf.given && g.keys == nil && p.keys == nil:
+			p.Fail(g.place, "group %s needs `keys`: set it in the group, or at the top of the file", g.name)
+		case g.values.fields == nil && p.values.fields == nil && (owner == nil || owner.values.fields == nil) && p.writes(g.name):
+			p.Fail(g.place, "group %s writes, so it needs `values`: set it in the group, or at the top of the file", g.name)
+		}
+	}
+	for _, phase := range p.phases {
+		if phase.groups == nil && !phase.fill {
+			p.Fail(phase.place, "phase %s needs `groups`: in a workload with groups, only a fill phase can omit them", phase.name)
+		}
+	}
+}
+
+// writes reports whether a group has an operation that writes a value.
+func (d *Definition) writes(group string) bool {
+	for _, phase := range d.phases {
+		for _, own := range phase.groups {
+			if own.name == group && slices.ContainsFunc(own.mix, func(s shareDefinition) bool { return s.op.TakesValue() }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// groups binds the groups of a load, whose own keys and values are already bound.
+func (b *binder) groups(l *load.Load) {
+	for _, g := range b.definition.groups {
+		bound := load.Group{
+			Name: g.name, Keys: l.Keys, Values: l.Values,
+			Threads: int(b.integer(g.fields, "threads", load.Span[int64]{Most: limits.Threads.Max})),
+			Target:  bindWord(b, g.fields, "target", load.Aims),
+		}
+		owner := cmp.Or(b.definition.group(g.keysOf.text), &g)
+		if owner.keys != nil {
+			bound.Owner, bound.Keys = owner.name, b.bindKeys(owner.keys)
+			b.keep(owner.place, owner.keys, bound.Keys.Breach())
+		}
+		if g.keysOf.given && bound.Keys.Space != load.SpaceShared {
+			b.fail(g.keysOf.place, "keys: the keys of group %s need `space: shared` before group %s can use them", owner.name, g.name)
+		}
+		if owner.values.fields != nil { // the owner's values are the default, so that a reader can fill the keys
+			bound.Values = b.bindValues(owner.values, owner.place)
+		}
+		if g.values.fields != nil {
+			bound.Values = b.bindValues(g.values, g.place)
+		}
+		b.keep(g.place, g.fields, bound.Breach())
+		l.Groups = append(l.Groups, bound)
+	}
+	if len(l.Groups) > 0 {
+		b.keep(b.definition.groups[0].place, nil, l.GroupsBreach())
+	}
+}
+
+// groupedPhase binds a phase of a load with groups. It omits the groups without threads.
+func (b *binder) groupedPhase(p phaseDefinition, phase load.Phase, l *load.Load) load.Phase {
+	var present []load.Phase
+	for _, g := range l.Groups {
+		definition := p // a fill phase without groups is executed by all groups that have shared keys
+		if i := slices.IndexFunc(p.groups, func(own phaseDefinition) bool { return own.name == g.Name }); i >= 0 {
+			definition = p.groups[i]
+		} else if p.groups != nil || g.Keys.Space != load.SpaceShared || !fills(g, l) {
+			continue
+		}
+		own := load.Phase{Name: g.Name}
+		definition.name = p.name
+		b.clients(definition, &own)
+		b.keepIn(definition, p.fields, "phase "+p.name+", group "+g.Name, g.BreachIn(phase.WithGroups([]load.Phase{own})))
+		if g.Threads > 0 {
+			present = append(present, own)
+		}
+	}
+	return phase.WithGroups(present)
+}
+
+// fills reports whether a group takes part in a fill phase that names no groups. The owner
+// of shared keys fills them alone, so that they get its values, unless it has no threads.
+func fills(g load.Group, l *load.Load) bool {
+	return !slices.ContainsFunc(l.Groups, func(o load.Group) bool { return o.Name == g.Owner && o.Name != g.Name && o.Threads > 0 })
+}
+
+// canonicalGroup is the canonical form of a group.
+type canonicalGroup struct {
+	Name    string `json:"name"`
+	Threads string `json:"threads"`
+	Target  string `json:"target,omitempty"`
+	KeysOf  string `json:"keys_of,omitempty"`
+	Space   string `json:"space,omitempty"`
+	Choose  string `json:"choose,omitempty"`
+	Count   string `json:"count,omitempty"`
+	Size    string `json:"size,omitempty"`
+	canonicalKeys
+	canonicalValues
+}
+
+func (g groupDefinition) canonical() canonicalGroup {
+	return canonicalGroup{
+		Name: g.name, Threads: g.fields.text("threads", ""), Target: g.fields.used("target", string(load.AimAny)), KeysOf: g.keysOf.text,
+		Space: g.keys.text("space", ""), Choose: g.keys.used("choose", string(load.ChooseSequential)), Count: g.keys.text("count", ""),
+		Size: g.values.fields.text("size", ""), canonicalKeys: g.keys.canonicalKeys(), canonicalValues: g.values.canonical(),
+	}
+}

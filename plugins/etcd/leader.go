@@ -1,0 +1,31 @@
+package etcd
+
+import (
+	"context"
+	"errors"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// Leader returns the index of the endpoint that reports that it is the leader.
+func (etcd) Leader(ctx context.Context, setup driver.Setup) (int, error) {
+	for i, endpoint := range setup.Endpoints {
+		if leads(ctx, setup, endpoint) {
+			return i, nil
+		}
+	}
+	return 0, errors.New("no endpoint reports that it is the leader")
+}
+
+// leads reports whether the server at endpoint is the leader. A server that is down is not.
+func leads(ctx context.Context, setup driver.Setup, endpoint string) bool {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	client, err := adminClient(ctx, setup, endpoint)
+	if err != nil {
+		return false
+	}
+	defer client.Close()
+	status, err := client.Status(ctx, client.Endpoints()[0])
+	return err == nil && status.Leader == status.Header.MemberId
+}
