@@ -98,7 +98,7 @@ func (legacyServer) Proceed(context.Context, *driverpb.ProceedRequest) (*driverp
 // Describe reports watch_coalesces in the description instead of in the guarantees.
 func (s legacyServer) Describe(context.Context, *driverpb.DescribeRequest) (*driverpb.DescribeReply, error) {
 	description := protocol.Describe(s.driver)
-	description.WatchCoalesces, description.AutoWarmUp = true, false
+	description.WatchCoalesces, description.AutoWarmUp, description.LoadFeatures = true, false, nil
 	document, err := json.Marshal(description)
 	return &driverpb.DescribeReply{DescriptionJson: document}, err
 }

@@ -84,7 +84,7 @@ func TestGroupsInTheHash(t *testing.T) {
 func TestInvalidGroups(t *testing.T) {
 	for _, c := range [][3]string{
 		{"threads: 3, ", "", "group b needs `threads`"},
-		{"threads: 3", "threads: -1", "13:28: threads: -1 is not within"},
+		{"threads: 3", "threads: -1", "13:28: threads: -1 is not between"},
 		{"keys: a", "keys: c", `there is no group "c"`},
 		{"keys: a", "keys: b", "group b declares no keys"},
 		{"keys: a, ", "", "group b needs `keys`"},
@@ -100,7 +100,7 @@ func TestInvalidGroups(t *testing.T) {
 		{"{list: 1}", "{barrier-enter: 1}", "a group cannot use it"},
 		{"leader", "boss", `"boss" is not one of any, leader, followers`},
 		{"threads: 3", "threads: 0", "phase two: none of its groups has a thread"},
-		{"count: 9", "count: 9, length: 251", "length: 251 is not within"},
+		{"count: 9", "count: 9, length: 251", "length: 251 is not between"},
 	} {
 		if _, err := Parse("f", []byte(strings.Replace(grouped, c[0], c[1], 1))); err == nil || !strings.Contains(err.Error(), c[2]) {
 			t.Errorf("%q: %v, want %q", c[1], err, c[2])
