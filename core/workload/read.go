@@ -42,9 +42,9 @@ func (p *reading) definition(node ast.Node) {
 	case p.groups != nil:
 		p.checkGroups()
 	case p.keys == nil:
-		p.Fail(p.At(node), "the definition lacks keys")
+		p.Fail(p.At(node), "the workload is missing the field %q", "keys")
 	case p.values.fields == nil:
-		p.Fail(p.At(node), "the definition lacks values")
+		p.Fail(p.At(node), "the workload is missing the field %q", "values")
 	}
 	if e, ok := top["answers"]; ok {
 		p.readAnswers(e)
