@@ -2,6 +2,7 @@ package protocol_test
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -16,21 +17,25 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// fill sets every field of v to a distinct value.
-func fill(v reflect.Value, n *int64) {
+// fill sets every field of v to a distinct value. `within` lists the enclosing structs, so
+// that a recursive type is nested only once.
+func fill(v reflect.Value, n *int64, within ...reflect.Type) {
 	*n++
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
-			fill(v.Field(i), n)
+			fill(v.Field(i), n, append(within, v.Type())...)
 		}
 	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
-		fill(v.Elem(), n)
+		fill(v.Elem(), n, within...)
 	case reflect.Slice:
+		if i := slices.Index(within, v.Type().Elem()); i >= 0 && i < len(within)-1 {
+			return
+		}
 		v.Set(reflect.MakeSlice(v.Type(), 2, 2))
 		for i := range 2 {
-			fill(v.Index(i), n)
+			fill(v.Index(i), n, within...)
 		}
 	case reflect.Map:
 		v.Set(reflect.MakeMap(v.Type()))
@@ -85,6 +90,9 @@ func TestRunRequestRoundTrip(t *testing.T) {
 	}
 	for i := range want.Load.Phases {
 		want.Load.Phases[i].Faults = nil // faults are not sent to the plugin
+		for j := range want.Load.Phases[i].Groups {
+			want.Load.Phases[i].Groups[j].Faults = nil
+		}
 	}
 	if diff := cmp.Diff(want, got, cmp.AllowUnexported(load.Load{})); diff != "" {
 		t.Error(diff)
