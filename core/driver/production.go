@@ -53,7 +53,8 @@ type LeasedCreator interface {
 // MultiWriter is a session that can execute different operations atomically.
 type MultiWriter interface {
 	// Multi executes 1 to 100 steps on distinct keys, all or none. If steps cannot be
-	// executed, it fails with the error of one of them.
+	// executed, it fails with the error of one of them. Guarantees.LargestTransaction may
+	// lower the number of steps.
 	Multi(ctx context.Context, steps []Step) error
 }
 
