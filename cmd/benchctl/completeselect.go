@@ -30,8 +30,8 @@ func (a *app) selectWords(cmd *cobra.Command, args []string, begun string) ([]st
 	return found, keepWord
 }
 
-// known returns the source of the archive's keys and values. It is empty if the archive
-// cannot be opened.
+// known returns a lookup of the selection keys and values that occur in the archive. The
+// lookup is empty if the archive cannot be opened.
 func (a *app) known(ctx context.Context) (known comparison.Known, done func()) {
 	from, err := a.quietly(ctx)
 	if err != nil {

@@ -29,7 +29,8 @@ func (a *app) importCommand() *cobra.Command {
 		Short: "Import results from other tools or from publications",
 		Long: `Import results that benchctl did not measure. They become runs that are marked as
 imported wherever they appear. Anything that the file omits, such as the machine
-or the store's guarantees, is unknown. Comparisons never assume that it matches.
+or the store's guarantees, is unknown. Comparisons never assume that an unknown value
+equals the value in another run.
 
 FILE is either Go benchmark output, preceded by a line that names the store, or
 CSV with some or all of the columns of ` + "`benchctl export --format csv`" + ` (see

@@ -237,7 +237,10 @@ func PrintSelf(w io.Writer, all []comparison.Alarms, c *comparison.Comparison) e
 		return err
 	}
 	fmt.Fprintln(w)
-	Notes(w, "·", slices.Concat([]string{"in blocks: consecutive runs are randomly assigned to the two groups, as within one experiment; apart in time: six runs are compared with the next six, as between two experiments"}, c.Machines))
+	Notes(w, "·", slices.Concat([]string{
+		`"in blocks" imitates a single experiment: consecutive runs are randomly assigned to the two groups`,
+		`"apart in time" imitates two separate experiments: six runs are compared with the next six`,
+	}, c.Machines))
 	Notes(w, "!", slices.Concat(c.Absent, c.RunWarnings))
 	return nil
 }

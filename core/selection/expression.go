@@ -37,7 +37,8 @@ type spanOf struct {
 	span span
 }
 
-// within is the value of a synthetic range key whose condition holds.
+// A range condition is evaluated as a synthetic key. That key has the value [within] if the
+// run is in the range.
 const within = "within"
 
 // Parse reads an expression.
