@@ -8,7 +8,7 @@ homepage: https://github.com/benchctl/benchctl
 license: MIT
 description: |
   benchmark tool for coordination stores
-  benchctl runs the same versioned workload against etcd, ZooKeeper, Consul,
+  benchctl runs the same versioned workload against etcd, ZooKeeper, Consul, kine,
   NATS, Redis and other stores, records every operation in an SQLite file, and
   compares and charts the results.
 depends:

@@ -32,7 +32,7 @@ func TestDocumentedFunctionTable(t *testing.T) {
 		t.Fatalf("plugins.md has no table between %s… and its end", by)
 	}
 	plugins := strings.Fields(command)
-	if want := []string{"etcd", "zookeeper", "raftembed", "nats", "redis", "consul", "memory"}; !slices.Equal(plugins, want) {
+	if want := []string{"etcd", "zookeeper", "raftembed", "nats", "redis", "consul", "kine", "memory"}; !slices.Equal(plugins, want) {
 		t.Errorf("the table is made of %v, want %v", plugins, want)
 	}
 	var rows [][]string

@@ -31,6 +31,8 @@ type execution struct {
 	plugins plugins
 	hosts   host.Pool
 	deploys bool // some plugin starts nodes on this machine
+
+	defaultNodes bool // the user did not choose the cluster sizes
 }
 
 // newExecution prepares to execute a plan. If `locked` is set, it checks all plugins
@@ -152,6 +154,16 @@ func asUsage(err error) error {
 	return err
 }
 
+// nodeLimitError means that the default cluster sizes exceed what a store deploys.
+type nodeLimitError struct {
+	store string
+	most  int
+}
+
+func (e *nodeLimitError) Error() string {
+	return e.store + " runs on at most " + format.Count(e.most, "node")
+}
+
 // checkRuns checks, before any run starts, that the plugins support the runs and that the
 // hosts are reachable.
 func (e *execution) checkRuns(ctx context.Context, runs []experiment.Run, earlier experiment.Earlier) error {
@@ -185,6 +197,9 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 	description, err := plugin.Setups.Describe(ctx)
 	if err != nil {
 		return err
+	}
+	if most := description.MaxNodes; e.defaultNodes && most > 0 && slices.ContainsFunc(runs, func(r experiment.Run) bool { return r.Nodes > most }) {
+		return &nodeLimitError{store, most}
 	}
 	if err := e.plan.ResolveOptions(description); err != nil {
 		return err

@@ -26,6 +26,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
 	"github.com/benchctl/benchctl/plugins/etcd"
+	"github.com/benchctl/benchctl/plugins/kine"
 	"github.com/benchctl/benchctl/plugins/nats"
 	"github.com/benchctl/benchctl/plugins/redis"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
@@ -43,6 +44,7 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-consul":    func() { plugin.Serve(consul.Driver()) },
 		"benchctl-plugin-doozer":    func() { plugin.Serve(doozer.Driver()) },
 		"benchctl-plugin-etcd":      func() { plugin.Serve(noting(onTakenPorts(etcd.Driver()))) },
+		"benchctl-plugin-kine":      func() { plugin.Serve(kine.Driver()) },
 		"benchctl-plugin-nats":      func() { plugin.Serve(nats.Driver()) },
 		"benchctl-plugin-redis":     func() { plugin.Serve(redis.Driver()) },
 		"benchctl-plugin-zookeeper": func() { plugin.Serve(noting(onTakenPorts(zookeeper.Driver()))) },

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"slices"
 	"strconv"
 	"time"
 
@@ -15,10 +16,13 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/report"
 )
 
 // runFlags holds the flags of `run`.
 type runFlags struct {
+	defaultNodes bool // neither a flag nor an experiment file sets the cluster sizes
+
 	stores       []string
 	nodes        []int
 	threads      []int
@@ -208,7 +212,15 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec) error 
 		return err
 	}
 	defer e.leaveHosts()
-	if err := e.checkRuns(ctx, plan.Runs, experiment.Earlier{}); err != nil {
+	e.defaultNodes = f.defaultNodes
+	err = e.checkRuns(ctx, plan.Runs, experiment.Earlier{})
+	if limit, ok := errors.AsType[*nodeLimitError](err); ok {
+		// All stores lose the larger sizes, so that every run has a counterpart.
+		report.Notes(e.console, "!", []string{limit.Error() + ", so larger clusters are omitted"})
+		spec.Setups[0].Nodes = slices.DeleteFunc(slices.Clone(spec.Setups[0].Nodes), func(n int) bool { return n > limit.most })
+		return a.run(ctx, f, spec)
+	}
+	if err != nil {
 		return err
 	}
 	if f.dryRun {

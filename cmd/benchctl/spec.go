@@ -27,6 +27,7 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 	if !fromFile {
 		spec.Stores = f.stores
 		spec.Setups[0].Nodes = f.nodes
+		f.defaultNodes = !given("nodes") && !given("endpoints")
 	}
 	if err := f.applyTerms(&spec, given); err != nil {
 		return spec, err

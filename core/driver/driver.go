@@ -201,6 +201,9 @@ type Info struct {
 	WatchCoalesces bool
 	// MinWarmUp is the minimum warm-up for JIT-compiled servers.
 	MinWarmUp WarmUp
+	// MaxNodes is the most nodes that the driver deploys, or 0 if it does not limit the
+	// default cluster sizes. Guarantees must still reject larger setups.
+	MaxNodes int
 }
 
 // WarmUp is the minimum load that a freshly deployed cluster needs to reach full speed. An

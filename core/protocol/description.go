@@ -33,6 +33,7 @@ type Description struct {
 	// releases omit it.
 	AutoWarmUp bool          `json:"auto_warm_up,omitempty"`
 	MinWarmUp  driver.WarmUp `json:"min_warm_up,omitzero"`
+	MaxNodes   int           `json:"max_nodes,omitempty"`
 	// LoadFeatures lists the parts of the workload language that the plugin's engine
 	// implements. Plugins of earlier releases omit it.
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
@@ -77,6 +78,7 @@ func Describe(d driver.Driver) Description {
 		AutoWarmUp:      true,
 		LoadFeatures:    load.Features,
 		MinWarmUp:       info.MinWarmUp,
+		MaxNodes:        info.MaxNodes,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

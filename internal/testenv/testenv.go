@@ -28,6 +28,8 @@ const (
 	ZooKeeper  Requirement = "zookeeper"
 	Redis      Requirement = "redis"
 	Consul     Requirement = "consul"
+	Kine       Requirement = "kine"
+	PostgreSQL Requirement = "postgresql"
 	Doozer     Requirement = "doozer"
 	Etcd       Requirement = "etcd-server"
 	SSH        Requirement = "ssh"
@@ -52,6 +54,8 @@ var remedies = map[Requirement]string{
 	ZooKeeper:  "apt-get install default-jre-headless zookeeper",
 	Redis:      "apt-get install redis-server",
 	Consul:     "put consul on PATH, from HashiCorp or conda-forge",
+	Kine:       "put kine on PATH; .ci/install-kine builds it",
+	PostgreSQL: "apt-get install postgresql",
 	Doozer:     "put doozerd on PATH; no distribution packages it",
 	Etcd:       "apt-get install etcd-server",
 	SSH:        "apt-get install openssh-server",
@@ -141,7 +145,7 @@ func NeedCluster(t testing.TB) string {
 // false for a store whose plugin bundles the server.
 func Server(store string) (Requirement, bool) {
 	switch r := Requirement(store); r {
-	case ZooKeeper, Redis, Consul, Doozer:
+	case ZooKeeper, Redis, Consul, Kine, Doozer:
 		return r, true
 	default:
 		return "", false

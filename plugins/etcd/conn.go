@@ -10,6 +10,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
+
+	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 )
 
 // connection is a client connection that sessions may share. It stays open while at least
@@ -109,7 +111,7 @@ func (p *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
 		p.sockets = map[string]net.Conn{}
 	}
 	p.sockets[address] = conn
-	return &dialed{Conn: withRawCalls(conn), dialer: p, address: address}, nil
+	return &dialed{Conn: rawsocket.Wrap(conn), dialer: p, address: address}, nil
 }
 
 // dialed is a socket that records its address when the server first answers. A dial alone

@@ -29,11 +29,12 @@ type memory struct{ store *store }
 
 func (memory) Info() driver.Info {
 	return driver.Info{
-		Name:    "memory",
-		Version: version,
-		Summary: "a map in the plugin's process, for measuring harness overhead",
-		Options: []driver.Option{delayOption},
-		Session: (*session)(nil),
+		Name:     "memory",
+		Version:  version,
+		Summary:  "a map in the plugin's process, for measuring harness overhead",
+		Options:  []driver.Option{delayOption},
+		Session:  (*session)(nil),
+		MaxNodes: 1,
 	}
 }
 

@@ -1,4 +1,4 @@
-package etcd
+package rawsocket
 
 import (
 	"io"
@@ -17,8 +17,8 @@ type rawSocket struct {
 	raw syscall.RawConn
 }
 
-// withRawCalls returns conn as a rawSocket, or unchanged if it has no file descriptor.
-func withRawCalls(conn net.Conn) net.Conn {
+// Wrap returns conn as a rawSocket, or unchanged if it has no file descriptor.
+func Wrap(conn net.Conn) net.Conn {
 	if c, ok := conn.(syscall.Conn); ok {
 		if raw, err := c.SyscallConn(); err == nil {
 			return &rawSocket{conn, raw}

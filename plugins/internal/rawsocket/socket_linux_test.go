@@ -1,4 +1,4 @@
-package etcd
+package rawsocket
 
 import (
 	"bytes"
@@ -20,7 +20,7 @@ func dialRaw(t *testing.T, serve func(net.Conn)) net.Conn {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { conn.Close() })
-	return withRawCalls(conn)
+	return Wrap(conn)
 }
 
 func TestRawSocketTransfersMoreThanTheKernelBuffers(t *testing.T) {

@@ -1,0 +1,2 @@
+// Package rawsocket makes the system calls of a client connection cheaper.
+package rawsocket

@@ -1,0 +1,185 @@
+package kine
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"math"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
+	"google.golang.org/grpc/status"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
+)
+
+// store holds the client settings for the kine servers of one database.
+type store struct {
+	driver.Incidents
+	setup     driver.Setup
+	endpoints []string // URLs including the scheme
+	tls       *tls.Config
+	leases    kubeshape.Leases
+}
+
+// Open returns once a server can read from its database.
+func (kine) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	config, err := setup.TLS()
+	if err != nil {
+		return nil, err
+	}
+	s := &store{setup: setup, tls: config}
+	for _, endpoint := range setup.Endpoints {
+		switch {
+		case strings.Contains(endpoint, "://"):
+		case config != nil:
+			endpoint = "https://" + endpoint
+		default:
+			endpoint = "http://" + endpoint
+		}
+		s.endpoints = append(s.endpoints, endpoint)
+	}
+	if err := setup.Await(ctx, name, "kine server", s.checkReady); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func (s *store) checkReady(ctx context.Context) error {
+	client, err := s.dial(ctx, 0)
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	if _, err = pb.NewKVClient(client.ActiveConnection()).Range(ctx, s.probe()); err == nil {
+		return nil
+	}
+	text := status.Convert(err).Message()
+	if strings.Contains(text, "x509:") || strings.Contains(text, "tls: ") {
+		return driver.Refused(fmt.Errorf("%s: see the options kine.tls-ca, kine.tls-cert and kine.tls-key", text))
+	}
+	return errors.New(text)
+}
+
+// probe returns a read of a key that is never written. The response has the current
+// revision.
+func (s *store) probe() *pb.RangeRequest {
+	return &pb.RangeRequest{Key: []byte(s.setup.Root() + "/open")}
+}
+
+// window is the HTTP/2 flow-control window.
+const window = 1 << 20
+
+// dial connects to the first available endpoint, starting at index. The transport settings
+// are those of the etcd driver, so that they do not bias a comparison.
+func (s *store) dial(ctx context.Context, index int) (*clientv3.Client, error) {
+	first := index % len(s.endpoints)
+	return clientv3.New(clientv3.Config{
+		Endpoints: slices.Concat(s.endpoints[first:], s.endpoints[:first]),
+		TLS:       s.tls,
+		Logger:    zap.NewNop(),
+		Context:   context.WithoutCancel(ctx), // the client outlives the call that opens it
+		DialOptions: []grpc.DialOption{
+			grpc.WithConnectParams(grpc.ConnectParams{
+				Backoff:           backoff.Config{BaseDelay: driver.ReconnectPause, Multiplier: 1, MaxDelay: driver.ReconnectPause},
+				MinConnectTimeout: 2 * time.Second,
+			}),
+			grpc.WithNoProxy(), grpc.WithContextDialer(dialSocket),
+			grpc.WithDisableServiceConfig(), grpc.WithDefaultServiceConfig(`{"loadBalancingPolicy": "pick_first"}`),
+			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
+			grpc.WithInitialWindowSize(window), grpc.WithInitialConnWindowSize(window),
+		},
+	})
+}
+
+func dialSocket(ctx context.Context, address string) (net.Conn, error) {
+	network := "tcp"
+	if socket, ok := strings.CutPrefix(address, "unix:"); ok {
+		network, address = "unix", strings.TrimPrefix(socket, "//")
+	}
+	conn, err := new(net.Dialer).DialContext(ctx, network, address)
+	if err != nil {
+		return nil, err
+	}
+	return rawsocket.Wrap(conn), nil
+}
+
+// Session opens a session with its own connection.
+func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
+	opened, err := s.open(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	return opened, nil
+}
+
+// Version returns the version and backend of a deployed server. An existing server reports
+// only the etcd version that it emulates.
+func (s *store) Version(ctx context.Context) (string, error) {
+	if !s.setup.External {
+		binary, err := server(s.setup)
+		if err != nil {
+			return "", err
+		}
+		version, err := versionOf(ctx, binary)
+		if s.setup.Option(optionBackend) == backendPostgres {
+			return "kine " + version + " on PostgreSQL", err
+		}
+		return "kine " + version + " on SQLite", err
+	}
+	client, err := s.dial(ctx, 0)
+	if err != nil {
+		return "", err
+	}
+	defer client.Close()
+	resp, err := pb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
+	if err != nil {
+		return "", classify(err)
+	}
+	return "kine, emulating etcd " + resp.Version, nil
+}
+
+// cleanBatchSize limits the keys that Clean lists per request.
+const cleanBatchSize = 1000
+
+// Clean deletes the keys below prefix and their compaction key. kine cannot delete a range.
+func (s *store) Clean(ctx context.Context, prefix []byte) error {
+	cleaner, err := s.open(ctx, 0)
+	if err != nil {
+		return err
+	}
+	defer cleaner.Close()
+	for {
+		found, err := cleaner.keys(ctx, prefix, cleanBatchSize)
+		if err != nil {
+			return err
+		}
+		if len(found) == 0 {
+			break
+		}
+		for _, kv := range found {
+			// The next list returns a key that has changed meanwhile.
+			_, err := cleaner.DeleteVersion(ctx, kv.Key, kv.ModRevision)
+			if err != nil && !errors.Is(err, driver.ErrNotFound) && !errors.Is(err, driver.ErrConflict) {
+				return err
+			}
+		}
+	}
+	if err := cleaner.Delete(ctx, s.compactKey(prefix)); !errors.Is(err, driver.ErrNotFound) {
+		return err
+	}
+	return nil
+}
+
+// Close does nothing, because sessions close their own connections.
+func (*store) Close() error { return nil }
