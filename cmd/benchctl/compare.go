@@ -48,8 +48,9 @@ func (a *app) compareCommand() *cobra.Command {
 A and B are selections, as in ` + "`benchctl runs`" + `. Each is one argument, so quote a
 selection that contains spaces.
 
-Each metric gets a table with the median of each group, its difference from the
-baseline (the first group) with a confidence interval, the p-value and a verdict:
+After the conclusion, each metric gets a table with the median of each group,
+its difference from the baseline (the first group) with a confidence interval,
+the p-value and a verdict:
 
   better, worse  the interval excludes zero
   equivalent     the interval lies within --margin
@@ -121,6 +122,9 @@ baseline that could not be judged.
 			a.warnOf(cmd.Context(), from, c.Missing)
 			a.warnOfAbsentMetrics(all, criteria.Metrics)
 			criteria.Judge(all)
+			if err := summarize(cmd.Context(), from, c, all); err != nil {
+				return err
+			}
 			checked, unjudged := comparison.Check(all, criteria.Thresholds)
 			if err := a.printDifferences(all, c, checked, layout, asJSON); err != nil {
 				return err
@@ -139,6 +143,7 @@ baseline that could not be judged.
 	cmd.Flags().StringVar(&layout, "format", "", "output `FORMAT`: text or markdown")
 	marginFlag(cmd, &margin)
 	metricFlag(cmd, &metrics, "also compare")
+	a.notesFlag(cmd)
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
@@ -240,7 +245,7 @@ func (a *app) printDifferences(all []*comparison.Differences, c *comparison.Comp
 		}
 		return report.MarkdownDifferences(a.stdout, all, c)
 	}
-	return report.PrintDifferences(a.stdout, all, c)
+	return a.terminal().PrintDifferences(a.stdout, all, c)
 }
 
 // sayThresholds warns about thresholds with an inconclusive result, and returns an error

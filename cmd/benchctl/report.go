@@ -24,9 +24,9 @@ func (a *app) reportCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
 		Short: "Print a comparison of runs, or write a report for a design review",
-		Long: `Print one table per workload that compares throughput per thread by store and
-setup, with confidence intervals and measurement warnings. With -o, write the
-comparison to a directory as a single HTML file and as Markdown, with its charts.
+		Long: `Print a conclusion and a table for each workload, followed by the most severe
+warnings. With -o, write a report with rankings and charts to a directory, as a
+single HTML file and as Markdown.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
 		Example: `  benchctl report
@@ -76,22 +76,26 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			if len(c.Workloads) == 0 {
 				return fmt.Errorf("there is nothing to report: %s", c.Nothing())
 			}
+			if output != "" {
+				return a.writeReport(cmd.Context(), from, output, title, versus, margin, needs.Metrics, c)
+			}
+			if err := summarize(cmd.Context(), from, c, nil); err != nil {
+				return err
+			}
 			if asJSON {
 				return report.WriteJSON(a.json, c)
 			}
-			if output == "" {
-				return report.Print(a.stdout, c)
-			}
-			return a.writeReport(cmd.Context(), from, output, title, versus, margin, needs.Metrics, c)
+			return a.terminal().Print(a.stdout, c)
 		},
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
 	}
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write the report and its charts to `DIR`")
 	cmd.Flags().StringVar(&title, "title", "", "replace the report's `TITLE`")
-	cmd.Flags().StringVar(&versus, "vs", "", "use `VALUE`, such as a store, as the baseline of the report (default: the first in order)")
+	cmd.Flags().StringVar(&versus, "vs", "", "use `VALUE`, such as a store, as the baseline of the report (default: the leading store, or the first value)")
 	marginFlag(cmd, &margin)
 	metricFlag(cmd, &metrics, "also compare")
+	a.notesFlag(cmd)
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

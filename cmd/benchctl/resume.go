@@ -19,7 +19,7 @@ import (
 )
 
 // resumeFlags lists the flags allowed with --resume. None of them changes the plan.
-var resumeFlags = []string{"resume", "allow-changed-plugin", "trust-plan", "locked", "dry-run", "json", "plot", "preset", "serve", "archive", "verbose",
+var resumeFlags = []string{"resume", "allow-changed-plugin", "trust-plan", "locked", "dry-run", "json", "notes", "plot", "preset", "serve", "archive", "verbose",
 	"kube-context", "kube-namespace", "kube-image", "kube-patch", "kube-patience"}
 
 func checkResumeFlags(flags *pflag.FlagSet, args []string) error {

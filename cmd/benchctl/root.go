@@ -22,6 +22,7 @@ type app struct {
 	json, data     *output // machine-readable standard output
 	archivePath    string
 	verbose        bool
+	allNotes       bool
 	kube           kube.Options // for Kubernetes hosts
 }
 

@@ -125,6 +125,7 @@ to --resume. Only the missing runs are executed.`,
 	}
 	f.register(cmd)
 	a.registerKube(cmd.Flags())
+	a.notesFlag(cmd)
 	return cmd
 }
 

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/spf13/cobra"
+
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
@@ -19,31 +21,51 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *
 	if err != nil {
 		return err
 	}
-	if asJSON {
-		return a.writeExperiment(ctx, from, id, decisions)
-	}
 	c, err := comparison.Experiment(ctx, from, id, comparison.Needs{Lost: true})
 	var none *comparison.NoRuns
 	if errors.As(err, &none) {
 		return nil // the experiment ended before its first run
 	}
+	if err == nil && decisions == nil {
+		err = summarize(ctx, from, c, nil)
+	}
+	switch {
+	case err != nil:
+		return err
+	case asJSON:
+		return a.writeExperiment(ctx, from, id, c, decisions)
+	case decisions != nil:
+		return a.terminal().PrintDecided(a.stdout, c, decisions)
+	}
+	return a.terminal().Print(a.stdout, c)
+}
+
+// summarize sets the summaries of a comparison, with the commands that would settle its
+// inconclusive results.
+func summarize(ctx context.Context, from *archive.Archive, c *comparison.Comparison, judged []*comparison.Differences) error {
+	experiments, err := from.Experiments(ctx, c.Experiments()...)
 	if err != nil {
 		return err
 	}
-	if err := report.Print(a.stdout, c); err != nil {
-		return err
+	c.Summarize(judged, experiments)
+	return nil
+}
+
+// notesFlag adds the --notes flag.
+func (a *app) notesFlag(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&a.allNotes, "notes", false, "print all warnings, guarantees and other notes in full, instead of the most severe ones")
+}
+
+// terminal returns the printer that --notes selects.
+func (a *app) terminal() report.Terminal {
+	if a.allNotes {
+		return report.Terminal{}
 	}
-	if decisions == nil {
-		return report.PrintVerdicts(a.stdout, c.BetweenSetups(), c)
-	}
-	if err := decisions.Print(a.stdout); err != nil {
-		return err
-	}
-	return decisions.PrintVerdicts(a.stdout)
+	return report.Terminal{More: "--notes"}
 }
 
 // writeExperiment prints all runs of an experiment as JSON.
-func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int64, decisions *report.Decisions) error {
+func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int64, c *comparison.Comparison, decisions *report.Decisions) error {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil || len(runs) == 0 {
 		return err
@@ -56,9 +78,13 @@ func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int
 	if err != nil {
 		return err
 	}
-	return report.WriteJSON(a.json, report.Document{
-		Version: report.DocumentVersion, Experiment: id, Archive: a.archivePath, Decisions: decisions, Runs: accounts,
-	})
+	document := report.Document{Version: report.DocumentVersion, Experiment: id, Archive: a.archivePath, Decisions: decisions, Runs: accounts}
+	for _, l := range c.Workloads {
+		if l.Summary != nil {
+			document.Summary = append(document.Summary, l.Summary)
+		}
+	}
+	return report.WriteJSON(a.json, document)
 }
 
 // plotExperiment draws an experiment's results, choosing the kind of chart by which

@@ -57,6 +57,8 @@ func (l *Workload) varying() (of [byThreads + 1][]string) {
 // BetweenSetups compares the stores of each workload and judges the differences. If a
 // workload ran on only one store, it compares that store's setups. Nodes, threads and
 // parameters become rows, never sides. Runs that lost a node get no verdict.
+//
+// Deprecated: Use [Comparison.Summarize] or [Comparison.Contrasts].
 func (c *Comparison) BetweenSetups() []*Differences {
 	var all []*Differences
 	for _, l := range c.Workloads {

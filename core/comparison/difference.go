@@ -70,8 +70,24 @@ type Cells struct {
 // sampled holds what is needed to compare one side of a row with any other.
 type sampled struct {
 	values []stats.Value
+	rows   []*Row
 	under  conditions
 	fixed  bool // the workload's request rate determines the values
+}
+
+// SeriesOf returns the names of the series that have runs in one cell of a row.
+func (d *Differences) SeriesOf(row *Cells, side int) []string {
+	if side >= len(row.samples) { // the caller built the row
+		return nil
+	}
+	var names []string
+	seen := map[int]bool{}
+	for _, r := range row.samples[side].rows {
+		if !seen[r.group] {
+			seen[r.group], names = true, append(names, d.Workload.Series[r.group].Name)
+		}
+	}
+	return names
 }
 
 // Cell is one side's result in a row, with its difference from the baseline.
@@ -310,7 +326,7 @@ func (c *Cells) fill(m Metric, rows []sided, sides int, blocks map[*Run]int) boo
 	measured := false
 	for side := range sides {
 		values, some := m.repeats(of[side], func(r *Run) int { return blocks[r] })
-		c.samples[side].values = values
+		c.samples[side].values, c.samples[side].rows = values, of[side]
 		c.samples[side].fixed = m.Name == string(workload.FigureThroughput) && len(values) > 0 && keptUp(of[side])
 		measured, c.partly = measured || some, c.partly || some && values == nil
 		cell := Cell{Estimate: stats.Summarize(numbers(values)), ran: len(of[side]) > 0, some: some}

@@ -176,7 +176,7 @@ func (w writer) guarantees() string {
 		reason = "a store that is called in-process saves a network round trip"
 	case len(all.promises) > 1:
 		return "In each case the guarantees are the same."
-	case len(under) == 2:
+	case len(w.Differences.Sides) == 2:
 		return "Both have the same guarantees: " + all.promises[0] + "."
 	default:
 		return "All have the same guarantees: " + all.promises[0] + "."

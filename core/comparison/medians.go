@@ -19,25 +19,11 @@ type result struct {
 	stats.Estimate
 }
 
-// results returns the medians of a metric. They come from the table of differences if the
-// sides are ranked, and otherwise from the series.
+// results returns the medians of a metric as the workload's result tables show them. If
+// the sides cut across series, for example by experiment, it returns those of the sides.
 func (s *Summary) results(l *Workload, f workload.Figure) []result {
-	var all []result
-	if len(s.Ranking) > 0 {
-		t := s.Differences.table(string(f))
-		if t == nil {
-			return nil
-		}
-		rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *Cells) bool { return !t.fault && !row.Cells[1].Primary })
-		for _, row := range rows {
-			for side, cell := range row.Cells {
-				if cell.ran {
-					all = append(all, result{joinNames(s.Differences.Label(side), selection.Name(s.Keys, row.Values),
-						nameIf(row.Name != rows[0].Name || row.Name != rows[len(rows)-1].Name, row.Name)), cell.Estimate})
-				}
-			}
-		}
-		return all
+	if len(s.Ranking) > 0 && s.splitsSeries() {
+		return s.resultsOfSides(f)
 	}
 	parts := l.AnsweringOf(f)
 	if f.OfPhase() {
@@ -46,11 +32,51 @@ func (s *Summary) results(l *Workload, f workload.Figure) []result {
 			parts[i].Name = parts[i].Phase
 		}
 	}
+	varies := make([]bool, len(l.Keys))
+	for i := range l.Keys {
+		varies[i] = slices.ContainsFunc(l.Series, func(s *Series) bool { return s.Values[i] != l.Series[0].Values[i] })
+	}
+	var all []result
 	for _, series := range l.Series {
+		values := make([]string, len(l.Keys))
+		for i, value := range series.Values {
+			values[i] = nameIf(varies[i], value)
+		}
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
-				name := joinNames(nameIf(len(l.Series) > 1, series.Name), nameIf(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name))
-				all = append(all, result{name, e})
+				all = append(all, result{joinNames(selection.Name(l.Keys, values), nameIf(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)), e})
+			}
+		}
+	}
+	return all
+}
+
+// splitsSeries reports whether some series has runs on several sides.
+func (s *Summary) splitsSeries() bool {
+	sideOf := map[int]*Side{}
+	for _, side := range s.Differences.Sides {
+		for _, r := range side.runs {
+			if other := sideOf[r.group]; other != nil && other != side {
+				return true
+			}
+			sideOf[r.group] = side
+		}
+	}
+	return false
+}
+
+func (s *Summary) resultsOfSides(f workload.Figure) []result {
+	t := s.Differences.table(string(f))
+	if t == nil {
+		return nil
+	}
+	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *Cells) bool { return !t.fault && !row.Cells[1].Primary })
+	several := slices.ContainsFunc(rows, func(row *Cells) bool { return row.Name != rows[0].Name })
+	var all []result
+	for _, row := range rows {
+		for side, cell := range row.Cells {
+			if cell.ran {
+				all = append(all, result{joinNames(s.Differences.Label(side), selection.Name(s.Keys, row.Values), nameIf(several, row.Name)), cell.Estimate})
 			}
 		}
 	}
@@ -82,14 +108,18 @@ func quote(results []result, f workload.Figure) string {
 	}
 	measured := slices.DeleteFunc(slices.Clone(results), func(r result) bool { return r.N == 0 })
 	slices.SortStableFunc(measured, func(a, b result) int { return metricOf(f).order(a.Value, b.Value) })
+	missing := "unknown"
+	if f == workload.FigureOutage {
+		missing = "not over by the end of the phase"
+	}
 	if len(measured) == 0 {
-		return "unknown"
+		return missing
 	}
 	if len(results) > mostNamed || len(results) > 1 && strings.Contains(results[0].name, ",") {
 		best, worst := measured[0], measured[len(measured)-1]
 		text := fmt.Sprintf("between %s (%s) and %s (%s)", write(best.Value), best.name, write(worst.Value), worst.name)
 		if n := len(results) - len(measured); n > 0 {
-			text += ", and unknown in " + format.Count(n, "case")
+			text += ", and " + missing + " in " + format.Count(n, "case")
 		}
 		return text
 	}
@@ -99,7 +129,7 @@ func quote(results []result, f workload.Figure) string {
 	}
 	for _, r := range results {
 		if r.N == 0 {
-			texts = append(texts, "unknown for "+r.name)
+			texts = append(texts, missing+" for "+r.name)
 		}
 	}
 	return list(texts)
@@ -130,13 +160,13 @@ func recoveryRange(results []result) string {
 		}
 	}
 	if len(times) == 0 {
-		return "throughput did not always recover"
+		return "throughput was not seen to recover"
 	}
 	text := "throughput recovers in " + metric.Nanoseconds.Format(slices.Min(times))
 	if slices.Max(times) > slices.Min(times) {
 		text += " to " + metric.Nanoseconds.Format(slices.Max(times))
 	}
-	return text + nameIf(len(times) < len(results), ", but not always")
+	return text + nameIf(len(times) < len(results), " where it does")
 }
 
 // describe writes the sentences of a summary that ranks nothing.

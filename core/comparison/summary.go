@@ -15,6 +15,7 @@ import (
 // Summary is the conclusion about one workload. The terminal, reports, charts and the web
 // UI all show it, and it is computed from the same cells as the tables of differences.
 type Summary struct {
+	Workload   string   `json:"workload"`   // name@version
 	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
 	Sentences  []string `json:"sentences"`  // the conclusion, in one or two sentences
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
@@ -37,6 +38,12 @@ type Summary struct {
 // Text returns the conclusion and the guarantees as one paragraph.
 func (s *Summary) Text() string {
 	return strings.TrimSpace(strings.Join(s.Sentences, " ") + " " + s.Guarantees)
+}
+
+// LikeForLike reports whether the sides of every ranking have the same guarantees and transport.
+func (s *Summary) LikeForLike() bool {
+	apart := func(e Entry) bool { return e.Group > 0 && e.Ratio != nil }
+	return !slices.ContainsFunc(s.Ranking, func(r Ranking) bool { return slices.ContainsFunc(r.Entries, apart) })
 }
 
 // Advice returns a sentence on how to settle an inconclusive result, or "". If there is a
@@ -139,7 +146,7 @@ func (d *Differences) table(metric string) *Table {
 
 // summary summarizes judged differences, or the workload's series if d is nil.
 func (l *Workload) summary(d *Differences) *Summary {
-	s := &Summary{Metric: l.Primary(), Differences: d}
+	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d}
 	caveats := l.Caveats
 	lost := slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 })
 	if d != nil {
@@ -157,41 +164,45 @@ func (l *Workload) summary(d *Differences) *Summary {
 	return s
 }
 
-// pickCaveats finds the warnings that bear on the primary metric. It skips those that the
-// sentences already state.
+// pickCaveats finds the warnings that bear on the primary metric. The main caveat is the
+// caution that affects the most results, apart from those that the sentences already state.
 func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 	parts := l.AnsweringOf(l.primaryFigure())
 	if !s.Metric.fault {
 		parts = append(parts, l.Suffered()...) // the sentences also give the outage
 	}
+	widest := 0
 	for _, c := range caveats {
 		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code ||
-			c.Code == warning.FewRepeats.Code && s.RepeatsNeeded > 0
-		switch severity := c.severityIn(l, parts); {
-		case severity == record.SeverityInvalid:
+			c.Code == warning.FewRepeats.Code && len(s.Ranking) > 0 // ratios have their own intervals
+		switch {
+		case c.Severity == record.SeverityInvalid && c.reach(l, parts, record.SeverityInvalid) > 0:
 			s.Invalid = append(s.Invalid, c)
-		case severity == record.SeverityCaution && !stated && s.Caveat == nil:
-			s.Caveat = &c
+		case !stated && warning.Weight(c.Severity) >= warning.Weight(record.SeverityCaution):
+			if n := c.reach(l, parts, record.SeverityCaution); n > widest {
+				s.Caveat, widest = &c, n
+			}
 		}
 	}
 }
 
-// severityIn returns the caveat's highest severity for some parts of a workload, in any series.
-func (c Caveat) severityIn(l *Workload, parts []Part) record.Severity {
+// reach counts the parts of a workload that a caveat affects with a severity, in any
+// series. A caveat about no particular result counts once.
+func (c Caveat) reach(l *Workload, parts []Part, severity record.Severity) (n int) {
+	const enough = 16 // imported results can have thousands of parts
 	if len(c.Affects) == 0 {
-		return c.Severity
+		return 1
 	}
-	var worst record.Severity
+	ref := l.Ref()
 	for _, part := range parts {
 		if part.Op == AnyFault {
 			part.Op = ""
 		}
-		if severity := c.SeverityFor(l.Ref(), "", part); warning.Weight(severity) > warning.Weight(worst) {
-			worst = severity
-		}
-		if worst == c.Severity {
-			break
+		if c.SeverityFor(ref, "", part) == severity {
+			if n++; n == enough {
+				break
+			}
 		}
 	}
-	return worst
+	return n
 }

@@ -5,7 +5,6 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"strconv"
@@ -18,23 +17,22 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // figured describes one result table of a workload.
 type figured struct {
 	title, lead string // the section title, and a description of the metrics
-	table       func(*comparison.Workload) Table
+	table       func(*comparison.Workload, *footnotes) Table
 }
 
 // tablesOf returns a workload's result tables, starting with its primary metric.
 func tablesOf(l *comparison.Workload) []figured {
 	var all []figured
 	if slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() }) {
-		all = append(all, figured{titled(l), lead(l), Answers})
+		all = append(all, figured{titled(l), lead(l), answersTable})
 	}
 	if len(l.Faults) > 0 {
-		all = append(all, figured{"Faults", ofFaults, Faults})
+		all = append(all, figured{"Faults", ofFaults, faultsTable})
 	}
 	if l.Answers.Figures[0].OfFaults() {
 		slices.Reverse(all)
@@ -44,16 +42,18 @@ func tablesOf(l *comparison.Workload) []figured {
 
 // Answers returns the table of a workload's primary metrics by store and setup, as medians with
 // confidence intervals. Fault impact has its own table: see Faults.
-func Answers(l *comparison.Workload) Table {
+func Answers(l *comparison.Workload) Table { return answersTable(l, nil) }
+
+func answersTable(l *comparison.Workload, notes *footnotes) Table {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
-		return perThread(l)
+		return perThread(l, notes)
 	}
-	return byOperation(l)
+	return byOperation(l, notes)
 }
 
 // perThread returns the table of throughput per thread. It has a column for each operation and,
 // for a mixed phase, one for the total.
-func perThread(l *comparison.Workload) Table {
+func perThread(l *comparison.Workload, notes *footnotes) Table {
 	t := keyed(l)
 	var parts []comparison.Part
 	for _, part := range l.Executed() {
@@ -70,10 +70,10 @@ func perThread(l *comparison.Workload) Table {
 	for _, s := range l.Series {
 		row := slices.Clone(s.Values)
 		for _, part := range parts {
-			row = append(row, written(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part))...)
+			row = append(row, notes.marked(written(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part)), l, part, s.Name)...)
 		}
 		if all {
-			row = append(row, written(workload.FigurePerThread, s.All.PerThread)...)
+			row = append(row, notes.marked(written(workload.FigurePerThread, s.All.PerThread), l, comparison.Part{Phase: l.Phases[0]}, s.Name)...)
 		}
 		t.Rows = append(t.Rows, append(row, format.Integer(s.Runs)))
 	}
@@ -83,7 +83,7 @@ func perThread(l *comparison.Workload) Table {
 // byOperation returns a table with a row for each combination of a series and an operation
 // that the primary metrics cover. A value that applies to a whole phase or series appears
 // only in the first row of that phase or series.
-func byOperation(l *comparison.Workload) Table {
+func byOperation(l *comparison.Workload, notes *footnotes) Table {
 	t := keyed(l)
 	parts := l.Answering()
 	ofPhase := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfPhase() })
@@ -115,6 +115,8 @@ func byOperation(l *comparison.Workload) Table {
 				cells := written(f, s.Answer(f, part))
 				if part.Phase == phase {
 					cells = make([]string, len(cells))
+				} else if f != workload.FigureOffered {
+					cells = notes.marked(cells, l, comparison.Part{Phase: part.Phase}, s.Name)
 				}
 				row = append(row, cells...)
 			}
@@ -123,7 +125,7 @@ func byOperation(l *comparison.Workload) Table {
 				row = append(row, part.Name)
 			}
 			for _, f := range ofPart {
-				row = append(row, written(f, s.Answer(f, part))...)
+				row = append(row, notes.marked(written(f, s.Answer(f, part)), l, part, s.Name)...)
 			}
 			t.Rows = append(t.Rows, append(row, runs))
 			if !several {
@@ -219,53 +221,4 @@ func isNumber(value string) bool {
 	_, notNumber := strconv.ParseFloat(value, 64)
 	_, notDuration := time.ParseDuration(value)
 	return notNumber == nil || notDuration == nil
-}
-
-// Print prints each workload's tables and caveats, followed by the guarantees, the machines and
-// the runs' warnings.
-func Print(w io.Writer, c *comparison.Comparison) error {
-	if len(c.Workloads) == 0 {
-		if c.LeftOut != "" {
-			for _, caveat := range c.Caveats {
-				if caveat.Code == warning.RunsLostNodes.Code {
-					Notes(w, "!", []string{caveat.String()})
-				}
-			}
-			Notes(w, "!", c.RunWarnings)
-		}
-		return nil
-	}
-	common := tablesOf(c.Workloads[0])[0].lead // the description shared by all workloads, or empty
-	for _, load := range c.Workloads {
-		if tablesOf(load)[0].lead != common {
-			common = ""
-		}
-	}
-	if common != "" {
-		fmt.Fprintf(w, "%s, median of the runs with its %s\n\n", common, c.Interval)
-	}
-	warnings := slices.Concat(c.Absent, c.RunWarnings)
-	for _, load := range c.Workloads {
-		if len(c.Workloads) > 1 {
-			fmt.Fprintf(w, "%s\n\n", load.Ref())
-		}
-		for i, t := range tablesOf(load) {
-			if i > 0 || common == "" {
-				fmt.Fprintf(w, "%s, median of the runs with its %s\n\n", t.lead, load.Interval)
-			}
-			if err := t.table(load).Write(w); err != nil {
-				return err
-			}
-			fmt.Fprintln(w)
-		}
-		if len(c.Workloads) > 1 {
-			Notes(w, "!", load.Warnings)
-			fmt.Fprintln(w)
-		} else {
-			warnings = slices.Concat(load.Warnings, warnings)
-		}
-	}
-	Notes(w, "·", slices.Concat(c.Guarantees, c.Verified, c.Machines))
-	Notes(w, "!", warnings)
-	return nil
 }

@@ -76,10 +76,28 @@ func (d *Decisions) Print(w io.Writer) error {
 	}
 	fmt.Fprint(w, "\n\n")
 	t := Table{Columns: []Column{{"pair", false}, {"", false}, {"metric", false}, {"difference", true}, {"", false}, {"blocks", true}, {"", false}}}
-	decided, undecided := 0, 0
 	for i, pair := range d.Pairs {
 		if len(pair.Parts) == 0 {
 			t.Rows = append(t.Rows, []string{names[i], "", "", "–", "", "0", string(comparison.Undecided)})
+		}
+		for _, look := range pair.Parts {
+			t.Rows = append(t.Rows, append([]string{names[i], look.Name, look.Metric}, d.decision(look)...))
+		}
+	}
+	if err := t.Write(w); err != nil {
+		return err
+	}
+	fmt.Fprintln(w)
+	Notes(w, "·", d.notes())
+	Notes(w, "!", d.caveats(names))
+	return nil
+}
+
+// notes describes the interim analyses, and what would decide the undecided results.
+func (d *Decisions) notes() []string {
+	decided, undecided := 0, 0
+	for _, pair := range d.Pairs {
+		if len(pair.Parts) == 0 {
 			undecided++
 		}
 		for _, look := range pair.Parts {
@@ -88,13 +106,8 @@ func (d *Decisions) Print(w io.Writer) error {
 			} else {
 				decided++
 			}
-			t.Rows = append(t.Rows, append([]string{names[i], look.Name, look.Metric}, d.decision(look)...))
 		}
 	}
-	if err := t.Write(w); err != nil {
-		return err
-	}
-	fmt.Fprintln(w)
 	notes := []string{"interim analyses after " + blocks(d.Looks)}
 	if decided > 0 {
 		notes[0] += "; allowing for repeated testing, each decision is wrong in less than 5 % of experiments"
@@ -102,9 +115,7 @@ func (d *Decisions) Print(w io.Writer) error {
 	if undecided > 0 {
 		notes = append(notes, fmt.Sprintf("%s undecided: %s", format.Integer(undecided), d.wouldDecide()))
 	}
-	Notes(w, "·", notes)
-	Notes(w, "!", d.caveats(names))
-	return nil
+	return notes
 }
 
 // caveats lists the pairs that are not comparable, and the parts that have no data.

@@ -19,6 +19,17 @@ import (
 // from the baseline. If there are two sides, they share a row. If there are more, each
 // side gets its own row, to limit the table's width.
 func Difference(d *comparison.Differences, t comparison.Table) Table {
+	return differenceTable(d, t, nil)
+}
+
+func differenceTable(d *comparison.Differences, t comparison.Table, notes *footnotes) Table {
+	result := func(row *comparison.Cells, side int) []string {
+		cells := figure(t.Unit, row.Cells[side].Estimate)
+		if notes == nil {
+			return cells
+		}
+		return notes.marked(cells, d.Workload, comparison.Part{Phase: row.Phase, Op: row.Op}, d.SeriesOf(row, side)...)
+	}
 	var table Table
 	for i, key := range d.Keys {
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
@@ -29,8 +40,7 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 		table.Columns = append(table.Columns, Column{d.Sides[0].Name, true}, Column{"", false}, Column{d.Sides[1].Name, true}, Column{"", false})
 		table.Columns = append(table.Columns, difference...)
 		for _, row := range t.Rows {
-			first, second := row.Cells[0], row.Cells[1]
-			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, figure(t.Unit, first.Estimate), figure(t.Unit, second.Estimate), differing(second, 1, d.Margin)))
+			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, result(row, 0), result(row, 1), differing(row.Cells[1], 1, d.Margin)))
 		}
 		return table
 	}
@@ -42,7 +52,7 @@ func Difference(d *comparison.Differences, t comparison.Table) Table {
 			if i > 0 {
 				named = make([]string, len(named)) // do not repeat the row's name
 			}
-			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, figure(t.Unit, cell.Estimate), differing(cell, i, d.Margin)))
+			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, result(row, i), differing(cell, i, d.Margin)))
 		}
 	}
 	return table
@@ -125,11 +135,6 @@ func said(c comparison.Cell, margin float64) string {
 	return string(c.Verdict)
 }
 
-// PrintDifferences prints the comparison tables with their notes and warnings.
-func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return differences(w, all, c, Table.Write, func(title string) string { return title }, "%s: %s\n\n", func(sign string, notes []string) { Notes(w, sign, notes) })
-}
-
 // MarkdownThresholds prints the results of threshold checks, if any, as Markdown.
 func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 	if len(checked) == 0 {
@@ -163,54 +168,74 @@ func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 // MarkdownDifferences is like PrintDifferences but prints Markdown, for example for a pull
 // request.
 func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return differences(w, all, c, Table.WriteMarkdown, markdownHeading, "**%s**: %s\n\n", func(_ string, notes []string) {
-		for _, note := range notes {
-			fmt.Fprintf(w, "- %s\n", escape.MarkdownProse(note))
-		}
-	})
-}
-
-func markdownHeading(title string) string { return "## " + escape.MarkdownBlock(title) }
-
-// mostSentences is the number of verdicts above which the table is easier to read than sentences.
-const mostSentences = 12
-
-// differences implements PrintDifferences and MarkdownDifferences.
-func differences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison, write func(Table, io.Writer) error, heading func(string) string, caption string, notes func(sign string, notes []string)) error {
-	var warnings, detection []string
-	seen := map[string]bool{}
 	for _, d := range all {
-		for _, note := range d.Workload.FailureDetection() {
-			if !slices.Contains(detection, note) {
-				detection = append(detection, note)
-			}
-		}
-		var others []string
-		for _, s := range d.Sides[1:] {
-			others = append(others, s.Name)
-		}
-		fmt.Fprintf(w, "%s\n\n", heading(fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), d.Sides[0].Name)))
-		if sentences := Verdicts(d); len(sentences) > 0 && len(sentences) <= mostSentences {
-			notes("·", sentences)
-			fmt.Fprintln(w)
-		}
+		fmt.Fprintf(w, "## %s\n", escape.MarkdownBlock(heading(d)))
+		conclusionOf(summaryOf(d)).markdown(w)
+		fmt.Fprintln(w)
 		for _, t := range d.Tables {
-			fmt.Fprintf(w, caption, t.Name, t.Help)
-			if err := write(Difference(d, t), w); err != nil {
+			fmt.Fprintf(w, "**%s**: %s\n\n", t.Name, t.Help)
+			if err := Difference(d, t).WriteMarkdown(w); err != nil {
 				return err
 			}
 			fmt.Fprintln(w)
 		}
-		for _, caveat := range d.Caveats {
-			// Run warnings are printed separately, once for all workloads.
-			if line := caveat.String(); caveat.Runs == 0 && !seen[line] {
-				warnings, seen[line] = append(warnings, line), true
+	}
+	for _, note := range slices.Concat(allNotes(all, c)) {
+		fmt.Fprintf(w, "- %s\n", escape.MarkdownProse(note))
+	}
+	return nil
+}
+
+// heading names a workload and its sides.
+func heading(d *comparison.Differences) string {
+	var others []string
+	for _, s := range d.Sides[1:] {
+		others = append(others, s.Name)
+	}
+	return fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), d.Sides[0].Name)
+}
+
+// summaryOf returns the summary of judged differences, which their workload may already have.
+func summaryOf(d *comparison.Differences) *comparison.Summary {
+	if s := d.Workload.Summary; s != nil && s.Differences == d {
+		return s
+	}
+	return d.Summarize()
+}
+
+// methodNotes describes the tests and the stores' failure detection.
+func methodNotes(all []*comparison.Differences) []string {
+	notes := []string{Judged(all)}
+	for _, d := range all {
+		for _, note := range d.Workload.FailureDetection() {
+			if !slices.Contains(notes, note) {
+				notes = append(notes, note)
 			}
 		}
 	}
-	notes("·", slices.Concat([]string{Judged(all)}, detection, c.Guarantees, c.Verified, c.Machines))
-	notes("!", slices.Concat(c.Absent, warnings, c.RunWarnings))
-	return nil
+	return notes
+}
+
+// computedCaveats returns the caveats of the differences without the run warnings, which
+// are grouped once for all workloads.
+func computedCaveats(all []*comparison.Differences) []comparison.Caveat {
+	var caveats []comparison.Caveat
+	for _, d := range all {
+		caveats = append(caveats, d.Caveats...)
+	}
+	return slices.DeleteFunc(caveats, func(c comparison.Caveat) bool { return c.Runs > 0 })
+}
+
+// allNotes returns every note about a comparison of sides.
+func allNotes(all []*comparison.Differences, c *comparison.Comparison) (facts, warnings []string) {
+	warnings = slices.Clone(c.Absent)
+	seen := map[string]bool{}
+	for _, caveat := range computedCaveats(all) {
+		if line := caveat.String(); !seen[line] {
+			warnings, seen[line] = append(warnings, line), true
+		}
+	}
+	return slices.Concat(methodNotes(all), c.Guarantees, c.Verified, c.Machines), append(warnings, c.RunWarnings...)
 }
 
 // SelfTable returns the table of false positive rates from A/A tests.

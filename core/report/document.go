@@ -19,6 +19,8 @@ type Document struct {
 	Archive    string           `json:"archive"`
 	Decisions  *Decisions       `json:"until_decided,omitempty"` // nil unless the experiment runs until it is decided
 	Runs       []record.Account `json:"runs"`
+
+	Summary []*comparison.Summary `json:"summary,omitempty"` // one per workload; set by run, unless it has Decisions
 }
 
 // WriteJSON prints a document.

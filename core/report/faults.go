@@ -18,7 +18,9 @@ const ofFaults = "fault impact: outage (longest time without an acknowledged wri
 
 // Faults returns the fault impact table. It has a row for each kind of fault and series, grouped
 // by kind.
-func Faults(l *comparison.Workload) Table {
+func Faults(l *comparison.Workload) Table { return faultsTable(l, nil) }
+
+func faultsTable(l *comparison.Workload, notes *footnotes) Table {
 	t := Table{Columns: []Column{{"fault", false}}}
 	t.Columns = append(t.Columns, keyed(l).Columns...)
 	t.Columns = append(t.Columns, Column{"outage", true}, Column{"", false}, Column{"usual", true}, Column{"thread outage", true}, Column{"", false}, Column{"recovery time", true}, Column{"", false}, Column{"time lost", true}, Column{"", false})
@@ -40,7 +42,7 @@ func Faults(l *comparison.Workload) Table {
 				continue
 			}
 			row := append([]string{part.Name}, s.Values...)
-			row = append(row, markTimeout(ended(f.Outage, f.Silent > 0, "not over"), f.OutageIsTimeout)...)
+			row = append(row, notes.marked(markTimeout(ended(f.Outage, f.Silent > 0, "not over"), f.OutageIsTimeout), l, part, s.Name)...)
 			row = append(row, figure(comparison.Nanoseconds, f.Before)[0])
 			row = append(row, markTimeout(ended(f.OfThread, f.Silent > 0, "not over"), f.OfThreadIsTimeout)...)
 			row = append(row, ended(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not recovered")...)

@@ -34,6 +34,12 @@ type Section struct {
 	Groups []Group  // notes below the tables
 	Code   []string // commands
 	Files  []File   // files that the commands refer to
+
+	Conclusion *Conclusion // opens the section
+	Scorecard  *Scorecard
+	Collapsed  string // if set, the HTML page hides the tables behind this label
+
+	linked bool // the page links to the section, so Markdown needs an anchor
 }
 
 // File is a text with a caption.
@@ -84,12 +90,32 @@ func (p *Page) add(s Section) {
 	p.Sections = append(p.Sections, s)
 }
 
+// addLinked adds a section that others may link to, and returns its address.
+func (p *Page) addLinked(s Section) string {
+	s.linked = len(p.Sections[0].Conclusion.Findings) > 1 // only a summary of several workloads has links
+	p.add(s)
+	return "#" + p.Sections[len(p.Sections)-1].ID
+}
+
+// Opening returns the sections that precede the table of contents: the summary, if the page
+// has one.
+func (p Page) Opening() []Section {
+	if len(p.Sections) == 0 || p.Sections[0].Conclusion == nil {
+		return nil
+	}
+	return p.Sections[:1]
+}
+
+// Rest returns the sections that follow the table of contents.
+func (p Page) Rest() []Section { return p.Sections[len(p.Opening()):] }
+
 var (
 	//go:embed page.html
 	pageHTML string
-	// Style is the style sheet of pages. It refers only to markup from this package.
 	//go:embed page.css
-	Style string
+	pageStyle string
+	// Style is the style sheet of pages. It refers only to markup from this package.
+	Style = pageStyle + scorecardStyle
 	// Script adds chart tooltips and lets the reader hide series.
 	//go:embed page.js
 	Script string
@@ -184,14 +210,28 @@ func (p Page) markdown(w io.Writer) error {
 		if s.Under {
 			mark = "###"
 		}
+		if s.linked {
+			fmt.Fprintf(w, "\n<a id=%q></a>\n", s.ID)
+		}
 		fmt.Fprintf(w, "\n%s %s\n", mark, escape.MarkdownBlock(s.Title))
+		tables := s.Tables
+		if s.Conclusion != nil {
+			s.Conclusion.markdown(w)
+			tables = append([]Named{s.Conclusion.Ranking}, tables...)
+		}
+		if s.Scorecard != nil {
+			fmt.Fprint(w, "\n### Scorecard\n\n")
+			if err := s.Scorecard.WriteMarkdown(w); err != nil {
+				return err
+			}
+		}
 		for _, text := range s.Text {
 			fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(text))
 		}
 		if s.Figure != nil {
 			fmt.Fprintf(w, "\n![%s](%s)\n", escape.Markdown(s.Figure.Alt), s.Figure.File)
 		}
-		for _, t := range s.Tables {
+		for _, t := range tables {
 			if len(t.Rows) == 0 {
 				continue
 			}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -33,21 +34,38 @@ type Review struct {
 // NewPage builds the page: first the conclusion, then the evidence, and last the commands to
 // reproduce it.
 func NewPage(r Review) (Page, error) {
-	page := Page{Title: r.title(), Lead: r.lead()}
-	page.add(Section{Title: "Answer", Text: r.questions(), Groups: []Group{{Notes: r.answers()}}})
-	for _, load := range r.Workloads {
-		if err := r.results(&page, load); err != nil {
+	r.Summarize(r.Differences, r.Experiments)
+	page := Page{Title: r.title(), Lead: r.lead(), Sections: []Section{SummarySection(r.Comparison)}}
+	evidence := map[evidenceOf]string{}
+	for i, l := range r.Workloads {
+		if len(r.Workloads) > 1 {
+			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: conclusionOf(l.Summary)})
+			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l, ""}]
+		}
+		if err := r.results(&page, l, evidence); err != nil {
 			return page, err
 		}
 	}
-	page.add(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
+	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
 		Groups: []Group{{Notes: slices.Concat(r.Guarantees, r.Verified)}}})
+	if card := page.Sections[0].Scorecard; card != nil {
+		card.Link = func(row comparison.ScorecardRow, _ comparison.ScorecardCell) string {
+			return cmp.Or(evidence[evidenceOf{row.Workload, metric.Of(row.Metric).Group}], evidence[evidenceOf{row.Workload, ""}])
+		}
+	}
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
 	page.add(r.failures())
 	page.add(Section{Title: "Method", Groups: []Group{{Notes: r.method()}}})
 	page.add(Section{Title: "Environment", Tables: []Named{{Name: "Stores", Table: setupsTable(r.Setups)}}, Groups: []Group{{"Machines", r.Machines}}})
 	page.add(r.again())
 	return page, nil
+}
+
+// evidenceOf identifies the section that shows a group of a workload's metrics. Without a
+// group it stands for the workload's conclusion, and without a workload for the guarantees.
+type evidenceOf struct {
+	workload *comparison.Workload
+	group    metric.Group
 }
 
 func (r Review) title() string {
@@ -78,29 +96,35 @@ func FileSuffix(c *comparison.Comparison, l *comparison.Workload) string {
 	return "-" + l.FileName()
 }
 
-// results adds a workload's result tables, verdicts, charts, latencies and resource usage.
-func (r Review) results(page *Page, l *comparison.Workload) error {
-	for i, t := range tablesOf(l) {
-		if i == 0 && len(r.Workloads) > 1 {
-			t.title = l.Ref()
-		}
-		page.add(Section{Title: t.title, Under: i > 0, Text: []string{sentence(t.lead) + ": the median of the runs with its " + l.Interval + "."}, Tables: []Named{{Table: t.table(l)}}})
-	}
+// results adds the evidence for a workload's conclusion, which must be the page's last
+// section. It notes the sections' addresses in `evidence`.
+func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenceOf]string) error {
 	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
 	if err != nil {
 		return err
 	}
-	if d := r.differences(l); d != nil {
-		s := r.decided(d)
-		if i := slices.IndexFunc(figures, func(f Figure) bool { return f.Kind == "verdict" }); i >= 0 {
-			s.Figure, figures[i].Values = &figures[i], nil // the verdict tables already show the values
+	take := func(wanted func(Figure) bool) *Figure {
+		i := slices.IndexFunc(figures, wanted)
+		if i < 0 {
+			return nil
 		}
-		page.add(s)
+		taken := figures[i]
+		figures = slices.Delete(figures, i, i+1)
+		return &taken
+	}
+	verdict := take(func(f Figure) bool { return f.Kind == "verdict" })
+	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
+	for i, t := range tablesOf(l) {
+		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: t.table(l, nil)}},
+			Text: []string{sentence(t.lead) + ": the median of the runs with its " + l.Interval + "."}}
+		if i == 0 && l.Question != "" {
+			s.Text = slices.Insert(s.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
+		}
+		if address := page.addLinked(s); t.lead == ofFaults {
+			evidence[evidenceOf{l, metric.Faults}] = address
+		}
 	}
 	for i := range figures {
-		if figures[i].Kind == "verdict" {
-			continue // already shown in the verdict section
-		}
 		if why := figures[i].Missing; why != "" {
 			page.add(Section{Title: figures[i].Title, Under: true, Text: []string{sentence(why) + "."}})
 			continue
@@ -108,11 +132,19 @@ func (r Review) results(page *Page, l *comparison.Workload) error {
 		page.add(Section{Title: figures[i].Title, Under: true, Figure: &figures[i]})
 	}
 	if t := latencies(l); len(t.Rows) > 0 {
-		page.add(Section{Title: "Latency in numbers", Under: true, Text: []string{"Latency of successful operations: the median of the per-run percentiles, with its " + l.Interval + ". A percentile is omitted if any run has too few samples for it."}, Tables: []Named{{Table: t}}})
+		evidence[evidenceOf{l, metric.Latency}] = page.addLinked(Section{Title: "Latency in numbers", Under: true, Tables: []Named{{Table: t}}, Text: []string{
+			"Latency of successful operations: the median of the per-run percentiles, with its " + l.Interval + ". A percentile is omitted if any run has too few samples for it."}})
 	}
 	if t := costs(l); len(t.Rows) > 0 {
-		page.add(Section{Title: "Resource usage in numbers", Under: true, Tables: []Named{{Table: t}}, Text: []string{
+		evidence[evidenceOf{l, metric.Resources}] = page.addLinked(Section{Title: "Resource usage in numbers", Under: true, Tables: []Named{{Table: t}}, Text: []string{
 			"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory."}})
+	}
+	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
+		s := statistics(d)
+		if s.Figure = verdict; verdict != nil {
+			verdict.Values = nil // the section's tables show the values
+		}
+		page.add(s)
 	}
 	return nil
 }

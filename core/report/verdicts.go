@@ -96,6 +96,8 @@ func repeatsNeeded(n int) string {
 }
 
 // Verdicts returns one sentence for each comparison of the primary metric that has an interval.
+//
+// Deprecated: Use [comparison.Differences.Summarize].
 func Verdicts(d *comparison.Differences) []string {
 	var sentences []string
 	for _, c := range d.Compared() {
@@ -116,6 +118,8 @@ func Verdicts(d *comparison.Differences) []string {
 
 // PrintVerdicts prints the Verdicts of judged differences. If the comparison has several
 // workloads, each sentence begins with its workload.
+//
+// Deprecated: [Terminal.Print] prints the conclusion.
 func PrintVerdicts(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
 	var sentences []string
 	for _, d := range all {
@@ -132,7 +136,9 @@ func PrintVerdicts(w io.Writer, all []*comparison.Differences, c *comparison.Com
 // PrintVerdicts prints one sentence for each part that has an interval. It uses the
 // intervals of the interim analyses, because fixed-sample intervals are not valid after
 // early stopping.
-func (d *Decisions) PrintVerdicts(w io.Writer) error {
+func (d *Decisions) PrintVerdicts(w io.Writer) error { return printSentences(w, d.sentences()) }
+
+func (d *Decisions) sentences() []string {
 	var sentences []string
 	_, common := NamesOf(d.Pairs)
 	for _, pair := range d.Pairs {
@@ -149,7 +155,7 @@ func (d *Decisions) PrintVerdicts(w io.Writer) error {
 			sentences = append(sentences, f.String())
 		}
 	}
-	return printSentences(w, sentences)
+	return sentences
 }
 
 func printSentences(w io.Writer, sentences []string) error {

@@ -18,14 +18,14 @@ import (
 // Asked holds the user's options for a report.
 type Asked struct {
 	Title   string // defaults to the names of the workloads and stores
-	Versus  string // the baseline group; defaults to the first
+	Versus  string // the baseline group; see comparison.Comparison.Contrasts for the default
 	Archive string // the archive's name
 	Command string // the command line that produces the report
 }
 
 // Page builds the report for a comparison and the differences between its groups.
 func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing) (report.Page, error) {
-	experiments, err := from.Experiments(ctx, experimentsOf(c)...)
+	experiments, err := from.Experiments(ctx, c.Experiments()...)
 	if err != nil {
 		return report.Page{}, err
 	}
@@ -40,18 +40,6 @@ func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, 
 			return d.Workload(ctx, l, suffix)
 		},
 	})
-}
-
-// experimentsOf returns the sorted ids of the compared runs' experiments.
-func experimentsOf(c *comparison.Comparison) []int64 {
-	var ids []int64
-	for _, l := range c.Workloads {
-		for _, run := range l.Runs {
-			ids = append(ids, run.Experiment)
-		}
-	}
-	slices.Sort(ids)
-	return slices.Compact(ids)
 }
 
 // filesOf returns the files needed to repeat the experiments: experiment files, and

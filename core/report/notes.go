@@ -1,0 +1,197 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// note is the caveats of one kind, the most severe first.
+type note struct{ caveats []comparison.Caveat }
+
+// merged groups caveats by kind. The most severe note comes first.
+func merged(caveats []comparison.Caveat) []note {
+	caveats = slices.Clone(caveats)
+	slices.SortStableFunc(caveats, func(a, b comparison.Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
+	var notes []note
+	known := map[string]int{}
+	for _, c := range caveats {
+		kind := c.Code
+		if kind == warning.Unclassified.Code {
+			kind += c.Message
+		}
+		if _, is := known[kind]; !is {
+			known[kind], notes = len(notes), append(notes, note{})
+		}
+		notes[known[kind]].caveats = append(notes[known[kind]].caveats, c)
+	}
+	return notes
+}
+
+// text describes the note's worst caveat briefly. It omits the lists of series that the
+// text of a run warning has.
+func (n note) text(nameWorkload bool) string {
+	worst := n.caveats[0]
+	text := worst.Text
+	if worst.Runs > 0 {
+		text = worst.Message
+	}
+	var scope []string
+	if worst.Runs > 1 {
+		scope = append(scope, "worst of "+format.Count(worst.Runs, "run"))
+	} else if worst.Runs == 1 {
+		scope = append(scope, "1 run")
+	}
+	same, similar := false, map[string]bool{}
+	for _, c := range n.caveats[1:] {
+		if c.Message != worst.Message {
+			similar[c.Message] = true
+		} else if c.Workload != worst.Workload {
+			same = true
+		}
+	}
+	if nameWorkload && worst.Workload != "" && !same {
+		text = worst.Workload + ": " + text
+	}
+	if len(similar) > 0 {
+		scope = append(scope, format.Count(len(similar), "similar warning"))
+	}
+	if len(scope) > 0 {
+		text += " (" + strings.Join(scope, "; ") + ")"
+	}
+	return text
+}
+
+const (
+	// mostNotes is the number of lines of notes in the terminal, including the line that
+	// counts the others.
+	mostNotes = 5
+	// longestNote is the number of characters after which the text of a note is cut.
+	longestNote = 130
+)
+
+// superscripts link table cells to notes.
+var superscripts = [mostNotes - 1]string{"¹", "²", "³", "⁴"}
+
+// footnotes are the few notes that the terminal shows below its tables.
+type footnotes struct {
+	warnings []footnote
+	facts    []string
+	hidden   int
+	several  bool // there are several workloads
+}
+
+// footnote is a warning with the results that it marks.
+type footnote struct {
+	note
+	mark     string                       // empty if no cell is marked
+	bySeries map[string]comparison.Caveat // the part of the note that names each series, or "" for none
+}
+
+// newFootnotes chooses at most `room` notes: warnings by severity, and then facts.
+// `details` counts further notes that only the full output has.
+func newFootnotes(c *comparison.Comparison, caveats []comparison.Caveat, facts []string, details, room int) *footnotes {
+	f := &footnotes{hidden: details, several: len(c.Workloads) > 1}
+	marks := superscripts[:]
+	for _, n := range merged(caveats) {
+		if len(f.warnings) == room {
+			f.hidden++
+			continue
+		}
+		one := footnote{note: n, bySeries: map[string]comparison.Caveat{}}
+		for _, caveat := range n.caveats {
+			for _, a := range caveat.Affects {
+				part := one.bySeries[a.Series]
+				part.Affects = append(part.Affects, a)
+				one.bySeries[a.Series] = part
+			}
+		}
+		// Marking every cell would say nothing, unless it is a warning not to use them.
+		if some, all := one.reach(c); some && (!all || n.caveats[0].Severity == record.SeverityInvalid) {
+			one.mark, marks = marks[0], marks[1:]
+		}
+		f.warnings = append(f.warnings, one)
+	}
+	f.facts = facts[:min(len(facts), room-len(f.warnings))]
+	f.hidden += len(facts) - len(f.facts)
+	return f
+}
+
+// affects reports whether the note applies to a result at its own severity.
+func (f footnote) affects(l *comparison.Workload, series string, part comparison.Part) bool {
+	if part.Op == comparison.AnyFault {
+		part.Op = ""
+	}
+	ref, severity := l.Ref(), f.caveats[0].Severity
+	return f.bySeries[series].SeverityFor(ref, series, part) == severity || f.bySeries[""].SeverityFor(ref, series, part) == severity
+}
+
+// reach reports whether the note affects some of the results, and whether it affects all.
+func (f footnote) reach(c *comparison.Comparison) (some, all bool) {
+	all = true
+	for _, l := range c.Workloads {
+		parts := slices.Concat(l.Answering(), l.Faults)
+		for _, s := range l.Series {
+			for _, part := range parts {
+				affected := f.affects(l, s.Name, part)
+				if some, all = some || affected, all && affected; some && !all {
+					return true, false
+				}
+			}
+		}
+	}
+	return some, all
+}
+
+// marked appends to the last of a result's cells the marks of the notes that affect it in
+// any of the series. A nil receiver marks nothing.
+func (f *footnotes) marked(cells []string, l *comparison.Workload, part comparison.Part, series ...string) []string {
+	if f == nil || cells[0] == "" || cells[0] == "–" {
+		return cells
+	}
+	marks := ""
+	for _, w := range f.warnings {
+		if w.mark != "" && slices.ContainsFunc(series, func(name string) bool { return w.affects(l, name, part) }) {
+			marks += w.mark
+		}
+	}
+	last := len(cells) - 1
+	cells[last] = strings.TrimSpace(cells[last] + " " + marks)
+	return cells
+}
+
+// write prints the notes. The last line says that `more` shows all of them.
+func (f *footnotes) write(w io.Writer, more string) {
+	for _, n := range f.warnings {
+		worst := n.caveats[0].Warning
+		worst.Text = strings.TrimSpace(n.mark + " " + shortened(n.text(f.several)))
+		Notes(w, "!", []string{warning.Line(worst)})
+	}
+	for _, fact := range f.facts {
+		Notes(w, "·", []string{shortened(fact)})
+	}
+	if f.hidden > 0 {
+		fmt.Fprintf(w, "· %s: add %s to see all in full\n", format.Count(f.hidden, "more note"), more)
+	} else {
+		fmt.Fprintf(w, "· add %s to see the notes in full\n", more)
+	}
+}
+
+// shortened returns text as one line, cut after a word if it is long.
+func shortened(text string) string {
+	runes := []rune(strings.Join(strings.Fields(text), " "))
+	if len(runes) <= longestNote {
+		return string(runes)
+	}
+	text = string(runes[:longestNote])
+	if i := strings.LastIndex(text, " "); i > len(text)/2 {
+		text = text[:i]
+	}
+	return strings.TrimRight(text, ",;:") + " …"
+}

@@ -1,0 +1,222 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/escape"
+)
+
+// Conclusion is the opening of a section: findings, the warnings about them, and a ranking.
+type Conclusion struct {
+	Findings []Finding
+	Alerts   []Alert
+	Advice   string // how to settle an inconclusive result
+	Command  string // the command that the advice refers to
+	Ranking  Named  // shown next to the section's figure; may have no rows
+}
+
+// Finding is the conclusion about one workload.
+type Finding struct {
+	Workload Link // empty if the section is about one workload
+	Text     string
+	Aside    string // qualifies the text
+}
+
+// Alert is a warning that is shown with a conclusion.
+type Alert struct {
+	Invalid bool // the warning invalidates the conclusion
+	Text    string
+}
+
+// Label returns the words that introduce the alert.
+func (a Alert) Label() string {
+	if a.Invalid {
+		return "Do not rely on this result"
+	}
+	return "Main caveat"
+}
+
+// SummarySection returns a section with the conclusion about a comparison. For one workload
+// it has the ranking. For several it has a line for each, and the scorecard. Call it after
+// [comparison.Comparison.Summarize], and render it with the "sections" template.
+func SummarySection(c *comparison.Comparison) Section {
+	s := Section{ID: "summary", Title: "Summary"}
+	if len(c.Workloads) == 1 {
+		s.Conclusion = conclusionOf(c.Workloads[0].Summarize())
+		return s
+	}
+	s.Conclusion = &Conclusion{}
+	var invalid, main []comparison.Caveat
+	for _, l := range c.Workloads {
+		summary := l.Summarize()
+		f := Finding{Workload: Link{Name: l.Ref()}, Text: strings.Join(summary.Sentences, " ")}
+		if !summary.LikeForLike() {
+			f.Aside = "Not all setups are comparable."
+		}
+		s.Conclusion.Findings, invalid = append(s.Conclusion.Findings, f), append(invalid, summary.Invalid...)
+		if summary.Caveat != nil {
+			main = append(main, *summary.Caveat)
+		}
+	}
+	s.Conclusion.Alerts = alerts(invalid, main, true)
+	if card := c.Scorecard(); card != nil {
+		s.Scorecard = &Scorecard{Scorecard: card}
+	}
+	return s
+}
+
+// mostRanked is the number of ranking rows that fit on the first screen.
+const mostRanked = 12
+
+func conclusionOf(s *comparison.Summary) *Conclusion {
+	c := &Conclusion{Findings: []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}}, Advice: s.Advice(), Command: s.Command}
+	var main []comparison.Caveat
+	if s.Caveat != nil {
+		main = append(main, *s.Caveat)
+	}
+	c.Alerts = alerts(s.Invalid, main, false)
+	cases := casesShown(s)
+	c.Ranking = rankingTable(s, s.Ranking[:cases])
+	if cases < len(s.Ranking) {
+		c.Ranking.Name += fmt.Sprintf(": %s of %s (all are under Statistical details)", format.Integer(cases), format.Count(len(s.Ranking), "case"))
+	}
+	return c
+}
+
+// casesShown returns the number of cases whose rankings are shown with the conclusion.
+func casesShown(s *comparison.Summary) int {
+	rows := 0
+	for i, r := range s.Ranking {
+		if rows += len(r.Entries); rows > mostRanked && i > 0 {
+			return i
+		}
+	}
+	return len(s.Ranking)
+}
+
+// alerts returns one alert for each kind of invalidating warning. If there is none, it
+// returns the most frequent kind of main caveat.
+func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
+	notes := merged(invalid)
+	if len(notes) == 0 && len(main) > 0 {
+		notes = []note{slices.MaxFunc(merged(main), func(a, b note) int { return len(a.caveats) - len(b.caveats) })}
+	}
+	var all []Alert
+	for _, n := range notes {
+		all = append(all, Alert{Invalid: len(invalid) > 0, Text: n.text(nameWorkload) + "."})
+	}
+	return all
+}
+
+// rankingTable returns the table of some of a summary's rankings.
+func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
+	t := Named{Name: "Ranking by " + rankedBy(s.Metric), Folds: true}
+	if len(rankings) == 0 {
+		return t
+	}
+	side := "setup"
+	if by := s.Differences.By; len(slices.Compact(slices.Clone(by))) == 1 {
+		side = selection.Short(by[0])
+	}
+	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {"median", true}, {"against the best", false}, {"CI (≥ 95 %)", false}}
+	for _, r := range rankings {
+		name := r.Case
+		for _, e := range r.Entries {
+			gap, interval := gapOf(s, e)
+			t.Rows = append(t.Rows, []string{name, rankOf(e), e.Side, figure(s.Metric.Unit, e.Estimate)[0], gap, interval})
+			name = "" // do not repeat the case
+		}
+	}
+	return t
+}
+
+func rankedBy(m comparison.Metric) string {
+	if m.Name == string(workload.FigureThroughput) {
+		return "throughput (ops/s of all threads)"
+	}
+	return metric.Of(m.Name).Label
+}
+
+// rankOf formats a rank. Ranks outside the first group carry the number of their group.
+func rankOf(e comparison.Entry) string {
+	if e.Rank == 0 {
+		return "–"
+	}
+	rank := strconv.Itoa(e.Rank)
+	if e.Group > 0 {
+		rank += fmt.Sprintf(" in group %d", e.Group+1)
+	}
+	if e.Tied {
+		rank += " (tie)"
+	}
+	return rank
+}
+
+// gapOf describes an entry's ratio and its interval.
+func gapOf(s *comparison.Summary, e comparison.Entry) (gap, interval string) {
+	switch {
+	case e.Estimate.N == 0:
+		return "no value", ""
+	case e.Ratio == nil:
+		return "", ""
+	}
+	gap, r := s.Metric.Gap(*e.Ratio)
+	if e.Group > 0 {
+		gap += " than " + e.Versus
+	}
+	switch r.Outcome {
+	case comparison.Equivalent:
+		gap = "within " + Margin(s.Margin)
+		if e.Group > 0 {
+			gap += " of " + e.Versus
+		}
+	case comparison.Inconclusive:
+		gap += ", inconclusive"
+	case comparison.NotTested:
+		return "fixed rate", ""
+	}
+	if e.Group > 0 && e.Rank == 0 {
+		gap += ", not comparable"
+	}
+	if !r.Bounded() {
+		return gap, "–"
+	}
+	return gap, r.Interval()
+}
+
+// markdown writes everything but the ranking, which follows the section's figure.
+func (c *Conclusion) markdown(w io.Writer) {
+	for i, f := range c.Findings {
+		text := escape.MarkdownProse(strings.TrimSpace(f.Text + " " + f.Aside))
+		if f.Workload.Name == "" {
+			fmt.Fprintf(w, "\n%s\n", text)
+			continue
+		}
+		if i == 0 {
+			fmt.Fprintln(w)
+		}
+		name := escape.Markdown(f.Workload.Name)
+		if f.Workload.Address != "" {
+			name = "[" + name + "](" + f.Workload.Address + ")"
+		}
+		fmt.Fprintf(w, "- **%s**: %s\n", name, text)
+	}
+	for _, a := range c.Alerts {
+		fmt.Fprintf(w, "\n> **%s:** %s\n", a.Label(), escape.MarkdownProse(a.Text))
+	}
+	if c.Advice != "" {
+		fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(c.Advice))
+	}
+	if c.Command != "" {
+		fmt.Fprintf(w, "\n%s", escape.MarkdownFence("sh", escape.ShellLine(c.Command)))
+	}
+}

@@ -1,0 +1,178 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Terminal prints results as text: the conclusion, the tables, and then the notes.
+type Terminal struct {
+	// More names the option that shows all notes. If it is set, only the most severe notes
+	// are printed, and the cells that they affect are marked.
+	More string
+}
+
+// Print is like [Terminal.Print], with all notes.
+func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Print(w, c) }
+
+// Print prints the conclusion and the tables of each workload, followed by the notes.
+func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
+	caveats := slices.Clone(c.Caveats)
+	summaries := make([]*comparison.Summary, len(c.Workloads))
+	for i, l := range c.Workloads {
+		summaries[i] = l.Summarize()
+		caveats = append(caveats, sideCaveats(l, summaries[i])...)
+	}
+	return t.print(w, c, summaries, t.footnotes(c, caveats, 0, mostNotes))
+}
+
+// PrintDecided prints the results of an experiment that ran until it was decided. Its
+// conclusion comes from the interim analyses, because the intervals of a summary are not
+// valid after early stopping.
+func (t Terminal) PrintDecided(w io.Writer, c *comparison.Comparison, d *Decisions) error {
+	if sentences := d.sentences(); len(sentences) > 0 {
+		for _, text := range sentences {
+			fmt.Fprintln(w, text)
+		}
+		fmt.Fprintln(w)
+	}
+	if err := t.print(w, c, nil, t.footnotes(c, c.Caveats, 0, max(2, mostNotes-len(d.notes())))); err != nil {
+		return err
+	}
+	return d.Print(w)
+}
+
+// print prints the workloads. `summaries` has one entry per workload, or none.
+func (t Terminal) print(w io.Writer, c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) error {
+	if len(c.Workloads) == 0 {
+		printExclusions(w, c)
+		return nil
+	}
+	several := len(c.Workloads) > 1
+	warnings := slices.Concat(c.Absent, c.RunWarnings)
+	for i, l := range c.Workloads {
+		if several {
+			fmt.Fprintf(w, "%s\n\n", l.Ref())
+		}
+		own := slices.Clone(l.Warnings)
+		if summaries != nil {
+			printConclusion(w, summaries[i])
+			for _, caveat := range sideCaveats(l, summaries[i]) {
+				own = append(own, caveat.String())
+			}
+		}
+		for _, table := range tablesOf(l) {
+			fmt.Fprintf(w, "%s, median of the runs with its %s\n\n", table.lead, l.Interval)
+			if err := table.table(l, notes).Write(w); err != nil {
+				return err
+			}
+			fmt.Fprintln(w)
+		}
+		if !several {
+			warnings = slices.Concat(own, warnings)
+		} else if notes == nil && len(own) > 0 {
+			Notes(w, "!", own)
+			fmt.Fprintln(w)
+		}
+	}
+	if notes != nil {
+		notes.write(w, t.More)
+		return nil
+	}
+	Notes(w, "·", slices.Concat(c.Guarantees, c.Verified, c.Machines))
+	Notes(w, "!", warnings)
+	return nil
+}
+
+// printExclusions explains why a comparison has no workloads.
+func printExclusions(w io.Writer, c *comparison.Comparison) {
+	if c.LeftOut == "" {
+		return
+	}
+	for _, caveat := range c.Caveats {
+		if caveat.Code == warning.RunsLostNodes.Code {
+			Notes(w, "!", []string{caveat.String()})
+		}
+	}
+	Notes(w, "!", c.RunWarnings)
+}
+
+// printConclusion prints a summary with one sentence per line, and an empty line.
+func printConclusion(w io.Writer, s *comparison.Summary) {
+	lines := append(slices.Clone(s.Sentences), s.Guarantees)
+	if len(s.Invalid) > 0 {
+		lines = append(lines, fmt.Sprintf("%s: %s.", Alert{Invalid: true}.Label(), shortened(merged(s.Invalid)[0].text(false))))
+	}
+	if advice := s.Advice(); advice != "" {
+		lines = append(lines, advice)
+	}
+	if s.Command != "" {
+		lines = append(lines, "  "+escape.ShellLine(s.Command))
+	}
+	for _, line := range lines {
+		fmt.Fprintln(w, line)
+	}
+	fmt.Fprintln(w)
+}
+
+// sideCaveats returns the warnings about the sides of a summary that the workload lacks.
+func sideCaveats(l *comparison.Workload, s *comparison.Summary) []comparison.Caveat {
+	if s.Differences == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(s.Differences.Caveats), func(c comparison.Caveat) bool {
+		return c.Runs > 0 || slices.Contains(l.Warnings, c.String())
+	})
+}
+
+// footnotes chooses the notes for a number of lines. It returns nil if all notes are to be
+// printed. `details` counts the caller's own notes that only the full output has.
+func (t Terminal) footnotes(c *comparison.Comparison, caveats []comparison.Caveat, details, lines int) *footnotes {
+	if t.More == "" {
+		return nil
+	}
+	concluded := !slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return l.Summary == nil || len(l.Summary.Ranking) == 0 })
+	shown := slices.DeleteFunc(slices.Clone(caveats), func(caveat comparison.Caveat) bool {
+		return concluded && caveat.Code == warning.UnequalGuarantees.Code
+	})
+	return newFootnotes(c, shown, slices.Concat(c.Verified, c.Machines), details+len(c.Guarantees)+min(1, len(caveats)-len(shown)), lines-1)
+}
+
+// PrintDifferences is like [Terminal.PrintDifferences], with all notes.
+func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
+	return Terminal{}.PrintDifferences(w, all, c)
+}
+
+// PrintDifferences prints the conclusion and the tables of judged differences, followed by
+// the notes.
+func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
+	// The workloads' own caveats come from the differences, which omit those that do not
+	// apply to their sides.
+	caveats := slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool { return caveat.Runs == 0 && caveat.Workload != "" })
+	caveats = append(computedCaveats(all), caveats...)
+	notes := t.footnotes(c, caveats, len(methodNotes(all)), mostNotes)
+	for _, d := range all {
+		fmt.Fprintf(w, "%s\n\n", heading(d))
+		printConclusion(w, summaryOf(d))
+		for _, table := range d.Tables {
+			fmt.Fprintf(w, "%s: %s\n\n", table.Name, table.Help)
+			if err := differenceTable(d, table, notes).Write(w); err != nil {
+				return err
+			}
+			fmt.Fprintln(w)
+		}
+	}
+	if notes != nil {
+		notes.write(w, t.More)
+		return nil
+	}
+	facts, warnings := allNotes(all, c)
+	Notes(w, "·", facts)
+	Notes(w, "!", warnings)
+	return nil
+}
