@@ -83,7 +83,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return err
 			}
 			if asJSON {
-				return report.WriteJSON(a.json, c)
+				return report.WriteJSON(a.json, report.Results{Comparison: c, Scorecard: c.Scorecard()})
 			}
 			return a.terminal().Print(a.stdout, c)
 		},

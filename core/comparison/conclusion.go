@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -106,8 +107,8 @@ func (s *Summary) conclude(l *Workload) {
 	s.Headline = capital(w.scoped(findings[0], w.brief(findings[0])))
 	for _, r := range s.Ranking {
 		for _, e := range r.rivals() {
-			if e.Ratio.Outcome == Inconclusive {
-				s.RepeatsNeeded = max(s.RepeatsNeeded, e.Ratio.repeats)
+			if e.Ratio.repeats > 0 {
+				s.RepeatsNeeded = max(s.RepeatsNeeded, e.Ratio.repeats, stats.Enough) // enough for the medians' intervals too
 			}
 		}
 	}

@@ -31,9 +31,10 @@ type Entry struct {
 	// with 0 for the largest set. Only sides of one group are ranked against each other.
 	Group int `json:"group"`
 	// Rank starts at 1 in each group. It is 0 if the side has no value or is alone in its group.
-	Rank     int            `json:"rank,omitempty"`
-	Tied     bool           `json:"tied,omitempty"` // the rank is shared, because no difference was shown
-	Estimate stats.Estimate `json:"estimate"`
+	Rank      int            `json:"rank,omitempty"`
+	Tied      bool           `json:"tied,omitempty"`      // the rank is shared, because no difference was shown
+	Undecided bool           `json:"undecided,omitempty"` // it is tied with the entry before it, but not shown to be equivalent
+	Estimate  stats.Estimate `json:"estimate"`
 	// Ratio compares the side with Versus, which is the best of its group. The best of a
 	// later group is compared with the first entry, which itself has no ratio.
 	Ratio  *Ratio `json:"ratio,omitempty"`
@@ -175,8 +176,9 @@ func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
 			continue
 		}
 		versus.Rank, e.Rank = 1, i-first+1
-		if !ratios[pairing{r.row, before.side, e.side}].Behind() && (before.Rank > 1 || !ratio.Behind()) {
+		if step := ratios[pairing{r.row, before.side, e.side}]; !step.Behind() && (before.Rank > 1 || !ratio.Behind()) {
 			e.Rank, e.Tied, before.Tied = before.Rank, true, true
+			e.Undecided = step.undecided() || e.Rank == 1 && ratio.undecided()
 		}
 	}
 }
@@ -193,12 +195,11 @@ func (r Ranking) rivals() []Entry {
 func (r Ranking) outcome() Outcome {
 	outcome := Differs
 	for _, e := range r.rivals() {
-		switch {
-		case e.Ratio.Behind():
-		case e.Ratio.Outcome == Equivalent, e.Ratio.Outcome == NotTested:
-			outcome = e.Ratio.Outcome
-		default:
+		if e.Ratio.undecided() {
 			return Inconclusive
+		}
+		if !e.Ratio.Behind() {
+			outcome = e.Ratio.Outcome
 		}
 	}
 	return outcome

@@ -41,6 +41,11 @@ func (r Ratio) Inverse() Ratio {
 // Behind reports whether the side is significantly worse than the other.
 func (r Ratio) Behind() bool { return r.Outcome == Differs && r.Low > 1 }
 
+// undecided reports whether the side is shown to be neither behind the other nor level with it.
+func (r Ratio) undecided() bool {
+	return !r.Behind() && r.Outcome != Equivalent && r.Outcome != NotTested
+}
+
 // Known reports whether the ratio is a positive, finite number.
 func (r Ratio) Known() bool { return r.Value > 0 && !math.IsInf(r.Value, 0) }
 

@@ -44,6 +44,12 @@ func NewDifferences(all []*comparison.Differences, c *comparison.Comparison) Dif
 	return Differences{DocumentVersion, c.Selection, all, c}
 }
 
+// Results is the JSON document of a report.
+type Results struct {
+	*comparison.Comparison
+	Scorecard *comparison.Scorecard `json:"scorecard,omitempty"`
+}
+
 // Self is the JSON document of an A/A test.
 type Self struct {
 	Version   int                 `json:"version"`

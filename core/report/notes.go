@@ -42,11 +42,10 @@ func (n note) text(nameWorkload bool) string {
 	if worst.Runs > 0 {
 		text = worst.Message
 	}
-	var scope []string
-	if worst.Runs > 1 {
-		scope = append(scope, "worst of "+format.Count(worst.Runs, "run"))
-	} else if worst.Runs == 1 {
-		scope = append(scope, "1 run")
+	if worst.Runs > 1 && worst.Numbers != nil {
+		text += ", in the worst of " + format.Count(worst.Runs, "run")
+	} else if worst.Runs > 0 {
+		text += ", in " + format.Count(worst.Runs, "run")
 	}
 	same, similar := false, map[string]bool{}
 	for _, c := range n.caveats[1:] {
@@ -60,10 +59,7 @@ func (n note) text(nameWorkload bool) string {
 		text = worst.Workload + ": " + text
 	}
 	if len(similar) > 0 {
-		scope = append(scope, format.Count(len(similar), "similar warning"))
-	}
-	if len(scope) > 0 {
-		text += " (" + strings.Join(scope, "; ") + ")"
+		text += " (and " + format.Count(len(similar), "similar warning") + ")"
 	}
 	return text
 }

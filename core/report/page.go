@@ -137,6 +137,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"policy": func() string { return policy },
 	"coded":  coded,
 	"shell":  escape.ShellLine,
+	"split":  strings.Split,
 	"class":  class,
 	"shown":  shownCell,
 }).Parse(pageHTML))

@@ -81,39 +81,46 @@ func changed(records []comparisontest.Record, change func(*comparisontest.Record
 }
 
 func TestReportStartsWithConclusion(t *testing.T) {
-	one, both := []int{1}, []int{1, 3}
+	one := []int{1}
+	busy := func(r *comparisontest.Record) {
+		w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
+		r.Warnings, r.WarningDetails = []string{w.Text}, []record.Warning{w}
+	}
 	for name, c := range map[string]struct {
 		records []comparisontest.Record
-		want    string
+		want    []string // in this order
 	}{
-		"higher": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, both}),
-			"- b against a, throughput (higher is better): higher in all 2 cases, by N % to N % (p \\< N in each, corrected for the number of tests)."},
-		"lower": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 0.5, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): lower in the only case, by N % (p \\< N in each, corrected for the number of tests)."},
-		"of unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
-			"- b against a, throughput (higher is better): higher in the only case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: b and a have unequal guarantees."},
-		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
-			if r.Store == "a" {
-				r.Connections = 1
-			}
-		}),
-			"- b against a, throughput (higher is better): higher in the only case, by N % (p \\< N in each, corrected for the number of tests). Neither is called better: only one is called in-process or uses TLS."},
-		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, both}, side{"b", 2, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): higher in 1 of 2 cases, by N % (p \\< N in each, corrected for the number of tests); not compared in 1 of 2 cases (3 nodes, set: no complete run of b measured it)."},
-		"none": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 1.001, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): equivalent within N % in the only case, with N % measured."},
-		"too few": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			"- b against a, throughput (higher is better): inconclusive in the only case, with N % measured: too few repeats: N of N needed."},
-		"nodes alone": {measured(10, side{"a", 1, driver.DurableFsync, both}),
-			"- 3 against 1, throughput (higher is better): equivalent within N % in the only case, with N % measured."},
-		"nothing varies": {measured(10, side{"a", 1, driver.DurableFsync, one}),
-			"- a, 1 node, 10 threads: per thread/s N ± N % of set, the median of N runs. Nothing else was selected to compare it with."},
+		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
+			[]string{"For set, b is 2.00× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| 2.00× slower | 1.9"}},
+		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
+			[]string{"as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %), in the worst of 20 runs.", "| set | 1 | b | "}},
+		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
+			[]string{"the result is inconclusive", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "slower, inconclusive |"}},
+		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
+			[]string{"b is 2.00× as fast as a", "This is not like for like: the guarantees differ", "| set | – | b | ", "2.00× slower than b, not comparable"}},
 	} {
-		got := section(pageOf(t, c.records), "Answer")
-		numbers := regexp.MustCompile(`[+-]?[0-9][0-9.,]*[0-9]|\b[0-9]\b`)
-		plain := func(text string) string { return numbers.ReplaceAllString(text, "N") }
-		if plain(got) != plain(c.want) {
-			t.Errorf("%s:\n%s\nwant\n%s", name, got, c.want)
+		got := section(pageOf(t, c.records), "Summary")
+		rest, found := got, false
+		for _, want := range c.want {
+			if _, rest, found = strings.Cut(rest, want); !found {
+				t.Errorf("%s: %q is missing or out of order in\n%s", name, want, got)
+				break
+			}
+		}
+	}
+}
+
+func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
+	sides := []side{{"a", 1, driver.DurableFsync, []int{1}}, {"b", 2, driver.DurableFsync, []int{1}}}
+	second := changed(measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
+	page := pageOf(t, append(measured(6, sides...), second...))
+	summary := section(page, "Summary")
+	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: For set, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") {
+		t.Errorf("want a line for each workload and a scorecard:\n%s", summary)
+	}
+	for _, link := range regexp.MustCompile(`\]\(#(\w+)\)`).FindAllStringSubmatch(summary, -1) {
+		if strings.Count(page, `<a id="`+link[1]+`">`) != 1 {
+			t.Errorf("#%s has no single target", link[1])
 		}
 	}
 }
@@ -126,8 +133,9 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	}
 	records[0].Errors = 5
 	page := pageOf(t, records)
+	_, evidence, _ := strings.Cut(page, "\n## Throughput\n") // the summary quotes the evidence
 	for _, said := range []string{"a: writes acknowledged after fsync on a majority", "other processes used", "benchctl run --store a,b", "Experiment 3 (seed 42)", "5 of 800,005 set operations failed"} {
-		if n := strings.Count(page, said); n != 1 {
+		if n := strings.Count(evidence, said); n != 1 {
 			t.Errorf("%q stands %d times in\n%s", said, n, page)
 		}
 	}
@@ -135,7 +143,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	for _, m := range regexp.MustCompile(`(?m)^##+ (.*)$`).FindAllStringSubmatch(page, -1) {
 		titles = append(titles, m[1])
 	}
-	want := []string{"Answer", "Throughput", "Verdict", "Latency in numbers", "Resource usage in numbers", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
+	want := []string{"Summary", "Throughput", "Latency in numbers", "Resource usage in numbers", "Statistical details", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
 	if !slices.Equal(titles, want) {
 		t.Errorf("sections %q, want %q", titles, want)
 	}

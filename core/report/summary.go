@@ -60,7 +60,7 @@ func SummarySection(c *comparison.Comparison) Section {
 		summary := l.Summarize()
 		f := Finding{Workload: Link{Name: l.Ref()}, Text: strings.Join(summary.Sentences, " ")}
 		if !summary.LikeForLike() {
-			f.Aside = "Not all setups are comparable."
+			f.Aside = summary.Guarantees
 		}
 		s.Conclusion.Findings, invalid = append(s.Conclusion.Findings, f), append(invalid, summary.Invalid...)
 		if summary.Caveat != nil {
@@ -69,6 +69,10 @@ func SummarySection(c *comparison.Comparison) Section {
 	}
 	s.Conclusion.Alerts = alerts(invalid, main, true)
 	if card := c.Scorecard(); card != nil {
+		alerted := func(c comparison.Caveat) bool {
+			return slices.ContainsFunc(invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
+		}
+		card.Caveats = slices.DeleteFunc(card.Caveats, alerted)
 		s.Scorecard = &Scorecard{Scorecard: card}
 	}
 	return s
@@ -119,7 +123,7 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 
 // rankingTable returns the table of some of a summary's rankings.
 func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
-	t := Named{Name: "Ranking by " + rankedBy(s.Metric), Folds: true}
+	t := Named{Name: "Ranking by " + rankedBy(s.Metric) + ", with CIs of at least 95 %", Folds: true}
 	if len(rankings) == 0 {
 		return t
 	}
@@ -127,12 +131,12 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 	if by := s.Differences.By; len(slices.Compact(slices.Clone(by))) == 1 {
 		side = selection.Short(by[0])
 	}
-	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {"median", true}, {"against the best", false}, {"CI (≥ 95 %)", false}}
+	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {"median", true}, {"against the best", false}, {"CI", false}}
 	for _, r := range rankings {
 		name := r.Case
 		for _, e := range r.Entries {
 			gap, interval := gapOf(s, e)
-			t.Rows = append(t.Rows, []string{name, rankOf(e), e.Side, figure(s.Metric.Unit, e.Estimate)[0], gap, interval})
+			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, figure(s.Metric.Unit, e.Estimate)[0], gap, interval})
 			name = "" // do not repeat the case
 		}
 	}
@@ -141,22 +145,32 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 
 func rankedBy(m comparison.Metric) string {
 	if m.Name == string(workload.FigureThroughput) {
-		return "throughput (ops/s of all threads)"
+		return "total ops/s"
 	}
 	return metric.Of(m.Name).Label
 }
 
-// rankOf formats a rank. Ranks outside the first group carry the number of their group.
-func rankOf(e comparison.Entry) string {
+// rankOf formats a rank. Equivalent sides are tied, and sides whose order is undecided get
+// the range of their possible ranks.
+func rankOf(r comparison.Ranking, e comparison.Entry) string {
 	if e.Rank == 0 {
 		return "–"
 	}
+	sharing, undecided := 0, false
+	for _, other := range r.Entries {
+		if other.Group == e.Group && other.Rank == e.Rank {
+			sharing, undecided = sharing+1, undecided || other.Undecided
+		}
+	}
 	rank := strconv.Itoa(e.Rank)
+	switch {
+	case undecided:
+		rank += "–" + strconv.Itoa(e.Rank+sharing-1)
+	case e.Tied:
+		rank += " (tie)"
+	}
 	if e.Group > 0 {
 		rank += fmt.Sprintf(" in group %d", e.Group+1)
-	}
-	if e.Tied {
-		rank += " (tie)"
 	}
 	return rank
 }

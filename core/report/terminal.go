@@ -80,6 +80,11 @@ func (t Terminal) print(w io.Writer, c *comparison.Comparison, summaries []*comp
 			fmt.Fprintln(w)
 		}
 	}
+	if summaries != nil {
+		if err := printScorecard(w, c); err != nil {
+			return err
+		}
+	}
 	if notes != nil {
 		notes.write(w, t.More)
 		return nil
@@ -87,6 +92,20 @@ func (t Terminal) print(w io.Writer, c *comparison.Comparison, summaries []*comp
 	Notes(w, "·", slices.Concat(c.Guarantees, c.Verified, c.Machines))
 	Notes(w, "!", warnings)
 	return nil
+}
+
+// printScorecard prints the scorecard, if the comparison has one, and an empty line.
+func printScorecard(w io.Writer, c *comparison.Comparison) error {
+	card := c.Scorecard()
+	if card == nil {
+		return nil
+	}
+	card.Caveats = nil // the notes show them
+	if err := (Scorecard{Scorecard: card}).WriteText(w); err != nil {
+		return err
+	}
+	_, err := fmt.Fprintln(w)
+	return err
 }
 
 // printExclusions explains why a comparison has no workloads.

@@ -1,0 +1,152 @@
+package comparison_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// sweep describes generated runs of the stores s0, s1 and so on.
+type sweep struct {
+	stores, repeats int
+	nodes           []int
+	ops             []string
+	noise           float64
+	speed           func(store, nodes int) float64
+	inMemory        int // the number of last stores with weaker durability
+}
+
+func (s sweep) records(random *rand.Rand) []comparisontest.Record {
+	var records []comparisontest.Record
+	var run int64
+	for repeat := range s.repeats {
+		for store := range s.stores {
+			for _, nodes := range s.nodes {
+				run++
+				for _, op := range s.ops {
+					r := comparisontest.Record{Run: run, Experiment: 1, Repeat: repeat, Store: fmt.Sprint("s", store), Nodes: nodes, Threads: 1, Phase: op, Op: op,
+						Ops: 1000, Throughput: 1000 * s.speed(store, nodes) * math.Exp(s.noise*random.NormFloat64())}
+					if store >= s.stores-s.inMemory {
+						r.Durability = driver.DurableMemory
+					}
+					records = append(records, r)
+				}
+			}
+		}
+	}
+	return records
+}
+
+func TestSummarySentences(t *testing.T) {
+	one, set := []int{1}, []string{"set"}
+	growing := func(store, _ int) float64 { return float64(1 + store) }
+	const same = " have the same guarantees: writes acknowledged after fsync on a majority."
+	interval := regexp.MustCompile(` \([0-9.]+ % CI[^)]*\)`)
+	for name, c := range map[string]struct {
+		sweep
+		want string
+	}{
+		"two stores":   {sweep{2, 6, one, set, 1e-4, growing, 0}, "For set, s1 is 2.00× as fast as s0 (CI). Both" + same},
+		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0}, "In all 4 cases, s7 is 1.14× as fast as s6 (CI) and 1.33× to 8.00× as fast as the other 6 (CI). All" + same},
+		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
+			"With 3 nodes, s1 is 1.40× as fast as s0 (CI). With 1 node, s0 and s1 are within 5 % of each other in throughput. Both" + same},
+		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
+			"For set, the result is inconclusive: as measured, s1 is 2.00× as fast as s0 (too few repeats for a confidence interval). Both" + same},
+		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "For set, s1 is 2.00× as fast as s0 (CI). s2 measured 1.50× faster than s1 (CI), but is ranked separately because " +
+			"the guarantees differ (s0 and s1: writes acknowledged after fsync on a majority; s2: writes acknowledged in memory of a majority)."},
+		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
+			"For set, s0 with 1 node is 3.00× as fast as s0 with 3 nodes (CI). Both" + same},
+		"one series": {sweep{1, 6, one, set, 0, growing, 0},
+			"s0, 1 node, 1 thread: the throughput per thread is 1,000/s for set (median of 6 runs). Guarantees: writes acknowledged after fsync on a majority."},
+	} {
+		got := comparisontest.Workload(t, c.records(rand.New(rand.NewPCG(1, 2)))).Summarize().Text()
+		if got = interval.ReplaceAllString(got, " (CI)"); got != c.want {
+			t.Errorf("%s:\ngot  %s\nwant %s", name, got, c.want)
+		}
+	}
+}
+
+func TestSummaryAgreesWithTables(t *testing.T) {
+	random := rand.New(rand.NewPCG(3, 4))
+	claim := regexp.MustCompile(`(as measured, )?(s\d) is ([0-9.]+×)`)
+	for range 150 {
+		speeds := map[[2]int]float64{}
+		s := sweep{stores: 2 + random.IntN(7), repeats: 2 + random.IntN(8), nodes: []int{1, 3, 5}[:1+random.IntN(3)], ops: []string{"create", "set"}[:1+random.IntN(2)],
+			noise: []float64{0.003, 0.05, 0.3}[random.IntN(3)], inMemory: random.IntN(3),
+			speed: func(store, nodes int) float64 {
+				if speeds[[2]int{store, nodes}] == 0 {
+					speeds[[2]int{store, nodes}] = []float64{1, 1, 1.1, 2, 12}[random.IntN(5)]
+				}
+				return speeds[[2]int{store, nodes}]
+			}}
+		c := comparisontest.Compare(t, s.records(random))
+		all, err := c.Contrasts("")
+		if err != nil {
+			t.Fatal(err)
+		}
+		summary := all[0].Summarize()
+		text := strings.Join(summary.Sentences, " ")
+		if quick := c.Workloads[0].Summarize(); quick.Text() != summary.Text() {
+			t.Fatalf("the terminal and the report disagree:\n%s\n%s", quick.Text(), summary.Text())
+		}
+		if _, err := json.Marshal(summary); err != nil || len(summary.Sentences) > 2 || len(text) > 450 {
+			t.Fatalf("%v: %s", err, text)
+		}
+		leaders, factors, undecided := checkRankings(t, all[0], summary)
+		if strings.Contains(text, "inconclusive") != undecided || undecided != (summary.RepeatsNeeded > 0) {
+			t.Fatalf("undecided: %t, but %d repeats are needed and the text is %s", undecided, summary.RepeatsNeeded, text)
+		}
+		for _, m := range claim.FindAllStringSubmatch(text, -1) {
+			behind := strings.Contains(text, "; "+m[0]) && strings.Contains(text, "× behind")
+			if !slices.Contains(factors, m[3]) || m[1] == "" && !behind && !slices.Contains(leaders, m[2]) {
+				t.Fatalf("the ranking does not support %q in: %s", m[0], text)
+			}
+		}
+	}
+}
+
+// checkRankings compares the rankings with the table of differences. It returns the sides
+// that win a case, all ratios, and whether the winner of some case is undecided.
+func checkRankings(t *testing.T, d *comparison.Differences, s *comparison.Summary) (leaders, factors []string, undecided bool) {
+	t.Helper()
+	sideOf := func(name string) int {
+		return slices.IndexFunc(d.Sides, func(s *comparison.Side) bool { return s.Name == name })
+	}
+	for i, r := range s.Ranking {
+		row, wins := d.Tables[0].Rows[i], true
+		for _, e := range r.Entries[1:] {
+			side, versus := sideOf(e.Side), sideOf(e.Versus)
+			if e.Estimate.Value != row.Cells[side].Estimate.Value || e.Rank == 1 && e.Group == 0 && e.Ratio.Behind() {
+				t.Fatalf("%s: %+v contradicts %+v or its ratio", r.Case, e, row.Cells[side])
+			}
+			factors = append(factors, e.Ratio.Factor())
+			if e.Group == 0 || r.Entries[0].Rank == 0 {
+				wins, undecided = wins && e.Ratio.Behind(), undecided || e.Ratio.Outcome == comparison.Inconclusive
+			}
+			if side != 0 && versus != 0 {
+				continue
+			}
+			cell := row.Cells[max(side, versus)]
+			want := 1 + cell.Difference.Effect
+			if versus == 0 {
+				want = 1 / want
+			}
+			if cell.Outcome != e.Ratio.Outcome || math.Abs(e.Ratio.Value/want-1) > 1e-9 || cell.Unequal != (e.Group > 0 && e.Rank <= 1 && e.Versus == r.Entries[0].Side) {
+				t.Fatalf("%s: %+v with %+v contradicts %+v", r.Case, e, e.Ratio, cell)
+			}
+		}
+		if wins {
+			leaders = append(leaders, r.Entries[0].Side)
+		}
+	}
+	return leaders, factors, undecided
+}
