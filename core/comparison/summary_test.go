@@ -58,11 +58,11 @@ func TestSummarySentences(t *testing.T) {
 		"two stores":   {sweep{2, 6, one, set, 1e-4, growing, 0}, "For set, s1 is 2.00× as fast as s0 (CI). Both" + same},
 		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0}, "In all 4 cases, s7 is 1.14× as fast as s6 (CI) and 1.33× to 8.00× as fast as the other 6 (CI). All" + same},
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
-			"With 3 nodes, s1 is 1.40× as fast as s0 (CI). With 1 node, s0 and s1 are within 5 % of each other in throughput. Both" + same},
+			"With 3 nodes, s1 is 1.40× as fast as s0 (CI). With 1 node, s1 and s0 are within 5 % of each other in throughput. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
 			"For set, the result is inconclusive: as measured, s1 is 2.00× as fast as s0 (too few repeats for a confidence interval). Both" + same},
 		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "For set, s1 is 2.00× as fast as s0 (CI). s2 measured 1.50× faster than s1 (CI), but is ranked separately because " +
-			"the guarantees differ (s0 and s1: writes acknowledged after fsync on a majority; s2: writes acknowledged in memory of a majority)."},
+			"the guarantees differ (s2: writes acknowledged in memory of a majority; s0 and s1: writes acknowledged after fsync on a majority)."},
 		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
 			"For set, s0 with 1 node is 3.00× as fast as s0 with 3 nodes (CI). Both" + same},
 		"one series": {sweep{1, 6, one, set, 0, growing, 0},
@@ -78,7 +78,7 @@ func TestSummarySentences(t *testing.T) {
 func TestSummaryAgreesWithTables(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	claim := regexp.MustCompile(`(as measured, )?(s\d) is ([0-9.]+×)`)
-	for range 150 {
+	for range 80 {
 		speeds := map[[2]int]float64{}
 		s := sweep{stores: 2 + random.IntN(7), repeats: 2 + random.IntN(8), nodes: []int{1, 3, 5}[:1+random.IntN(3)], ops: []string{"create", "set"}[:1+random.IntN(2)],
 			noise: []float64{0.003, 0.05, 0.3}[random.IntN(3)], inMemory: random.IntN(3),

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
-	"github.com/benchctl/benchctl/workloads"
 )
 
 func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
@@ -52,7 +52,7 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 }
 
 func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
-	search, err := workloads.Find("find-max-rate")
+	search, err := os.ReadFile("../../workloads/find-max-rate.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +64,7 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 			r.Faults = []record.Fault{{Phase: "set", Action: "kill", Target: "leader", Recovery: &record.Recovery{Outage: outage, FirstAck: &outage, Recovered: &recovered}}}
 		},
 		"The highest rate that meets the latency target is 2,000/s for b and 1,000/s for a.\nb sustains 2.00× the rate of a": func(r *comparisontest.Record) {
-			r.Phase, r.Definition = "search", string(search.Source())
+			r.Phase, r.Definition = "search", string(search)
 			r.Params = map[string]string{"unknown": "1"} // leaves the target unnamed
 			r.Offered = record.Offered{Rate: map[string]float64{"a": 1000, "b": 2000}[r.Store], Bound: record.BoundKept}
 		},
