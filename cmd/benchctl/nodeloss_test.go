@@ -32,7 +32,7 @@ func (s *started) says(pattern string, code int, args ...string) {
 func TestRunWithLostNodeIsExcluded(t *testing.T) {
 	t.Parallel()
 	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1..`"
-	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "3", "--duration", "4s")
+	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "3", "--duration", "4s", "--notes")
 	s.measuring()
 	if err := syscall.Kill(s.pidOf("benchctl-plugin-raftembed node"), syscall.SIGKILL); err != nil {
 		t.Fatal(err)
@@ -41,14 +41,14 @@ func TestRunWithLostNodeIsExcluded(t *testing.T) {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	warning := `raftembed, 3 nodes, 3 threads(, [a-z ]+)?, phase create: node-\d exited unexpectedly \(signal: killed\) [\d.]+ \S*s into the phase; later results are from the remaining nodes \[invalid: node-exited\]`
-	if out := s.stdout.String(); !strings.HasPrefix(out, "successful operations per second and thread") || !regexp.MustCompile(warning).MatchString(out) {
+	if out := s.stdout.String(); !strings.Contains(out, "\nsuccessful operations per second and thread") || !regexp.MustCompile(warning).MatchString(out) {
 		t.Errorf("standard output:\n%s", out)
 	}
 	s.expect("select state, lost_nodes from runs", "complete,1")
 	chart := filepath.Join(t.TempDir(), "t.svg")
 	s.says(leftOut, exitFailed, "report")
 	s.says(leftOut, exitFailed, "plot", "throughput", "-o", chart)
-	s.says(warning, exitDone, "report", "lost:1")
+	s.says(warning, exitDone, "report", "lost:1", "--notes")
 	s.says("wrote", exitDone, "plot", "throughput", "lost:1", "-o", chart)
 	s.says(warning, exitDone, "show", "1")
 	s.verify()
@@ -122,7 +122,7 @@ func TestFullDatabase(t *testing.T) {
 func TestLostEndpointIsReported(t *testing.T) {
 	t.Parallel()
 	servers := drivertest.Deploy(t, etcd.Driver(), driver.Setup{Nodes: 3})
-	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--store", "etcd", "--endpoints", strings.Join(servers.Endpoints(), ","), "--threads", "3", "--duration", "4s")
+	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--store", "etcd", "--endpoints", strings.Join(servers.Endpoints(), ","), "--threads", "3", "--duration", "4s", "--notes")
 	s.measuring()
 	// If the leader died, other sessions would time out and change their endpoints too.
 	leader, err := servers.Leader(t.Context())

@@ -208,7 +208,7 @@ func TestReportInABrowser(t *testing.T) {
 		}
 		do(t, chromedp.Focus("figure .chart"), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
 		second := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)").textContent`)
-		if !strings.Contains(second, "throughput, more is better") {
+		if !strings.Contains(second, "create, ops/s per thread") {
 			t.Errorf("the arrow keys come to %q", second)
 		}
 		do(t, chromedp.KeyEvent(kb.Escape))
@@ -233,7 +233,7 @@ func TestReportInABrowser(t *testing.T) {
 		do(t, in("light", 1280, 800))
 		at := evaluated[[]float64](ctx, t, `(() => { const c = document.querySelector(".light circle"); c.scrollIntoView({block: "center"}); const r = c.getBoundingClientRect(); return [r.x + r.width/2, r.y + r.height/2] })()`)
 		do(t, chromedp.MouseEvent("mouseMoved", at[0], at[1]))
-		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); !strings.Contains(text, "throughput, more is better") {
+		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); !strings.Contains(text, "create, ops/s per thread") {
 			t.Errorf("the pointer shows %q", text)
 		}
 	})

@@ -36,11 +36,14 @@ type Section struct {
 	Files  []File   // files that the commands refer to
 
 	Conclusion *Conclusion // opens the section
-	Scorecard  *Scorecard
-	Collapsed  string // if set, the HTML page hides the tables behind this label
+	Collapsed  string      // if set, the HTML page hides the tables behind this label
 
-	linked bool // the page links to the section, so Markdown needs an anchor
+	linked    bool       // the page links to the section, so Markdown needs an anchor
+	scorecard *Scorecard // unexported, because the web UI caches sections with gob
 }
+
+// Scorecard returns the scorecard of a [SummarySection], or nil. Its Link may be set.
+func (s Section) Scorecard() *Scorecard { return s.scorecard }
 
 // File is a text with a caption.
 type File struct{ Name, Text string }
@@ -220,9 +223,9 @@ func (p Page) markdown(w io.Writer) error {
 			s.Conclusion.markdown(w)
 			tables = append([]Named{s.Conclusion.Ranking}, tables...)
 		}
-		if s.Scorecard != nil {
+		if s.scorecard != nil {
 			fmt.Fprint(w, "\n### Scorecard\n\n")
-			if err := s.Scorecard.WriteMarkdown(w); err != nil {
+			if err := s.scorecard.WriteMarkdown(w); err != nil {
 				return err
 			}
 		}

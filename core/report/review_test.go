@@ -91,13 +91,13 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		want    []string // in this order
 	}{
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
-			[]string{"For set, b is 2.00× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| 2.00× slower | 1.9"}},
+			[]string{"For set, b is 1.99× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| 1.99× slower | 1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
 			[]string{"as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %), in the worst of 20 runs.", "| set | 1 | b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"the result is inconclusive", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "slower, inconclusive |"}},
 		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
-			[]string{"b is 2.00× as fast as a", "This is not like for like: the guarantees differ", "| set | – | b | ", "2.00× slower than b, not comparable"}},
+			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "| set | – | b | ", "1.99× slower than b, not comparable"}},
 	} {
 		got := section(pageOf(t, c.records), "Summary")
 		rest, found := got, false

@@ -73,7 +73,7 @@ func SummarySection(c *comparison.Comparison) Section {
 			return slices.ContainsFunc(invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
 		}
 		card.Caveats = slices.DeleteFunc(card.Caveats, alerted)
-		s.Scorecard = &Scorecard{Scorecard: card}
+		s.scorecard = &Scorecard{Scorecard: card}
 	}
 	return s
 }
