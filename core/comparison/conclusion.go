@@ -261,7 +261,18 @@ func (w writer) others(findings []finding) string {
 			clauses = append(clauses, w.scoped(f, w.brief(f)))
 		}
 	}
-	return strings.Join(clauses, "; ")
+	return strings.Join(append(clauses, w.gaps()...), "; ")
+}
+
+// gaps returns a clause on the results of the primary metric that were not compared, if
+// there are any. An outage that never ended is not one of them: see [Summary.lead].
+func (w writer) gaps() []string {
+	gaps := slices.DeleteFunc(slices.Clone(w.Differences.Gaps), func(g Gap) bool { return g.Metric != w.Metric.Name })
+	if len(gaps) == 0 || w.Metric.fault {
+		return nil
+	}
+	more := nameIf(len(gaps) > 1, " and "+format.Count(len(gaps)-1, "more result"))
+	return []string{fmt.Sprintf("the comparison omits %s (%s)%s", gaps[0].Name, gaps[0].Reason, more)}
 }
 
 // ahead compares a side with its rivals. Of more than two rivals it names only the closest.

@@ -96,6 +96,13 @@ func TestReportStartsWithConclusion(t *testing.T) {
 			[]string{"as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %), in the worst of 20 runs.", "| set | 1 | b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"the result is inconclusive", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "slower, inconclusive |"}},
+		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
+			[]string{"as fast as a", "The comparison omits 3 nodes, set (no complete run of b measured it)."}},
+		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
+			if r.Store == "a" {
+				r.Connections = 1
+			}
+		}), []string{"as fast as a", "This is not like for like: ", "in-process", "not comparable"}},
 		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
 			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "| set | – | b | ", "1.99× slower than b, not comparable"}},
 	} {
