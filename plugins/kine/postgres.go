@@ -20,6 +20,7 @@ import (
 
 const (
 	commandPostgres = "postgres"
+	commandRelease  = "release-postgres"
 	// debianPostgres has a directory for each installed major version, which is not on PATH.
 	debianPostgres = "/usr/lib/postgresql"
 	// postgresData is the data directory, relative to the node's directory.
@@ -70,11 +71,13 @@ func addPostgres(node *driver.Node, setup driver.Setup, place driver.Place) erro
 	node.Command = append(node.Command,
 		"--endpoint", "postgres://kine@"+address+"/postgres?sslmode=disable",
 		"--datastore-max-open-connections", postgresConnections)
+	node.Finally = []string{self, commandRelease}
 	node.Helpers = []driver.Process{{
 		Name: backendPostgres,
 		Command: []string{
 			self, commandPostgres, postgres, "-h", host, "-p", port, "-c", "unix_socket_directories=",
 			"-c", "synchronous_commit=" + strconv.FormatBool(setup.Bool(optionSync)),
+			"-c", "dynamic_shared_memory_type=mmap", // a killed server would leave files in /dev/shm
 		},
 		Env:   node.Env,
 		Ready: driver.Probe{Address: address},
@@ -83,7 +86,7 @@ func addPostgres(node *driver.Node, setup driver.Setup, place driver.Place) erro
 }
 
 func (kine) Commands() []driver.Command {
-	return []driver.Command{{Name: commandPostgres, Run: runPostgres}}
+	return []driver.Command{{Name: commandPostgres, Run: runPostgres}, {Name: commandRelease, Run: releaseSegment}}
 }
 
 // runPostgres creates the database on the first start, and then replaces this process with
