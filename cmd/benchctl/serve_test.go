@@ -60,7 +60,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	}
 	const rows = `document.querySelectorAll("tbody tr td:first-child a").length`
 
-	for _, page := range []string{"", "experiments", "runs/1", "compare", "charts/history", "sql?query=select+*+from+runs", "workloads", "plugins", "live"} {
+	for _, page := range []string{"", "experiments", "experiments/1", "runs/1", "compare", "charts/history", "sql?query=select+*+from+runs", "workloads", "plugins", "live"} {
 		name, _, _ := strings.Cut("serve-"+strings.ReplaceAll(page, "/", "-"), "?")
 		t.Run(name, func(t *testing.T) {
 			for _, c := range []struct {

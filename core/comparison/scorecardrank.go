@@ -36,9 +36,8 @@ func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 		if e.Rank != 1 || slices.ContainsFunc(entries, invalid) {
 			continue
 		}
-		first := slices.DeleteFunc(slices.Clone(entries), func(o Entry) bool { return o.Group != e.Group || o.Rank != 1 })
 		cell.Best, cell.Tied = true, e.Tied
-		cell.Inconclusive = slices.ContainsFunc(first[1:], func(o Entry) bool { return o.Ratio.Outcome != Equivalent && o.Ratio.Outcome != NotTested })
+		cell.Inconclusive = slices.ContainsFunc(entries, func(o Entry) bool { return o.Group == e.Group && o.Rank == 1 && o.Undecided })
 	}
 }
 

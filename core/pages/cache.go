@@ -26,7 +26,7 @@ func (s *Server) kept(a record.Account, kind string, draw func() (drawing, error
 		return draw()
 	}
 	of := fmt.Sprint(kind, s.Program, s.Archive.Path(), a.ID, a.UID, a.EndedAt, samples, a.PrunedAt)
-	file := filepath.Join(s.Cache, fmt.Sprintf("run-%x.drawing", sha256.Sum256([]byte(of))))
+	file := filepath.Join(s.Cache, fmt.Sprintf("run-%x.figures", sha256.Sum256([]byte(of))))
 	var drawn drawing
 	if content, err := os.ReadFile(file); err == nil && gob.NewDecoder(bytes.NewReader(content)).Decode(&drawn) == nil {
 		return drawn, nil

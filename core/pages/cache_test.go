@@ -19,7 +19,7 @@ func TestCachesExpensiveCharts(t *testing.T) {
 	}
 	defer of.Close()
 	s := &Server{Archive: of, Cache: filepath.Join(dir, "cache")}
-	one := drawing{Course: []byte("{}"), Sections: []report.Section{{ID: "heatmap", Title: "Latency", Figure: &report.Figure{Light: []byte("<svg/>"), Values: []report.Named{{Name: "values"}}}}}}
+	one := drawing{Course: []byte("{}"), Figures: []report.Figure{{Kind: "heatmap", Title: "Latency", Light: []byte("<svg/>"), Values: []report.Named{{Name: "values"}}}}}
 	drawn := 0
 	draw := func() (drawing, error) {
 		drawn++

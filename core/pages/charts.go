@@ -284,8 +284,13 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if name == "comparison.json" {
+		experiments, err := s.Archive.Experiments(r.Context(), c.Experiments()...)
+		if err != nil {
+			return err
+		}
+		c.Summarize(c.differences, experiments)
 		attach(w, name, "application/json")
-		return report.WriteJSON(w, c.Comparison)
+		return report.WriteJSON(w, report.Results{Comparison: c.Comparison, Scorecard: c.Scorecard()})
 	}
 	page, err := s.review(r.Context(), c, false)
 	if err != nil {

@@ -223,10 +223,13 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	if err := execute(w, "lead", page.Lead); err != nil {
 		return err
 	}
-	if err := execute(w, "contents", page.Sections); err != nil {
+	if err := execute(w, "sections", page.Opening()); err != nil {
 		return err
 	}
-	if err := execute(w, "sections", page.Sections); err != nil {
+	if err := execute(w, "contents", page.Rest()); err != nil {
+		return err
+	}
+	if err := execute(w, "sections", page.Rest()); err != nil {
 		return err
 	}
 	return s.end(w)

@@ -78,6 +78,7 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 	for pattern, answer := range map[string]func(http.ResponseWriter, *http.Request) error{
 		"/{$}":                       s.runs,
 		"/experiments":               s.experiments,
+		"/experiments/{experiment}":  s.experiment,
 		"/runs/{run}":                s.run,
 		"/runs/{run}/throughput.svg": s.sparkline,
 		"/compare":                   s.compare,

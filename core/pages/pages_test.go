@@ -187,6 +187,8 @@ func TestErrorPages(t *testing.T) {
 		"/runs/x":                               "404 Invalid run ID",
 		"/?select=sotre:x":                      "400 did you mean store",
 		"/compare?select=state:failed":          "200 There is nothing to compare",
+		"/experiments/x":                        "404 Invalid experiment ID",
+		"/experiments/999":                      "404 ",
 		"/compare?by=op":                        "400 unknown run key",
 		"/charts/pie":                           "404 Unknown chart",
 		"/files/throughput.gif":                 "400 the chart file name must end in",

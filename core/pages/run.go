@@ -63,7 +63,7 @@ func alike(a record.Account) []report.Link {
 	if a.Nodes > 0 {
 		series += fmt.Sprintf(" nodes:%d", a.Nodes)
 	}
-	links := []report.Link{{Name: "Runs in this experiment", Address: to("/", of)}, {Name: "Compare this experiment", Address: to("/compare", of)}, {Name: "History", Address: to("/charts/history", series)}}
+	links := []report.Link{{Name: "Runs in this experiment", Address: to("/", of)}, {Name: "Results of this experiment", Address: experimentAddress(a.Experiment)}, {Name: "History", Address: to("/charts/history", series)}}
 	if a.State == record.Running {
 		links = append([]report.Link{{Name: "Watch", Address: "/live"}}, links...)
 	}
@@ -86,7 +86,7 @@ func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.A
 		if err != nil {
 			return err
 		}
-		if err := execute(w, "sections", d.Sections); err != nil {
+		if err := execute(w, "sections", charted(d.Figures)); err != nil {
 			return err
 		}
 		if len(d.Course) > 0 {
@@ -100,8 +100,8 @@ func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.A
 
 // drawing is one rendered chart of a run.
 type drawing struct {
-	Sections []report.Section
-	Course   []byte // a timeline's data as JSON, for course.js; empty for other kinds
+	Figures []report.Figure
+	Course  []byte // a timeline's data as JSON, for course.js; empty for other kinds
 }
 
 // drawn draws one kind of chart for a run, if the run has the data for it.
@@ -123,7 +123,7 @@ func (s *Server) drawn(r *http.Request, a record.Account, name string) (drawing,
 		if err != nil {
 			return drawing{}, err
 		}
-		drawn := drawing{Sections: charted(figures)}
+		drawn := drawing{Figures: figures}
 		if name != "timeline" || l.Details.Courses == nil { // Courses is nil if the samples were pruned
 			return drawn, nil
 		}

@@ -141,7 +141,7 @@ func listed(lines []record.Line) report.Named {
 		case "run":
 			return link(fmt.Sprintf("/runs/%d", l.ID), cell)
 		case "experiment":
-			return link(to("/", fmt.Sprintf("experiment:%d", l.Experiment)), cell)
+			return link(experimentAddress(l.Experiment), cell)
 		case "started":
 			return timeOf(l.StartedAt)
 		case "state":
@@ -275,7 +275,7 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 	t.Show = func(row, column int) template.HTML {
 		switch t.Columns[column].Name {
 		case "experiment":
-			return link(to("/", "experiment:"+strconv.FormatInt(some[row].ID, 10)), t.Rows[row][column])
+			return link(experimentAddress(some[row].ID), t.Rows[row][column])
 		case "start":
 			return timeOf(some[row].CreatedAt)
 		}

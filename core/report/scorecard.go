@@ -78,8 +78,15 @@ func (s Scorecard) legend() (entries []string) {
 	return entries
 }
 
+// warnings returns the caveats, except for those that the summaries above the scorecard show.
 func (s Scorecard) warnings() (lines []string) {
 	for _, c := range s.Caveats {
+		same := func(shown comparison.Caveat) bool { return shown.Code == c.Code && shown.Message == c.Message }
+		if slices.ContainsFunc(s.Rows, func(r comparison.ScorecardRow) bool {
+			return r.Workload != nil && r.Workload.Summary != nil && slices.ContainsFunc(r.Workload.Summary.Invalid, same)
+		}) {
+			continue
+		}
 		line := c.String()
 		if c.Workload != "" {
 			line = c.Workload + ": " + line
