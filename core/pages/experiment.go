@@ -68,8 +68,8 @@ func (c compared) summary() report.Section {
 			section.Conclusion.Findings[i].Workload.Address = results(l)
 		}
 	}
-	if section.Scorecard != nil {
-		section.Scorecard.Link = func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string {
+	if card := section.Scorecard(); card != nil {
+		card.Link = func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string {
 			switch {
 			case row.Metric != "" && cell.State != comparison.ScorecardFailed:
 				return results(row.Workload)
