@@ -74,6 +74,8 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"follower-kill@2":      "a9d9d8828540b0bab1c955a1d838d0ba825af6afefc9dcb1e407800caeb47ce9",
 		"hunt-figure-8@1":      "e4d98f4a35ff0c762e47b057dad5fe1abd5d687631c25856543319cff023a2cd",
 		"hunt-figure-8@2":      "57ddd83aa34ba628b08b2e4a88eceec40a75e5c39636e33faa5a06257d7385b8",
+		"keeper-mix@1":         "85db62fb17c31c209a90926bf728d30f7dc5deed9090911b6d26b0ffc7d998d2",
+		"kubernetes@1":         "568df42a7b1233d8be01d889ee060e5ca5daf8d35d2c2a2fbb06f6ada6fbec3c",
 		"latency-at-rate@1":    "cef0fe3a0f6142cb5e77f8a411280530cd7850a3ea2e809307d3478c059a2ba1",
 		"latency-at-rate@2":    "0605ac1d0f7eed312a723ce675a99ab52888b1a0007f3c4557b941345c58879e",
 		"leader-kill@1":        "ce786cba2cd19fc7a361c251dc3a25ae26945bc56c6b3b613f061448e8696ed5",
@@ -82,6 +84,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"leader-pause@2":       "8a9b5f131210529f29a7f4e0e947d98aefcee93a0333185fbf3bff99d07557ce",
 		"list-depth@1":         "8f7d9e53b1e526b11d5b1162ce65d25ab9ccdbfc86f8ba6c3547cc5ced71cf0c",
 		"list-depth@2":         "5cbfed9fe89957f6eef58638eabfbdd1e5d3aced91519068fa6f32a3e1967b59",
+		"list-interference@1":  "9f8f2942358be7e33dee0f0af0081a0da015f0208605ba161b7c27c1a4e52739",
 		"lock@1":               "ecd8b8cde8709862128de9858e06a948a6f5ea7fe80c2fcb988604e3ddec18ae",
 		"lock@2":               "8d821f7334ee18b4a772c9734f8aa11f2206d7cc778667060dbcfc53592d0efb",
 		"majority-lost@1":      "eb17aee1cb0863dd876de81a13e44b24896d3ddafdc9c02633c57ab8ce249b15",
@@ -163,6 +166,7 @@ func TestUnits(t *testing.T) {
 		"bound": workload.UnitNone, "tries": workload.UnitNone, "rounds": workload.UnitNone,
 		"keys": workload.UnitNone, "entries": workload.UnitNone, "instances": workload.UnitNone, "locks": workload.UnitNone,
 		"by": workload.UnitNone, "down": workload.UnitNone, "lasts": workload.UnitNone, "pause": workload.UnitNone, "readers": workload.UnitNone, "watchers": workload.UnitNone,
+		"cluster": workload.UnitNone, "compaction": workload.UnitDuration, "in-flight": workload.UnitNone, "listers": workload.UnitNone,
 		"depth": workload.UnitNone, "fan-out": workload.UnitNone,
 	}
 	definitions, err := All()

@@ -56,8 +56,16 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 			turn++
 			continue
 		}
-		for i := range stores {
-			runs[i] = append(runs[i], d)
+		supported := false
+		for i, store := range stores {
+			// Only some stores have the requests of production clients.
+			if err == nil && len(l.Features()) > 0 && len(experiment.Lacking(l, protocol.Describe(store.Driver), driver.Guarantees{})) > 0 {
+				continue
+			}
+			runs[i], supported = append(runs[i], d), true
+		}
+		if !supported {
+			t.Errorf("no store runs %s", d.Ref())
 		}
 	}
 	for i, store := range stores {

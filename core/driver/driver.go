@@ -20,7 +20,7 @@
 //   - Session operations: [Putter], [CompareAndSetter], [Transactor],
 //     [SequentialCreator], [EphemeralCreator], [EphemeralSequentialCreator].
 //   - The requests of production clients: [RangeReader], [VersionedWriter],
-//     [LeasedCreator], [MultiWriter], [HistoryCompactor], [Sharer], [KubernetesClient].
+//     [LeasedCreator], [LeasedUpdater], [MultiWriter], [HistoryCompactor], [Sharer], [KubernetesClient].
 //   - Watching and waiting: [Watcher], [Awaiter], [Syncer].
 //   - The store's native locks and elections: [Locker], [Elector].
 //   - Simulating a client crash: [Abandoner].

@@ -50,6 +50,13 @@ type LeasedCreator interface {
 	CreateLeased(ctx context.Context, key, value []byte, ttl time.Duration) (version int64, err error)
 }
 
+// LeasedUpdater is a LeasedCreator whose keys can be updated and still expire, as Kubernetes
+// events are. It is not a capability: without it, the engine calls Update.
+type LeasedUpdater interface {
+	// UpdateLeased is like Update, but gives the key a new lifetime, as CreateLeased does.
+	UpdateLeased(ctx context.Context, key, value []byte, version int64, ttl time.Duration) (current int64, err error)
+}
+
 // MultiWriter is a session that can execute different operations atomically.
 type MultiWriter interface {
 	// Multi executes 1 to 100 steps on distinct keys, all or none. If steps cannot be

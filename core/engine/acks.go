@@ -23,6 +23,8 @@ type acks struct {
 	first atomic.Int64 // number of the thread's first write in the phase
 	next  atomic.Int64 // number of the first write that is not published yet
 	changes
+
+	skipsDeletions bool // see audience.skipsDeletions
 }
 
 // changes counts the changes that threads have made in a phase.
@@ -63,28 +65,31 @@ func (a *acks) tell(op sample.Op, g *load.Generator, status sample.Status, end t
 	if op.Effect() == sample.EffectNone {
 		return
 	}
-	writes := int64(1)
+	steps, last := 1, g.LastWrite()
 	if op.Several() {
-		writes = int64(len(g.Keys()))
+		steps = len(g.Keys())
 	}
-	at := int64(end)
-	switch {
-	case status == sample.OK:
-		a.Acknowledged += writes
-	case uncertain(status):
-		a.Doubtful += writes
-		at = unacknowledged
-	default:
-		at = unacknowledged
+	for i := range steps {
+		step, at := op, int64(unacknowledged)
+		if op.Several() {
+			step = g.Step(op, i)
+		}
+		switch effect := step.Effect(); {
+		case effect == sample.EffectNone, effect == sample.EffectDelete && a.skipsDeletions:
+		case status == sample.OK:
+			if a.Acknowledged++; step.TakesValue() {
+				at = int64(end)
+			}
+		case uncertain(status):
+			a.Doubtful++
+		}
+		if op.TakesValue() {
+			a.put(last-int64(steps-1-i), at)
+		}
 	}
-	if !op.TakesValue() {
-		return
+	if op.TakesValue() {
+		a.next.Store(last + 1)
 	}
-	last := g.LastWrite()
-	for ; writes > 0; writes-- {
-		a.put(last-writes+1, at)
-	}
-	a.next.Store(last + 1)
 }
 
 // put stores the time at which a write was acknowledged.

@@ -41,20 +41,23 @@ type Plan struct {
 // phase and puts their samples into the outbox.
 type engine struct {
 	Plan
-	outbox     *Outbox
-	own        protocol.Part // the threads that this load generator runs
-	workers    []*worker     // one per thread in own
-	acks       []*acks       // by thread, for the whole run; set only in a phase with watchers
-	relay      *relay        // shares acknowledgement times between load generators; nil if the run has only one generator
-	guarantees driver.Guarantees
-	watchers   []*watcher
-	leader     int    // index of the leader's endpoint at the run start, if a group is aimed
-	version    string // the version that the servers report
-	zero       time.Time
-	busy       time.Duration           // CPU time used before the run start
-	began      time.Duration           // start of the latest phase
-	cancel     context.CancelCauseFunc // ends the run
-	hung       []int                   // threads that did not return after being stopped
+	outbox      *Outbox
+	own         protocol.Part // the threads that this load generator runs
+	workers     []*worker     // one per thread in own
+	acks        []*acks       // by thread, for the whole run; set only in a phase with watchers
+	relay       *relay        // shares acknowledgement times between load generators; nil if the run has only one generator
+	guarantees  driver.Guarantees
+	watchers    []*watcher
+	leader      int            // index of the leader's endpoint at the run start, if a group is aimed
+	version     string         // the version that the servers report
+	compactor   driver.Session // compacts on a schedule; nil if this load generator does not
+	opened      time.Time      // before the first write; unlike `zero`, it never moves
+	shortestTTL time.Duration  // of leased keys; 0 if there are none
+	zero        time.Time
+	busy        time.Duration           // CPU time used before the run start
+	began       time.Duration           // start of the latest phase
+	cancel      context.CancelCauseFunc // ends the run
+	hung        []int                   // threads that did not return after being stopped
 
 	received *received // the watchers' results for the latest phase; nil if it had no watchers
 	missed   int64     // changes that watches reported as missed
@@ -71,7 +74,7 @@ func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 	// One context serves all phases, so that a driver may bind a connection to it.
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	e := &engine{Plan: p, outbox: outbox, cancel: cancel, own: p.Own()}
+	e := &engine{Plan: p, outbox: outbox, cancel: cancel, own: p.Own(), opened: time.Now(), shortestTTL: p.Load.ShortestTTL()}
 	e.incidents.clock = p.Turns.stopwatch()
 	if p.Lead != nil {
 		defer close(p.Lead.over)

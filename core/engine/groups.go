@@ -53,6 +53,10 @@ type audience struct {
 	keyPrefix []byte
 	writers   []bool // by thread, whether the thread uses the watched keys
 	stamped   bool   // the values of all writers identify their write
+
+	// skipsDeletions is set if some of the keys are leased. Deletions are then not counted,
+	// because a watcher cannot tell them from expiry.
+	skipsDeletions bool
 }
 
 // audiences returns the audience of each watcher of the run, by watcher number.
@@ -63,7 +67,7 @@ func (e *engine) audiences() []*audience {
 		if m.Watchers == 0 {
 			continue
 		}
-		a := &audience{Members: m, writers: make([]bool, e.Threads), stamped: true}
+		a := &audience{Members: m, writers: make([]bool, e.Threads), stamped: true, skipsDeletions: e.Load.LeasesAmong(m.Group)}
 		a.keyPrefix = load.NewGenerator(e.Load, e.Seed, m.First, e.Threads, e.KeyPrefix).Folder()
 		for _, other := range groups {
 			if !m.Shares(other.Group) {

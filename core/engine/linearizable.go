@@ -49,7 +49,15 @@ func (w *worker) noteAnswer(op sample.Op, status sample.Status, start, end time.
 	if op.Several() {
 		values := w.operations.Values()
 		for i, key := range w.operations.Keys() {
-			o.Wrote = history.ValueOf(values[i])
+			if op == sample.OpMulti {
+				// A failure does not say which step caused it, and a check returns no value.
+				if o.Op = w.operations.Step(op, i); !o.Op.Writes() || status != sample.OK && !uncertain(status) {
+					continue
+				}
+			}
+			if o.Wrote = history.Nothing; o.Op.TakesValue() {
+				o.Wrote = history.ValueOf(values[i])
+			}
 			w.history.Record(key, o)
 		}
 		return
@@ -73,6 +81,9 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 		return verdict
 	case v.keysExpired():
 		verdict.Detail = keysHaveExpired
+		return verdict
+	case v.leasesDue():
+		verdict.Detail = "leased keys may have expired: raise `ttl` above the run's duration"
 		return verdict
 	}
 	var recorders []*history.Recorder

@@ -27,7 +27,7 @@ func (e *engine) newLoop(w *worker, index int, phase load.Phase, stop *atomic.Bo
 	thread, threads := w.thread-w.group.First, w.group.Threads
 	l := &phaseLoop{bounds: bounds{ops: own.Ops, fill: own.Fill, meets: meets(own), think: own.Think, quantum: quantum(own, threads), stop: stop}}
 	l.begins, l.ends, l.active = own.Activity(thread, threads)
-	l.active, l.ahead = l.active && present, canBeSentAhead(own)
+	l.active, l.ahead = l.active && present, canBeSentAhead(own) && w.versions == nil // a batch returns no versions
 	if own.Rate > 0 {
 		// Each group needs its own seed, or the Poisson arrivals of two groups would coincide.
 		l.arrivals = load.NewArrivals(own, e.Seed^uint64(w.group.First)<<32, index, thread, threads)

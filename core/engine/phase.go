@@ -39,6 +39,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		loops[i] = l
 		go func() {
 			w.operations.StartPhase(stage.Of)
+			w.phase, _ = phase.Of(w.group.Name)
 			if w.journal != nil {
 				w.journal.Begin(index)
 			}
@@ -73,6 +74,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	stopProgress := e.progress(index)
 	defer stopProgress()
 	tell := e.onTheMoment(ctx, index, &stop)
+	stopCompacting := e.compactDuring(ctx, phase)
 	close(release)
 
 	over := make(chan struct{})
@@ -82,6 +84,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		e.hung = slicer.await(ctx, len(e.workers), returned, &stop)
 		ended.at = time.Since(e.zero)
 		tell(ended.at)
+		stopCompacting()
 		if phase.Watchers > 0 {
 			watching.stop(ctx, ended.at)
 		}
@@ -102,6 +105,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		for _, l := range loops {
 			ended.unstarted += l.unstarted
 		}
+		e.reportConflicts(stage.Name)
 	}
 	if ctx.Err() == nil {
 		if err := warming.report(e.outbox, ended.at); err != nil {

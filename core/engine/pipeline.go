@@ -63,7 +63,7 @@ const (
 // request that depends only on the seed, and there must be no think time.
 func canBeSentAhead(p load.Phase) bool {
 	return p.Think == 0 && !slices.ContainsFunc(p.Mix, func(s load.Share) bool {
-		return recipes[s.Op] != nil || s.Op.Several() || s.Op == sample.OpReadModifyWrite
+		return recipes[s.Op] != nil || s.Op.Several() || s.Op == sample.OpReadModifyWrite || s.Op == sample.OpRange
 	})
 }
 

@@ -114,7 +114,7 @@ func (r *reader) count(key journal.Key, wrong string) {
 // describes the mismatch, and is empty if there is none.
 func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, answered bool) {
 	switch class := driver.Classify(err); {
-	case class == sample.NotFound && key.MayBeAbsent, class == sample.OK && key.AnyValue:
+	case class == sample.NotFound && (key.MayBeAbsent || key.Leased && r.verifier.leasesDue()), class == sample.OK && key.AnyValue:
 		return "", true
 	case class == sample.NotFound:
 		return fmt.Sprintf("%s is missing, though %s was acknowledged", key.Name, nameWrites(key)), true
@@ -144,6 +144,9 @@ func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 		if err != nil {
 			r.gaveUp.Store(unanswered(err))
 			break
+		}
+		if r.verifier.leasesDue() {
+			d.Least, d.Leased = d.Least-d.Leased, 0
 		}
 		n := int64(len(keys))
 		if n >= d.Least && n <= d.Most {

@@ -2,7 +2,9 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -52,24 +54,22 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 	e.workers = make([]*worker, e.own.Threads)
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(openAtOnce)
-	for i := range e.workers {
-		group.Go(func() error {
-			thread := e.own.First + i
-			session, err := store.Session(ctx, e.sessionNumber(e.Load.GroupOf(thread, e.Threads).Target, thread))
-			if err != nil {
-				return fmt.Errorf("open the session of thread %d: %w", thread, err)
-			}
-			e.workers[i], err = e.newWorker(store, thread, session)
-			return err
-		})
+	for _, m := range e.Load.Members(e.Threads) {
+		inFlight, end := e.Load.Of(m.Group).InFlight(), min(m.First+m.Threads, e.own.First+e.own.Threads)
+		for first := max(m.First, e.own.First); first < end; first += inFlight {
+			// Sessions are numbered consecutively, so that they spread over the nodes.
+			number := e.sessionNumber(m.Target, m.First+(first-m.First)/inFlight)
+			group.Go(func() error { return e.openThreads(ctx, store, number, first, min(inFlight, end-first)) })
+		}
 	}
+	group.Go(func() error { return e.openCompactor(ctx, store) })
 	firstWatcher, watchers := e.Watchers()
 	audiences := e.audiences()
 	e.watchers = make([]*watcher, watchers)
 	for i := range e.watchers {
 		group.Go(func() error {
 			number := firstWatcher + i
-			session, err := store.Session(ctx, e.sessionNumber(audiences[number].Target, e.Threads+number))
+			session, err := e.openSession(ctx, store, e.sessionNumber(audiences[number].Target, e.Threads+number))
 			if err != nil {
 				return fmt.Errorf("open the session of watcher %d: %w", number, err)
 			}
@@ -81,10 +81,48 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		e.close(store)
 		return nil, err
 	}
+	if e.Load.Versioned() {
+		e.cacheVersions()
+	}
 	if e.Verify != load.VerifyNone || e.Load.Watchers() > 0 {
 		e.remembering()
 	}
 	return store, nil
+}
+
+// openSession opens the session of a watcher, or of one or more threads.
+func (e *engine) openSession(ctx context.Context, store driver.Store, number int) (driver.Session, error) {
+	session, err := store.Session(ctx, number)
+	if k, ok := session.(driver.KubernetesClient); err == nil && ok && e.Load.Versioned() {
+		k.UseKubernetesRequests()
+	}
+	return session, err
+}
+
+// openThreads opens one session, and creates the n threads that use it.
+func (e *engine) openThreads(ctx context.Context, store driver.Store, number, first, n int) error {
+	session, err := e.openSession(ctx, store, number)
+	if err != nil {
+		return fmt.Errorf("open the session of thread %d: %w", first, err)
+	}
+	workers := e.workers[first-e.own.First:][:n]
+	if workers[0], err = e.newWorker(store, first, session); err != nil || n == 1 {
+		return err
+	}
+	if !slices.Contains(driver.CapabilitiesOf(session), driver.CapabilityShare) {
+		return errors.New("the driver's sessions do not support `in-flight`")
+	}
+	for i := 1; i < n; i++ {
+		handle, err := session.(driver.Sharer).Share()
+		if err != nil {
+			return fmt.Errorf("share the session of thread %d: %w", first, err)
+		}
+		workers[i], err = e.newWorker(store, first+i, handle)
+		if workers[i].borrows = true; err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // newWorker creates a thread. It fails if the session does not support every operation of
@@ -96,6 +134,7 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 		samples:    newRing(e.own.Threads + e.Load.Watchers()),
 	}
 	w.memory, w.group = memory{thread: thread}, e.Load.GroupOf(thread, e.Threads)
+	w.steps = make([]driver.Step, 0, mostKeysPerTransaction(e.Load.Of(w.group.Group)))
 	w.number = e.sessionNumber(w.group.Target, thread)
 	if a, ok := session.(Ahead); ok && a.Ahead() > 1 {
 		w.ahead, w.coming = a, load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix)
@@ -108,6 +147,13 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 	return w, err
 }
 
+func mostKeysPerTransaction(l *load.Load) (n int) {
+	for _, p := range l.Phases {
+		n = max(n, p.KeysPerTransaction)
+	}
+	return n
+}
+
 // close closes the sessions and the store. It waits only about one operation timeout, so
 // that a hung driver cannot hold back the measurements.
 func (e *engine) close(store driver.Store) {
@@ -117,9 +163,18 @@ func (e *engine) close(store driver.Store) {
 		var group errgroup.Group
 		group.SetLimit(openAtOnce)
 		for _, w := range e.workers {
-			if w != nil {
+			if w != nil && w.borrows {
 				group.Go(w.close)
 			}
+		}
+		_ = group.Wait() // handles must be closed before their sessions
+		for _, w := range e.workers {
+			if w != nil && !w.borrows {
+				group.Go(w.close)
+			}
+		}
+		if e.compactor != nil {
+			group.Go(e.compactor.Close)
 		}
 		for _, w := range e.watchers {
 			if w != nil {

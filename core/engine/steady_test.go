@@ -97,7 +97,7 @@ func TestWarmUpOutcome(t *testing.T) {
 
 func TestAWarmUpDoesNotWaitForOperationsThatCannotArrive(t *testing.T) {
 	e := &engine{}
-	e.Threads, e.own.Threads = 2, 2
+	e.Load, e.Threads, e.own.Threads = new(load.Load), 2, 2
 	for rate, wantEnded := range map[float64]bool{4: true, 400: false} {
 		ended := false
 		phase := load.Phase{For: time.Minute, Rate: rate, Auto: &load.Auto{Least: 4 * time.Second, Ops: 1000}}

@@ -156,6 +156,13 @@ func (v *verifier) keysExpired() bool {
 	return (v.incidents.expired() || v.expiredRemotely) && slices.ContainsFunc(v.Load.Ops(), sample.Op.Ephemeral)
 }
 
+// leasesDue reports whether the store may have deleted leased keys by now. It uses the real
+// time, because leases also age while a paired run waits for its turn.
+func (v *verifier) leasesDue() bool {
+	ttl := v.shortestTTL
+	return ttl > 0 && time.Since(v.opened) >= ttl
+}
+
 // sequence checks for duplicate or out-of-order sequence numbers.
 func (v *verifier) sequence() record.Verdict {
 	verdict := record.Verdict{Property: propertySequence, Result: record.Held}

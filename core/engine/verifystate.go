@@ -92,7 +92,7 @@ func (w *worker) remember(op sample.Op, status sample.Status, start, end time.Du
 	switch {
 	case w.written == nil || effect == sample.EffectNone || op.Numbered():
 	case op.Several():
-		w.rememberTransaction(status, start, end)
+		w.rememberTransaction(op, status, start, end)
 	case status == sample.OK && effect == sample.EffectDelete:
 		w.written.Deleted(key)
 	case status == sample.OK:
@@ -102,11 +102,14 @@ func (w *worker) remember(op sample.Op, status sample.Status, start, end time.Du
 	}
 }
 
-func (w *worker) rememberTransaction(status sample.Status, start, end time.Duration) {
+func (w *worker) rememberTransaction(op sample.Op, status sample.Status, start, end time.Duration) {
 	keys := w.operations.Keys()
 	first := w.operations.LastWrite() - int64(len(keys)) + 1
 	for i, key := range keys {
-		switch {
+		switch effect := w.operations.Step(op, i).Effect(); {
+		case effect == sample.EffectNone:
+		case status == sample.OK && effect == sample.EffectDelete:
+			w.written.Deleted(key)
 		case status == sample.OK:
 			w.written.Wrote(key, ledger.Write{Number: first + int64(i), From: start, To: end})
 		case uncertain(status):

@@ -113,8 +113,11 @@ func (w *watcher) follow() {
 }
 
 func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
-	w.told.Add(1)
 	w.missed.Add(int64(e.Missed))
+	if e.Type == driver.Deleted && w.audience.skipsDeletions {
+		return
+	}
+	w.told.Add(1)
 	thread, write, ok := load.ReadStamp(e.Value)
 	if !ok || thread >= len(w.engine.acks) {
 		return // a deletion, or a value too small to identify its write
@@ -179,6 +182,7 @@ func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
 		w.acks = nil
 		if n > 0 {
 			w.acks = e.acks[w.thread]
+			w.acks.skipsDeletions = e.Load.LeasesAmong(w.group.Group)
 			w.acks.first.Store(w.operations.LastWrite() + 1)
 		}
 	}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,6 +24,7 @@ type worker struct {
 	store   driver.Store
 	setup   driver.Setup
 	session driver.Session
+	borrows bool // the session is a handle on the session of an earlier thread
 	able    abilities
 	group   load.Members
 	number  int // the number with which the thread opens sessions
@@ -40,9 +42,14 @@ type worker struct {
 
 	acks *acks // acknowledgement times for watchers; nil if there are no watchers
 
+	versions *versions     // nil unless the load has versioned writes
+	steps    []driver.Step // reused by multi
+
 	// State of the current phase.
-	worked uint64 // a bit for each kind of operation that has succeeded
-	failed failures
+	phase     load.Phase // as the thread's group executes it
+	conflicts int64      // versioned writes that were repeated
+	worked    uint64     // a bit for each kind of operation that has succeeded
+	failed    failures
 
 	priming priming
 
@@ -64,6 +71,11 @@ type abilities struct {
 	abandoner           driver.Abandoner
 	locker              driver.Locker
 	elector             driver.Elector
+	ranger              driver.RangeReader
+	versioned           driver.VersionedWriter
+	leased              driver.LeasedCreator
+	multi               driver.MultiWriter
+	leasedUpdater       driver.LeasedUpdater
 }
 
 func abilitiesOf(s driver.Session) (a abilities) {
@@ -78,6 +90,11 @@ func abilitiesOf(s driver.Session) (a abilities) {
 	a.abandoner, _ = s.(driver.Abandoner)
 	a.locker, _ = s.(driver.Locker)
 	a.elector, _ = s.(driver.Elector)
+	a.ranger, _ = s.(driver.RangeReader)
+	a.versioned, _ = s.(driver.VersionedWriter)
+	a.leased, _ = s.(driver.LeasedCreator)
+	a.multi, _ = s.(driver.MultiWriter)
+	a.leasedUpdater, _ = s.(driver.LeasedUpdater)
 	return a
 }
 
@@ -213,6 +230,9 @@ func (w *worker) call(ctx context.Context, op sample.Op) error {
 // requests holds the operations that consist of a single request.
 var requests = [sample.OpLimit]func(w *worker, ctx context.Context, key []byte) error{
 	sample.OpCreate: func(w *worker, ctx context.Context, key []byte) error {
+		if w.versions != nil {
+			return w.created(w.able.versioned.CreateVersioned(ctx, key, w.operations.Value()))
+		}
 		return w.session.Create(ctx, key, w.operations.Value())
 	},
 	sample.OpSet: func(w *worker, ctx context.Context, key []byte) error {
@@ -238,6 +258,20 @@ var requests = [sample.OpLimit]func(w *worker, ctx context.Context, key []byte) 
 		w.numbered, err = w.able.sequential.CreateSequential(ctx, key, w.operations.Value())
 		return err
 	},
+	sample.OpRange: func(w *worker, ctx context.Context, key []byte) error {
+		_, err := w.able.ranger.Range(ctx, key, w.phase.Limit, w.phase.PageSize, nil)
+		return err
+	},
+	sample.OpUpdate: func(w *worker, ctx context.Context, key []byte) error {
+		return w.writeVersioned(ctx, sample.OpUpdate, key)
+	},
+	sample.OpConditionalDelete: func(w *worker, ctx context.Context, key []byte) error {
+		return w.writeVersioned(ctx, sample.OpConditionalDelete, key)
+	},
+	sample.OpCreateLeased: func(w *worker, ctx context.Context, key []byte) error {
+		return w.created(w.able.leased.CreateLeased(ctx, key, w.operations.Value(), cmp.Or(w.phase.TTL, load.DefaultTTL)))
+	},
+	sample.OpMulti:           (*worker).multi,
 	sample.OpReadModifyWrite: (*worker).readModifyWrite,
 	sample.OpTransaction: func(w *worker, ctx context.Context, _ []byte) error {
 		return w.able.transactor.SetAll(ctx, w.operations.Keys(), w.operations.Values())
@@ -259,6 +293,20 @@ func (w *worker) readModifyWrite(ctx context.Context, key []byte) error {
 			return err
 		}
 	}
+}
+
+var stepKinds = [sample.OpLimit]driver.StepKind{
+	sample.OpCreate: driver.StepCreate, sample.OpSet: driver.StepSet, sample.OpDelete: driver.StepDelete, sample.OpGet: driver.StepCheck,
+}
+
+// multi executes the generator's steps atomically.
+func (w *worker) multi(ctx context.Context, _ []byte) error {
+	w.steps = w.steps[:0]
+	values := w.operations.Values()
+	for i, key := range w.operations.Keys() {
+		w.steps = append(w.steps, driver.Step{Kind: stepKinds[w.operations.Step(sample.OpMulti, i)], Key: key, Value: values[i]})
+	}
+	return w.able.multi.Multi(ctx, w.steps)
 }
 
 // naps is the longest that a thread sleeps before it checks whether the phase has ended.

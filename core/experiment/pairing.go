@@ -107,6 +107,8 @@ func unsliceable(p load.Phase) string {
 		return "injects faults, and the store would recover during the other stores' time slices"
 	case p.Until != nil:
 		return "searches for a rate, and pauses between time slices would let the store reach a rate that it cannot sustain"
+	case p.CompactEvery > 0:
+		return "compacts on a schedule, which would continue during the other stores' time slices"
 	case p.Warmup:
 		return "" // the phase is not sliced
 	case p.Rate > 0:

@@ -37,6 +37,12 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 			add(op, "", "does not support it; it supports "+names(here.Ops))
 		}
 	}
+	if l.SharesSessions() && !here.Has(driver.CapabilityShare) {
+		lacks = append(lacks, Lack{"in-flight", "cannot have several requests in flight on a session"})
+	}
+	if l.Compacts() && !here.Has(driver.CapabilityCompactHistory) {
+		lacks = append(lacks, Lack{"compact-every", "cannot compact its history on a schedule"})
+	}
 	for _, own := range l.Each() {
 		tooLarge(own, g, add)
 	}

@@ -1,6 +1,10 @@
 package load
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
 
 // Feature is a part of the workload language that the engine of an older plugin would
 // silently ignore. A plugin lists the features that it implements.
@@ -8,12 +12,17 @@ type Feature string
 
 // The features.
 const (
-	FeatureGroups    Feature = "groups"
-	FeatureKeyLength Feature = "keys.length"
+	FeatureGroups       Feature = "groups"
+	FeatureKeyLength    Feature = "keys.length"
+	FeatureInFlight     Feature = "in-flight"
+	FeatureCompactEvery Feature = "compact-every"
+	// FeatureProductionOps covers five operations, which a plugin can list for its driver
+	// even if its engine does not execute them.
+	FeatureProductionOps Feature = "production-operations"
 )
 
 // Features lists the features that this version implements.
-var Features = []Feature{FeatureGroups, FeatureKeyLength}
+var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps}
 
 // Features returns the features that the load uses.
 func (l *Load) Features() (used []Feature) {
@@ -22,6 +31,15 @@ func (l *Load) Features() (used []Feature) {
 	}
 	if slices.ContainsFunc(l.Each(), func(own *Load) bool { return own.Keys.Length > 0 }) {
 		used = append(used, FeatureKeyLength)
+	}
+	if l.SharesSessions() {
+		used = append(used, FeatureInFlight)
+	}
+	if l.Compacts() {
+		used = append(used, FeatureCompactEvery)
+	}
+	if l.Versioned() || l.has(sample.OpRange, sample.OpMulti) {
+		used = append(used, FeatureProductionOps)
 	}
 	return used
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/sample"
 )
@@ -33,7 +34,9 @@ type Generator struct {
 	keys           *keySpace
 	warmup, steady keySpace
 	key            []byte
+	number         int64 // of the key
 	adds           bool
+	deletion       sample.Op // the operation that keeps a warm-up from accumulating keys
 
 	prefix  string
 	phase   int
@@ -57,6 +60,9 @@ func NewGenerator(whole *Load, seed uint64, thread, threads int, prefix string) 
 	g := &Generator{whole: whole, load: l, seed: seed, thread: int64(thread), threads: int64(threads), prefix: prefix}
 	if group.Owner != "" {
 		g.owner = "-" + group.Owner
+	}
+	if g.deletion = sample.OpDelete; whole.Versioned() {
+		g.deletion = sample.OpConditionalDelete
 	}
 	g.source = rand.NewPCG(seed, uint64(thread))
 	g.contents = newContents(l.Values, seed)
@@ -102,7 +108,7 @@ func (g *Generator) StartPhase(index int) {
 	if phase.Auto != nil {
 		g.mostKeys = g.keys.next - g.keys.head + int64(max(warmUpKeys, 2*phase.KeysPerTransaction))
 	}
-	g.phase, g.rounds = index, 0
+	g.phase, g.rounds, g.transaction.first = index, 0, 0
 	g.transaction.keys = g.transaction.keys[:phase.KeysPerTransaction]
 }
 
@@ -113,7 +119,7 @@ func (g *Generator) Follow(other *Generator) {
 	g.steady.head, g.steady.next, g.steady.cursor = other.steady.head, other.steady.next, other.steady.cursor
 	g.warmup.head, g.warmup.next, g.warmup.cursor = other.warmup.head, other.warmup.next, other.warmup.cursor
 	g.filled, g.expires, g.rounds, g.writes = other.filled, other.expires, other.rounds, other.writes
-	g.mostKeys = other.mostKeys
+	g.mostKeys, g.transaction.first = other.mostKeys, other.transaction.first
 }
 
 // Next chooses the next operation. It returns false when the phase has no key
@@ -125,7 +131,12 @@ func (g *Generator) Next() (sample.Op, bool) {
 	case !ok || !op.TakesValue():
 	case op.Several():
 		for i := range g.transaction.keys {
-			g.transaction.values[i] = g.write(g.transaction.buffers[i])
+			if g.Step(op, i).TakesValue() {
+				g.transaction.values[i] = g.write(g.transaction.buffers[i])
+			} else {
+				g.transaction.values[i] = nil
+				g.writes++ // every step has a write number
+			}
 		}
 	default:
 		g.value = g.write(g.buffer)
@@ -166,7 +177,11 @@ func (g *Generator) next() (sample.Op, bool) {
 		found = g.remove()
 	case sample.TargetSeveralKeys:
 		g.key = g.key[:0]
-		found = g.transaction.pick(g.keys)
+		if op == sample.OpMulti {
+			found = g.pickMulti()
+		} else {
+			found = g.transaction.pick(g.keys, 0)
+		}
 	case sample.TargetFolder:
 		found = g.pickPrefix()
 	case sample.TargetPrefix:
@@ -193,7 +208,9 @@ func (g *Generator) nextToFill() bool {
 	return true
 }
 
-func (g *Generator) name(number int64) { g.key = g.keys.appendName(g.key[:0], number) }
+func (g *Generator) name(number int64) {
+	g.key, g.number = g.keys.appendName(g.key[:0], number), number
+}
 
 func (g *Generator) add() {
 	g.adds = true
@@ -205,7 +222,7 @@ func (g *Generator) add() {
 func (g *Generator) addOrDelete(op sample.Op) sample.Op {
 	if g.keys.next-g.keys.head >= g.mostKeys {
 		g.remove()
-		return sample.OpDelete
+		return g.deletion
 	}
 	g.add()
 	return op
@@ -246,6 +263,25 @@ func (g *Generator) pickPrefix() bool {
 // For an election or a barrier it is the prefix that the threads share. For transaction
 // and open-session it is empty. The result is valid until the next call of Next.
 func (g *Generator) Key() []byte { return g.key }
+
+// KeyIndex identifies the key of an operation on one key. It returns the key's number if the
+// key is shared, and otherwise its position among the keys that the thread has created.
+func (g *Generator) KeyIndex() (index int64, shared bool) {
+	if n := g.keys.shared; n > 0 && g.number >= n {
+		return (g.number - n) / g.threads, false
+	}
+	return g.number, g.keys.shared > 0
+}
+
+// Leases reports whether the operation that Next chose attaches its key to a lease. In a mix
+// with create-leased, an update of the thread's own key does so too.
+func (g *Generator) Leases(op sample.Op) bool {
+	if op != sample.OpUpdate || !slices.Contains(g.ops, sample.OpCreateLeased) {
+		return op == sample.OpCreateLeased
+	}
+	_, shared := g.KeyIndex()
+	return !shared
+}
 
 // Value returns the value that the operation writes. The result is empty if the operation
 // writes no value or several values. It is valid until the next call of Next.

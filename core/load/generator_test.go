@@ -148,7 +148,7 @@ func TestEveryOperationIsGenerated(t *testing.T) {
 			if op.Several() && (len(g.Keys()) != 2 || len(g.Values()) != 2 || len(g.Values()[1]) != 9) {
 				t.Errorf("keys %q, values %x", g.Keys(), g.Values())
 			}
-			if g.Adds() != (op.Target() == sample.TargetNewKey || op.Target() == sample.TargetAnyKey) {
+			if g.Adds() != (op.Target() == sample.TargetNewKey || op.Target() == sample.TargetAnyKey || op == sample.OpMulti) {
 				t.Errorf("adds %v", g.Adds())
 			}
 		})

@@ -100,6 +100,7 @@ func (p Phase) Of(group string) (Phase, bool) {
 	}
 	own.Name, own.Warmup, own.For, own.Ops, own.Fill, own.Auto = p.Name, p.Warmup, p.For, p.Ops, p.Fill, p.Auto
 	own.Native, own.Faults, own.Faulty = p.Native, p.Faults, p.Faulty
+	own.CompactEvery = p.CompactEvery
 	return own, i >= 0
 }
 

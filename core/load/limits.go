@@ -19,6 +19,7 @@ var Limits = struct {
 	KeysPerTransaction, Watchers Span[int64]
 	Rate                         Span[float64] // arrivals per second
 	Steps, Active                Span[int64]
+	InFlight                     Span[int64]
 }{
 	Count:    Span[int64]{1, 100_000_000}, // keeps a typo from exhausting memory
 	Depth:    Span[int64]{0, 16},
@@ -35,6 +36,7 @@ var Limits = struct {
 	Rate:               Span[float64]{0.001, 10_000_000},
 	Steps:              Span[int64]{2, 1000},
 	Active:             Span[int64]{1, 1_000_000},
+	InFlight:           Span[int64]{1, 10_000},
 }
 
 // Maximum lengths of the lists in a load.

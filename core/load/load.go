@@ -100,6 +100,9 @@ func (l *Load) Validate() error {
 			return fmt.Errorf("phase %s: %w", phase.Name, broken)
 		}
 	}
+	if broken := l.SessionsBreach(); broken != nil {
+		return broken
+	}
 	return nil
 }
 

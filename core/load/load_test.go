@@ -90,7 +90,7 @@ func TestValidate(t *testing.T) {
 		"lock":            {func(w *Load) { w.Keys.Space, w.Keys.Count, w.Phases = SpaceThread, 0, w.Phases[ramp:] }, "phase ramp: lock chooses from locks that the threads share: it needs `space: shared`"},
 		"watchers":        {func(w *Load) { w.Phases[closed].Watchers = -1 }, "phase closed: watchers: -1 is not between 0 and 10000"},
 		"transaction":     {func(w *Load) { w.Phases[ramp].KeysPerTransaction = 0 }, "phase ramp: the operation transaction needs the field `keys-per-transaction`"},
-		"transactions":    {func(w *Load) { w.Phases[closed].KeysPerTransaction = 2 }, "phase closed: `keys-per-transaction` needs transaction in the mix: add the operation, or remove the field"},
+		"transactions":    {func(w *Load) { w.Phases[closed].KeysPerTransaction = 2 }, "phase closed: `keys-per-transaction` needs transaction or multi in the mix: add the operation, or remove the field"},
 		"think":           {func(w *Load) { w.Phases[closed].Think = -1 }, "phase closed: think: -1ns is negative"},
 		"think and rate":  {func(w *Load) { w.Phases[ramp].Think = 1 }, "phase ramp: `think` (closed loop) and `rate` (open loop) cannot be combined: remove one"},
 		"rate":            {func(w *Load) { w.Phases[ramp].Rate = math.Inf(1) }, "phase ramp: rate: +Inf is not between 0.001 and 10000000"},

@@ -33,8 +33,19 @@ type Phase struct {
 	ActiveTo int           `json:"active_to,omitempty"` // active threads at the end of a ramp
 	Until    *Bound        `json:"until,omitempty"`     // search for the highest rate that meets this target
 
-	KeysPerTransaction int `json:"keys_per_transaction,omitempty"` // set only if the mix has transactions
+	KeysPerTransaction int `json:"keys_per_transaction,omitempty"` // set only if the mix has transaction or multi
 	Watchers           int `json:"watchers,omitempty"`             // sessions that watch the shared keys during the phase
+
+	Limit    int           `json:"limit,omitempty"`     // most keys that a range reads; 0 means all
+	PageSize int           `json:"page_size,omitempty"` // most keys in one request of a range; 0 means all
+	TTL      time.Duration `json:"ttl_ns,omitempty"`    // lifetime of leased keys; 0 means DefaultTTL
+
+	// InFlight is the number of threads that share a session. Sessions last for the whole
+	// run, so read it with [Load.InFlight].
+	InFlight int `json:"in_flight,omitempty"`
+
+	// CompactEvery is the interval at which the store's history is compacted; 0 means never.
+	CompactEvery time.Duration `json:"compact_every_ns,omitempty"`
 
 	// Native makes locks and elections use the store's own primitive if the driver has one.
 	// Plugins that predate the field ignore it, and use the generic recipe.
@@ -75,8 +86,9 @@ func (p Phase) Breach(l *Load) *Breach {
 		rule(!p.Fill || shared, "", "`fill` needs `space: shared`, but the key space is %s", space),
 		rule(!p.Fill || len(p.Mix) == 1 && p.Mix[0].Op == sample.OpCreate, "mix", "fill only creates keys: its mix can only be {create: 1}"),
 		p.validateOps(space),
+		p.validateRequests(),
 		rule(shared || p.Watchers == 0, "watchers", "`watchers` needs `space: shared`"),
-		rule(transactions || p.KeysPerTransaction == 0, "keys-per-transaction", "`keys-per-transaction` needs transaction in the mix: add the operation, or remove the field"),
+		rule(transactions || p.KeysPerTransaction == 0, "keys-per-transaction", "`keys-per-transaction` needs transaction or multi in the mix: add the operation, or remove the field"),
 		rule(!transactions || p.KeysPerTransaction != 0, "mix", "the operation transaction needs the field `keys-per-transaction`"),
 		rule(!transactions || !shared || p.KeysPerTransaction <= l.Keys.Count, "keys-per-transaction", "a transaction of %d keys needs more than the %d shared keys: raise `count`", p.KeysPerTransaction, l.Keys.Count),
 		p.validateFaults(),

@@ -1,6 +1,10 @@
 package load
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
 
 // redraws is how many times a transaction draws again after drawing a duplicate key. After
 // that it takes the next unused key.
@@ -11,7 +15,8 @@ type transaction struct {
 	chosen  []int64  // positions in the population
 	keys    [][]byte // length is the phase's KeysPerTransaction
 	values  [][]byte
-	buffers [][]byte // backing storage for values
+	buffers [][]byte  // backing storage for values
+	first   sample.Op // first step of the phase's latest multi
 }
 
 // newTransaction allocates buffers for the load's largest transaction.
@@ -31,14 +36,14 @@ func newTransaction(l *Load, keys *keySpace, contents *contents) transaction {
 	return t
 }
 
-// pick chooses the keys. It returns false if there are too few keys.
-func (t *transaction) pick(keys *keySpace) bool {
+// pick chooses the keys from index `from` onwards. It returns false if there are too few keys.
+func (t *transaction) pick(keys *keySpace, from int) bool {
 	n := keys.population()
-	if n < int64(len(t.keys)) {
+	if n < int64(len(t.keys)-from) {
 		return false
 	}
 	t.chosen = t.chosen[:0]
-	for i := range t.keys {
+	for i := from; i < len(t.keys); i++ {
 		position := keys.choose(n)
 		for draws := 1; slices.Contains(t.chosen, position); draws++ {
 			if draws <= redraws {
@@ -51,6 +56,36 @@ func (t *transaction) pick(keys *keySpace) bool {
 		t.keys[i] = keys.appendName(t.keys[i][:0], keys.number(position))
 	}
 	return true
+}
+
+// pickMulti chooses the keys of a multi. Its first step alternates between creating a key and
+// deleting the thread's oldest. If one multi did both, a single failure would make all later
+// ones fail, because each would delete a key that its predecessor had not created.
+func (g *Generator) pickMulti() bool {
+	t, keys := &g.transaction, g.keys
+	if t.first == sample.OpCreate && keys.head < keys.next && keys.population() >= int64(len(t.keys)) {
+		number, _ := keys.remove()
+		t.first, t.keys[0] = sample.OpDelete, keys.appendName(t.keys[0][:0], number)
+		return t.pick(keys, 1)
+	}
+	if !t.pick(keys, 1) {
+		return false
+	}
+	g.adds, t.first, t.keys[0] = true, sample.OpCreate, keys.appendName(t.keys[0][:0], keys.add())
+	return true
+}
+
+// Step returns what the transaction or multi that Next chose does to its i-th key: create,
+// delete, set, or get for a check that the key exists.
+func (g *Generator) Step(op sample.Op, i int) sample.Op {
+	switch {
+	case op != sample.OpMulti:
+	case i == 0:
+		return g.transaction.first
+	case i == 2:
+		return sample.OpGet
+	}
+	return sample.OpSet
 }
 
 // Keys returns the distinct keys of the transaction that Next chose. They are valid until

@@ -136,29 +136,26 @@ var operations = [...]operation{
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 	OpRange: {
-		name: "range", origin: FromRecipe, instead: notExecuted,
+		name: "range", target: TargetFolder,
 		needs: []Capability{CapabilityRange},
 	},
 	OpUpdate: {
-		name: "update", origin: FromRecipe, instead: notExecuted,
+		name: "update", target: TargetKey, requires: KeyPresent, effect: EffectWrite, value: true,
 		needs: []Capability{CapabilityVersionedWrite},
 	},
 	OpConditionalDelete: {
-		name: "conditional-delete", origin: FromRecipe, instead: notExecuted,
+		name: "conditional-delete", target: TargetOldestKey, requires: KeyPresent, effect: EffectDelete,
 		needs: []Capability{CapabilityVersionedWrite},
 	},
 	OpCreateLeased: {
-		name: "create-leased", origin: FromRecipe, instead: notExecuted,
+		name: "create-leased", target: TargetNewKey, requires: KeyAbsent, effect: EffectCreate, value: true,
 		needs: []Capability{CapabilityCreateLeased},
 	},
 	OpMulti: {
-		name: "multi", origin: FromRecipe, instead: notExecuted,
+		name: "multi", target: TargetSeveralKeys, requires: KeyPresent, effect: EffectWrite, value: true,
 		needs: []Capability{CapabilityMulti},
 	},
 }
-
-// notExecuted is the reason why an operation that only drivers implement is not allowed in a mix.
-const notExecuted = "the engine does not execute it yet"
 
 // OpLimit is the length of an array indexed by Op. It grows with every new operation.
 const OpLimit = len(operations)

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
@@ -38,6 +39,9 @@ func (b *binder) load() *load.Load {
 	if len(l.Groups) > 0 {
 		b.keep(d.groups[0].place, nil, l.GroupsBreach()) // again, now that the watchers are known
 	}
+	if b.err == nil {
+		b.keep(d.phases[0].place, nil, l.SessionsBreach())
+	}
 	return l
 }
 
@@ -62,6 +66,9 @@ func (b *binder) fail(at place, format string, args ...any) {
 // value returns a field's value, resolving a parameter reference.
 func (b *binder) value(f field) string {
 	if name, ok := f.param(); ok {
+		if param, setting, dotted := strings.Cut(name, "."); dotted {
+			return b.definition.presets[param][b.values[param]][setting]
+		}
 		return b.values[name]
 	}
 	return f.text

@@ -34,6 +34,7 @@ type canonicalParam struct {
 	Name    string    `json:"name"`
 	Type    ParamType `json:"type"`
 	Default string    `json:"default"`
+	Presets presets   `json:"presets,omitempty"`
 }
 
 type canonicalPhase struct {
@@ -49,6 +50,11 @@ type canonicalPhase struct {
 	Faults             []canonicalFault `json:"faults,omitempty"`
 	Native             bool             `json:"native,omitempty"`
 	Groups             []canonicalPhase `json:"groups,omitempty"`
+	Limit              string           `json:"limit,omitempty"`
+	PageSize           string           `json:"page_size,omitempty"`
+	TTL                string           `json:"ttl,omitempty"`
+	InFlight           string           `json:"in_flight,omitempty"`
+	CompactEvery       string           `json:"compact_every,omitempty"`
 }
 
 type canonicalShare struct {
@@ -65,7 +71,14 @@ func (d *Definition) Canonical() []byte { return d.form().document() }
 // and parameter defaults.
 func (d *Definition) WithoutFaults() string {
 	form := d.form()
-	form.Name, form.Version, form.Params = "", 0, nil
+	form.Name, form.Version = "", 0
+	form.Params = slices.DeleteFunc(form.Params, func(p canonicalParam) bool { return p.Presets == nil })
+	for i := range form.Params {
+		form.Params[i].Default = ""
+	}
+	if len(form.Params) == 0 {
+		form.Params = nil
+	}
 	for i := range form.Phases {
 		form.Phases[i].Faults = nil
 	}
@@ -84,7 +97,7 @@ func (d *Definition) form() canonicalForm {
 		Params:          []canonicalParam{}, Phases: []canonicalPhase{},
 	}
 	for _, p := range d.Params {
-		form.Params = append(form.Params, canonicalParam{p.Name, p.Type, p.Default})
+		form.Params = append(form.Params, canonicalParam{p.Name, p.Type, p.Default, d.presets[p.Name]})
 	}
 	slices.SortFunc(form.Params, func(a, b canonicalParam) int { return strings.Compare(a.Name, b.Name) })
 	for _, p := range d.phases {
@@ -113,6 +126,11 @@ func (p phaseDefinition) canonical() canonicalPhase {
 		canonicalPace:      p.fields.canonicalPace(),
 		KeysPerTransaction: p.fields.text("keys-per-transaction", ""),
 		Watchers:           p.fields.used("watchers", "0"),
+		Limit:              p.fields.used("limit", "0"),
+		PageSize:           p.fields.used("page-size", "0"),
+		TTL:                p.fields.used("ttl", load.DefaultTTL.String()),
+		InFlight:           p.fields.used("in-flight", "1"),
+		CompactEvery:       p.fields.used("compact-every", "0s"),
 	}
 	for _, own := range p.groups {
 		form.Groups = append(form.Groups, own.canonical())

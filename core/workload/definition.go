@@ -28,6 +28,7 @@ type Definition struct {
 
 	file    string
 	text    []byte
+	presets map[string]presets // by parameter
 	keys    fields
 	values  valuesDefinition
 	groups  []groupDefinition
@@ -149,6 +150,9 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q%s; it has %s", d.Ref(), name, spelling.Meant(name, d.params()), d.paramNames())
 	}
 	canonical, err := d.Params[i].Type.canonical(value)
+	if err == nil {
+		err = d.presets[name].check(canonical)
+	}
 	if err != nil {
 		return "", d.invalidValue(name, value, err)
 	}

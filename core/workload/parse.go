@@ -3,6 +3,7 @@ package workload
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/goccy/go-yaml/ast"
 
@@ -17,7 +18,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 // Parse parses a definition. Every error is an *Error that names file.
 func Parse(file string, source []byte) (*Definition, error) {
 	p := &reading{
-		Definition: &Definition{file: file},
+		Definition: &Definition{file: file, presets: map[string]presets{}},
 		File:       &yamlfile.File{Path: file, Holds: "a definition", Begins: "name: and version:"},
 		units:      map[string]Unit{},
 	}
@@ -49,6 +50,10 @@ func (p *reading) scalar(e yamlfile.Entry) field {
 func (p *reading) typed(e yamlfile.Entry, t ParamType) field {
 	f := p.scalar(e)
 	if name, ok := f.param(); ok {
+		name, setting, dotted := strings.Cut(name, ".")
+		if dotted && !p.presets[name].has(setting) {
+			p.Fail(f.place, "%s: there is no parameter %q whose `presets` set %q", e.Name, name, setting)
+		}
 		if !slices.ContainsFunc(p.Params, func(param Param) bool { return param.Name == name }) {
 			p.Fail(f.place, "%s: there is no parameter %q; `params` defines %s", e.Name, name, p.paramNames())
 		}
@@ -68,7 +73,8 @@ func (p *reading) measures(f field, unit Unit) {
 	if !ok {
 		return
 	}
-	if other, ok := p.units[name]; ok && other != unit {
+	name, _, dotted := strings.Cut(name, ".")
+	if other, ok := p.units[name]; dotted || ok && other != unit {
 		unit = UnitNone
 	}
 	p.units[name] = unit

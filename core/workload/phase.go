@@ -27,11 +27,12 @@ type phaseDefinition struct {
 	groups   []phaseDefinition // each has a name, a mix and clientFields
 }
 
-var phaseFields = slices.Concat([]fieldType{{"for", ParamDuration, UnitDuration}, {"ops", ParamInt, UnitNone}}, clientFields)
+var phaseFields = slices.Concat([]fieldType{{"for", ParamDuration, UnitDuration}, {"ops", ParamInt, UnitNone}, {"compact-every", ParamDuration, UnitDuration}}, clientFields)
 
 // clientFields belong to a group if the phase has groups, and otherwise to the phase.
 var clientFields = slices.Concat([]fieldType{
-	{"keys-per-transaction", ParamInt, UnitNone}, {"watchers", ParamInt, UnitNone},
+	{"keys-per-transaction", ParamInt, UnitNone}, {"watchers", ParamInt, UnitNone}, {"in-flight", ParamInt, UnitNone},
+	{"limit", ParamInt, UnitNone}, {"page-size", ParamInt, UnitNone}, {"ttl", ParamDuration, UnitDuration},
 }, paceFields)
 
 func (p *reading) readPhases(phases yamlfile.Entry) {
@@ -126,6 +127,7 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 		b.fail(f.place, "%s: a phase of %v can never be measured: give it a duration above 0", b.what("for", f), phase.For)
 	}
 	phase.Ops = b.integer(p.fields, "ops", load.Limits.Ops)
+	phase.CompactEvery = b.duration(p.fields, "compact-every")
 	if len(l.Groups) > 0 {
 		phase = b.groupedPhase(p, phase, l)
 	} else {
@@ -148,6 +150,19 @@ func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
 		phase.KeysPerTransaction = 0 // so that a sweep of the transaction weight can begin with 0
 	}
 	phase.Watchers = int(b.integer(p.fields, "watchers", load.Limits.Watchers))
+	phase.InFlight = int(b.integer(p.fields, "in-flight", load.Limits.InFlight))
+	keys := load.Span[int64]{Most: load.Limits.Count.Most}
+	phase.Limit, phase.PageSize = int(b.integer(p.fields, "limit", keys)), int(b.integer(p.fields, "page-size", keys))
+	phase.TTL = b.duration(p.fields, "ttl")
+	weightless := func(op sample.Op) bool { // as above, a sweep can begin with 0
+		return !phase.Has(op) && slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op == op })
+	}
+	if weightless(sample.OpRange) {
+		phase.Limit, phase.PageSize = 0, 0
+	}
+	if weightless(sample.OpCreateLeased) {
+		phase.TTL = 0
+	}
 }
 
 // keepIn records a validation error of a phase, or of a group in a phase. For a group,

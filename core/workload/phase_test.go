@@ -27,7 +27,7 @@ var phaseMistakes = map[string]struct{ keys, phase, want string }{
 	"watching a thread":     {own, "ops: 1, mix: {get: 1}, watchers: 2", "8:48: phase p: `watchers` needs `space: shared`"},
 	"too many watchers":     {together, "ops: 1, mix: {get: 1}, watchers: 10001", "8:48: watchers: 10001 is not between 0 and 10000"},
 	"native without a lock": {own, "ops: 1, mix: {get: 1}, native: true", "8:38: phase p: `native` needs lock or election in the mix"},
-	"no transaction":        {own, "ops: 1, mix: {get: 1}, keys-per-transaction: 2", "8:60: phase p: `keys-per-transaction` needs transaction in the mix: add the operation, or remove the field"},
+	"no transaction":        {own, "ops: 1, mix: {get: 1}, keys-per-transaction: 2", "8:60: phase p: `keys-per-transaction` needs transaction or multi in the mix: add the operation, or remove the field"},
 	"one key":               {own, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 1", "8:68: keys-per-transaction: 1 is not between 2 and 100"},
 	"keys there are not":    {together, "ops: 1, mix: {transaction: 1}, keys-per-transaction: 11", "8:68: phase p: a transaction of 11 keys needs more than the 10 shared keys: raise `count`"},
 	"think in an open loop": {own, "for: 1s, mix: {get: 1}, think: 1ms, rate: 5", "8:46: phase p: `think` (closed loop) and `rate` (open loop) cannot be combined: remove one"},

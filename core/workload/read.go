@@ -66,7 +66,7 @@ func (p *reading) params(params yamlfile.Entry) {
 		if e.Name == ParamFaults {
 			p.Fail(e.At, "parameter %s: this name is reserved; choose another", e.Name)
 		}
-		fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help")
+		fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets")
 		for _, name := range []string{"default", "help"} {
 			if _, ok := fields[name]; !ok {
 				p.Fail(e.At, "parameter %s is missing the field %q", e.Name, name)
@@ -77,6 +77,12 @@ func (p *reading) params(params yamlfile.Entry) {
 		canonical, err := t.canonical(f.text)
 		if err != nil {
 			p.Fail(f.place, "parameter %s: %v", e.Name, err)
+		}
+		if table, ok := fields["presets"]; ok {
+			p.presets[e.Name] = p.readPresets(table)
+			if err := p.presets[e.Name].check(canonical); err != nil {
+				p.Fail(f.place, "parameter %s: %v", e.Name, err)
+			}
 		}
 		p.Params = append(p.Params, Param{Name: e.Name, Type: t, Default: canonical, Help: p.TextOf(fields["help"])})
 	}

@@ -65,6 +65,13 @@ var (
 		Effect:   "The store was measured cold, and keys that the phase should have created are missing.",
 		Remedy:   "Fix the cause of the error.",
 	})
+	CompactionFailed = define(Kind{
+		Code: "compaction-failed", Scope: phase, Severity: caution, Rank: "times",
+		Template: "scheduled compaction failed {times}, first with: {detail}",
+		Meaning:  "The store rejected or did not answer a compaction that `compact-every` had scheduled.",
+		Effect:   "The results may lack the cost of compaction, and the store kept more history than planned.",
+		Remedy:   "Fix the cause of the error, such as a missing permission or a short timeout.",
+	})
 	OperationNeverSucceeded = define(Kind{
 		Code: "operation-never-succeeded", Scope: operation, Severity: invalid, Rank: "failed",
 		Template: "no {ops} operation succeeded: {failed} failed, the first with {detail}",

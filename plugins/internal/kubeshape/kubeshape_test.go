@@ -53,6 +53,8 @@ func TestRequestsEqualThoseOfKubernetes(t *testing.T) {
 	theirs.OptimisticPut(ctx, "/a/b", value, 0, kubernetes.PutOptions{LeaseID: 1})
 	ours.Update(ctx, key, value, 7)
 	theirs.OptimisticPut(ctx, "/a/b", value, 7, kubernetes.PutOptions{GetOnFailure: true})
+	ours.UpdateLeased(ctx, key, value, 7, time.Hour)
+	theirs.OptimisticPut(ctx, "/a/b", value, 7, kubernetes.PutOptions{GetOnFailure: true, LeaseID: 1})
 	ours.DeleteVersion(ctx, key, 8)
 	theirs.OptimisticDelete(ctx, "/a/b", 8, kubernetes.DeleteOptions{GetOnFailure: true})
 	ours.CreateVersioned(ctx, key, value)
@@ -62,7 +64,7 @@ func TestRequestsEqualThoseOfKubernetes(t *testing.T) {
 	ours.Range(ctx, []byte("/a/"), 0, 500, nil)
 	theirs.List(ctx, "/a/", kubernetes.ListOptions{Limit: 500})
 
-	if len(got.sent) != 6 || !slices.Equal(got.sent, want.sent) {
+	if len(got.sent) != 7 || !slices.Equal(got.sent, want.sent) {
 		t.Errorf("sent\n%q, want\n%q", got.sent, want.sent)
 	}
 }

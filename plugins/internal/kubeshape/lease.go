@@ -54,6 +54,25 @@ func (l *Leases) add(ttl time.Duration, id int64, until time.Time) {
 // one is full or too old. Sessions that need a new lease at the same moment each request
 // one, so that a session never waits for the unresponsive node of another.
 func (r *Requests) CreateLeased(ctx context.Context, key, value []byte, ttl time.Duration) (int64, error) {
+	id, err := r.lease(ctx, ttl)
+	if err != nil {
+		return 0, err
+	}
+	return r.create(ctx, key, value, id)
+}
+
+// UpdateLeased implements driver.LeasedUpdater.
+func (r *Requests) UpdateLeased(ctx context.Context, key, value []byte, version int64, ttl time.Duration) (int64, error) {
+	id, err := r.lease(ctx, ttl)
+	if err != nil {
+		return 0, err
+	}
+	r.put.Key, r.put.Value, r.put.Lease = key, value, id
+	return r.change(ctx, key, version, r.puts)
+}
+
+// lease returns a lease for one more key, and requests a new lease if necessary.
+func (r *Requests) lease(ctx context.Context, ttl time.Duration) (int64, error) {
 	now := time.Now()
 	id := r.config.Leases.take(ttl, now)
 	if id == 0 {
@@ -66,5 +85,5 @@ func (r *Requests) CreateLeased(ctx context.Context, key, value []byte, ttl time
 		id = granted.ID
 		r.config.Leases.add(ttl, id, now.Add(reuse))
 	}
-	return r.create(ctx, key, value, id)
+	return id, nil
 }

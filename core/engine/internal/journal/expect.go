@@ -24,6 +24,7 @@ type Key struct {
 	Values       []Write
 	Acknowledged int
 	MayBeAbsent  bool
+	Leased       bool // it may also be absent once its lease is due
 
 	// Inexact is set if a size limit was reached, so the expected state may allow more
 	// values than the store's responses justify. If Values is incomplete, AnyValue is set
@@ -35,6 +36,7 @@ type Key struct {
 type Directory struct {
 	Prefix      string
 	Least, Most int64
+	Leased      int64 // keys among Least that may expire
 }
 
 // Totals describes the keys of a run as a whole.
@@ -120,6 +122,9 @@ func (w *walk) keys(s space) {
 			case !key.MayBeAbsent:
 				w.directory.Least++
 				w.directory.Most++
+				if key.Leased {
+					w.directory.Leased++
+				}
 			case len(key.Values) > 0 || key.AnyValue:
 				w.directory.Most++
 			}

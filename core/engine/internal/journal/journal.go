@@ -157,8 +157,10 @@ func (j *Journal) Record(g *load.Generator, op sample.Op, outcome Outcome, start
 		j.Sequence.add(g.Key(), created)
 	case j.Timings.Slots == nil || !overwrites(op):
 	case op.Several():
-		for _, key := range g.Keys() {
-			j.time(key, start, end)
+		for i, key := range g.Keys() {
+			if overwrites(g.Step(op, i)) {
+				j.time(key, start, end)
+			}
 		}
 	default:
 		j.time(g.Key(), start, end)

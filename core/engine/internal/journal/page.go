@@ -31,6 +31,7 @@ const (
 	deleted            // the acknowledged change is a deletion
 	maybeDeleted       // a deletion is uncertain
 	put                // a put was sent, which may create the key at any time
+	leased             // the key was attached to a lease
 	unrecorded         // the outcome of a change was forgotten
 	overflowed         // a possible value of the key did not fit into the page
 )
@@ -108,6 +109,9 @@ func (p *page) apply(at *cell, i, thread int, c change) {
 	if c.op == sample.OpPut {
 		at.flags |= put
 	}
+	if c.leases {
+		at.flags |= leased
+	}
 	if c.outcome == forgotten {
 		at.flags |= unrecorded
 	}
@@ -180,6 +184,7 @@ func (p *page) key(i int) Key {
 	k := Key{
 		Stage:       int(c.stage),
 		MayBeAbsent: c.flags&(deleted|maybeDeleted) != 0,
+		Leased:      c.flags&leased != 0,
 		Inexact:     c.flags&(unrecorded|overflowed) != 0,
 		AnyValue:    c.flags&overflowed != 0,
 	}

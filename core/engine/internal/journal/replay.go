@@ -12,6 +12,7 @@ import (
 type change struct {
 	op      sample.Op
 	outcome Outcome
+	leases  bool
 	stage   int
 	key     []byte // valid until the next change
 	write   int64  // the value's number among the thread's writes
@@ -53,9 +54,12 @@ func (w *walk) replay(thread int) iter.Seq[change] {
 				if op.Several() {
 					keys = g.Keys()
 				}
-				c := change{op: op, outcome: outcome(), stage: index, write: g.LastWrite() - int64(len(keys))}
-				for _, c.key = range keys {
-					if c.write++; !yield(c) {
+				c := change{op: op, leases: g.Leases(op), outcome: outcome(), stage: index, write: g.LastWrite() - int64(len(keys))}
+				for i, key := range keys {
+					if c.key = key; op.Several() {
+						c.op = g.Step(op, i)
+					}
+					if c.write++; c.op.Effect() != sample.EffectNone && !yield(c) {
 						return
 					}
 				}

@@ -1,0 +1,53 @@
+package main
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/plugins/etcd"
+)
+
+// TestKubernetesSendsTheShapesOfKubeAPIServer reads the requests from etcd's debug log. The
+// expected transactions are those that the same log shows for kube-apiserver 1.34.
+func TestKubernetesSendsTheShapesOfKubeAPIServer(t *testing.T) {
+	t.Parallel()
+	drivertest.Needs(t, etcd.Driver())
+	log := filepath.Join(t.TempDir(), "etcd.log")
+	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "kubernetes", "--store", "etcd", "--nodes", "1", "--repeat", "1",
+		"--warmup", "30ms", "--duration", "2s", "--param", "compaction=500ms", "--option", "etcd.sync=false",
+		"--option", "etcd.flag.logger=zap", "--option", "etcd.flag.log-level=debug", "--option", "etcd.flag.log-outputs="+log)
+	if code := s.wait(); code != exitDone {
+		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
+	}
+	s.expect("select count(*) from verdicts where result <> 'held'", "0")
+	s.expect("select count(*) > 0 from events where kind = 'history-compacted'", "1")
+	text, err := os.ReadFile(log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	parts := regexp.MustCompile(`target:MOD|mod_revision:0|\b(request_put|request_delete_range|request_range|lease|version):`)
+	seen := map[string]bool{}
+	for line := range strings.Lines(string(text)) {
+		probe := strings.Contains(line, "/benchctl/open") // sent when the store is opened
+		if strings.Contains(line, `"request stats"`) && strings.Contains(line, "KV/Txn") && !probe {
+			seen[strings.Join(parts.FindAllString(line, -1), " ")] = true
+		}
+	}
+	want := []string{
+		"target:MOD mod_revision:0 request_put:",        // create
+		"target:MOD mod_revision:0 request_put: lease:", // create an event
+		"target:MOD request_delete_range: request_range:",
+		"target:MOD request_put: lease: request_range:", // update an event
+		"target:MOD request_put: request_range:",
+		"version: request_put: request_range:", // elect the compactor
+	}
+	if got := slices.Sorted(maps.Keys(seen)); !slices.Equal(got, want) {
+		t.Errorf("transactions\n%q, want\n%q", got, want)
+	}
+}
