@@ -31,6 +31,7 @@ var (
 	Sizes           = define("number of value sizes", 100, Count)
 	TransactionKeys = define("keys per transaction", 100, Count)
 	Watchers        = define("number of watchers", 10_000, Count)
+	InFlight        = define("requests in flight per session", 10_000, Count)
 	Rate            = define("arrival rate", 10_000_000, Count)
 	Steps           = define("number of steps", 1_000, Count)
 	Faults          = define("number of faults", 100, Count)

@@ -36,6 +36,7 @@ case $1 in
 "value size") values="size: $n" && workload ;;
 "number of value sizes") values="sizes: {$(repeat "$n" '%d: 1, ')}" && workload ;;
 "keys per transaction") op=transaction phase=", keys-per-transaction: $n" && workload ;;
+"requests in flight per session") phase=", in-flight: $n" && workload ;;
 "number of watchers") phase=", watchers: $n" && workload ;;
 "arrival rate") phase=", rate: $n" && workload ;;
 "number of steps") phase=", rate: 1, rate-to: 2, steps: $n" && workload ;;
