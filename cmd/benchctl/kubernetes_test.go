@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/plugins/etcd"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 // TestKubernetesSendsTheShapesOfKubeAPIServer reads the requests from etcd's debug log. The
@@ -18,8 +19,17 @@ import (
 func TestKubernetesSendsTheShapesOfKubeAPIServer(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, etcd.Driver())
-	log := filepath.Join(t.TempDir(), "etcd.log")
-	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "kubernetes", "--store", "etcd", "--nodes", "1", "--repeat", "1",
+	d, err := workloads.Find("kubernetes")
+	if err != nil {
+		t.Fatal(err)
+	}
+	// Deletes are too rare to be certain in a short run, so the test raises their weight.
+	source := strings.NewReplacer("name: kubernetes", "name: shapes", "create: 12.5, conditional-delete: 1.5", "create: 100, conditional-delete: 100").Replace(string(d.Text()))
+	file, log := filepath.Join(t.TempDir(), "shapes.yaml"), filepath.Join(t.TempDir(), "etcd.log")
+	if err := os.WriteFile(file, []byte(source), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", file, "--store", "etcd", "--nodes", "1", "--repeat", "1",
 		"--warmup", "30ms", "--duration", "2s", "--param", "compaction=500ms", "--option", "etcd.sync=false",
 		"--option", "etcd.flag.logger=zap", "--option", "etcd.flag.log-level=debug", "--option", "etcd.flag.log-outputs="+log)
 	if code := s.wait(); code != exitDone {
