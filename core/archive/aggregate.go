@@ -25,7 +25,7 @@ const second = int64(time.Second)
 
 // aggregate computes summaries and thread-seconds from chunks, both during a run and when
 // the chunks are read back. It keeps each thread's latencies for the current second, and
-// one histogram per phase and operation.
+// one histogram per phase and operation, and per client group if the phase has groups.
 type aggregate struct {
 	runID   int64
 	threads int
@@ -41,16 +41,21 @@ type aggregate struct {
 type phaseTotals struct {
 	record.Phase
 	threads map[int]*threadTotals // by thread number, which may be arbitrarily large
-	ops     []*opTotals           // indexed by operation; nil for an operation that did not occur
-	first   int64                 // start of the earliest operation
-	last    int64                 // end of the latest operation
-	over    bool                  // the phase has ended and accepts no more chunks
+	ops     byOp
+	groups  []byOp // indexed like Phase.Groups
+	first   int64  // start of the earliest operation
+	last    int64  // end of the latest operation
+	over    bool   // the phase has ended and accepts no more chunks
 	present presence
 
 	failures map[failureKind]*failureTotals
 }
 
+// byOp is indexed by operation, and has nil for an operation that did not occur.
+type byOp []*opTotals
+
 type threadTotals struct {
+	group   *byOp // the totals of the thread's client group, or nil
 	samples int64
 	end     int64 // end of the thread's latest operation
 	until   int64 // end of the current second
@@ -113,7 +118,7 @@ func newAggregate(run record.Run, phases []record.Phase) *aggregate {
 	a := &aggregate{runID: run.ID, threads: run.Threads, numbers: run.Threads + run.Watchers, sealed: tally{}, decoder: sample.NewDecoder()}
 	for i, p := range phases {
 		p.Index = i
-		a.phases = append(a.phases, &phaseTotals{Phase: p, threads: map[int]*threadTotals{}, first: math.MaxInt64, last: math.MinInt64})
+		a.phases = append(a.phases, &phaseTotals{Phase: p, threads: map[int]*threadTotals{}, groups: make([]byOp, len(p.Groups)), first: math.MaxInt64, last: math.MinInt64})
 	}
 	return a
 }
@@ -204,6 +209,9 @@ func (p *phaseTotals) thread(number int) *threadTotals {
 	t, known := p.threads[number]
 	if !known {
 		t = &threadTotals{end: math.MinInt64, until: math.MinInt64}
+		if i := slices.IndexFunc(p.Groups, func(g record.Group) bool { return g.Has(number) }); i >= 0 {
+			t.group = &p.groups[i]
+		}
 		p.threads[number] = t
 	}
 	return t
@@ -221,14 +229,14 @@ func (t *threadTotals) cell(op sample.Op) *cell {
 	return c
 }
 
-func (p *phaseTotals) op(op sample.Op) *opTotals {
-	for int(op) >= len(p.ops) {
-		p.ops = append(p.ops, nil)
+func (b *byOp) of(op sample.Op) *opTotals {
+	for int(op) >= len(*b) {
+		*b = append(*b, nil)
 	}
-	if p.ops[op] == nil {
-		p.ops[op] = &opTotals{latency: newSpread()}
+	if (*b)[op] == nil {
+		(*b)[op] = &opTotals{latency: newSpread()}
 	}
-	return p.ops[op]
+	return (*b)[op]
 }
 
 // endSecond flushes the thread's cells to the phase totals and to thread-second rows.
@@ -242,7 +250,10 @@ func (a *aggregate) endSecond(phase *phaseTotals, thread *threadTotals, number i
 			Op: sample.Op(op).String(), Second: int(thread.until/second - 1),
 			Ops: int64(len(c.latencies)), Errors: c.errors,
 		}
-		sum := phase.op(sample.Op(op)).take(c)
+		sum := phase.ops.of(sample.Op(op)).take(c)
+		if thread.group != nil {
+			thread.group.of(sample.Op(op)).take(c)
+		}
 		if row.Ops > 0 {
 			row.MeanNS = divide(sum, row.Ops)
 			row.P50NS, row.P99NS, row.MaxNS = ranks(c.latencies)
@@ -294,17 +305,11 @@ func (a *aggregate) summaries() ([]record.Summary, error) {
 	var summaries []record.Summary
 	for index, phase := range a.phases {
 		a.endPhase(index)
-		for op, totals := range phase.ops {
-			if totals == nil {
-				continue
-			}
-			s, err := totals.summary(phase.seconds(), a.threads)
-			if err != nil {
-				return nil, fmt.Errorf("summarise run %d, phase %s: %w", a.runID, phase.Name, err)
-			}
-			s.RunID, s.Phase, s.Warmup, s.Op = a.runID, phase.Name, phase.Warmup, sample.Op(op).String()
-			summaries = append(summaries, s)
+		own, err := a.summarise(phase, phase.ops, "", a.threads)
+		if err != nil {
+			return nil, err
 		}
+		summaries = append(summaries, own...)
 	}
 	return summaries, nil
 }

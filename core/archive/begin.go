@@ -176,6 +176,9 @@ func (a *Archive) BeginRun(ctx context.Context, r record.Run, phases []record.Ph
 			if _, err := phaseTable.insert(ctx, tx, record.Phase{RunID: r.ID, Index: i, Name: p.Name, Warmup: p.Warmup}); err != nil {
 				return err
 			}
+			if err := insertGroups(ctx, tx, r.ID, p); err != nil {
+				return err
+			}
 		}
 		return nil
 	})

@@ -124,6 +124,10 @@ var since = withRunColumns([]addition{
 		"node_seconds": {"null as sent_bytes", "null as received_bytes"},
 		"faults":       {"null as lifted_ns", "null as watches_missed", "null as watches_late", "null as watch_delay_ns", "null as watch_delay_before_ns"},
 	}, nil},
+	{12, nil, []string{
+		"create temp table client_groups (" + groupTable.names() + ")",
+		"create temp table group_summaries (" + groupSummaryTable.names() + ")",
+	}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

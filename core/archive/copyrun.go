@@ -71,6 +71,7 @@ var ofRun = []struct {
 	{phaseTable, "phase"}, {summaryTable, "rowid"}, {threadSecondTable, "phase, thread, op, second"}, {nodeSecondTable, "node, second"},
 	{failureTable, "phase, op, status"}, {verdictTable, "rowid"}, {eventTable, "id"}, {faultTable, "fault"},
 	{hostTable, "process"}, {clockTable, "process, at_ns"}, {chunkTable, "phase, thread, first"},
+	{groupTable, "phase, client_group"}, {groupSummaryTable, "rowid"},
 }
 
 // theirs is an error in the source archive of a merge.

@@ -22,6 +22,9 @@ func (v *verifier) follows(ctx context.Context, runID int64, phases []record.Pha
 			v.named["phases"] = true
 		}
 	}
+	if err := v.groups(ctx, runID, totals); err != nil {
+		return err
+	}
 	if err := v.failures(ctx, runID, totals); err != nil {
 		return err
 	}

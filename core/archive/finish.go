@@ -29,7 +29,13 @@ func (e ending) write(ctx context.Context, tx *sql.Tx, totals *aggregate) error 
 	if err := insertSealed(ctx, tx, threadSecondTable, totals.takeRows(), totals.sealed); err != nil {
 		return err
 	}
-	if err := replaceSummaries(ctx, tx, totals.runID, summaries); err != nil {
+	if err := replaceSummaries(ctx, tx, summaryTable, totals.runID, summaries); err != nil {
+		return err
+	}
+	if summaries, err = totals.groupSummaries(); err != nil {
+		return err
+	}
+	if err := replaceSummaries(ctx, tx, groupSummaryTable, totals.runID, summaries); err != nil {
 		return err
 	}
 	if err := replaceFailures(ctx, tx, totals.runID, totals.failures()); err != nil {
@@ -212,9 +218,9 @@ func lastSign(run record.Run, totals *aggregate) time.Time {
 	return run.Zero.Add(time.Duration(last))
 }
 
-func replaceSummaries(ctx context.Context, tx *sql.Tx, runID int64, summaries []record.Summary) error {
-	if _, err := tx.ExecContext(ctx, "delete from summaries where run_id = ?", runID); err != nil {
+func replaceSummaries(ctx context.Context, tx *sql.Tx, in table[record.Summary], runID int64, summaries []record.Summary) error {
+	if _, err := tx.ExecContext(ctx, "delete from "+in.name+" where run_id = ?", runID); err != nil {
 		return err
 	}
-	return summaryTable.insertAll(ctx, tx, summaries)
+	return in.insertAll(ctx, tx, summaries)
 }

@@ -171,7 +171,15 @@ func (a *Archive) Workloads(ctx context.Context) ([]record.Workload, error) {
 
 // Phases returns the phases of the given runs, or of all runs, in execution order.
 func (a *Archive) Phases(ctx context.Context, ids ...int64) ([]record.Phase, error) {
-	return read(ctx, a, "read phases", phaseTable, among("run_id", ids)+" order by run_id, phase", ids)
+	phases, err := read(ctx, a, "read phases", phaseTable, among("run_id", ids)+" order by run_id, phase", ids)
+	if err != nil {
+		return nil, err
+	}
+	groups, err := a.Groups(ctx, ids...)
+	for i := range phases {
+		phases[i].Groups = groups[phases[i].RunID][phases[i].Name]
+	}
+	return phases, err
 }
 
 // summaryOrder sorts by run and then in insertion order, which is by phase and operation.
@@ -204,8 +212,12 @@ func (a *Archive) wholeSummaries(ctx context.Context, ids ...int64) ([]record.Su
 // Histograms calls take for each summary of the given runs, or of all runs, in the same
 // order as Summaries. The summaries include their histograms.
 func (a *Archive) Histograms(ctx context.Context, take func(record.Summary) error, ids ...int64) error {
+	return a.histograms(ctx, summaryTable, take, ids)
+}
+
+func (a *Archive) histograms(ctx context.Context, from table[record.Summary], take func(record.Summary) error, ids []int64) error {
 	var taken error
-	err := summaryTable.each(ctx, a.reader, among("run_id", ids)+summaryOrder, values(ids), func(s *record.Summary) error {
+	err := from.each(ctx, a.reader, among("run_id", ids)+summaryOrder, values(ids), func(s *record.Summary) error {
 		taken = take(*s)
 		return taken
 	})

@@ -50,6 +50,8 @@ var parts = []part{
 	{table: "faults", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "hosts", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "clocks", rows: "run_id = ?1", but: []string{"run_id"}},
+	{table: "client_groups", rows: "run_id = ?1", but: []string{"run_id"}},
+	{table: "group_summaries", rows: "run_id = ?1", but: []string{"run_id"}},
 }
 
 // firstParts is the number of parts in a seal of schema 7.

@@ -20,6 +20,8 @@ func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "small.db")
 	a := openAt(t, path)
+	phases = slices.Clone(phases)
+	phases[0].Groups = []record.Group{{Name: "a", Threads: 1, FirstWatcher: 2, OfferedRate: 3}, {Name: "b", FirstThread: 1, Threads: 1, FirstWatcher: 2}}
 	for range runs {
 		w, err := begin(t.Context(), a, 2, phases)
 		if err != nil {
@@ -158,7 +160,7 @@ func TestSealSurvivesRenumbering(t *testing.T) {
 		update runs set id = id + 100, experiment = experiment + 7, environment = environment + 3;
 		update events set id = 1000 - id;
 		update chunks set id = id + 50;`
-	for _, table := range []string{"phases", "summaries", "thread_seconds", "node_seconds", "failures", "events", "verdicts", "faults", "hosts", "clocks", "chunks"} {
+	for _, table := range []string{"phases", "summaries", "thread_seconds", "node_seconds", "failures", "events", "verdicts", "faults", "hosts", "clocks", "client_groups", "group_summaries", "chunks"} {
 		change += "update " + table + " set run_id = run_id + 100;"
 	}
 	for _, step := range []string{change, "update runs set pruned_at = ended_at; delete from chunks;"} {

@@ -306,6 +306,10 @@ func (a *Archive) wholeAccounts(ctx context.Context, ids ...int64) ([]record.Acc
 	if err != nil {
 		return nil, err
 	}
+	grouped, err := a.wholeGroupSummaries(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
 	verdicts, err := a.Verdicts(ctx, ids...)
 	if err != nil {
 		return nil, err
@@ -324,6 +328,11 @@ func (a *Archive) wholeAccounts(ctx context.Context, ids ...int64) ([]record.Acc
 	for _, s := range summaries {
 		if of := at[s.RunID]; of != nil { // nil if the run started after the runs were read
 			of.Summaries = append(of.Summaries, s)
+		}
+	}
+	for _, s := range grouped {
+		if of := at[s.RunID]; of != nil {
+			of.GroupSummaries = append(of.GroupSummaries, s)
 		}
 	}
 	for _, v := range verdicts {

@@ -64,6 +64,9 @@ func fillIn(t *testing.T, v reflect.Value, n *int64) {
 		case reflect.Map:
 			field.Set(reflect.ValueOf(map[string]string{"n": fmt.Sprint(*n)}))
 		case reflect.Slice:
+			if field.Type() == reflect.TypeFor[[]record.Group]() { // stored in a table of their own
+				continue
+			}
 			field.Set(reflect.ValueOf([]string{fmt.Sprint(*n)}))
 		case reflect.Pointer:
 			field.Set(reflect.New(field.Type().Elem()))
@@ -166,7 +169,8 @@ func TestEveryFieldIsStored(t *testing.T) {
 		}
 	})
 	kept(t, phaseTable, "order by run_id desc", func(*record.Phase) {})
-	kept(t, summaryTable, "order by run_id desc", func(*record.Summary) {})
+	kept(t, summaryTable, "order by run_id desc", func(s *record.Summary) { s.Group = "" })
+	kept(t, groupSummaryTable, "order by run_id desc", func(*record.Summary) {})
 	kept(t, threadSecondTable, "order by run_id desc", func(*record.ThreadSecond) {})
 	kept(t, failureTable, "order by run_id desc", func(*record.Failure) {})
 	kept(t, nodeSecondTable, "order by run_id desc", func(*record.NodeSecond) {})

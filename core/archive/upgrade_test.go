@@ -24,7 +24,8 @@ import (
 
 // ofSchema returns the path of an archive with an older schema. The archives for schemas 3
 // to 10 were written by real builds. Each has complete runs of two stores, an interrupted
-// run, and a run that failed or lost its node. The archive for schema 3 also has a run
+// run, and a run that failed or lost its node. A real build upgraded 10 to 11.
+// The archive for schema 3 also has a run
 // whose process was killed.
 func ofSchema(t *testing.T, version int64) string {
 	t.Helper()
@@ -280,7 +281,7 @@ func TestUpgradingLosesNothing(t *testing.T) {
 			if version < 3 {
 				columns["verdicts"] = []string{"*"}
 			}
-			for _, later := range []string{"failures", "faults", "hosts", "clocks"} {
+			for _, later := range []string{"failures", "faults", "hosts", "clocks", "client_groups", "group_summaries"} {
 				if columns[later] == nil {
 					columns[later] = []string{"*"}
 				}

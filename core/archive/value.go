@@ -100,6 +100,12 @@ func scan(at, value any) error {
 		}
 		return nil
 	}
+	if number, ok := at.(*float64); ok {
+		if *number, ok = value.(float64); !ok {
+			return fmt.Errorf("%v is not a real number", value)
+		}
+		return nil
+	}
 	v, err := integer(value)
 	switch at := at.(type) {
 	case *int64:

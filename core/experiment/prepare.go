@@ -122,7 +122,7 @@ func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, 
 	load, definition := p.run.load, p.run.definition
 	var phases []record.Phase
 	for _, stage := range load.Stages() {
-		phases = append(phases, record.Phase{Name: stage.Name, Warmup: stage.Warmup})
+		phases = append(phases, record.Phase{Name: stage.Name, Warmup: stage.Warmup, Groups: groupsOf(load, stage.Phase, p.run.Threads)})
 	}
 	return e.executor.Archive.BeginRun(ctx, record.Run{
 		Experiment:      experiment,

@@ -154,6 +154,8 @@ type Phase struct {
 	// Hosts holds the interference on the remote hosts of load generators and nodes, by
 	// host name. Hosts without measurements are omitted.
 	Hosts map[string]Surroundings `json:"hosts,omitempty"`
+	// Groups lists the client groups that take part in the phase.
+	Groups []Group `json:"groups,omitempty"`
 }
 
 // Offered is the offered load of an open-loop phase, whether or not the store keeps up.
@@ -206,6 +208,7 @@ type Summary struct {
 	RunID               int64   `json:"-"`
 	Phase               string  `json:"phase"`
 	Warmup              bool    `json:"warmup"`
+	Group               string  `json:"group,omitempty"` // the client group; empty if the summary covers all threads
 	Op                  string  `json:"op"`
 	Ops                 int64   `json:"ops"`        // successful operations
 	Errors              int64   `json:"errors"`     // failed operations

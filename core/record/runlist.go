@@ -39,4 +39,6 @@ type Account struct {
 	Processes     []Process    `json:"processes,omitempty"`
 	Hosts         []Host       `json:"hosts,omitempty"` // empty if everything ran on the local machine
 	Clocks        []Clock      `json:"clocks,omitempty"`
+	// GroupSummaries splits Summaries by client group. It is empty for a run without groups.
+	GroupSummaries []Summary `json:"group_summaries,omitempty"`
 }

@@ -1,0 +1,23 @@
+package experiment
+
+import (
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// groupsOf returns the client groups that take part in a phase, as the archive stores them.
+func groupsOf(l *load.Load, phase load.Phase, threads int) []record.Group {
+	if len(l.Groups) == 0 {
+		return nil
+	}
+	var groups []record.Group
+	for _, m := range l.Members(threads) {
+		if own, present := phase.Of(m.Name); present {
+			groups = append(groups, record.Group{
+				Name: m.Name, FirstThread: m.First, Threads: m.Threads,
+				FirstWatcher: threads + m.FirstWatcher, Watchers: m.Watchers, OfferedRate: own.Offered(m.Threads),
+			})
+		}
+	}
+	return groups
+}

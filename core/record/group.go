@@ -1,0 +1,17 @@
+package record
+
+// Group is a client group that takes part in a phase. Its thread and watcher numbers are the
+// same in every phase of a run.
+type Group struct {
+	Name         string  `json:"name"`
+	FirstThread  int     `json:"first_thread"`
+	Threads      int     `json:"threads"`
+	FirstWatcher int     `json:"first_watcher"` // the thread number that the first watcher has in samples
+	Watchers     int     `json:"watchers"`
+	OfferedRate  float64 `json:"offered_rate,omitempty"` // mean arrivals per second; 0 in a closed loop
+}
+
+// Has reports whether the samples with a thread number belong to the group.
+func (g Group) Has(thread int) bool {
+	return thread >= g.FirstThread && thread-g.FirstThread < g.Threads || thread >= g.FirstWatcher && thread-g.FirstWatcher < g.Watchers
+}
