@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -44,6 +45,16 @@ func (s *Session) DeleteVersion(ctx context.Context, key []byte, version int64) 
 // CreateLeased creates a key that expires, and returns its version.
 func (s *Session) CreateLeased(ctx context.Context, key, value []byte, ttl time.Duration) (int64, error) {
 	o, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_CREATE_LEASED, Key: key, Value: value, TtlNs: int64(ttl)})
+	return o.GetVersion(), err
+}
+
+// UpdateLeased is like Update, but gives the key a new lifetime. It returns
+// errors.ErrUnsupported if the driver's sessions lack the operation.
+func (s *Session) UpdateLeased(ctx context.Context, key, value []byte, version int64, ttl time.Duration) (int64, error) {
+	o, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_UPDATE_LEASED, Key: key, Value: value, Version: version, TtlNs: int64(ttl)})
+	if o.GetNotOffered() {
+		return 0, errors.ErrUnsupported
+	}
 	return o.GetVersion(), err
 }
 

@@ -40,6 +40,7 @@ var cases = []testCase{
 	{name: "versioned-write", function: VersionedWrite, needs: has(driver.CapabilityVersionedWrite), run: versionedWrite},
 	{name: "versioned-write-contended", function: VersionedWrite, needs: has(driver.CapabilityVersionedWrite), run: versionedWriteContended},
 	{name: "create-leased", function: Lease, needs: has(driver.CapabilityCreateLeased), run: createLeased, waits: true},
+	{name: "update-leased", function: Lease, needs: has(driver.CapabilityCreateLeased), run: updateLeased, waits: true},
 	{name: "multi", function: Multi, needs: has(driver.CapabilityMulti), run: multi},
 	{name: "compact-history", function: Compaction, needs: has(driver.CapabilityCompactHistory), run: compactHistory},
 	{name: "share", function: InFlight, needs: has(driver.CapabilityShare), run: share},

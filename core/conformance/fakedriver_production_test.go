@@ -79,7 +79,7 @@ func (s *wholeSession) CreateLeased(ctx context.Context, key, value []byte, ttl 
 	if broken == "ends a lease with its session" {
 		state.keys[name].owner = s
 	}
-	time.AfterFunc(ttl, func() {
+	state.keys[name].expiry = time.AfterFunc(ttl, func() {
 		state.mu.Lock()
 		defer state.mu.Unlock()
 		if state.keys[name] != nil {
@@ -87,6 +87,20 @@ func (s *wholeSession) CreateLeased(ctx context.Context, key, value []byte, ttl 
 		}
 	})
 	return version, nil
+}
+
+func (s *wholeSession) UpdateLeased(_ context.Context, key, value []byte, version int64, ttl time.Duration) (int64, error) {
+	return s.ifVersion(key, version, func(state *state, broken fault, e *entry) int64 {
+		state.write(broken, string(key), e, value)
+		switch {
+		case e.expiry == nil, broken == "keeps the old lifetime in an update":
+		case broken == "drops the lease in an update":
+			e.expiry.Stop()
+		default:
+			e.expiry.Reset(ttl)
+		}
+		return e.version
+	})
 }
 
 func (s *wholeSession) Multi(_ context.Context, steps []driver.Step) (err error) {

@@ -101,6 +101,7 @@ type entry struct {
 	version       int64
 	owner         *wholeSession
 	numbered      bool
+	expiry        *time.Timer
 }
 
 type wholeStore struct {

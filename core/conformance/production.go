@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -168,6 +169,33 @@ func createLeased(t *trial) (string, string) {
 	_, err = observer.DeleteVersion(t.ctx, lasting, version)
 	t.must("conditional delete with the version from the leased create", err)
 	return "outlives its session, then expires", ""
+}
+
+func updateLeased(t *trial) (string, string) {
+	const first, renewed = 2 * time.Second, 4 * time.Second
+	s, key := t.session(), t.key("renewed")
+	old, err := s.CreateLeased(t.ctx, key, []byte("1"), first)
+	t.must("leased create", err)
+	began := time.Now()
+	version, err := s.UpdateLeased(t.ctx, key, []byte("2"), old, renewed)
+	if errors.Is(err, errors.ErrUnsupported) {
+		panic(notOffered("the sessions do not implement driver.LeasedUpdater"))
+	}
+	t.must("leased update", err)
+	// A rejected update must change neither the value nor the lifetime.
+	current, err := s.UpdateLeased(t.ctx, key, []byte("3"), old, caseWithin)
+	t.want("leased update with an old version", err, driver.ErrConflict)
+	if current != version {
+		t.failAt(string(key), "a leased update with an old version returned the version %d, want the current version %d", current, version)
+	}
+	t.reads(s, key, "2", "a leased update and a rejected one,")
+	t.gone(s, key, renewed+vanishWithin, fmt.Sprintf("it was updated with a lifetime of %v", renewed))
+	if lived := time.Since(began); lived < renewed {
+		t.failAt(string(key), "a key that was updated with a lifetime of %v was gone after %v", renewed, lived)
+	}
+	_, err = s.UpdateLeased(t.ctx, key, nil, version, renewed)
+	t.want("leased update of an expired key", err, driver.ErrNotFound)
+	return "an update renews the lifetime", ""
 }
 
 func multi(t *trial) (string, string) {

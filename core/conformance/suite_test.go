@@ -66,6 +66,7 @@ var faults = map[string][]fault{
 	"versioned-write":           {"returns no version with a conflict", "takes version 0 for any version"},
 	"versioned-write-contended": {"compares before it updates"},
 	"create-leased":             {"never expires a lease", "ends a lease with its session"},
+	"update-leased":             {"keeps the old lifetime in an update", "drops the lease in an update"},
 	"multi":                     {"ignores the checks of a multi", "executes a multi up to its failure"},
 	"compact-history":           {"compacts current values", "never compacts"},
 	"share":                     {"opens a session for each handle", "closes a session with its handle"},

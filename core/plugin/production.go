@@ -43,6 +43,13 @@ func doProduction(ctx context.Context, s driver.Session, i *driverpb.Instruction
 			outcome.Version, err = s.CreateLeased(ctx, i.Key, i.Value, time.Duration(i.TtlNs))
 			return err
 		})
+	case driverpb.Instruction_VERB_UPDATE_LEASED:
+		_, offered := s.(driver.LeasedUpdater)
+		outcome.NotOffered = !offered
+		return with(s, func(s driver.LeasedUpdater) (err error) {
+			outcome.Version, err = s.UpdateLeased(ctx, i.Key, i.Value, i.Version, time.Duration(i.TtlNs))
+			return err
+		})
 	case driverpb.Instruction_VERB_MULTI:
 		steps, err := stepsOf(i)
 		if err != nil {

@@ -105,6 +105,7 @@ const (
 	Instruction_VERB_MULTI                       Instruction_Verb = 21  // session, kinds, keys, values
 	Instruction_VERB_COMPACT_HISTORY             Instruction_Verb = 22  // session, key (the run's prefix)
 	Instruction_VERB_SHARE                       Instruction_Verb = 23  // session, target: opens a handle of the session, as the session with that number
+	Instruction_VERB_UPDATE_LEASED               Instruction_Verb = 24  // session, key, value, version, ttl_ns
 	Instruction_VERB_CLEAN                       Instruction_Verb = 300 // key (a prefix that ends in a slash): removes all keys that begin with it
 )
 
@@ -135,6 +136,7 @@ var (
 		21:  "VERB_MULTI",
 		22:  "VERB_COMPACT_HISTORY",
 		23:  "VERB_SHARE",
+		24:  "VERB_UPDATE_LEASED",
 		300: "VERB_CLEAN",
 	}
 	Instruction_Verb_value = map[string]int32{
@@ -162,6 +164,7 @@ var (
 		"VERB_MULTI":                       21,
 		"VERB_COMPACT_HISTORY":             22,
 		"VERB_SHARE":                       23,
+		"VERB_UPDATE_LEASED":               24,
 		"VERB_CLEAN":                       300,
 	}
 )
@@ -2251,15 +2254,16 @@ func (x *Instruction) GetTtlNs() int64 {
 type Outcome struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"`        // as in docs/format/chunk.md
-	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`           // error message, if the status is not ok
-	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`           // of get and GET_VERSION
-	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`             // of list and RANGE, or the new key of a sequential create
-	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`      // of GET_VERSION, or the new version after a conditional write; with a conflict of UPDATE or DELETE_VERSION, the current version
-	Change        *Change                `protobuf:"bytes,7,opt,name=change,proto3" json:"change,omitempty"`         // of a watch
-	Last          bool                   `protobuf:"varint,8,opt,name=last,proto3" json:"last,omitempty"`            // no other outcome of this instruction follows
-	Values        [][]byte               `protobuf:"bytes,9,rep,name=values,proto3" json:"values,omitempty"`         // of RANGE, one for each key
-	Compacted     bool                   `protobuf:"varint,10,opt,name=compacted,proto3" json:"compacted,omitempty"` // of COMPACT_HISTORY
+	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"`                            // as in docs/format/chunk.md
+	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`                               // error message, if the status is not ok
+	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`                               // of get and GET_VERSION
+	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`                                 // of list and RANGE, or the new key of a sequential create
+	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`                          // of GET_VERSION, or the new version after a conditional write; with a conflict of UPDATE, UPDATE_LEASED or DELETE_VERSION, the current version
+	Change        *Change                `protobuf:"bytes,7,opt,name=change,proto3" json:"change,omitempty"`                             // of a watch
+	Last          bool                   `protobuf:"varint,8,opt,name=last,proto3" json:"last,omitempty"`                                // no other outcome of this instruction follows
+	Values        [][]byte               `protobuf:"bytes,9,rep,name=values,proto3" json:"values,omitempty"`                             // of RANGE, one for each key
+	Compacted     bool                   `protobuf:"varint,10,opt,name=compacted,proto3" json:"compacted,omitempty"`                     // of COMPACT_HISTORY
+	NotOffered    bool                   `protobuf:"varint,11,opt,name=not_offered,json=notOffered,proto3" json:"not_offered,omitempty"` // of UPDATE_LEASED, which no capability announces: the driver lacks it, and did nothing
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2360,6 +2364,13 @@ func (x *Outcome) GetValues() [][]byte {
 func (x *Outcome) GetCompacted() bool {
 	if x != nil {
 		return x.Compacted
+	}
+	return false
+}
+
+func (x *Outcome) GetNotOffered() bool {
+	if x != nil {
+		return x.NotOffered
 	}
 	return false
 }
@@ -3255,7 +3266,7 @@ const file_driver_proto_rawDesc = "" +
 	"\x0eProceedRequest\"\x0e\n" +
 	"\fProceedReply\"\r\n" +
 	"\vStopRequest\"\v\n" +
-	"\tStopReply\"\xdf\a\n" +
+	"\tStopReply\"\xf7\a\n" +
 	"\vInstruction\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x03R\x02id\x128\n" +
 	"\x04verb\x18\x02 \x01(\x0e2$.benchctl.driver.v1.Instruction.VerbR\x04verb\x12\x18\n" +
@@ -3276,7 +3287,7 @@ const file_driver_proto_rawDesc = "" +
 	"\x05kinds\x18\x0e \x03(\x05R\x05kinds\x12\x14\n" +
 	"\x05limit\x18\x0f \x01(\x03R\x05limit\x12\x1b\n" +
 	"\tpage_size\x18\x10 \x01(\x03R\bpageSize\x12\x15\n" +
-	"\x06ttl_ns\x18\x11 \x01(\x03R\x05ttlNs\"\x99\x04\n" +
+	"\x06ttl_ns\x18\x11 \x01(\x03R\x05ttlNs\"\xb1\x04\n" +
 	"\x04Verb\x12\x14\n" +
 	"\x10VERB_UNSPECIFIED\x10\x00\x12\x13\n" +
 	"\x0fVERB_OPEN_STORE\x10\x01\x12\x15\n" +
@@ -3306,9 +3317,10 @@ const file_driver_proto_rawDesc = "" +
 	"VERB_MULTI\x10\x15\x12\x18\n" +
 	"\x14VERB_COMPACT_HISTORY\x10\x16\x12\x0e\n" +
 	"\n" +
-	"VERB_SHARE\x10\x17\x12\x0f\n" +
+	"VERB_SHARE\x10\x17\x12\x16\n" +
+	"\x12VERB_UPDATE_LEASED\x10\x18\x12\x0f\n" +
 	"\n" +
-	"VERB_CLEAN\x10\xac\x02\"\x89\x02\n" +
+	"VERB_CLEAN\x10\xac\x02\"\xaa\x02\n" +
 	"\aOutcome\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x03R\x02id\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\x05R\x06status\x12\x14\n" +
@@ -3320,7 +3332,9 @@ const file_driver_proto_rawDesc = "" +
 	"\x04last\x18\b \x01(\bR\x04last\x12\x16\n" +
 	"\x06values\x18\t \x03(\fR\x06values\x12\x1c\n" +
 	"\tcompacted\x18\n" +
-	" \x01(\bR\tcompacted\"\\\n" +
+	" \x01(\bR\tcompacted\x12\x1f\n" +
+	"\vnot_offered\x18\v \x01(\bR\n" +
+	"notOffered\"\\\n" +
 	"\x06Change\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x16\n" +
