@@ -51,11 +51,13 @@ func doProduction(ctx context.Context, s driver.Session, i *driverpb.Instruction
 			return err
 		})
 	case driverpb.Instruction_VERB_MULTI:
-		steps, err := stepsOf(i)
-		if err != nil {
-			return err
-		}
-		return with(s, func(s driver.MultiWriter) error { return s.Multi(ctx, steps) })
+		return with(s, func(s driver.MultiWriter) error {
+			steps, err := stepsOf(i)
+			if err != nil {
+				return err
+			}
+			return s.Multi(ctx, steps)
+		})
 	case driverpb.Instruction_VERB_COMPACT_HISTORY:
 		return with(s, func(s driver.HistoryCompactor) (err error) {
 			outcome.Compacted, err = s.CompactHistory(ctx, i.Key)

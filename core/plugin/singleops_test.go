@@ -141,6 +141,10 @@ func TestUnsupportedOperationFails(t *testing.T) {
 		case driverpb.Instruction_VERB_UNSPECIFIED, driverpb.Instruction_VERB_OPEN_STORE, driverpb.Instruction_VERB_OPEN_SESSION,
 			driverpb.Instruction_VERB_CLOSE_STORE, driverpb.Instruction_VERB_CLOSE_SESSION, driverpb.Instruction_VERB_CANCEL,
 			driverpb.Instruction_VERB_EXECUTE, driverpb.Instruction_VERB_WATCH, driverpb.Instruction_VERB_CLEAN: // handled elsewhere, or supported by every session
+		case driverpb.Instruction_VERB_SHARE:
+			if err := new(conversation).share(s, &driverpb.Instruction{Verb: v}); err != errIncapable { //nolint:errorlint // our own, not wrapped
+				t.Errorf("%v: %v", v, err)
+			}
 		default:
 			tries = append(tries, &driverpb.Instruction{Verb: v})
 		}
