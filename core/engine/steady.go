@@ -15,6 +15,8 @@ const (
 	steadyDrop   = 0.20 // a significant fall by more than this fraction is a disturbance, which could mask a climb
 	steadyPoints = 8    // minimum number of windows for fitting a line
 
+	steadyShortfall = 0.05 // the fraction of its rate that an open loop may miss
+
 	steadyWindow  = 250 * time.Millisecond
 	steadyShort   = 16 // windows that are examined early in a warm-up
 	steadyLong    = 60 // maximum number of windows examined, so that an early climb is eventually ignored
@@ -51,4 +53,9 @@ func latestSlope(speeds []float64) slope {
 // steady reports whether the series has stopped improving.
 func (s slope) steady() bool {
 	return s.err <= steadyErr && s.gain <= steadyGain && s.gain+s.err <= steadyBound && s.gain >= -max(steadyDrop, 2*s.err)
+}
+
+// significant reports whether the series has clearly risen or fallen.
+func (s slope) significant() bool {
+	return s.gain > max(steadyBound, 2*s.err) || s.gain < -max(steadyDrop, 2*s.err)
 }

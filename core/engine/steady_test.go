@@ -111,6 +111,31 @@ func TestAWarmUpDoesNotWaitForOperationsThatCannotArrive(t *testing.T) {
 	}
 }
 
+func TestNoisyWarmUpIsSteadyOnlyIfItAchievesAFixedRate(t *testing.T) {
+	const length = 15 * time.Second
+	for _, c := range []struct {
+		name         string
+		open         bool
+		lag, speedUp float64 // fraction of the schedule that is missed; growth of the speed per second
+		kind, detail string
+	}{
+		{"achieved", true, 0, 0, record.WarmUpSteady, "the offered rate was achieved"},
+		{"behind", true, 0.2, 0, record.WarmUpNotSteady, "did not keep up"},
+		{"getting faster", true, 0, 0.4, record.WarmUpNotSteady, "speed (1 / service time) changed by +"},
+		{"closed loop", false, 0, 0, record.WarmUpNotSteady, "throughput changed by"},
+	} {
+		w := &warmUp{Auto: load.Auto{Least: 4 * time.Second}, width: steadyWindow, weight: 1, open: c.open, end: func() {}}
+		for at := time.Duration(0); at < length; at += steadyWindow {
+			noise := []float64{1, 20}[at/steadyWindow%2]
+			latency := int64(1e6 * noise * math.Exp(-c.speedUp*at.Seconds()))
+			w.observe([]sample.Sample{{Intended: int64(float64(at) * (1 - c.lag)), Start: int64(at), Latency: latency, Op: sample.OpSet}})
+		}
+		if got := w.outcome(length); string(got.Kind) != c.kind || !strings.Contains(got.Detail, c.detail) {
+			t.Errorf("%s: %+v, want %s and %q", c.name, got, c.kind, c.detail)
+		}
+	}
+}
+
 func TestAWarmUpThatOnlyFailsEndsAtItsMinimum(t *testing.T) {
 	ended := false
 	w := &warmUp{Auto: load.Auto{Least: time.Second}, width: steadyWindow, weight: 1, end: func() { ended = true }}

@@ -23,13 +23,15 @@ const observedWithin = chunkAge + 2*aheadLasts
 //
 // The speed of a window is the reciprocal of its mean service time. In a closed loop,
 // speed is proportional to throughput. In an open loop throughput is fixed, but speed
-// still shows whether the store is getting faster.
+// still shows whether the store is getting faster. At a low rate the speeds are often too
+// noisy to prove that; see sustained.
 type warmUp struct {
 	load.Auto
 	began  time.Duration // since the run start
 	width  time.Duration // length of a window
 	weight float64       // ratio of the run's active threads to this load generator's
 	end    func()        // ends the phase
+	open   bool          // all threads are in an open loop
 	slow   bool          // the rate is too low to reach the minimum operation count within the maximum duration
 
 	windows   []window
@@ -41,7 +43,10 @@ type warmUp struct {
 }
 
 // window sums up the operations that ended in one interval.
-type window struct{ ops, latency int64 }
+type window struct {
+	ops, latency int64
+	delay        int64 // sum of the times from the intended to the actual start
+}
 
 // watchWarmUp makes the encoder monitor an automatic warm-up that has just begun. The
 // encoder calls the function `end` when the warm-up is done. If there are several load
@@ -57,6 +62,7 @@ func (e *engine) watchWarmUp(phase load.Phase, encoder *encoder, end func()) *wa
 		Auto: *phase.Auto, began: e.began, end: end,
 		width:  min(max(phase.Auto.Least/steadyShort, finestWindow), steadyWindow),
 		weight: float64(active) / float64(min(active, e.own.Threads)),
+		open:   offered > 0,
 		slow:   offered > 0 && offered*phase.For.Seconds() < float64(phase.Auto.Ops),
 		slope:  latestSlope(nil),
 	}
@@ -81,6 +87,7 @@ func (w *warmUp) observe(samples []sample.Sample) {
 		}
 		w.windows[at].ops++
 		w.windows[at].latency += s.Latency
+		w.windows[at].delay += s.Start - s.Intended
 	}
 }
 
@@ -104,6 +111,16 @@ func (w *warmUp) advance(until time.Duration) {
 	}
 }
 
+// sustained reports whether an open loop has achieved its rate: few operations have failed,
+// and the latest ones are, on average, late by only a small part of the warm-up.
+func (w *warmUp) sustained() bool {
+	var ops, delay int64
+	for _, recent := range w.windows[min(max(len(w.speeds)-steadyPoints, 0), len(w.windows)):] {
+		ops, delay = ops+recent.ops, delay+recent.delay
+	}
+	return ops > 0 && float64(delay/ops) <= steadyShortfall*float64(w.judged()) && float64(w.failed) <= steadyShortfall*float64(w.succeeded)
+}
+
 func (w *warmUp) judged() time.Duration { return time.Duration(len(w.speeds)) * w.width }
 
 // ops estimates the successful operations of all load generators.
@@ -112,7 +129,11 @@ func (w *warmUp) ops() int64 { return int64(float64(w.succeeded) * w.weight) }
 // outcome returns the event for a warm-up that ended at the given run time.
 func (w *warmUp) outcome(at time.Duration) driver.Incident {
 	w.advance(at)
-	why := fmt.Sprintf("throughput changed by %+.0f %% ± %.0f over the last %s", 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))
+	measure := "throughput"
+	if w.open {
+		measure = "speed (1 / service time)"
+	}
+	why := fmt.Sprintf("%s changed by %+.0f %% ± %.0f over the last %s", measure, 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))
 	kind := driver.IncidentKind(record.WarmUpNotSteady)
 	switch {
 	case w.steady:
@@ -123,6 +144,10 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 		why = fmt.Sprintf("the server needs %s to warm up, but received only %s", format.Count(int(w.Ops), "operation"), format.Integer(w.ops()))
 	case w.judged() < w.Least:
 		why = "the minimum warm-up time is " + format.ExactDuration(w.Least)
+	case w.open && !w.sustained():
+		why = "the store did not keep up with the offered rate"
+	case w.open && !w.slope.significant():
+		kind, why = record.WarmUpSteady, "the offered rate was achieved, and service time showed no significant trend"
 	case math.IsInf(w.slope.err, 0):
 		why = "too few operations to detect a trend"
 	}
