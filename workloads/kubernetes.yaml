@@ -12,10 +12,10 @@ params:
     help: small (50 nodes, about 200 requests/s), medium (250, 1,000) or large (1,000, 10,000)
     presets:
       small: {nodes: 50, pods: 1500, namespaces: 2,
-        lease-rate: 5, pod-rate: 107, event-rate: 57, get-rate: 17, list-rate: 6,
+        lease-rate: 5, pod-rate: 107, event-rate: 57, get-rate: 17, list-rate: 0.8,
         lease-threads: 5, pod-threads: 16, event-threads: 8, get-threads: 4, list-threads: 2}
       medium: {nodes: 250, pods: 7500, namespaces: 10,
-        lease-rate: 25, pod-rate: 536, event-rate: 286, get-rate: 85, list-rate: 6,
+        lease-rate: 25, pod-rate: 536, event-rate: 286, get-rate: 85, list-rate: 4,
         lease-threads: 10, pod-threads: 48, event-threads: 24, get-threads: 12, list-threads: 2}
       large: {nodes: 1000, pods: 30000, namespaces: 40,
         lease-rate: 100, pod-rate: 5510, event-rate: 2860, get-rate: 850, list-rate: 40,
@@ -25,7 +25,7 @@ params:
     help: interval between compactions; kube-apiserver uses 5m
   duration:
     default: 25s
-    help: how long the load is measured; a small cluster needs 20s for the p99 of every group
+    help: how long the load is measured; in a small cluster, leases need 20s for a p99, and lists need 13s for a p90
   warmup:
     default: auto:4s-15s
     help: how long the load runs before the measurement
@@ -68,4 +68,4 @@ phases:
         arrivals: poisson
       - {name: gets, threads: $cluster.get-threads, keys: pods, mix: {get: 1}, rate: $cluster.get-rate, arrivals: poisson}
       - {name: lists, threads: $cluster.list-threads, keys: pods, mix: {range: 1}, page-size: 500, rate: $cluster.list-rate}
-answers: {figures: [p99, memory]}
+answers: {figures: [p99, p90, memory]}

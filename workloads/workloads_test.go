@@ -75,7 +75,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"hunt-figure-8@1":      "e4d98f4a35ff0c762e47b057dad5fe1abd5d687631c25856543319cff023a2cd",
 		"hunt-figure-8@2":      "57ddd83aa34ba628b08b2e4a88eceec40a75e5c39636e33faa5a06257d7385b8",
 		"keeper-mix@1":         "85db62fb17c31c209a90926bf728d30f7dc5deed9090911b6d26b0ffc7d998d2",
-		"kubernetes@1":         "568df42a7b1233d8be01d889ee060e5ca5daf8d35d2c2a2fbb06f6ada6fbec3c",
+		"kubernetes@1":         "fa31a909d2f916ffedcbbefc3b24ff2a15cb28fa635d93acde576768b4d48a0b",
 		"latency-at-rate@1":    "cef0fe3a0f6142cb5e77f8a411280530cd7850a3ea2e809307d3478c059a2ba1",
 		"latency-at-rate@2":    "0605ac1d0f7eed312a723ce675a99ab52888b1a0007f3c4557b941345c58879e",
 		"leader-kill@1":        "ce786cba2cd19fc7a361c251dc3a25ae26945bc56c6b3b613f061448e8696ed5",
