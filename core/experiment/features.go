@@ -17,13 +17,9 @@ import (
 // that the run needs. It does not start any node. `ports` is the number of ports that each
 // node needs.
 func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
-	refuse := func(feature string) error {
-		return &Refused{fmt.Sprintf("plugin %s does not support %s: rebuild it with the current SDK", r.Store, feature)}
-	}
-	for _, feature := range r.load.Features() {
-		if !slices.Contains(plugin.LoadFeatures, feature) {
-			return refuse(fmt.Sprintf("`%s` in workload %s", feature, r.Workload))
-		}
+	refuse := r.refuseOldPlugin
+	if err := r.checkLeader(ctx, plugin, nodes, setup, ports); err != nil {
+		return err
 	}
 	hasFaults := slices.ContainsFunc(r.load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 	switch {
@@ -43,6 +39,26 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 		return refuse("nodes on other hosts or on an emulated network")
 	}
 	return err
+}
+
+func (r Run) refuseOldPlugin(feature string) error {
+	return &Refused{fmt.Sprintf("plugin %s does not support %s: rebuild it with the current SDK", r.Store, feature)}
+}
+
+// checkLanguage rejects a plugin that predates a part of the workload language. It precedes
+// the checks of operations and capabilities, which would blame the store.
+func (r Run) checkLanguage(plugin protocol.Description) error {
+	for _, feature := range r.load.Features() {
+		if slices.Contains(plugin.LoadFeatures, feature) {
+			continue
+		}
+		name := "`" + string(feature) + "`"
+		if feature == load.FeatureProductionOps {
+			name = "range, update, conditional-delete, create-leased or multi"
+		}
+		return r.refuseOldPlugin(name + " in workload " + r.Workload)
+	}
+	return nil
 }
 
 // ignoresHosts reports whether a plugin puts its nodes on 127.0.0.1 even when it is given

@@ -3,12 +3,14 @@ package experiment
 import (
 	"context"
 	"fmt"
+	"os"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
@@ -32,6 +34,40 @@ func (s Spec) checkGroups(runs []Run) error {
 		}
 	}
 	return nil
+}
+
+// refuseTarget rejects the first group that is aimed at some of several nodes. It returns
+// nil if there is no such group.
+func (r Run) refuseTarget(why string) error {
+	i := slices.IndexFunc(r.load.Groups, load.Group.Aimed)
+	if i < 0 || r.Nodes < 2 {
+		return nil
+	}
+	g := r.load.Groups[i]
+	return &Refused{fmt.Sprintf("group %s of workload %s has `target: %s`, but %s %s: use `target: any`", g.Name, r.Workload, g.Target, r.where(), why)}
+}
+
+// checkLeader rejects an aimed group if the leader cannot be identified. It does not start
+// any node.
+func (r Run) checkLeader(ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+	refusal := r.refuseTarget("cannot identify its leader")
+	if refusal == nil {
+		return nil
+	}
+	identifies := plugin.FindsLeader
+	if !setup.External && plugin.Has(driver.CapabilityProvision) {
+		described, err := node.Describe(ctx, node.Deployment{
+			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes,
+		})
+		if err != nil {
+			return err
+		}
+		identifies = !slices.ContainsFunc(described, func(n driver.Node) bool { return n.Leads.Address == "" })
+	}
+	if identifies {
+		return nil
+	}
+	return refusal
 }
 
 // aimedLoad returns the run's load. If a group is aimed and benchctl has deployed the

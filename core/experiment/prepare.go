@@ -37,7 +37,7 @@ func (f *runFault) Unwrap() error { return f.error }
 // plainSetup returns the setup of a run whose plugin failed to describe itself. It uses
 // the options as given, without defaults.
 func (p *Plan) plainSetup(run Run) (driver.Setup, error) {
-	unknown := protocol.Description{Name: run.Store, Ops: run.load.Ops()}
+	unknown := protocol.Description{Name: run.Store, Ops: run.load.Ops(), LoadFeatures: run.load.Features()}
 	for name := range run.Options {
 		unknown.Options = append(unknown.Options, driver.Option{Name: name, Type: driver.String})
 	}

@@ -210,6 +210,9 @@ func (p *Plan) Title() string {
 // DriverSetup returns the setup to send to a run's plugin, with option defaults filled in.
 // It fails if the plugin cannot execute the run.
 func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Setup, error) {
+	if err := run.checkLanguage(description); err != nil {
+		return driver.Setup{}, err
+	}
 	for _, op := range run.load.Ops() {
 		if !description.Can(op) {
 			return driver.Setup{}, &Refused{fmt.Sprintf("workload %s needs the operation %s, which plugin %s does not support; it supports %s",
@@ -243,11 +246,18 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 // CheckGuarantees rejects a run whose load needs an operation or size that the setup does
 // not support.
 func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarantees) error {
+	if err := r.refuseTarget("shares connections among sessions"); err != nil && g.SharedConnections != 0 {
+		return err
+	}
 	lacks := Lacking(r.load, description, g)
 	if len(lacks) == 0 {
 		return nil
 	}
-	reason := fmt.Sprintf("workload %s needs the operation %s, and %s %s", r.Workload, lacks[0].What, r.where(), lacks[0].But)
+	what := "the operation " + lacks[0].What
+	if slices.Contains(load.Features, load.Feature(lacks[0].What)) {
+		what = "`" + lacks[0].What + "`"
+	}
+	reason := fmt.Sprintf("workload %s needs %s, and %s %s", r.Workload, what, r.where(), lacks[0].But)
 	if len(r.Endpoints) > 0 && len(g.Lacks) > 0 && len(g.Notes) > 0 { // the notes name the missing setting or permission
 		reason += " (" + strings.Join(g.Notes, "; ") + ")"
 	}

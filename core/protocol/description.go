@@ -37,6 +37,8 @@ type Description struct {
 	// LoadFeatures lists the parts of the workload language that the plugin's engine
 	// implements. Plugins of earlier releases omit it.
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
+	// FindsLeader means that the driver is a driver.LeaderFinder.
+	FindsLeader bool `json:"finds_leader,omitempty"`
 	// Unsupported lists the features that the plugin does not implement. A plugin does not
 	// send this list: client.Describe fills it in by probing the plugin.
 	Unsupported []Feature `json:"unsupported,omitempty"`
@@ -94,6 +96,7 @@ func Describe(d driver.Driver) Description {
 		description.Capabilities = append(description.Capabilities, driver.CapabilityProvision)
 	}
 	description.Capabilities = append(description.Capabilities, driver.OperationsOf(d)...)
+	_, description.FindsLeader = d.(driver.LeaderFinder)
 	if _, ok := d.(engineless); ok {
 		description.Engine = new(bool)
 	}
