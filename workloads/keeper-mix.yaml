@@ -6,13 +6,15 @@ description: |
   Reads, creates, deletes, mixed transactions, sets and lists in the proportions of
   ClickHouse's stress test, which uses 64 workers (--threads 64). Its transactions have
   three to seven steps; here each has five. The key tree is benchctl's own choice.
+  For four ZooKeeper sessions with 100 requests in flight each, add
+  --store zookeeper --threads 400 --param in-flight=100.
 params:
   keys:
     default: 1000
     help: shared keys, spread over 100 directories
   in-flight:
     default: 1
-    help: threads that share a session; keeper-bench calls it pipeline_depth
+    help: requests in flight per session (keeper-bench's pipeline_depth); each needs a thread
   duration:
     default: 5s
     help: how long the mix is measured

@@ -208,6 +208,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 		l.Question = d.Summary
 	}
 	l.Bound = m.bound(l)
+	l.Pipelining = m.pipelining(l)
 	if several := selection.GroupBy(runs, "workload", "workload-version"); len(several) > 1 {
 		l.unite(several)
 	}

@@ -40,7 +40,11 @@ type Workload struct {
 	Rows        []*Row           `json:"-"`
 	Params      map[string]Param `json:"params,omitempty"`  // set only if Needs.Params is set
 	Summary     *Summary         `json:"summary,omitempty"` // set by Comparison.Summarize
-	Details     Details          `json:"-"`                 // filled in by Detail
+
+	// Pipelining describes the requests in flight per session, if threads shared sessions.
+	Pipelining string `json:"pipelining,omitempty"`
+
+	Details Details `json:"-"` // filled in by Detail
 
 	computed  []Caveat // Warnings in structured form
 	selected  []*Run   // all selected runs, complete or not

@@ -22,6 +22,9 @@ func (r Review) method() []string {
 			of = l.Ref() + ": "
 		}
 		notes = append(notes, sentence(of+repeated(l)), sentence(of+lasting(l)))
+		if l.Pipelining != "" {
+			notes = append(notes, sentence(of+pipelined(l)))
+		}
 	}
 	if measured := r.measured(); len(measured) > 0 {
 		notes = append(notes, r.order(measured), r.where())
@@ -133,7 +136,10 @@ func (r Review) where() string {
 			}
 		}
 	}
-	text := "The load generator ran in the store's plugin process, with one session per thread"
+	text := "The load generator ran in the store's plugin process"
+	if !slices.ContainsFunc(r.Workloads, func(l *comparison.Workload) bool { return l.Pipelining != "" }) {
+		text += ", with one session per thread"
+	}
 	if deployed {
 		text += ", on the same machine as the nodes, sharing its CPUs"
 	}

@@ -66,6 +66,7 @@ func (t Terminal) print(w io.Writer, c *comparison.Comparison, summaries []*comp
 				own = append(own, caveat.String())
 			}
 		}
+		printPipelining(w, l)
 		for _, table := range tablesOf(l) {
 			fmt.Fprintf(w, "%s, median of the runs with its %s\n\n", table.lead, l.Interval)
 			if err := table.table(l, notes).Write(w); err != nil {
@@ -178,6 +179,7 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 	for _, d := range all {
 		fmt.Fprintf(w, "%s\n\n", heading(d))
 		printConclusion(w, summaryOf(d))
+		printPipelining(w, d.Workload)
 		for _, table := range d.Tables {
 			fmt.Fprintf(w, "%s: %s\n\n", table.Name, table.Help)
 			if err := differenceTable(d, table, notes).Write(w); err != nil {
