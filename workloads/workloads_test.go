@@ -23,12 +23,13 @@ func TestShippedDefinitions(t *testing.T) {
 				t.Error(err)
 			}
 			timed, _ := w.Duration()
+			cold := d.Name == "etcd-check-perf" // etcdctl does not warm up either
 			for _, name := range []string{"duration", "warmup"} {
-				if params[name] == "" && timed > 0 {
+				if params[name] == "" && timed > 0 && (name != "warmup" || !cold) {
 					t.Errorf("no parameter %s, which the flag --%s sets", name, name)
 				}
 			}
-			if timed > 0 && !w.WarmsUpUntilSteady() {
+			if timed > 0 && !cold && !w.WarmsUpUntilSteady() {
 				t.Error("its warm-up is not automatic")
 			}
 			if d.Description == "" || d.Source == "" {
@@ -68,6 +69,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"election@2":           "33a9e9014ad6a0008eeaa48bc27f189d7892c494c7f0d54eb27fca00ef300f12",
 		"ephemeral@1":          "46f2992f574ecbe8f4ec6fd6e37a1105833bac2246de549582a2c49a6e805ae7",
 		"ephemeral@2":          "047b1d7c27f3b80274826604c549835264b01310d26d3c994d30cb7295922883",
+		"etcd-check-perf@1":    "432729f0643ec22646f04a0925dd82c9b9da6f37384e7173d72d84c1b7dd9e42",
 		"find-max-rate@1":      "153fcc3b1ee4a58e6fa10bd7517ff7d3b9d03c85088227973282f0da5b3f340b",
 		"find-max-rate@2":      "e2eb78a306a6619ae8d8c96b7ab9a2ca0d20d1065dc9065b9591ecc7cc5c1209",
 		"follower-kill@1":      "7e3309f98defc95c80ef76b0bae36d556d60957aa832136b3a64c21ec2293fcf",
@@ -167,7 +169,7 @@ func TestUnits(t *testing.T) {
 		"keys": workload.UnitNone, "entries": workload.UnitNone, "instances": workload.UnitNone, "locks": workload.UnitNone,
 		"by": workload.UnitNone, "down": workload.UnitNone, "lasts": workload.UnitNone, "pause": workload.UnitNone, "readers": workload.UnitNone, "watchers": workload.UnitNone,
 		"cluster": workload.UnitNone, "compaction": workload.UnitDuration, "in-flight": workload.UnitNone, "listers": workload.UnitNone,
-		"depth": workload.UnitNone, "fan-out": workload.UnitNone,
+		"load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
 	}
 	definitions, err := All()
 	if err != nil {

@@ -85,7 +85,8 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 	case outcome.Experiment == 0:
 		return asUsage(err)
 	}
-	if printErr := e.printExperiment(reading, from, e.plan, outcome.Experiment, f.asJSON); printErr != nil {
+	targets, printErr := e.printExperiment(reading, from, e.plan, outcome.Experiment, f.asJSON)
+	if printErr != nil {
 		err = errors.Join(err, printErr)
 	}
 	if f.plot != "" && outcome.Complete > 0 {
@@ -112,7 +113,7 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 	case outcome.Failed > 0:
 		return fmt.Errorf("%d of %d runs failed; first failure: %w", outcome.Failed, len(e.plan.Runs)-outcome.Spared, outcome.Failure)
 	}
-	return nil
+	return missedTargets(targets)
 }
 
 // writeHistories writes the evidence for each violation to a file in the archive's

@@ -48,7 +48,7 @@ func exitCode(ctx context.Context, err error) int {
 		return exitInterrupted
 	case errors.As(err, &usage):
 		return exitUsage
-	case errors.As(err, &exceeded):
+	case errors.As(err, &exceeded), errors.Is(err, errTargetsMissed):
 		return exitThreshold
 	case errors.As(err, &badWorkload), errors.Is(err, archive.ErrWorkloadChanged):
 		return exitWorkload

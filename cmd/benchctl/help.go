@@ -19,7 +19,7 @@ var flagHeadings = map[string][]struct{ title, flags string }{
 	"benchctl run": {
 		{"Stores and clusters", "store nodes reads option env endpoints key-prefix"},
 		{"Workload", "threads param duration warmup timeout verify seed"},
-		{"Repeats and statistics", "repeat until-decided paired"},
+		{"Repeats and statistics", "repeat until-decided paired require"},
 		{"Fault injection and network emulation", "fault distance"},
 		{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked"},
 		{"Remote hosts and Kubernetes", "hosts node-hosts kube-context kube-namespace kube-image kube-patch kube-patience"},

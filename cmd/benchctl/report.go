@@ -19,7 +19,7 @@ import (
 
 func (a *app) reportCommand() *cobra.Command {
 	var output, title, versus, margin string
-	var metrics []string
+	var metrics, require []string
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
@@ -73,19 +73,21 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return a.explained(cmd.Context(), from, err)
 			}
 			a.warnOf(cmd.Context(), from, c.Missing)
-			if len(c.Workloads) == 0 {
+			if len(c.Workloads) == 0 && (len(require) == 0 || output != "") {
 				return fmt.Errorf("there is nothing to report: %s", c.Nothing())
 			}
-			if output != "" {
-				return a.writeReport(cmd.Context(), from, output, title, versus, margin, needs.Metrics, c)
-			}
-			if err := summarize(cmd.Context(), from, c, nil); err != nil {
+			if err := judgeTargets(cmd.Context(), from, c, require); err != nil {
 				return err
 			}
-			if asJSON {
-				return report.WriteJSON(a.json, report.Results{Comparison: c, Scorecard: c.Scorecard()})
+			if output != "" {
+				err = a.writeReport(cmd.Context(), from, output, title, versus, margin, needs.Metrics, require, c)
+			} else {
+				err = a.printReport(cmd.Context(), from, c, asJSON)
 			}
-			return a.terminal().Print(a.stdout, c)
+			if err != nil || len(require) == 0 {
+				return err
+			}
+			return missedTargets(c.Targets)
 		},
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
@@ -96,12 +98,27 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	marginFlag(cmd, &margin)
 	metricFlag(cmd, &metrics, "also compare")
 	a.notesFlag(cmd)
+	requireFlag(cmd.Flags(), &require)
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
 
+// printReport prints a comparison as tables or as JSON.
+func (a *app) printReport(ctx context.Context, from *archive.Archive, c *comparison.Comparison, asJSON bool) error {
+	if err := summarize(ctx, from, c, nil); err != nil {
+		return err
+	}
+	if asJSON {
+		return report.WriteJSON(a.json, report.Results{Comparison: c, Scorecard: c.Scorecard()})
+	}
+	if err := a.terminal().Print(a.stdout, c); err != nil {
+		return err
+	}
+	return report.PrintTargets(a.stdout, c.Targets)
+}
+
 // writeReport writes the report and its charts to a directory.
-func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, versus, margin, metrics string, c *comparison.Comparison) error {
+func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, versus, margin, metrics string, require []string, c *comparison.Comparison) error {
 	criteria, err := criteriaOf(margin)
 	if err != nil {
 		return err
@@ -113,7 +130,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	criteria.Judge(differences)
 	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Margin: margin, Metric: metrics, Say: hinted}
 	page, err := review.Page(ctx, from, c, differences,
-		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, metrics, c.Selection)},
+		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, metrics, c.Selection, require)},
 		drawing)
 	if err != nil {
 		return err
@@ -141,7 +158,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 }
 
 // reportAgain returns the command line that reproduces a report.
-func (a *app) reportAgain(dir, title, versus, margin, metrics, selection string) string {
+func (a *app) reportAgain(dir, title, versus, margin, metrics, selection string, require []string) string {
 	words := []string{"benchctl", "report"}
 	if selection != "" {
 		words = append(words, escape.Shell(selection))
@@ -158,6 +175,9 @@ func (a *app) reportAgain(dir, title, versus, margin, metrics, selection string)
 	}
 	if metrics != "" {
 		words = append(words, "--metric", escape.Shell(metrics))
+	}
+	for _, target := range require {
+		words = append(words, "--require", escape.Shell(target))
 	}
 	return strings.Join(append(words, "--archive", escape.Shell(a.archivePath)), " ")
 }

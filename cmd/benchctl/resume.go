@@ -129,7 +129,11 @@ func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *exper
 	}
 	if len(missing) == 0 {
 		a.sayComplete(plan, earlier)
-		return a.printExperiment(ctx, from, plan, f.resume, f.asJSON)
+		targets, err := a.printExperiment(ctx, from, plan, f.resume, f.asJSON)
+		if err != nil {
+			return err
+		}
+		return missedTargets(targets)
 	}
 	if _, err := os.Stat(plan.DataHere()); err != nil {
 		return fmt.Errorf("cannot use the data directory of experiment %d (%w): recreate the directory", f.resume, err)

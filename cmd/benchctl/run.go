@@ -38,6 +38,7 @@ type runFlags struct {
 	repeat       int
 	untilDecided string
 	paired       bool
+	require      []string
 	seed         uint64
 	reads        string
 	duration     time.Duration
@@ -171,6 +172,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "run each combination `N` times; a confidence interval needs at least 6")
 	flags.StringVar(&f.untilDecided, "until-decided", "", "repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
 	flags.BoolVar(&f.paired, "paired", false, "deploy the compared stores or setups together and measure them in short alternating slices, which cancels most of the machine's noise (see docs/paired.md)")
+	requireFlag(flags, &f.require)
 	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; several values are swept (repeatable)")
 	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS`, one per node, instead of deploying one")

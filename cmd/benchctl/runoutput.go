@@ -15,29 +15,37 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// printExperiment prints an experiment's results.
-func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *experiment.Plan, id int64, asJSON bool) error {
+// printExperiment prints an experiment's results, and returns those of its targets.
+func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *experiment.Plan, id int64, asJSON bool) ([]comparison.TargetResult, error) {
 	decisions, err := decisionsOf(ctx, plan, from, id)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	c, err := comparison.Experiment(ctx, from, id, comparison.Needs{Lost: true})
 	var none *comparison.NoRuns
 	if errors.As(err, &none) {
-		return nil // the experiment ended before its first run
+		return nil, nil // the experiment ended before its first run
+	}
+	if err == nil {
+		err = c.JudgeTargets(ctx, from, plan.Require)
 	}
 	if err == nil && decisions == nil {
 		err = summarize(ctx, from, c, nil)
 	}
 	switch {
 	case err != nil:
-		return err
+		return nil, err
 	case asJSON:
-		return a.writeExperiment(ctx, from, id, c, decisions)
+		return c.Targets, a.writeExperiment(ctx, from, id, c, decisions)
 	case decisions != nil:
-		return a.terminal().PrintDecided(a.stdout, c, decisions)
+		err = a.terminal().PrintDecided(a.stdout, c, decisions)
+	default:
+		err = a.terminal().Print(a.stdout, c)
 	}
-	return a.terminal().Print(a.stdout, c)
+	if err != nil {
+		return nil, err
+	}
+	return c.Targets, report.PrintTargets(a.stdout, c.Targets)
 }
 
 // summarize sets the summaries of a comparison, with the commands that would settle its
@@ -78,7 +86,7 @@ func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int
 	if err != nil {
 		return err
 	}
-	document := report.Document{Version: report.DocumentVersion, Experiment: id, Archive: a.archivePath, Decisions: decisions, Runs: accounts}
+	document := report.Document{Version: report.DocumentVersion, Experiment: id, Archive: a.archivePath, Decisions: decisions, Runs: accounts, Targets: c.Targets}
 	for _, l := range c.Workloads {
 		if l.Summary != nil {
 			document.Summary = append(document.Summary, l.Summary)

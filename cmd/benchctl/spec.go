@@ -146,6 +146,7 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 		}
 		spec.DataDir = dir
 	}
+	spec.Require = append(spec.Require, f.require...)
 	spec.KeepData, spec.ReuseClusters = f.keepData, f.reuse
 	return nil
 }

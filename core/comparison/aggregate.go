@@ -96,7 +96,7 @@ func Of(m Measured) (*Comparison, error) {
 		narrowGuarantees(g.Rows, used[i])
 	}
 	lost := m.leftOut(runs)
-	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(messages(lost), "; ")}
+	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(messages(lost), "; "), selected: runs, definitions: m.Definitions}
 	c.From, c.Until = span(runs)
 	loads, counted := m.loadsOf(rows)
 	var intervals repeats

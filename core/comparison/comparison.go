@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
 )
 
 // Comparison holds the aggregated results of the selected runs.
@@ -39,6 +40,11 @@ type Comparison struct {
 	// Absent field, each workload's Warnings, and RunWarnings before truncation. Each
 	// [Differences] has additional caveats.
 	Caveats []Caveat `json:"caveats,omitempty"`
+	// Targets is set by [Comparison.JudgeTargets].
+	Targets []TargetResult `json:"targets,omitempty"`
+
+	selected    []*Run // complete or not
+	definitions map[string]*workload.Definition
 }
 
 // Stores returns the names of the stores that are compared.

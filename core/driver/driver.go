@@ -27,6 +27,7 @@
 //   - On a store: the server version ([Versioner]), session incidents
 //     ([Notifier]), cleanup after a run ([Cleaner]), and quotas ([SpaceReporter]).
 //   - Checking one endpoint of an existing cluster: [EndpointChecker].
+//   - Finding the leader of an existing cluster: [LeaderFinder].
 //   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter],
 //     [MemberReplacer].
 //   - Deploying the store: [Provisioner] and, for a few stores,
@@ -76,7 +77,7 @@ const SDKVersion = "0.1.0"
 // A Driver implements one kind of store. It lives as long as the plugin's process.
 //
 // Optional interfaces: Provisioner, NodeController, Initiator, Commander, LeaderMover,
-// Compactor, Defragmenter, Snapshotter, EndpointChecker.
+// Compactor, Defragmenter, Snapshotter, EndpointChecker, LeaderFinder.
 type Driver interface {
 	// Info describes the driver. It must work without a store.
 	Info() Info

@@ -24,7 +24,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 // The fields allowed in each YAML mapping.
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "labels", "timeout", "verify",
-		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude"}
+		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "require"}
 	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance"}
 	workloadFields = []string{"workload", "params"}
 )
@@ -122,6 +122,9 @@ func (p *reading) experiment(root ast.Node) {
 		if p.KeyPrefix, err = ParseKeyPrefix(p.TextOf(e)); err != nil {
 			p.Fail(p.At(e.Value), "key_prefix: %v", err)
 		}
+	}
+	if e, ok := top["require"]; ok {
+		p.Require = list(p, e, p.target)
 	}
 	if e, ok := top["labels"]; ok {
 		p.labels(e)

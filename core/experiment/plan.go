@@ -58,6 +58,8 @@ type Terms struct {
 	// Paired deploys the sides of each comparison together. The sides then take turns
 	// running their measured phases in short time slices.
 	Paired bool `json:"paired,omitempty"`
+	// Require lists absolute targets, such as p99<50ms, in addition to those of the workloads.
+	Require []string `json:"require,omitempty"`
 }
 
 // Spec describes a requested experiment. Its runs are the Cartesian product of its lists,
@@ -131,6 +133,9 @@ func NewPlan(spec Spec) (*Plan, error) {
 		}
 	}
 	if err := spec.checkGroups(left); err != nil {
+		return nil, err
+	}
+	if err := spec.checkTargets(left); err != nil {
 		return nil, err
 	}
 	if err := spec.checkKeyPrefix(left); err != nil {

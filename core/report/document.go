@@ -20,6 +20,8 @@ type Document struct {
 	Decisions  *Decisions       `json:"until_decided,omitempty"` // nil unless the experiment runs until it is decided
 	Runs       []record.Account `json:"runs"`
 
+	Targets []comparison.TargetResult `json:"targets,omitempty"`
+
 	Summary []*comparison.Summary `json:"summary,omitempty"` // one per workload; set by run, unless it has Decisions
 }
 

@@ -46,6 +46,7 @@ func NewPage(r Review) (Page, error) {
 			return page, err
 		}
 	}
+	page.addTargets(r.Targets)
 	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
 		Groups: []Group{{Notes: slices.Concat(r.Guarantees, r.Verified)}}})
 	if card := page.Sections[0].scorecard; card != nil {

@@ -26,8 +26,9 @@ type canonicalForm struct {
 	Size    string           `json:"size"`
 	canonicalKeys
 	canonicalValues
-	Phases []canonicalPhase `json:"phases"`
-	Groups []canonicalGroup `json:"groups,omitempty"`
+	Phases  []canonicalPhase `json:"phases"`
+	Groups  []canonicalGroup `json:"groups,omitempty"`
+	Require []string         `json:"require,omitempty"`
 }
 
 type canonicalParam struct {
@@ -67,11 +68,12 @@ type canonicalShare struct {
 // the same canonical form.
 func (d *Definition) Canonical() []byte { return d.form().document() }
 
-// WithoutFaults returns the canonical form without the definition's faults, name, version
-// and parameter defaults.
+// WithoutFaults returns the canonical form without the definition's faults, targets, name,
+// version and parameter defaults.
 func (d *Definition) WithoutFaults() string {
 	form := d.form()
 	form.Name, form.Version = "", 0
+	form.Require = nil
 	form.Params = slices.DeleteFunc(form.Params, func(p canonicalParam) bool { return p.Presets == nil })
 	for i := range form.Params {
 		form.Params[i].Default = ""
@@ -102,6 +104,9 @@ func (d *Definition) form() canonicalForm {
 	slices.SortFunc(form.Params, func(a, b canonicalParam) int { return strings.Compare(a.Name, b.Name) })
 	for _, p := range d.phases {
 		form.Phases = append(form.Phases, p.canonical())
+	}
+	for _, f := range d.require {
+		form.Require = append(form.Require, f.text)
 	}
 	for _, g := range d.groups {
 		form.Groups = append(form.Groups, g.canonical())

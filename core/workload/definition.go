@@ -34,6 +34,7 @@ type Definition struct {
 	groups  []groupDefinition
 	phases  []phaseDefinition
 	answers Answers // as declared; Figures is empty if there is no declaration
+	require []field
 }
 
 // Param is a parameter of a definition.
@@ -110,18 +111,12 @@ func (d *Definition) Text() []byte { return d.text }
 // Bind applies params, using defaults for the rest, and returns the load and the value of
 // every parameter.
 func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]string, error) {
-	b := binder{definition: d, values: map[string]string{}}
-	for _, p := range d.Params {
-		b.values[p.Name] = p.Default
-	}
-	for name, value := range params {
-		canonical, err := d.ParamValue(name, value)
-		if err != nil {
-			return nil, nil, err
-		}
-		b.values[name] = canonical
+	b, err := d.binder(params)
+	if err != nil {
+		return nil, nil, err
 	}
 	l := b.load()
+	b.require()
 	if b.err != nil {
 		return nil, nil, b.err
 	}
@@ -129,6 +124,21 @@ func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]stri
 		delete(b.values, ParamFaults)
 	}
 	return l, b.values, nil
+}
+
+func (d *Definition) binder(params map[string]string) (*binder, error) {
+	b := &binder{definition: d, values: map[string]string{}}
+	for _, p := range d.Params {
+		b.values[p.Name] = p.Default
+	}
+	for name, value := range params {
+		canonical, err := d.ParamValue(name, value)
+		if err != nil {
+			return nil, err
+		}
+		b.values[name] = canonical
+	}
+	return b, nil
 }
 
 // Takes reports whether the definition has the named parameter.

@@ -50,13 +50,7 @@ func (p *reading) scalar(e yamlfile.Entry) field {
 func (p *reading) typed(e yamlfile.Entry, t ParamType) field {
 	f := p.scalar(e)
 	if name, ok := f.param(); ok {
-		name, setting, dotted := strings.Cut(name, ".")
-		if dotted && !p.presets[name].has(setting) {
-			p.Fail(f.place, "%s: there is no parameter %q whose `presets` set %q", e.Name, name, setting)
-		}
-		if !slices.ContainsFunc(p.Params, func(param Param) bool { return param.Name == name }) {
-			p.Fail(f.place, "%s: there is no parameter %q; `params` defines %s", e.Name, name, p.paramNames())
-		}
+		p.checkReference(e.Name, f.place, name)
 		return f
 	}
 	canonical, err := t.canonical(f.text)
@@ -65,6 +59,17 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType) field {
 	}
 	f.text = canonical
 	return f
+}
+
+// checkReference fails unless ref names a parameter or a setting of its presets.
+func (p *reading) checkReference(in string, at place, ref string) {
+	name, setting, dotted := strings.Cut(ref, ".")
+	if dotted && !p.presets[name].has(setting) {
+		p.Fail(at, "%s: there is no parameter %q whose `presets` set %q", in, name, setting)
+	}
+	if !slices.ContainsFunc(p.Params, func(param Param) bool { return param.Name == name }) {
+		p.Fail(at, "%s: there is no parameter %q; `params` defines %s", in, name, p.paramNames())
+	}
 }
 
 // measures records the unit of the parameter that a field refers to, if any.

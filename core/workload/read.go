@@ -9,7 +9,7 @@ import (
 )
 
 func (p *reading) definition(node ast.Node) {
-	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "keys", "values", "phases", "answers")
+	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "keys", "values", "phases", "answers", "require")
 	for _, name := range []string{"name", "version", "summary", "source", "phases"} {
 		if _, ok := top[name]; !ok {
 			p.Fail(p.At(node), "the workload is missing the field %q", name)
@@ -48,6 +48,9 @@ func (p *reading) definition(node ast.Node) {
 	}
 	if e, ok := top["answers"]; ok {
 		p.readAnswers(e)
+	}
+	if e, ok := top["require"]; ok {
+		p.readRequire(e)
 	}
 	for i, param := range p.Params {
 		unit, used := p.units[param.Name]

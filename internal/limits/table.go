@@ -35,6 +35,9 @@ var (
 	Rate            = define("arrival rate", 10_000_000, Count)
 	Steps           = define("number of steps", 1_000, Count)
 	Faults          = define("number of faults", 100, Count)
+	Groups          = define("number of groups", 32, Count)
+	GroupName       = define("group name length", 20, Count)
+	KeyLength       = define("key length", 250, Bytes)
 )
 
 // Limits on durations. Both are far below the 292-year maximum of time.Duration, so sums

@@ -18,6 +18,7 @@ workload() {
 		phases: [$phases{name: p, mix: {${op:-get}: 1}, for: ${time:-1s}$phase}]
 	END
 }
+grouped() { echo "{name: w, version: 1, summary: s, source: s, keys: {space: shared, count: 1}, phases: [$phases]}" | check; }
 archive() { printf 'store,op,throughput\ns,get,5\n' >in.csv && benchctl import in.csv >/dev/null 2>&1; }
 
 case $1 in
@@ -41,6 +42,9 @@ case $1 in
 "arrival rate") phase=", rate: $n" && workload ;;
 "number of steps") phase=", rate: 1, rate-to: 2, steps: $n" && workload ;;
 "number of faults") phase=", faults: [$(repeat "$n" '{do: kill, to: any, at: %dms}, ')]" && workload ;;
+"number of groups") phases="{name: g, for: 1s, groups: [$(repeat "$n" '{name: g%d, threads: 1, mix: {get: 1}}, ')]}" && grouped ;;
+"group name length") phases="{name: g, for: 1s, groups: [{name: $(repeat "$n" x), threads: 1, mix: {get: 1}}]}" && grouped ;;
+"key length") keys=", length: $n" && workload ;;
 "duration") plan --duration "${n}ns" ;;
 "total duration of the experiment") plan --repeat 100 --warmup 1s --duration "$((n / 100))ns" ;;
 "number of runs") plan --repeat "$n" ;;

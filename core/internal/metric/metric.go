@@ -27,9 +27,11 @@ type Metric struct {
 	Better  string // Higher or Lower; empty if neither is better
 	Scope   Scope
 
-	Additive   bool // the values of a phase's operations can be summed, and a workload's `answers` show the sum
-	Default    bool // compared by default
-	AnswerOnly bool // can be a workload's primary metric (`answers`), but is not compared on its own
+	Additive    bool // the values of a phase's operations can be summed, and a workload's `answers` show the sum
+	Default     bool // compared by default
+	AnswerOnly  bool // can be a workload's primary metric (`answers`), but is not compared on its own
+	TargetOnly  bool // can only be used in an absolute target; see [OfTargets]
+	FromSamples bool // needs Input.Deviation
 
 	Benchfmt string // the metric's unit in Go's benchmark format; defaults to Name-Unit
 	Exported bool   // exported in that format by default
@@ -51,7 +53,12 @@ type Input struct {
 	Run     *record.Run
 	Offered map[string]record.Offered // by phase
 	Costs   map[string]record.Cost    // by phase
+
+	Deviation *Deviation // nil unless the samples were read
 }
+
+// Deviation holds the standard deviations of successful operations, in nanoseconds.
+type Deviation struct{ Latency, Service float64 }
 
 // The values of Metric.Better.
 const (
@@ -145,7 +152,16 @@ var Counts = []string{"ops", "errors", "seconds", "throughput"}
 // Percentiles are the columns of summaries that are read for the standard latency tables and charts.
 var Percentiles = []string{"p50_ns", "p90_ns", "p99_ns", "p999_ns", "max_ns"}
 
-var all = withDefaults(registry)
+// OfTargets returns the metrics that an absolute target can limit. Only this function
+// returns metrics that are TargetOnly.
+func OfTargets() []Metric {
+	return slices.DeleteFunc(slices.Clone(complete), func(m Metric) bool { return m.Better == "" })
+}
+
+var (
+	complete = withDefaults(registry)
+	all      = slices.DeleteFunc(slices.Clone(complete), func(m Metric) bool { return m.TargetOnly })
+)
 
 func withDefaults(metrics []Metric) []Metric {
 	for i := range metrics {

@@ -62,6 +62,26 @@ var registry = []Metric{
 		}},
 	errorLatency("error-mean", "mean", func(in Input) int64 { return in.ErrorMeanNS }),
 	errorLatency("error-max", "maximum", func(in Input) int64 { return in.ErrorMaxNS }),
+
+	{Name: "achieved", Label: "achieved fraction of the offered rate", Help: "successful operations per second as a percentage of the offered rate",
+		Group: Arrivals, Unit: Fraction, Better: Higher, Scope: Phase, TargetOnly: true,
+		Value: func(in Input) (float64, bool) {
+			rate := in.Offered[in.Phase].Rate
+			return in.Throughput / rate, rate > 0
+		}},
+	deviation("stddev", Latency, func(d *Deviation) float64 { return d.Latency }),
+	deviation("service-stddev", ServiceTime, func(d *Deviation) float64 { return d.Service }),
+}
+
+func deviation(name string, of Group, ns func(*Deviation) float64) Metric {
+	return Metric{Name: name, Label: "standard deviation of the " + string(of), Help: "standard deviation of the " + string(of) + " of successful operations",
+		Group: of, Unit: Nanoseconds, Better: Lower, Scope: Operation, TargetOnly: true, FromSamples: true,
+		Value: func(in Input) (float64, bool) {
+			if in.Deviation == nil {
+				return 0, false
+			}
+			return ns(in.Deviation), in.Ops > 1
+		}}
 }
 
 // columnOf returns the column of summaries that holds a duration: service_p99_ns for service-p99.

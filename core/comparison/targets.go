@@ -1,0 +1,157 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// TargetResult is the result of one absolute target for one series. It passes only if every
+// run of the series meets the target.
+type TargetResult struct {
+	Workload string   `json:"workload"` // name@version
+	Series   string   `json:"series"`
+	Target   string   `json:"target"`
+	Result   string   `json:"result"` // TargetPass, TargetFail or TargetNotJudged
+	Metric   string   `json:"metric"`
+	Unit     Unit     `json:"unit"`
+	Limit    float64  `json:"limit"`
+	Worst    *float64 `json:"worst,omitempty"` // the worst value in any run; nil if there is none
+	Where    string   `json:"where,omitempty"` // the phase, group and operation that had it
+	Runs     int      `json:"runs"`
+	Met      int      `json:"met"`              // the number of runs that met the target
+	Reason   string   `json:"reason,omitempty"` // why a run has no value
+}
+
+// The values of TargetResult.Result.
+const (
+	TargetPass      = "pass"
+	TargetFail      = "fail"
+	TargetNotJudged = "not judged"
+)
+
+// TargetSource is the part of the archive that targets are judged from.
+type TargetSource interface {
+	Source
+	Accounts(ctx context.Context, ids ...int64) ([]record.Account, error)
+	Phases(ctx context.Context, ids ...int64) ([]record.Phase, error)
+	Scan(ctx context.Context, id int64, takers []func(sample.Header, []sample.Sample)) error
+}
+
+// ErrTarget marks a target that is malformed or applies to none of the runs.
+var ErrTarget = errors.New("invalid target")
+
+// JudgeTargets fills in c.Targets. It judges all selected runs, complete or not, by the
+// targets of their workloads and by those in `require`.
+func (c *Comparison) JudgeTargets(ctx context.Context, from TargetSource, require []string) error {
+	given, err := parseTargets(require)
+	if err != nil {
+		return err
+	}
+	c.Targets = nil
+	var all []*targetRun
+	for _, load := range selection.GroupBy(c.selected, "workload", "workload-version", workloadHash) {
+		d := c.definitions[load.Rows[0].WorkloadSHA256]
+		if len(given) == 0 && (d == nil || !d.HasTargets()) {
+			continue
+		}
+		runs, err := readTargetRuns(ctx, from, load.Rows, d)
+		if err != nil {
+			return err
+		}
+		all = append(all, runs...)
+		keys := selection.Series(runs)
+		for _, series := range selection.GroupBy(runs, keys...) {
+			named := TargetResult{Workload: load.Values[0] + "@" + load.Values[1], Series: selection.Name(keys, series.Values)}
+			var judged []string
+			for _, t := range slices.Concat(series.Rows[0].own, given) {
+				if slices.Contains(judged, t.String()) {
+					continue
+				}
+				judged = append(judged, t.String())
+				result, err := judgeTarget(ctx, from, named, t, series.Rows)
+				if err != nil {
+					return err
+				}
+				c.Targets = append(c.Targets, result)
+			}
+		}
+	}
+	return checkApplies(given, all)
+}
+
+func parseTargets(texts []string) ([]target.Target, error) {
+	targets := make([]target.Target, len(texts))
+	for i, text := range texts {
+		var err error
+		if targets[i], err = target.Parse(text); err != nil {
+			return nil, targetError{err}
+		}
+	}
+	return targets, nil
+}
+
+type targetError struct{ error }
+
+func (targetError) Is(kind error) bool { return kind == ErrTarget }
+
+// checkApplies rejects a target that applies to no run, because it is probably misspelled.
+func checkApplies(targets []target.Target, runs []*targetRun) error {
+	for _, t := range targets {
+		var err error
+		for _, r := range runs {
+			if _, err = t.Resolve(r.clients); err == nil {
+				break
+			}
+		}
+		if err != nil {
+			return targetError{err}
+		}
+	}
+	return nil
+}
+
+func judgeTarget(ctx context.Context, from TargetSource, result TargetResult, t target.Target, runs []*targetRun) (TargetResult, error) {
+	result.Target, result.Metric, result.Unit, result.Limit, result.Runs = t.String(), t.Metric.Name, Unit(t.Metric.Unit), t.Limit, len(runs)
+	failed := false
+	for _, r := range runs {
+		if t.Metric.FromSamples {
+			if err := r.readDeviations(ctx, from); err != nil {
+				return result, err
+			}
+		}
+		met := true
+		for _, v := range r.values(t) {
+			if v.missing != "" {
+				met, failed = false, failed || v.endless
+				result.Reason = cmp.Or(result.Reason, fmt.Sprintf("run %d: %s", r.ID, v.missing))
+				continue
+			}
+			if result.Worst == nil || t.Worse(v.value, *result.Worst) {
+				result.Worst, result.Where = &v.value, v.where
+			}
+			if !t.Meets(v.value) {
+				met, failed = false, true
+			}
+		}
+		if met {
+			result.Met++
+		}
+	}
+	switch {
+	case failed:
+		result.Result = TargetFail
+	case result.Met < result.Runs:
+		result.Result = TargetNotJudged
+	default:
+		result.Result = TargetPass
+	}
+	return result, nil
+}

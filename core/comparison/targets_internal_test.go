@@ -1,0 +1,68 @@
+package comparison
+
+import (
+	"testing"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+func TestTargetsNeedEveryRun(t *testing.T) {
+	d, err := workload.Parse("w.yaml", []byte(`{name: w, version: 1, summary: s, source: s, keys: {space: thread}, values: {size: 1},
+phases: [{name: p, for: 1s, groups: [{name: a, threads: 1, mix: {create: 1}, rate: 100}, {name: b, threads: 1, mix: {create: 1}}]}]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := func(change func(*record.Account)) *targetRun {
+		a := &record.Account{Run: record.Run{State: record.Complete, Threads: 2}, GroupSummaries: []record.Summary{
+			{Phase: "p", Group: "a", Op: "create", Ops: 90, Errors: 10, Throughput: 90, P50NS: 5, P99NS: 6},
+			{Phase: "p", Group: "b", Op: "create", Ops: 900, Throughput: 900, P50NS: 7, P99NS: 8},
+		}}
+		if change != nil {
+			change(a)
+		}
+		r := &targetRun{Run: &Run{Run: &a.Run}, account: a, input: metric.Input{Run: &a.Run}}
+		if err := r.bind(d); err != nil {
+			t.Fatal(err)
+		}
+		r.deviations = map[rowName]*deviations{{"p", "a", "create"}: {}}
+		for _, ns := range []int64{2, 4, 4, 4, 5, 5, 7, 9} {
+			r.deviations[rowName{"p", "a", "create"}].service.add(ns)
+		}
+		return r
+	}
+	for _, c := range []struct {
+		target string
+		second func(*record.Account)
+		result string
+		worst  float64
+		met    int
+	}{
+		{"p50<=7ns", nil, TargetPass, 7, 2},
+		{"p50<7ns", nil, TargetFail, 7, 0},
+		{"a:p50<7ns", nil, TargetPass, 5, 2},
+		{"throughput>=990", nil, TargetPass, 990, 2},
+		{"error-rate<=1%", nil, TargetPass, 0.01, 2},
+		{"achieved>90%", nil, TargetFail, 0.9, 0},
+		{"a:service-stddev<3ns", nil, TargetPass, 2, 2},
+		{"p99<1s", nil, TargetNotJudged, 8, 0}, // group a has too few samples
+		{"p50<8ns", func(a *record.Account) { a.GroupSummaries[0].P50NS = 9 }, TargetFail, 9, 1},
+		{"p50<1s", func(a *record.Account) { a.State = record.Failed }, TargetNotJudged, 7, 1},
+		{"p50<1s", func(a *record.Account) { a.GroupSummaries = a.GroupSummaries[1:] }, TargetNotJudged, 7, 1},
+		{"p50<1s", func(a *record.Account) {
+			a.Warnings = []string{"x"}
+			a.WarningDetails = []record.Warning{{Code: "generator-stalled", Severity: record.SeverityInvalid, Scope: record.ScopePhase, Phase: "p", Message: "x", Text: "x"}}
+		}, TargetNotJudged, 7, 1},
+	} {
+		parsed, err := target.Parse(c.target)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := judgeTarget(t.Context(), nil, TargetResult{}, parsed, []*targetRun{run(nil), run(c.second)})
+		if err != nil || got.Result != c.result || got.Worst == nil || *got.Worst != c.worst || got.Met != c.met {
+			t.Errorf("%s: got %+v, %v; want %s, %v, %d met", c.target, got, err, c.result, c.worst, c.met)
+		}
+	}
+}

@@ -1,0 +1,171 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// targetValue is one value that must meet a target.
+type targetValue struct {
+	where   string
+	value   float64
+	missing string // why there is no value
+	endless bool   // the measured period never ended, which misses any limit
+}
+
+func (n rowName) String() string {
+	return strings.Join(slices.DeleteFunc([]string{n.phase, n.group, n.op}, func(name string) bool { return name == "" }), "/")
+}
+
+// values returns the run's values for a target. The result is never empty.
+func (r *targetRun) values(t target.Target) (values []targetValue) {
+	scope, err := t.Resolve(r.clients)
+	switch {
+	case r.Verified == record.Violated:
+		return []targetValue{{missing: "verification failed"}}
+	case r.State != record.Complete:
+		return []targetValue{{missing: "its state is " + string(r.State)}}
+	case r.LostNodes > 0:
+		return []targetValue{{missing: "a node exited unexpectedly"}}
+	case err != nil:
+		return []targetValue{{missing: err.Error()}}
+	}
+	for rest := scope.Clients; len(rest) > 0; {
+		phase, n := rest[0].Phase, 1
+		for n < len(rest) && rest[n].Phase == phase {
+			n++
+		}
+		switch invalid := r.invalid(phase, scope.Op); {
+		case invalid != "":
+			values = append(values, targetValue{missing: "the measurement is invalid: " + invalid})
+		case t.Metric.Scope == metric.Fault:
+			values = append(values, r.faultValues(t.Metric, phase)...)
+		case t.Metric.Scope == metric.Operation && t.Metric.Unit == metric.Nanoseconds, t.Metric.Group == metric.Arrivals:
+			for _, c := range rest[:n] {
+				values = append(values, r.groupValues(t.Metric, c, scope.Op)...)
+			}
+		default:
+			values = append(values, r.total(t.Metric, rest[:n], scope.Op))
+		}
+		rest = rest[n:]
+	}
+	return values
+}
+
+// invalid returns the first warning that invalidates the results of a phase, or "".
+func (r *targetRun) invalid(phase, op string) string {
+	for _, w := range warning.Join(r.account.Warnings, r.account.WarningDetails) {
+		elsewhere := (w.Scope == record.ScopePhase || w.Scope == record.ScopeOperation) && w.Phase != "" && w.Phase != phase ||
+			w.Scope == record.ScopeOperation && op != "" && len(w.Ops) > 0 && !slices.Contains(w.Ops, op)
+		if w.Severity == record.SeverityInvalid && !elsewhere {
+			return w.Message
+		}
+	}
+	return ""
+}
+
+// rows returns a group's summaries in a phase, of one operation or, if op is empty, of all.
+func (r *targetRun) rows(c target.Clients, op string) []record.Summary {
+	all, group := r.account.Summaries, ""
+	if len(r.members) > 1 {
+		all, group = r.account.GroupSummaries, c.Group
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(s record.Summary) bool {
+		return s.Phase != c.Phase || s.Group != group || op != "" && s.Op != op
+	})
+}
+
+// groupValues returns the values of one group. Latencies are never pooled, so that a
+// frequent operation cannot hide a slow one.
+func (r *targetRun) groupValues(m metric.Metric, c target.Clients, op string) (values []targetValue) {
+	if m.Group == metric.Arrivals {
+		return []targetValue{r.total(m, []target.Clients{c}, op)}
+	}
+	for _, s := range r.rows(c, op) {
+		name, in := rowName{c.Phase, c.Group, s.Op}, r.input
+		in.Summary = &s
+		if d := r.deviations[name]; d != nil {
+			in.Deviation = &metric.Deviation{Latency: d.latency.value(), Service: d.service.value()}
+		}
+		v := targetValue{where: name.String()}
+		var known bool
+		switch v.value, known = m.Value(in); {
+		case known:
+		case m.FromSamples && r.deviations == nil:
+			v.missing = m.Name + " needs the samples, which this run does not have"
+		case r.Origin != nil || m.Group == metric.ErrorLatency:
+			v.missing = fmt.Sprintf("%s has no %s", name, m.Name)
+		default:
+			v.missing = fmt.Sprintf("%s has %s, too few for %s", name, format.Count(int(s.Ops), "successful operation"), m.Name)
+		}
+		values = append(values, v)
+	}
+	if values == nil {
+		return []targetValue{{missing: fmt.Sprintf("%s has no results", rowName{c.Phase, c.Group, op})}}
+	}
+	return values
+}
+
+// total returns a metric of the operations of some groups in one phase, taken together.
+func (r *targetRun) total(m metric.Metric, clients []target.Clients, op string) targetValue {
+	name := rowName{phase: clients[0].Phase, op: op}
+	if len(clients) == 1 && (m.Scope == metric.Operation || m.Group == metric.Arrivals) {
+		name.group = clients[0].Group
+	}
+	sum, run, found := record.Summary{Phase: name.phase}, *r.input.Run, false
+	run.Threads = 0
+	for _, c := range clients {
+		run.Threads += c.Threads
+		for _, s := range r.rows(c, op) {
+			if op != "" || !watched(s.Op) {
+				sum.Ops, sum.Errors, sum.Throughput, found = sum.Ops+s.Ops, sum.Errors+s.Errors, sum.Throughput+s.Throughput, true
+			}
+		}
+	}
+	if !found {
+		return targetValue{missing: fmt.Sprintf("%s has no results", name)}
+	}
+	in := r.input
+	in.Summary, in.Run = &sum, &run
+	if m.Group == metric.Arrivals && !clients[0].Search { // the result of a search is in the archive
+		in.Offered = map[string]record.Offered{name.phase: {Rate: clients[0].Offered}}
+	}
+	value, known := m.Value(in)
+	switch {
+	case known:
+		return targetValue{where: name.String(), value: value}
+	case m.Group == metric.Resources:
+		return targetValue{missing: fmt.Sprintf("%s has no %s, which needs deployed servers and a phase of at least a whole second", name, m.Name)}
+	}
+	return targetValue{missing: fmt.Sprintf("%s has no %s", name, m.Name)}
+}
+
+// faultValues returns one value for each fault of a phase.
+func (r *targetRun) faultValues(m metric.Metric, phase string) (values []targetValue) {
+	for _, f := range r.account.Faults {
+		if f.Phase != phase {
+			continue
+		}
+		v := targetValue{where: phase + "/" + FaultName(f)}
+		if f.Recovery == nil {
+			v.missing = "the impact of " + v.where + " was not measured"
+		} else if value, over := m.OfFault(f); over {
+			v.value = value
+		} else {
+			v.missing = fmt.Sprintf("the %s of %s had no measured end", m.Short, v.where)
+			v.endless = f.Recovery.FirstAck == nil || f.Recovery.RateBefore > 0
+		}
+		values = append(values, v)
+	}
+	if values == nil {
+		return []targetValue{{missing: "no fault was injected in phase " + phase}}
+	}
+	return values
+}

@@ -1,0 +1,180 @@
+package target
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/spelling"
+)
+
+// Clients describes one group in one measured phase. Group is empty in a workload without
+// groups.
+type Clients struct {
+	Phase, Group string
+	Ops          []string // the operations that can have results
+	Threads      int
+	Offered      float64 // arrivals per second; 0 in a closed loop
+	Search       bool    // the phase searches for a rate
+	Faults       bool    // the phase has faults
+}
+
+// ClientsOf lists the groups of each measured phase of a load.
+func ClientsOf(l *load.Load, threads int) []Clients {
+	var all []Clients
+	for _, phase := range l.Phases {
+		for _, m := range l.Members(threads) {
+			own, present := phase.Of(m.Name)
+			if phase.Warmup || !present {
+				continue
+			}
+			var mix []sample.Op
+			for _, share := range own.Mix {
+				mix = append(mix, share.Op)
+			}
+			all = append(all, Clients{
+				Phase: phase.Name, Group: m.Name, Ops: Recorded(mix, own.Watchers > 0), Threads: m.Threads,
+				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: len(phase.Faults) > 0,
+			})
+		}
+	}
+	return all
+}
+
+// firstStep maps the later step of a recipe to the operation that a mix names.
+var firstStep = map[sample.Op]sample.Op{
+	sample.OpCloseSession: sample.OpOpenSession, sample.OpUnlock: sample.OpLock, sample.OpBarrierLeave: sample.OpBarrierEnter,
+}
+
+// Recorded returns the names of the operations for which a mix can have results.
+func Recorded(mix []sample.Op, watchers bool) []string {
+	var names []string
+	for _, op := range sample.Ops() {
+		first, step := firstStep[op]
+		if slices.Contains(mix, op) || step && slices.Contains(mix, first) || watchers && op == sample.OpWatch {
+			names = append(names, op.String())
+		}
+	}
+	return names
+}
+
+// Scope is the part of a run that a target applies to.
+type Scope struct {
+	Clients []Clients
+	Op      string // empty means every operation
+}
+
+// The kinds of names in a scope, in the order in which they are written.
+const (
+	phaseName = iota
+	groupName
+	opName
+)
+
+var kinds = [...]string{"phase", "group", "operation"}
+
+// wildcard stands for all operations or all groups, so that the name before it is not taken
+// for one.
+const wildcard = "*"
+
+func (c Clients) names(kind int) []string {
+	switch {
+	case kind == phaseName:
+		return []string{c.Phase}
+	case kind == opName:
+		return c.Ops
+	case c.Group != "":
+		return []string{c.Group}
+	}
+	return nil
+}
+
+// Resolve returns the part of a workload that the target applies to. It fails if there is
+// none, or if that part cannot have the target's metric.
+func (t Target) Resolve(all []Clients) (Scope, error) {
+	s, err := t.resolve(slices.Clone(all))
+	if err != nil {
+		return s, fmt.Errorf("target %.80q: %w", t, err)
+	}
+	return s, nil
+}
+
+func (t Target) resolve(all []Clients) (Scope, error) {
+	finest := phaseName
+	switch {
+	case t.Metric.Scope == metric.Operation:
+		finest = opName
+	case t.Metric.Group == metric.Arrivals:
+		finest = groupName
+	}
+	s, kind := Scope{Clients: slices.Clone(all)}, finest
+	for _, name := range slices.Backward(t.names) {
+		for kind >= 0 && name != wildcard && !slices.Contains(namesOf(all, kind), name) {
+			kind--
+		}
+		if kind < 0 {
+			return s, t.misplaced(name, all, finest)
+		}
+		if name != wildcard {
+			s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !slices.Contains(c.names(kind), name) })
+			if kind == opName {
+				s.Op = name
+			}
+		}
+		kind--
+	}
+	if len(s.Clients) == 0 {
+		return s, errors.New("no measured phase has this combination")
+	}
+	return s, s.narrow(t.Metric)
+}
+
+// narrow keeps the phases that can have a metric.
+func (s *Scope) narrow(m metric.Metric) error {
+	var needs string
+	switch {
+	case m.Scope == metric.Fault:
+		needs = "a phase with faults"
+		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !c.Faults })
+	case m.Group == metric.Search:
+		needs = "a phase with a rate search (`until`)"
+		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !c.Search })
+	case m.Group == metric.Arrivals:
+		needs = "a phase or group with a `rate`"
+		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return c.Offered == 0 })
+	}
+	if len(s.Clients) == 0 {
+		return fmt.Errorf("%s needs %s", m.Name, needs)
+	}
+	return nil
+}
+
+func namesOf(all []Clients, kind int) (names []string) {
+	for _, c := range all {
+		names = append(names, c.names(kind)...)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// misplaced explains why a name cannot be part of the target's scope.
+func (t Target) misplaced(name string, all []Clients, finest int) error {
+	var known []string
+	for kind := range kinds {
+		names := namesOf(all, kind)
+		switch {
+		case kind <= finest && (name == wildcard || slices.Contains(names, name)):
+			return fmt.Errorf("name each of these at most once, in this order: %s", strings.Join(kinds[:finest+1], "/"))
+		case slices.Contains(names, name):
+			return fmt.Errorf("%s is not measured per %s: remove %q", t.Metric.Name, kinds[kind], name)
+		}
+		known = append(known, names...)
+	}
+	slices.Sort(known)
+	known = slices.Compact(known)
+	return fmt.Errorf("there is no measured phase, group or operation %.40q%s; the workload has %s", name, spelling.Meant(name, known), strings.Join(known, ", "))
+}

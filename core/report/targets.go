@@ -1,0 +1,65 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
+)
+
+const ofTargets = "targets, with the worst value of any run"
+
+// targetsTable returns a row for each series and target, and the reasons for missing values.
+func targetsTable(results []comparison.TargetResult) (t Table, reasons []string) {
+	several := slices.ContainsFunc(results, func(r comparison.TargetResult) bool { return r.Workload != results[0].Workload })
+	t.Columns = []Column{{"series", false}, {"target", false}, {"result", false}, {"measured", true}, {"in", false}, {"runs met", true}}
+	for _, r := range results {
+		series, result, measured := r.Series, r.Result, "–"
+		if several {
+			series = r.Workload + " " + series
+		}
+		if result != comparison.TargetPass {
+			result = strings.ToUpper(result)
+		}
+		if r.Worst != nil {
+			measured = metric.Unit(r.Unit).Format(*r.Worst)
+			if r.Unit == comparison.PerSecond {
+				measured += "/s"
+			}
+		}
+		t.Rows = append(t.Rows, []string{series, r.Target, result, measured, r.Where, fmt.Sprintf("%d of %d", r.Met, r.Runs)})
+		if reason := format.Plain(series + ": " + r.Reason); r.Reason != "" && !slices.Contains(reasons, reason) {
+			reasons = append(reasons, reason)
+		}
+	}
+	return t, reasons
+}
+
+// PrintTargets prints the results of absolute targets, if there are any.
+func PrintTargets(w io.Writer, results []comparison.TargetResult) error {
+	if len(results) == 0 {
+		return nil
+	}
+	t, reasons := targetsTable(results)
+	fmt.Fprintf(w, "\n%s\n\n", ofTargets)
+	err := t.Write(w)
+	Notes(w, "!", reasons)
+	return err
+}
+
+// addTargets adds the results of absolute targets to a page, if there are any.
+func (p *Page) addTargets(results []comparison.TargetResult) {
+	if len(results) == 0 {
+		return
+	}
+	t, reasons := targetsTable(results)
+	s := Section{Title: "Targets", Text: []string{sentence(ofTargets) + ". A target passes only if every run meets it."}, Tables: []Named{{Table: t, Folds: true}}}
+	if len(reasons) > 0 {
+		s.Groups = []Group{{Notes: reasons}}
+	}
+	p.add(s)
+}

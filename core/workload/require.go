@@ -1,0 +1,93 @@
+package workload
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/goccy/go-yaml/ast"
+
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// reference matches a parameter inside a target.
+var reference = regexp.MustCompile(`\$[a-z][a-z0-9-]*(\.[a-z][a-z0-9-]*)?`)
+
+// readRequire reads the workload's absolute targets. They are parsed when the parameters are bound.
+func (p *reading) readRequire(e yamlfile.Entry) {
+	items := []yamlfile.Entry{e}
+	if _, several := e.Value.(ast.ArrayNode); several {
+		items = p.Items(e)
+	}
+	for _, item := range items {
+		f := p.scalar(item)
+		for _, ref := range reference.FindAllString(f.text, -1) {
+			name := ref[1:]
+			p.checkReference("require", f.place, name)
+			if _, used := p.units[name]; !used {
+				p.measures(field{text: ref}, UnitNone)
+			}
+		}
+		if t, err := target.Parse(f.text); err == nil {
+			f.text = t.String() // so that spaces and aliases do not change the hash
+		}
+		p.require = append(p.require, f)
+	}
+}
+
+// HasTargets reports whether the workload has absolute targets.
+func (d *Definition) HasTargets() bool { return len(d.require) > 0 }
+
+// Require returns the workload's absolute targets, such as "p99<50ms", for the given
+// parameters.
+func (d *Definition) Require(params map[string]string) ([]string, error) {
+	b, err := d.binder(params)
+	if err != nil {
+		return nil, err
+	}
+	targets := b.require()
+	return targets, b.err
+}
+
+func (b *binder) require() (targets []string) {
+	for _, f := range b.definition.require {
+		t, err := target.Parse(reference.ReplaceAllStringFunc(f.text, func(ref string) string { return b.value(field{text: ref}) }))
+		if err == nil {
+			_, err = t.Resolve(b.definition.clients())
+		}
+		if err != nil {
+			b.fail(f.place, "require: %v", err)
+		}
+		targets = append(targets, t.String())
+	}
+	return targets
+}
+
+// clients lists all that a target can name, including what a parameter can turn off.
+func (d *Definition) clients() (all []target.Clients) {
+	for _, phase := range d.phases {
+		if phase.warmup {
+			continue
+		}
+		groups := slices.Clone(phase.groups)
+		if groups == nil {
+			groups = []phaseDefinition{{mix: phase.mix, fields: phase.fields}}
+		}
+		for _, own := range groups {
+			var mix []sample.Op
+			for _, share := range own.mix {
+				mix = append(mix, share.op)
+			}
+			c := target.Clients{
+				Phase: phase.name, Group: own.name, Ops: target.Recorded(mix, own.fields["watchers"].given),
+				Search: own.fields["until"].given, Faults: len(phase.faults) > 0,
+			}
+			if own.fields["rate"].given {
+				c.Offered = 1 // only its presence matters
+			}
+			all = append(all, c)
+		}
+	}
+	return all
+}
