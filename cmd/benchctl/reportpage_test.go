@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -31,7 +32,7 @@ var axe string
 
 // reviewed writes the report for a synthetic comparison of three stores and returns its
 // URL. One store has a long name without spaces and an equally long option.
-func reviewed(t *testing.T) string {
+func reviewed(t *testing.T, moreWorkloads ...string) string {
 	t.Helper()
 	var records []comparisontest.Record
 	long := strings.Repeat("a-very-long-name-", 6)
@@ -53,6 +54,16 @@ func reviewed(t *testing.T) string {
 					}
 				}
 			}
+		}
+	}
+	if len(moreWorkloads) > 0 { // one setting keeps the page small
+		records = slices.DeleteFunc(records, func(r comparisontest.Record) bool { return r.Nodes == 1 || r.Threads == 1 || r.Op != "set" })
+	}
+	first := records
+	for i, name := range moreWorkloads {
+		for _, r := range first {
+			r.Run, r.Workload = r.Run+int64(i+1)*id, name
+			records = append(records, r)
 		}
 	}
 	c := comparisontest.Compare(t, records)
@@ -189,6 +200,14 @@ func TestReportInABrowser(t *testing.T) {
 			}
 		})
 	}
+	t.Run("several workloads", func(t *testing.T) {
+		do(t, chromedp.EmulateViewport(1280, 800), media("", "light"), chromedp.Navigate(reviewed(t, "second")))
+		if !evaluated[bool](ctx, t, `[...document.querySelectorAll(".scorecard .about span")].some(e => e.getBoundingClientRect().bottom < innerHeight)`) {
+			t.Error("the key to the scorecard's marks is not on the first screen")
+		}
+		evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
+		expectAccessible(ctx, t)
+	})
 	t.Run("keyboard", func(t *testing.T) {
 		do(t, in("light", 1280, 800))
 		// The Tab key must reach every link, button, table and chart, with visible focus.

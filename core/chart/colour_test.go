@@ -273,3 +273,13 @@ func TestSeriesAreDistinguishable(t *testing.T) {
 		}
 	}
 }
+
+func TestKineKeepsItsHueExceptBesideRedis(t *testing.T) {
+	alone := onLight.hues([]Series{{Store: "kine"}})[0]
+	if got := onLight.hues([]Series{{Store: "kine"}, {Store: "a"}, {Store: "nats"}, {Store: "consul"}})[0]; got != alone {
+		t.Error("kine has another hue alone than among others")
+	}
+	if both := onLight.hues([]Series{{Store: "kine"}, {Store: "redis"}}); both[0] == both[1] {
+		t.Error("kine has the hue of redis")
+	}
+}

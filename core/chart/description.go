@@ -2,6 +2,7 @@ package chart
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -14,7 +15,7 @@ func (f Figure) description() string {
 	var said []string
 	add := func(before string, texts ...string) {
 		if text := strings.Join(texts, "; "); text != "" {
-			said = append(said, before+text+".")
+			said = append(said, before+strings.TrimSuffix(text, ".")+".")
 		}
 	}
 	add("", f.Subtitle)
@@ -45,6 +46,14 @@ func (p Panel) named() string { return strings.Trim(p.Title+", "+p.YLabel, ", ")
 func (f Figure) values() []string {
 	var said []string
 	for _, p := range f.Panels {
+		if p.labelsRows() {
+			for _, row := range slices.Backward(p.Rows) {
+				if len(said) == mostSaid {
+					return nil
+				}
+				said = append(said, row+".")
+			}
+		}
 		for _, m := range p.Marks {
 			of, ok := m.(interface{ estimates() Estimates })
 			if !ok {
@@ -77,3 +86,6 @@ func (p Panel) place(i int) string {
 	}
 	return p.Groups[i]
 }
+
+// labelsRows reports whether each row of the panel is one labelled value, as in a forest plot.
+func (p Panel) labelsRows() bool { return len(p.Rows) > 0 && p.X != nil }

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +12,9 @@ import (
 
 // footerLines is the maximum number of lines in a footer.
 const footerLines = 2
+
+// warningCode matches the severity and code of a warning, which only the description keeps.
+var warningCode = regexp.MustCompile(` \[[a-z: 0-9-]+\]$`)
 
 // footer holds the lines at the bottom of a figure.
 type footer []footerLine
@@ -55,11 +59,8 @@ func (f Figure) warning(full draw.TextStyle, width vg.Length) footer {
 	if len(f.Warnings) > 1 {
 		count = fmt.Sprintf(" (first of %d warnings)", len(f.Warnings))
 	}
-	for _, text := range clauses(f.Warnings[0]) {
+	for _, text := range clauses(warningCode.ReplaceAllString(f.Warnings[0], "")) {
 		for most := 1; most <= footerLines; most++ {
-			if most > 1 && strings.HasSuffix(text, "]") {
-				break // the warning's code is not worth a second line
-			}
 			for _, scale := range []vg.Length{1, 0.92, 0.85} {
 				style := sized(full, scale)
 				if lines := wrapped(style, "! "+text+count, width, most+1); len(lines) <= most {

@@ -65,6 +65,9 @@ const centre = 0.09
 // size and then shortens the names.
 func (f Figure) legend(theme Theme, width vg.Length) legend {
 	common, names := apart(f.Series)
+	if len(f.Panels) > 0 && f.Panels[0].labelsRows() { // the rows name the series
+		return legend{style: theme.Label, columns: 1, width: width}
+	}
 	l := legend{common: common, names: names, style: theme.Label, columns: 1, width: width}
 	if len(names) == 0 {
 		return l

@@ -76,7 +76,11 @@ func rgb(hex uint32) color.RGBA {
 }
 
 // named maps further stores to a fixed index in palette.others.
-var named = map[string]int{"nats": 0, "consul": 1, "redis": 2}
+var named = map[string]int{"nats": 0, "consul": 1, "redis": 2, "kine": 2}
+
+// yieldsTo maps a store to the store whose hue it shares. In a chart with both, the first
+// is treated as unknown.
+var yieldsTo = map[string]string{"kine": "redis"}
 
 // hues returns each series' hue. A known store has the same hue in every chart. An unknown
 // store gets an unused hue as long as one is left. The result does not depend on the order
@@ -85,7 +89,9 @@ func (p palette) hues(series []Series) []shades {
 	found := map[string]shades{}
 	var unknown []string
 	for _, s := range series {
-		if hue, known := p.of(s.Store); known {
+		owner, shares := yieldsTo[s.Store]
+		yields := shares && slices.ContainsFunc(series, func(o Series) bool { return o.Store == owner })
+		if hue, known := p.of(s.Store); known && !yields {
 			found[s.Store] = hue
 		} else {
 			unknown = append(unknown, s.Store)

@@ -98,6 +98,7 @@ func TestFooterHasTwoLinesOfWholeClauses(t *testing.T) {
 	}{
 		"short texts share a line":  {Figure{Notes: []string{"b"}, Missing: []string{"a"}, Caption: []string{"c"}}, []string{"a · b · c"}},
 		"a warning comes first":     {Figure{Notes: []string{"a"}, Warnings: []string{"busy", "few"}}, []string{"! busy (first of 2 warnings)", "a"}},
+		"a warning has no code":     {Figure{Warnings: []string{"busy [caution: background-load]"}}, []string{"! busy"}},
 		"cut after a clause":        {Figure{Warnings: []string{"busy (a; b); " + filler}, Notes: []string{"One. " + filler}}, []string{"! busy (a; b)", "One"}},
 		"a caption is all or first": {Figure{Caption: []string{"a", "b", filler}}, []string{"a"}},
 		"too long to show":          {Figure{Notes: []string{filler}, Caption: []string{"c"}}, []string{"c"}},

@@ -94,6 +94,12 @@ func (b Box) said(u Unit) string {
 
 // said formats a point in the panel's units.
 func (p Point) said(of Panel) string {
+	if row := int(p.Y); row >= 0 && row < len(of.Rows) {
+		if !known(p.Across) {
+			return of.Rows[row]
+		}
+		return of.Rows[row] + " (" + of.X.Unit.measured(p.Across.Low) + " to " + of.X.Unit.measured(p.Across.High) + ")"
+	}
 	text := of.Y.Unit.measured(p.Y) + " at " + of.X.Unit.measured(p.X)
 	if p.Label != "" {
 		text = p.Label + ", " + text

@@ -107,6 +107,9 @@ func Of(m Measured) (*Comparison, error) {
 			if !slices.ContainsFunc(g.Rows, m.compares) {
 				c.lacks(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), messages(left))
 			}
+			if !slices.ContainsFunc(g.Rows, func(r *Run) bool { return r.State != record.Failed }) {
+				c.failed = append(c.failed, g.Rows)
+			}
 			continue
 		}
 		load := loads[i]

@@ -45,6 +45,7 @@ type Comparison struct {
 
 	selected    []*Run // complete or not
 	definitions map[string]*workload.Definition
+	failed      [][]*Run // the runs of each workload in which every run failed
 }
 
 // Stores returns the names of the stores that are compared.

@@ -42,13 +42,13 @@ func TestWarnings(t *testing.T) {
 	if got := warnings(t, records); len(got) != 0 {
 		t.Errorf("%q", got)
 	}
-	if got, want := warnings(t, records[:5]), "too few repeats for a confidence interval: 5 of the 6 needed; the range of the runs is shown instead, with 93.75 % confidence [caution: few-repeats]"; !slices.Equal(got, []string{want}) {
+	if got, want := warnings(t, records[:5]), "too few repeats for a confidence interval of each median: 5 of the 6 needed; the range of the runs is shown instead, with 93.75 % confidence [caution: few-repeats]"; !slices.Equal(got, []string{want}) {
 		t.Errorf("%q", got)
 	}
 	weaker := of("memory", 1, 1, "set", 1)
 	weaker.Durability, weaker.Errors = "memory", 5
 	want := []string{
-		"too few repeats for a confidence interval: 1 of the 6 needed in 1 of 2 results [caution: few-repeats]",
+		"too few repeats for a confidence interval of each median: 1 of the 6 needed in 1 of 2 results [caution: few-repeats]",
 		"memory, 1 node, 1 thread: 5 of 105 set operations failed and are excluded from throughput and latency [caution: operations-failed]",
 		"unequal guarantees: etcd: writes acknowledged after fsync on a majority; memory: writes acknowledged in memory of a majority [caution: unequal-guarantees]",
 	}

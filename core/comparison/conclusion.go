@@ -26,8 +26,10 @@ func (m Metric) phrasing() phrasing {
 		return phrasing{"is", "as fast as", "is fastest", "slower", "faster"}
 	case m.Name == string(workload.FigureRate):
 		return phrasing{"sustains", "the rate of", "sustains the highest rate", "lower", "higher"}
+	case m.Name == string(workload.FigureOutage):
+		return phrasing{"resumes writes", "as fast as", "resumes writes first", "longer", "shorter"}
 	case m.fault:
-		return phrasing{"has", "shorter " + name + "s than", "has the shortest " + name, "longer", "shorter"}
+		return phrasing{"has", "less " + name + " than", "has the shortest " + name, "longer", "shorter"}
 	default:
 		return phrasing{"has", "lower " + name + " than", "has the lowest " + name, "higher", "lower"}
 	}
@@ -89,10 +91,18 @@ func (s *Summary) findings() []finding {
 // conclude writes the sentences about the rankings. The first gives the main finding in
 // full, and the second gives the other findings briefly.
 func (s *Summary) conclude(l *Workload) {
-	findings := s.findings()
-	w := writer{Summary: s, words: s.Metric.phrasing()}
-	main, rest := w.scoped(findings[0], w.full(findings[0])), w.others(findings[1:])
-	switch lead := s.lead(l); {
+	stated := *s
+	stated.Ranking = s.statedCases(l)
+	findings := stated.findings()
+	w := writer{Summary: &stated, words: s.Metric.phrasing()}
+	lead, scope := s.lead(l), w.scope(findings[0].cases)
+	if lead == "" {
+		scope = withSize(scope, l)
+	} else if size := withSize("", l); size != "" {
+		lead = capital(size) + ", " + strings.ToLower(lead[:1]) + lead[1:]
+	}
+	main, rest := joinNames(scope, w.full(findings[0])), w.others(findings[1:])
+	switch {
 	case lead != "" && rest != "":
 		s.Sentences = []string{lead + ".", capital(main) + "; " + rest + "."}
 	case lead != "":
@@ -103,6 +113,8 @@ func (s *Summary) conclude(l *Workload) {
 		s.Sentences = []string{capital(main) + "."}
 	}
 	s.Guarantees = w.guarantees()
+	s.unlike = w.unlike
+	s.Brief = capital(w.scoped(findings[0], w.brief(findings[0]))) + "."
 	w.bare = true
 	s.Headline = capital(w.scoped(findings[0], w.brief(findings[0])))
 	for _, r := range s.Ranking {
@@ -117,7 +129,7 @@ func (s *Summary) conclude(l *Workload) {
 // capital capitalizes a clause that starts with one of the writer's own words. The names
 // of stores and setups keep their case.
 func capital(clause string) string {
-	if word, _, _ := strings.Cut(clause, " "); slices.Contains([]string{"in", "for", "with", "the", "others"}, word) {
+	if word, _, _ := strings.Cut(clause, " "); slices.Contains([]string{"in", "on", "for", "with", "the", "others"}, word) {
 		return strings.ToUpper(clause[:1]) + clause[1:]
 	}
 	return clause
@@ -203,7 +215,7 @@ func (w writer) full(f finding) string {
 	case f.outcome == Differs:
 		return w.ahead(leader, f.standings(anyRatio))
 	case f.outcome == Inconclusive && steady:
-		return "the result is inconclusive: as measured, " + w.ahead(leader, f.standings(notBehind)) + w.trailing(f)
+		return "the result is inconclusive, although in these runs " + w.ahead(leader, f.standings(notBehind)) + w.trailing(f)
 	case f.outcome == Inconclusive:
 		text := w.brief(f)
 		if ratios := pooled(f.standings(notBehind)); len(ratios) > 0 && known(ratios) {
@@ -288,6 +300,9 @@ func (w writer) ahead(side int, rivals []standing) string {
 	case len(rivals) > 2:
 		text += " and " + w.than(pooled(rivals[1:]), fmt.Sprintf("the other %d", len(rivals)-1))
 	}
+	if strings.Count(text, noInterval) > 1 {
+		text = strings.Replace(text, noInterval, "", 1)
+	}
 	return text
 }
 
@@ -314,12 +329,15 @@ func (w writer) than(ratios []Ratio, other string) string {
 
 // factors formats the range of some ratios.
 func factors(ratios []Ratio) string {
-	least, most := slices.MinFunc(ratios, byValue).Factor(), slices.MaxFunc(ratios, byValue).Factor()
+	first := slices.MinFunc(ratios, byValue) // it sets the precision of both ends
+	least, most := first.Factor(), first.format(slices.MaxFunc(ratios, byValue).Value)+"×"
 	if least == most {
 		return least
 	}
 	return least + " to " + most
 }
+
+const noInterval = " (too few repeats for a confidence interval)"
 
 // interval formats, in parentheses, the range that holds the ratios' confidence intervals.
 func (w writer) interval(ratios []Ratio) string {
@@ -331,11 +349,13 @@ func (w writer) interval(ratios []Ratio) string {
 	case w.bare:
 		return ""
 	case !all.Bounded() && all.Outcome == Inconclusive:
-		return " (too few repeats for a confidence interval)"
+		return noInterval
 	case !all.Bounded():
 		return ""
+	case len(ratios) > 1 && all.Low > 1:
+		return fmt.Sprintf(" (at least %s× with %s confidence)", lowerBound(all.Low), format.Confidence(all.Confidence))
 	case len(ratios) > 1:
-		return fmt.Sprintf(" (%s CIs within %s)", format.Confidence(all.Confidence), all.Interval())
+		return fmt.Sprintf(" (the %s CIs span %s)", format.Confidence(all.Confidence), all.Interval())
 	}
 	return fmt.Sprintf(" (%s CI %s)", format.Confidence(all.Confidence), all.Interval())
 }

@@ -148,22 +148,25 @@ func (w writer) guarantees() string {
 	var all conditions
 	var unequal, transports bool
 	under := map[int]conditions{} // by side
-	for _, r := range w.Ranking {
-		for _, e := range r.Entries {
-			if e.Estimate.N == 0 {
+	// Sides without a value count too, because the conclusion names them.
+	for _, row := range w.Differences.table(w.Differences.Primary).Rows {
+		first := slices.IndexFunc(row.Cells, func(c Cell) bool { return c.ran })
+		for side, cell := range row.Cells {
+			if !cell.ran || !row.Cells[len(row.Cells)-1].Primary {
 				continue
 			}
-			own := r.row.samples[e.side].under
-			g, t := own.differ(r.row.samples[r.Entries[0].side].under)
+			own := row.samples[side].under
+			g, t := own.differ(row.samples[first].under)
 			unequal, transports, all.unknown = unequal || g, transports || t, all.unknown || own.unknown
 			all.promises, all.inProcess = append(all.promises, own.promises...), all.inProcess || own.inProcess
-			if _, seen := under[e.side]; !seen || g {
-				under[e.side] = own
+			if _, seen := under[side]; !seen || g {
+				under[side] = own
 			}
 		}
 	}
 	slices.Sort(all.promises)
 	all.promises = slices.Compact(all.promises)
+	w.unlike = unequal || transports
 	var reason string
 	switch {
 	case all.unknown:

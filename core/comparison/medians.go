@@ -110,7 +110,7 @@ func quote(results []result, f workload.Figure) string {
 	slices.SortStableFunc(measured, func(a, b result) int { return metricOf(f).order(a.Value, b.Value) })
 	missing := "unknown"
 	if f == workload.FigureOutage {
-		missing = "not over by the end of the phase"
+		missing = "longer than the rest of the phase"
 	}
 	if len(measured) == 0 {
 		return missing
@@ -127,12 +127,35 @@ func quote(results []result, f workload.Figure) string {
 	for _, r := range measured {
 		texts = append(texts, write(r.Value)+nameIf(r.name != "", " for "+r.name))
 	}
+	without := unmeasured(results)
+	switch {
+	case len(without) == 0:
+		return list(texts)
+	case f == workload.FigureOutage:
+		return list(texts) + ", while " + list(without) + " had not resumed writes when the phase ended"
+	}
+	return list(append(texts, missing+" for "+list(without)))
+}
+
+// unmeasured names the results that have no value.
+func unmeasured(results []result) (names []string) {
 	for _, r := range results {
 		if r.N == 0 {
-			texts = append(texts, missing+" for "+r.name)
+			names = append(names, r.name)
 		}
 	}
-	return list(texts)
+	return names
+}
+
+// faultWords describes a fault such as kill:leader after the word "after".
+func faultWords(fault string) string {
+	action, target, _ := strings.Cut(fault, ":")
+	verb := map[string]string{"kill": "killing", "stop": "stopping", "pause": "pausing", "partition": "partitioning"}[action]
+	object := map[string]string{"leader": "the leader", "follower": "a follower", "all": "all nodes"}[target]
+	if verb == "" || object == "" {
+		return "the fault " + fault
+	}
+	return verb + " " + object
 }
 
 // lead returns the sentence that opens the summary of a workload with faults or a rate
@@ -141,9 +164,9 @@ func (s *Summary) lead(l *Workload) string {
 	if outages := s.results(l, workload.FigureOutage); len(outages) > 0 {
 		fault := "a fault"
 		if !slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }) {
-			fault = l.Faults[0].Op
+			fault = faultWords(l.Faults[0].Op)
 		}
-		return fmt.Sprintf("After %s, the outage is %s; %s", fault, quote(outages, workload.FigureOutage), recoveryRange(s.results(l, workload.FigureRecovery)))
+		return fmt.Sprintf("The outage after %s is %s; %s", fault, quote(outages, workload.FigureOutage), recoveryRange(s.results(l, workload.FigureRecovery)))
 	}
 	if s.Metric.Name == string(workload.FigureRate) {
 		return fmt.Sprintf("The highest rate that meets %s is %s", cmp.Or(l.Bound, "the latency target"), quote(s.results(l, workload.FigureRate), workload.FigureRate))
@@ -166,7 +189,13 @@ func recoveryRange(results []result) string {
 	if slices.Max(times) > slices.Min(times) {
 		text += " to " + metric.Nanoseconds.Format(slices.Max(times))
 	}
-	return text + nameIf(len(times) < len(results), " where it does")
+	switch without := unmeasured(results); {
+	case len(without) == 1 && !strings.Contains(without[0], ","):
+		text += ", except for " + without[0]
+	case len(without) > 0:
+		text += ", except in " + format.Count(len(without), "case")
+	}
+	return text
 }
 
 // describe writes the sentences of a summary that ranks nothing.
@@ -185,7 +214,7 @@ func (s *Summary) describe(l *Workload, lostNodes bool) {
 	if len(l.Series) == 1 {
 		text = l.Series[0].Name + ": " + strings.ToLower(text[:1]) + text[1:]
 	}
-	s.Headline = text
+	s.Headline, s.Brief = text, text+"."
 	switch {
 	case s.Differences == nil:
 		s.Sentences = []string{fmt.Sprintf("%s (%s).", text, nameIf(l.Compared > 1, "median of ")+format.Count(l.Compared, "run"))}

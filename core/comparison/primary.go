@@ -4,17 +4,22 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
 // Primary returns the workload's primary metric, which is the first of its `answers`. If
 // the workload fixes the request rate, throughput is predetermined, so the first latency
-// metric is used instead.
+// metric is used instead. Watch delay is judged by p99.
 func (l *Workload) Primary() Metric {
 	figures := l.Answers.Figures
 	if len(figures) == 0 {
 		return metricOf(workload.FigureThroughput)
+	}
+	// Watch delay counts from the write's acknowledgement, so its median is often zero.
+	if figures[0] == workload.FigureP50 && l.Answers.Has(workload.FigureP99) && slices.Equal(l.Answers.Ops, []sample.Op{sample.OpWatch}) {
+		return metricOf(workload.FigureP99)
 	}
 	offered := l.Answers.Has(workload.FigureOffered)
 	if !offered {

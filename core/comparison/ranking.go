@@ -35,6 +35,7 @@ type Entry struct {
 	Tied      bool           `json:"tied,omitempty"`      // the rank is shared, because no difference was shown
 	Undecided bool           `json:"undecided,omitempty"` // it is tied with the entry before it, but not shown to be equivalent
 	Estimate  stats.Estimate `json:"estimate"`
+	PerThread stats.Estimate `json:"-"` // set if the workload reports throughput per thread at one thread count
 	// Ratio compares the side with Versus, which is the best of its group. The best of a
 	// later group is compared with the first entry, which itself has no ratio.
 	Ratio  *Ratio `json:"ratio,omitempty"`

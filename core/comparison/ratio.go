@@ -53,7 +53,7 @@ func (r Ratio) Known() bool { return r.Value > 0 && !math.IsInf(r.Value, 0) }
 func (r Ratio) Bounded() bool { return r.Low > 0 && !math.IsInf(r.High, 0) }
 
 // Factor formats the ratio, such as "1.38×".
-func (r Ratio) Factor() string { return formatRatio(r.Value, r.Outcome == Differs) + "×" }
+func (r Ratio) Factor() string { return r.format(r.Value) + "×" }
 
 // Interval formats the confidence interval, such as "1.13 to 1.68". It returns "" if the
 // interval is unbounded.
@@ -61,7 +61,26 @@ func (r Ratio) Interval() string {
 	if !r.Bounded() {
 		return ""
 	}
-	return formatRatio(r.Low, r.Outcome == Differs) + " to " + formatRatio(r.High, r.Outcome == Differs)
+	return r.format(r.Low) + " to " + r.format(r.High)
+}
+
+// format rounds the ratio or one of its bounds. It gives one decimal if the interval is too
+// wide to support two, unless that would hide most of the distance from 1.
+func (r Ratio) format(x float64) string {
+	const wide = 1.1
+	if x >= 1.15 && x < 10 && (!r.Bounded() || r.High/r.Low >= wide) {
+		return strconv.FormatFloat(x, 'f', 1, 64)
+	}
+	return formatRatio(x, r.Outcome == Differs)
+}
+
+// lowerBound formats a bound above 1 that follows "at least". A bound with one decimal is
+// rounded down.
+func lowerBound(x float64) string {
+	if x < 1.1 || x >= 10 {
+		return formatRatio(x, true)
+	}
+	return strconv.FormatFloat(math.Floor(10*x)/10, 'f', 1, 64)
 }
 
 // formatRatio rounds a ratio. If the ratio is significant it is never rounded to 1, which

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
 )
 
 // mostNamed is the length above which a sentence counts things instead of naming them.
@@ -43,11 +44,14 @@ func (w writer) scoped(f finding, clause string) string {
 // scope names some of the cases. It uses their labels or one setting if that describes
 // exactly these cases, and otherwise counts them.
 func (w writer) scope(cases []Ranking) string {
-	if len(w.Ranking) == 1 && (w.Metric.fault || w.Metric.phase) {
+	if len(w.Ranking) == 1 && (len(w.Keys) == 0 || w.Metric.fault || w.Metric.phase) {
 		return ""
 	}
 	if labels := w.exactly(cases, func(r Ranking) string { return r.Name }); labels != nil && (len(cases) < len(w.Ranking) || len(cases) == len(labels)) {
 		return "for " + list(labels)
+	}
+	if len(cases) == 2 && len(w.Ranking) == 2 {
+		return "in both cases"
 	}
 	if len(cases) == len(w.Ranking) {
 		return "in all " + format.Count(len(cases), "case")
@@ -85,4 +89,63 @@ func (w writer) exactly(cases []Ranking, property func(Ranking) string) []string
 		return nil
 	}
 	return values
+}
+
+// withSize adds to a scope the node and thread counts that all runs share.
+func withSize(scope string, l *Workload) string {
+	shared := func(key string) string {
+		value := l.Runs[0].Value(key)
+		if value == "" || value == "0" || selection.Varies(l.Runs, key) {
+			return ""
+		}
+		return selection.Name([]string{key}, []string{value})
+	}
+	if nodes := shared("nodes"); nodes != "" {
+		scope += " on " + nodes
+	}
+	switch threads := shared("threads"); {
+	case threads == "":
+	case strings.Contains(scope, "with "):
+		scope += " and " + threads
+	default:
+		scope += " with " + threads
+	}
+	return strings.TrimSpace(scope)
+}
+
+// statedCases returns the cases that the sentences describe. The operations of a mixed
+// phase share one throughput, so the most frequent one, whose ratio is the most precise,
+// stands for all of them.
+func (s *Summary) statedCases(l *Workload) []Ranking {
+	if s.Metric.Name != string(workload.FigureThroughput) || !l.Mixed() {
+		return s.Ranking
+	}
+	var cases []Ranking
+	for rest := s.Ranking; len(rest) > 0; {
+		n := 1
+		for n < len(rest) && slices.Equal(rest[n].Values, rest[0].Values) {
+			n++
+		}
+		mix := rest[:n]
+		rest = rest[n:]
+		most := slices.MaxFunc(mix, func(a, b Ranking) int { return cmp.Compare(a.Entries[0].Estimate.Value, b.Entries[0].Estimate.Value) })
+		if n == 1 || slices.ContainsFunc(mix, func(r Ranking) bool { return !r.agrees(most) }) {
+			return s.Ranking
+		}
+		most.Name = "the mixed load"
+		cases = append(cases, most)
+	}
+	return cases
+}
+
+// agrees reports whether two rankings have the same order and outcome, and ratios that
+// differ no more than a random mix explains. Operations of separate clients may not agree.
+func (r Ranking) agrees(other Ranking) bool {
+	const apart = 1.15
+	return r.outcome() == other.outcome() && slices.EqualFunc(r.Entries, other.Entries, func(a, b Entry) bool {
+		if a.Ratio == nil || b.Ratio == nil {
+			return a.side == b.side && a.Ratio == b.Ratio
+		}
+		return a.side == b.side && max(a.Ratio.Value/b.Ratio.Value, b.Ratio.Value/a.Ratio.Value) <= apart
+	})
 }

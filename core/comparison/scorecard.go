@@ -18,7 +18,7 @@ type Scorecard struct {
 	Swept      bool              `json:"swept,omitempty"`      // some rows show one of several measured settings
 	Rows       []ScorecardRow    `json:"rows"`
 	// Caveats holds the warnings that invalidate cells, and those about workloads that have
-	// no rows because none of their runs can be compared.
+	// no results because none of their runs can be compared.
 	Caveats []Caveat `json:"caveats,omitempty"`
 }
 
@@ -98,6 +98,9 @@ func (c *Comparison) Scorecard() *Scorecard {
 		return nil
 	}
 	b.addResults()
+	for _, runs := range c.failed {
+		b.addFailed(runs)
+	}
 	b.addVerification()
 	b.addGuarantees()
 	b.addCapabilities()

@@ -212,3 +212,19 @@ func TestScorecardColumns(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedWorkloadIsShown(t *testing.T) {
+	var runs scoredRuns
+	for i, store := range []string{"a", "b"} {
+		runs.add("clear", store, float64(100+200*i))
+		runs.add("level", store, 100)
+	}
+	runs.add("broken", "a", 100, func(r *comparisontest.Record) { r.State = record.Failed })
+	c := comparisontest.Compare(t, runs)
+	if cells, _ := scoredRow(t, c.Scorecard(), "Workload broken@1"); cells != "all runs failed | not measured" {
+		t.Errorf("cells: %s", cells)
+	}
+	if got, want := c.Overall(), "b leads in 1 of 3 workloads; 1 is tied and 1 is without a complete run."; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

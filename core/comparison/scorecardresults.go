@@ -2,6 +2,7 @@ package comparison
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -113,7 +114,7 @@ func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
 		case scoreSearch:
 			b.addResult(scorePerformance, "Sustainable rate", l, m, part, l.Bound, l.phaseName(part))
 		case scoreWatch:
-			b.addResult(scorePerformance, "Watch delay, "+short, l, m, part, l.phaseName(part))
+			b.addResult(scorePerformance, "Watch delay, "+short, l, m, part, "after the ack", l.phaseName(part))
 		case scoreRecipe:
 			b.addResult(scorePerformance, scoreRecipes[part.Op], l, m, part, l.phaseName(part))
 		default:
@@ -263,4 +264,21 @@ func (b *scoring) missing(l *scoredLoad, column int) ScorecardCell {
 // runsIn returns those of the runs that belong to a column.
 func (b *scoring) runsIn(column int, runs []*Run) []*Run {
 	return slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return b.column[r] != column })
+}
+
+// addFailed adds a row for a workload in which every run failed.
+func (b *scoring) addFailed(runs []*Run) {
+	ref := fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion)
+	row := ScorecardRow{Group: scorePerformance, Name: "Workload " + ref, Ref: ref}
+	for _, column := range b.runs {
+		own := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool {
+			return slices.ContainsFunc(b.keys, func(key string) bool { return r.Value(key) != column[0].Value(key) })
+		})
+		cell := scoreWithout(ScorecardNotMeasured)
+		if len(own) > 0 {
+			cell = ScorecardCell{State: ScorecardFailed, Text: "all runs failed", Runs: scoreRunIDs(own)}
+		}
+		row.Cells = append(row.Cells, cell)
+	}
+	b.card.Rows = append(b.card.Rows, row)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/rerun"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -33,6 +34,10 @@ type Summary struct {
 
 	// Differences is the comparison behind the ranking, or nil.
 	Differences *Differences `json:"-"`
+	// Brief is the main finding in one short sentence, for a list of workloads.
+	Brief string `json:"-"`
+
+	unlike bool // some sides differ in guarantees or transport
 }
 
 // Text returns the conclusion and the guarantees as one paragraph.
@@ -40,10 +45,9 @@ func (s *Summary) Text() string {
 	return strings.TrimSpace(strings.Join(s.Sentences, " ") + " " + s.Guarantees)
 }
 
-// LikeForLike reports whether the sides of every ranking have the same guarantees and transport.
+// LikeForLike reports whether the sides of every case have the same guarantees and transport.
 func (s *Summary) LikeForLike() bool {
-	apart := func(e Entry) bool { return e.Group > 0 && e.Ratio != nil }
-	return !slices.ContainsFunc(s.Ranking, func(r Ranking) bool { return slices.ContainsFunc(r.Entries, apart) })
+	return !s.unlike
 }
 
 // Advice returns a sentence on how to settle an inconclusive result, or "". If there is a
@@ -153,6 +157,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 		caveats = d.Caveats
 		if t := d.table(d.Primary); t != nil && !lost {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, d.rankings(t)
+			s.addPerThread(l)
 		}
 	}
 	if len(s.Ranking) > 0 {
@@ -205,4 +210,16 @@ func (c Caveat) reach(l *Workload, parts []Part, severity record.Severity) (n in
 		}
 	}
 	return n
+}
+
+// addPerThread sets Entry.PerThread if the workload's table and chart are per thread.
+func (s *Summary) addPerThread(l *Workload) {
+	if l.primaryFigure() != workload.FigurePerThread || l.Answers.Has(workload.FigureThroughput) || selection.Varies(l.Runs, "threads") {
+		return
+	}
+	for _, r := range s.Ranking {
+		for i, e := range r.Entries {
+			r.Entries[i].PerThread = Estimate(r.row.samples[e.side].rows, (*Row).PerThread)
+		}
+	}
 }

@@ -5,14 +5,17 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/record"
 )
 
 // sweep describes generated runs of the stores s0, s1 and so on.
@@ -50,21 +53,21 @@ func TestSummarySentences(t *testing.T) {
 	one, set := []int{1}, []string{"set"}
 	growing := func(store, _ int) float64 { return float64(1 + store) }
 	const same = " have the same guarantees: writes acknowledged after fsync on a majority."
-	interval := regexp.MustCompile(` \([0-9.]+ % CI[^)]*\)`)
+	interval := regexp.MustCompile(` \(([0-9.]+ % CI|at least [0-9.]+× with [0-9.]+ % confidence)[^)]*\)`)
 	for name, c := range map[string]struct {
 		sweep
 		want string
 	}{
-		"two stores":   {sweep{2, 6, one, set, 1e-4, growing, 0}, "For set, s1 is 2.00× as fast as s0 (CI). Both" + same},
-		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0}, "In all 4 cases, s7 is 1.14× as fast as s6 (CI) and 1.33× to 8.00× as fast as the other 6 (CI). All" + same},
+		"two stores":   {sweep{2, 6, one, set, 1e-4, growing, 0}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). Both" + same},
+		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0}, "In all 4 cases with 1 thread, s7 is 1.14× as fast as s6 (CI) and 1.33× to 8.00× as fast as the other 6 (CI). All" + same},
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
-			"With 3 nodes, s1 is 1.40× as fast as s0 (CI). With 1 node, s1 and s0 are within 5 % of each other in throughput. Both" + same},
+			"With 3 nodes and 1 thread, s1 is 1.40× as fast as s0 (CI). With 1 node, s1 and s0 are within 5 % of each other in throughput. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
-			"For set, the result is inconclusive: as measured, s1 is 2.00× as fast as s0 (too few repeats for a confidence interval). Both" + same},
-		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "For set, s1 is 2.00× as fast as s0 (CI). s2 measured 1.50× faster than s1 (CI), but is ranked separately because " +
+			"On 1 node with 1 thread, the result is inconclusive, although in these runs s1 is 2.0× as fast as s0 (too few repeats for a confidence interval). Both" + same},
+		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). s2 measured 1.50× faster than s1 (CI), but is ranked separately because " +
 			"the guarantees differ (s2: writes acknowledged in memory of a majority; s0 and s1: writes acknowledged after fsync on a majority)."},
 		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
-			"For set, s0 with 1 node is 3.00× as fast as s0 with 3 nodes (CI). Both" + same},
+			"With 1 thread, s0 with 1 node is 3.00× as fast as s0 with 3 nodes (CI). Both" + same},
 		"one series": {sweep{1, 6, one, set, 0, growing, 0},
 			"s0, 1 node, 1 thread: the throughput per thread is 1,000/s for set (median of 6 runs). Guarantees: writes acknowledged after fsync on a majority."},
 	} {
@@ -77,7 +80,7 @@ func TestSummarySentences(t *testing.T) {
 
 func TestSummaryAgreesWithTables(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
-	claim := regexp.MustCompile(`(as measured, )?(s\d) is ([0-9.]+×)`)
+	claim := regexp.MustCompile(`(in these runs )?(s\d) is ([0-9.]+×)`)
 	for range 80 {
 		speeds := map[[2]int]float64{}
 		s := sweep{stores: 2 + random.IntN(7), repeats: 2 + random.IntN(8), nodes: []int{1, 3, 5}[:1+random.IntN(3)], ops: []string{"create", "set"}[:1+random.IntN(2)],
@@ -100,6 +103,9 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 		}
 		if _, err := json.Marshal(summary); err != nil || len(summary.Sentences) > 2 || len(text) > 450 {
 			t.Fatalf("%v: %s", err, text)
+		}
+		if same := s.inMemory == 0 || s.inMemory >= s.stores; strings.Contains(summary.Guarantees, "the same") != same || summary.LikeForLike() != same {
+			t.Fatalf("%d of %d stores are in memory, but: %s", s.inMemory, s.stores, summary.Guarantees)
 		}
 		leaders, factors, undecided := checkRankings(t, all[0], summary)
 		if strings.Contains(text, "inconclusive") != undecided || undecided != (summary.RepeatsNeeded > 0) {
@@ -149,4 +155,38 @@ func checkRankings(t *testing.T, d *comparison.Differences, s *comparison.Summar
 		}
 	}
 	return leaders, factors, undecided
+}
+
+func TestGuaranteesCoverUnrankedSides(t *testing.T) {
+	definition, err := os.ReadFile("../../workloads/leader-kill.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for inMemory := range 2 {
+		records := sweep{3, 6, []int{3}, []string{"set"}, 0, func(int, int) float64 { return 1 }, inMemory}.records(rand.New(rand.NewPCG(1, 2)))
+		for i := range records {
+			r, outage := &records[i], time.Second
+			recovery := &record.Recovery{Outage: outage, FirstAck: &outage}
+			if r.Store == "s2" {
+				recovery.FirstAck = nil
+			}
+			r.Definition, r.Phase = string(definition), "load"
+			r.Faults = []record.Fault{{Phase: r.Phase, Action: "kill", Target: "leader", Recovery: recovery}}
+		}
+		s := comparisontest.Workload(t, records).Summarize()
+		if text := s.Text(); !strings.Contains(text, "s2 had not resumed writes") || strings.Contains(text, "same guarantees") != (inMemory == 0) || s.LikeForLike() != (inMemory == 0) {
+			t.Errorf("%d in memory: %s", inMemory, text)
+		}
+	}
+}
+
+func TestMixedPhaseHasOneRatio(t *testing.T) {
+	records := sweep{2, 6, []int{3}, []string{"set", "get"}, 1e-4, func(store, _ int) float64 { return float64(1 + store) }, 0}.records(rand.New(rand.NewPCG(1, 2)))
+	for i := range records {
+		records[i].Phase = "mix"
+	}
+	const want = "On 3 nodes with 1 thread, s1 is 2.00× as fast as s0 (9"
+	if got := comparisontest.Workload(t, records).Summarize().Text(); !strings.HasPrefix(got, want) {
+		t.Errorf("got %s, want %s", got, want)
+	}
 }

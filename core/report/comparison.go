@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -191,6 +192,9 @@ func lead(l *comparison.Workload) string {
 	}
 	if slices.ContainsFunc(a.Figures, workload.Figure.OfLatency) {
 		of = append(of, "latency of successful operations")
+		if slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return p.Op == sample.OpWatch.String() }) {
+			of = append(of, watchDelay)
+		}
 	}
 	for _, f := range a.Figures {
 		if legend := metric.Of(f).Legend(); legend != "" {
@@ -201,10 +205,10 @@ func lead(l *comparison.Workload) string {
 }
 
 // spread formats an estimate's interval as ± a percentage of its value, or as bounds if that
-// would exceed 50 %.
+// would exceed 50 %. It returns "" if there is no interval.
 func spread(e stats.Estimate, write func(float64) string) string {
 	if !e.Known() || e.Value == 0 && e.High == 0 {
-		return "± ?"
+		return ""
 	}
 	if e.Wide() {
 		return fmt.Sprintf("[%s, %s]", write(e.Low), write(e.High))

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// ofFaults explains the columns of the Faults table.
-const ofFaults = "fault impact: outage (longest time without an acknowledged write; usual is the longest before the fault), per-thread outage, time until throughput recovered, and time lost (missing operations divided by the earlier throughput)"
+// ofFaults is the caption of the Faults table.
+const ofFaults = "fault impact; an outage is the longest time without an acknowledged write"
 
 // Faults returns the fault impact table. It has a row for each kind of fault and series, grouped
 // by kind.

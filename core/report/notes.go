@@ -43,7 +43,11 @@ func (n note) text(nameWorkload bool) string {
 		text = worst.Message
 	}
 	if worst.Runs > 1 && worst.Numbers != nil {
-		text += ", in the worst of " + format.Count(worst.Runs, "run")
+		where := ""
+		if nameWorkload && worst.Workload == "" {
+			where = " in all workloads"
+		}
+		text += ", the worst of " + format.Count(worst.Runs, "affected run") + where
 	} else if worst.Runs > 0 {
 		text += ", in " + format.Count(worst.Runs, "run")
 	}
@@ -68,7 +72,7 @@ const (
 	// mostNotes is the number of lines of notes in the terminal, including the line that
 	// counts the others.
 	mostNotes = 5
-	// longestNote is the number of characters after which the text of a note is cut.
+	// longestNote is the number of characters after which a note loses its later clauses.
 	longestNote = 130
 )
 
@@ -179,15 +183,23 @@ func (f *footnotes) write(w io.Writer, more string) {
 	}
 }
 
-// shortened returns text as one line, cut after a word if it is long.
+// shortened returns text as one line. It drops whole clauses from the end of a long text,
+// but never cuts the first clause or a parenthesis.
 func shortened(text string) string {
-	runes := []rune(strings.Join(strings.Fields(text), " "))
-	if len(runes) <= longestNote {
-		return string(runes)
+	text = strings.Join(strings.Fields(text), " ")
+	end, depth, n := 0, 0, 0
+	for i, r := range text {
+		if n++; n > longestNote && end > 0 {
+			return text[:end]
+		}
+		switch {
+		case r == '(':
+			depth++
+		case r == ')':
+			depth--
+		case r == ';' && depth == 0:
+			end = i
+		}
 	}
-	text = string(runes[:longestNote])
-	if i := strings.LastIndex(text, " "); i > len(text)/2 {
-		text = text[:i]
-	}
-	return strings.TrimRight(text, ",;:") + " …"
+	return text
 }

@@ -150,8 +150,8 @@ func TestWideIntervalIsPrintedAsBounds(t *testing.T) {
 		"[644, 21,382]": {Value: 7728, Low: 644, High: 21382, N: 6},
 		"[0, 3.00]":     {Value: 1, Low: 0, High: 3, N: 6},
 		"[1.00, 1.60]":  {Value: 1, Low: 1, High: 1.6, N: 5},
-		"± ?":           {Value: 1, Low: math.Inf(-1), High: math.Inf(1), N: 2},
-		"± ? ":          {},
+		"":              {Value: 1, Low: math.Inf(-1), High: math.Inf(1), N: 2},
+		" ":             {},
 	} {
 		if got := spread(e, format.Number); got != strings.TrimSpace(want) {
 			t.Errorf("%+v: %s, want %s", e, got, want)

@@ -49,13 +49,16 @@ func NewPage(r Review) (Page, error) {
 	page.addTargets(r.Targets)
 	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
 		Groups: []Group{{Notes: slices.Concat(r.Guarantees, r.Verified)}}})
+	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
+	failures := page.addLinked(r.failures())
 	if card := page.Sections[0].scorecard; card != nil {
 		card.Link = func(row comparison.ScorecardRow, _ comparison.ScorecardCell) string {
+			if row.Workload == nil && row.Ref != "" { // every run of the workload failed
+				return failures
+			}
 			return cmp.Or(evidence[evidenceOf{row.Workload, metric.Of(row.Metric).Group}], evidence[evidenceOf{row.Workload, ""}])
 		}
 	}
-	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
-	page.add(r.failures())
 	page.add(Section{Title: "Method", Groups: []Group{{Notes: r.method()}}})
 	page.add(Section{Title: "Environment", Tables: []Named{{Name: "Stores", Table: setupsTable(r.Setups)}}, Groups: []Group{{"Machines", r.Machines}}})
 	page.add(r.again())
@@ -77,7 +80,10 @@ func (r Review) title() string {
 	for _, l := range r.Workloads {
 		names = append(names, l.Name)
 	}
-	return fmt.Sprintf("%s: %s", strings.Join(slices.Compact(names), ", "), strings.Join(r.Stores(), ", "))
+	if names = slices.Compact(names); len(names) > 2 {
+		return fmt.Sprintf("%s in %s", strings.Join(r.Stores(), ", "), format.Count(len(r.Workloads), "workload"))
+	}
+	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(r.Stores(), ", "))
 }
 
 func (r Review) lead() string {
@@ -117,7 +123,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
 	for i, t := range tablesOf(l) {
 		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: t.table(l, nil)}},
-			Text: []string{sentence(t.lead) + ": the median of the runs with its " + l.Interval + "."}}
+			Text: []string{sentence(t.lead) + " (median and " + l.Interval + ")."}}
 		if i == 0 && l.Question != "" {
 			s.Text = slices.Insert(s.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
 		}

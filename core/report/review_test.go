@@ -91,9 +91,9 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		want    []string // in this order
 	}{
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
-			[]string{"For set, b is 1.99× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| 1.99× slower | 1.9"}},
+			[]string{"On 1 node with 10 threads, b is 1.99× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| 1.99× slower | 1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
-			[]string{"as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %), in the worst of 20 runs.", "| set | 1 | b | "}},
+			[]string{"as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %), the worst of 20 affected runs.", "| set | 1 | b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"the result is inconclusive", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "slower, inconclusive |"}},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
@@ -122,7 +122,7 @@ func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
 	second := changed(measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
 	page := pageOf(t, append(measured(6, sides...), second...))
 	summary := section(page, "Summary")
-	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: For set, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") {
+	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") || !strings.Contains(summary, "b leads in 2 of 2 workloads.\n") {
 		t.Errorf("want a line for each workload and a scorecard:\n%s", summary)
 	}
 	for _, link := range regexp.MustCompile(`\]\(#(\w+)\)`).FindAllStringSubmatch(summary, -1) {

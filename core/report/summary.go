@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/escape"
@@ -17,6 +18,7 @@ import (
 
 // Conclusion is the opening of a section: findings, the warnings about them, and a ranking.
 type Conclusion struct {
+	Overall  string // one sentence on several workloads
 	Findings []Finding
 	Alerts   []Alert
 	Advice   string // how to settle an inconclusive result
@@ -54,13 +56,16 @@ func SummarySection(c *comparison.Comparison) Section {
 		s.Conclusion = conclusionOf(c.Workloads[0].Summarize())
 		return s
 	}
-	s.Conclusion = &Conclusion{}
+	s.Conclusion = &Conclusion{Overall: c.Overall()}
 	var invalid, main []comparison.Caveat
 	for _, l := range c.Workloads {
 		summary := l.Summarize()
-		f := Finding{Workload: Link{Name: l.Ref()}, Text: strings.Join(summary.Sentences, " ")}
-		if !summary.LikeForLike() {
-			f.Aside = summary.Guarantees
+		f := Finding{Workload: Link{Name: l.Ref()}, Text: summary.Brief}
+		switch {
+		case len(summary.Invalid) > 0:
+			f.Aside = "Invalid: see the warning."
+		case !summary.LikeForLike():
+			f.Aside = "Not all setups are like for like."
 		}
 		s.Conclusion.Findings, invalid = append(s.Conclusion.Findings, f), append(invalid, summary.Invalid...)
 		if summary.Caveat != nil {
@@ -91,7 +96,7 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 	cases := casesShown(s)
 	c.Ranking = rankingTable(s, s.Ranking[:cases])
 	if cases < len(s.Ranking) {
-		c.Ranking.Name += fmt.Sprintf(": %s of %s (all are under Statistical details)", format.Integer(cases), format.Count(len(s.Ranking), "case"))
+		c.Ranking.Name += fmt.Sprintf(". Showing %s of %s (all are under Statistical details)", format.Integer(cases), format.Count(len(s.Ranking), "case"))
 	}
 	return c
 }
@@ -123,7 +128,7 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 
 // rankingTable returns the table of some of a summary's rankings.
 func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
-	t := Named{Name: "Ranking by " + rankedBy(s.Metric) + ", with CIs of at least 95 %", Folds: true}
+	t := Named{Name: "Ranking by " + rankedBy(s) + ". " + estimated(s), Folds: true}
 	if len(rankings) == 0 {
 		return t
 	}
@@ -136,14 +141,34 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 		name := r.Case
 		for _, e := range r.Entries {
 			gap, interval := gapOf(s, e)
-			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, figure(s.Metric.Unit, e.Estimate)[0], gap, interval})
+			median := e.Estimate
+			if e.PerThread.N > 0 {
+				median = e.PerThread
+			}
+			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, figure(s.Metric.Unit, median)[0], gap, interval})
 			name = "" // do not repeat the case
 		}
 	}
 	return t
 }
 
-func rankedBy(m comparison.Metric) string {
+// estimated says why a ratio can differ from the ratio of the medians.
+func estimated(s *comparison.Summary) string {
+	text := "Ratios are estimated run against run, not from the medians; CIs are at least 95 %"
+	if len(s.Ranking) > 0 && s.Ranking[0].Op == sample.OpWatch.String() {
+		text += ". " + sentence(watchDelay)
+	}
+	return text
+}
+
+// watchDelay explains a watch latency of zero.
+const watchDelay = "watch delay counts from the write's acknowledgement, and is 0 if the event came first"
+
+func rankedBy(s *comparison.Summary) string {
+	m := s.Metric
+	if len(s.Ranking) > 0 && s.Ranking[0].Entries[0].PerThread.N > 0 {
+		return "ops/s per thread"
+	}
 	if m.Name == string(workload.FigureThroughput) {
 		return "total ops/s"
 	}
@@ -209,6 +234,9 @@ func gapOf(s *comparison.Summary, e comparison.Entry) (gap, interval string) {
 
 // markdown writes everything but the ranking, which follows the section's figure.
 func (c *Conclusion) markdown(w io.Writer) {
+	if c.Overall != "" {
+		fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(c.Overall))
+	}
 	for i, f := range c.Findings {
 		text := escape.MarkdownProse(strings.TrimSpace(f.Text + " " + f.Aside))
 		if f.Workload.Name == "" {

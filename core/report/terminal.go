@@ -54,6 +54,9 @@ func (t Terminal) print(w io.Writer, c *comparison.Comparison, summaries []*comp
 		return nil
 	}
 	several := len(c.Workloads) > 1
+	if several && summaries != nil {
+		fmt.Fprintf(w, "%s\n\n", plainCell(c.Overall()))
+	}
 	warnings := slices.Concat(c.Absent, c.RunWarnings)
 	for i, l := range c.Workloads {
 		if several {
@@ -68,7 +71,7 @@ func (t Terminal) print(w io.Writer, c *comparison.Comparison, summaries []*comp
 		}
 		printPipelining(w, l)
 		for _, table := range tablesOf(l) {
-			fmt.Fprintf(w, "%s, median of the runs with its %s\n\n", table.lead, l.Interval)
+			fmt.Fprintf(w, "%s (median and %s)\n\n", table.lead, l.Interval)
 			if err := table.table(l, notes).Write(w); err != nil {
 				return err
 			}
@@ -158,7 +161,7 @@ func (t Terminal) footnotes(c *comparison.Comparison, caveats []comparison.Cavea
 	}
 	concluded := !slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return l.Summary == nil || len(l.Summary.Ranking) == 0 })
 	shown := slices.DeleteFunc(slices.Clone(caveats), func(caveat comparison.Caveat) bool {
-		return concluded && caveat.Code == warning.UnequalGuarantees.Code
+		return concluded && caveat.Code == warning.UnequalGuarantees.Code || caveat.Code == warning.FewRepeats.Code && hasIntervals(c, caveat.Workload)
 	})
 	return newFootnotes(c, shown, slices.Concat(c.Verified, c.Machines), details+len(c.Guarantees)+min(1, len(caveats)-len(shown)), lines-1)
 }
@@ -196,4 +199,14 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 	Notes(w, "·", facts)
 	Notes(w, "!", warnings)
 	return nil
+}
+
+// hasIntervals reports whether all ratios in a workload's conclusion have confidence intervals.
+func hasIntervals(c *comparison.Comparison, ref string) bool {
+	unbounded := func(r comparison.Ranking) bool {
+		return slices.ContainsFunc(r.Entries, func(e comparison.Entry) bool { return e.Ratio != nil && !e.Ratio.Bounded() })
+	}
+	return slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool {
+		return l.Ref() == ref && l.Summary != nil && len(l.Summary.Ranking) > 0 && !slices.ContainsFunc(l.Summary.Ranking, unbounded)
+	})
 }

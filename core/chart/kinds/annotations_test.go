@@ -50,7 +50,11 @@ func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 func TestSubtitleMentionsWhiskersOnlyIfDrawn(t *testing.T) {
 	few := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() > 4 })
 	for _, kind := range []string{"throughput", "threads", "latency"} {
-		if got := figureOf(t, kind, records()).Subtitle; !strings.HasSuffix(got, ". Medians of 6 runs; whiskers show the 95 % confidence interval.") {
+		ratio := ""
+		if kind == "throughput" {
+			ratio = " The title's ratio is estimated run against run, not from the medians."
+		}
+		if got := figureOf(t, kind, records()).Subtitle; !strings.HasSuffix(got, ". Medians of 6 runs; whiskers show the 95 % confidence interval."+ratio) {
 			t.Errorf("%s: %q", kind, got)
 		}
 		if got := figureOf(t, kind, few).Subtitle; !strings.HasSuffix(got, ". Medians of 3 runs.") {

@@ -42,6 +42,9 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	default:
 		combined = medians(l, k)
 	}
+	if k.Name != "verdict" && strings.Contains(f.Title, "×") {
+		combined += ". The title's ratio is estimated run against run, not from the medians"
+	}
 	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))
 }
 

@@ -254,8 +254,19 @@ func momentsOf(runs []*comparison.Run, key string) []moment {
 	case first.Year() != last.Year():
 		layout = time.DateOnly
 	}
+	for i := 1; i < len(moments); i++ {
+		if moments[i].first.UTC().Format(layout) == moments[i-1].first.UTC().Format(layout) {
+			layout += ":05" // only layouts that end with the minute can repeat
+			break
+		}
+	}
+	seen := map[string]int{}
 	for i := range moments {
-		moments[i].name = moments[i].first.UTC().Format(layout)
+		name := moments[i].first.UTC().Format(layout)
+		if seen[name]++; seen[name] > 1 {
+			name += fmt.Sprintf(" (%d)", seen[name])
+		}
+		moments[i].name = name
 	}
 	return moments
 }

@@ -144,7 +144,7 @@ var All = []Kind{
 	{Name: "recovery", Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
 	{Name: "replication", Help: "throughput and latency against the number of nodes", Needs: []Input{Latency}, make: replication},
-	{Name: "sweep", Help: "the workload's primary metrics against a swept parameter, the\nround-trip time between nodes, or else threads or nodes",
+	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nthe round-trip time, threads or nodes",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
 	{Name: "threads", Help: "throughput per thread and in total against the number of threads", make: threads},
 	{Name: "throughput", Help: "throughput per thread, as bars with confidence intervals", Flags: []string{"published"}, make: throughput},

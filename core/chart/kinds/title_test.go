@@ -60,7 +60,7 @@ func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 
 func TestSubtitleStatesTheConditions(t *testing.T) {
 	const want = "Workload read-write (reads=90, size=256) on 3 nodes with 10 client threads. Successful operations per second per thread. " +
-		"Medians of 10 runs; whiskers show the 95 % confidence interval."
+		"Medians of 10 runs; whiskers show the 95 % confidence interval. The title's ratio is estimated run against run, not from the medians."
 	if got := figureOf(t, "throughput", at("90")).Subtitle; got != want {
 		t.Errorf("got %q", got)
 	}
