@@ -53,6 +53,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 	released := map[string]string{
 		"barrier@1":            "689c3848395d58f6a9dec0e34d2f8a359981ee85cd0c415199c9b7e07318b992",
 		"barrier@2":            "7ae1edd0f1cc648a86e3b73a37aa3049c38cd19b7f427153b75eea85cdd3d3b8",
+		"compact-under-load@1": "66294bd58b9f2eb2bee6d445ed3c86434cf3e4577646ea161eaa76e2b0ed16b5",
 		"compaction@1":         "bf8e3b8be33454cfa976fc7735dee0671dbc41f33c6b6f94b0904ad1cb3136a1",
 		"compaction@2":         "68cf5fb34d35aa0c102bbaf341204101dde212ff161e9017d6dd44e68c5ef9be",
 		"config-push@1":        "125e9fe19311e8456b2b7669c556e2ae796a52127eb00da803704848629d2cc4",
@@ -97,6 +98,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"partition-minority@2": "d28a5161270b27f5076200811e0680ffd0ef45b04e42c57f6e6dbd33deb000e0",
 		"power-loss@1":         "903c565ffc73eac6cf25d4d512f66e5493b189bef11c470d14279de6e8c1de86",
 		"power-loss@2":         "e26bc1c77413b9c93e08282563d2605a20f21a142fcdbf6f59c52650c082f751",
+		"range-list@1":         "54e5ab3f0cd1164f2e65ed86dc7c4d5ce7a6d3e12453e7fbcf9ad5d5050dcf00",
 		"read-write@1":         "b9035d5a233b48bd93a23909b4762e12cb02e53424c61571f2454efe86a5cf13",
 		"read-write@2":         "65207189126bddf39282220344e5b3d4aa31c340d84be8d48d0d3de0ca377ea1",
 		"rolling-restart@1":    "b072bfaf5d279ba0df844a1bd1749bbced8deb62d97ac6708c6785808379ffba",
@@ -112,6 +114,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"slow-disk-follower@2": "0826976dce8dbfae0f66cfbc8d003ee3fd83a339ad3d4cc094d64e70e2e5f292",
 		"slow-disk-leader@1":   "d4abe2a712a2b073f5d36b067f0af19e91678187d38f80b061838818bd700f3b",
 		"slow-disk-leader@2":   "2bbade9e2c2506130a6adadc66fccf7b6116b29f628b2170082640aa2e105217",
+		"watch-delay@1":        "bd03eb743c50d337f3b1e9ac4e93e6798146d3e811aae3a31426ef36c3d1b755",
 		"watch-fanout@1":       "82df2fb5ac6b7900c5ec706af55c99ce78aad19ef9c20bcc01012d1838b27579",
 		"watch-fanout@2":       "dcbd7add13c2c90ea2fd9a12866cf5c7e2131ab0a3062cff24ed0fb8d45e446f",
 		"ycsb-a@1":             "476e95301747d69ca44f751a48c59b8cab4f82aa3059cc1eca9ef2414b152ba6",
@@ -169,7 +172,7 @@ func TestUnits(t *testing.T) {
 		"keys": workload.UnitNone, "entries": workload.UnitNone, "instances": workload.UnitNone, "locks": workload.UnitNone,
 		"by": workload.UnitNone, "down": workload.UnitNone, "lasts": workload.UnitNone, "pause": workload.UnitNone, "readers": workload.UnitNone, "watchers": workload.UnitNone,
 		"cluster": workload.UnitNone, "compaction": workload.UnitDuration, "in-flight": workload.UnitNone, "listers": workload.UnitNone,
-		"load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
+		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
 	}
 	definitions, err := All()
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/conformance"
@@ -137,7 +138,7 @@ func first(complete completion) completion {
 // flag name.
 func (a *app) flagCompletions() map[string]completion {
 	return map[string]completion{
-		"archive": files("db"), "baseline": files("db"), "data-dir": completeDirs, "plot": files("svg", "png", "pdf"),
+		"archive": files("db"), "baseline": files("db"), "data-dir": completeDirs, "report": files("md"), "plot": files("svg", "png", "pdf"),
 		"store": listed("store", a.stores), "option": a.options, "param": a.params, "resume": a.experiments,
 		"reads": words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale)), "verify": words(verifications()...),
 		"preset": words(slices.Sorted(maps.Keys(presets))...),
@@ -179,6 +180,7 @@ func (a *app) argumentCompletions() map[string]completion {
 		"benchctl runs": a.selectWords, "benchctl report": a.selectWords, "benchctl compare": a.selectWords, "benchctl plot": a.plotWords, "benchctl export": a.selectWords,
 		"benchctl show": first(a.runNumbers), "benchctl plugin describe": first(a.stores), "benchctl plugin check": others(a.stores),
 		"benchctl plugin lock": others(a.stores), "benchctl plugin install": first(files()), "benchctl import": files(),
+		"benchctl suite run": suiteArguments, "benchctl suite show": first(words(suites.Names()...)),
 		"benchctl explain":       first(warningCodes),
 		"benchctl archive merge": files("db"), "benchctl archive backup": first(files("db")), "benchctl archive prune": a.selectWords,
 	}

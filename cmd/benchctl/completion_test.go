@@ -37,7 +37,9 @@ func completed(t *testing.T, archive string, words ...string) (found []string, d
 
 // withFiles lists the flags and arguments that take a file or directory.
 var withFiles = map[string]cobra.ShellCompDirective{
-	"--archive": cobra.ShellCompDirectiveFilterFileExt, "--baseline": cobra.ShellCompDirectiveFilterFileExt, "--plot": cobra.ShellCompDirectiveFilterFileExt, "--data-dir": cobra.ShellCompDirectiveFilterDirs, "--kube-patch": cobra.ShellCompDirectiveFilterFileExt,
+	"--report":                             cobra.ShellCompDirectiveFilterFileExt,
+	"benchctl suite run ARGUMENT ARGUMENT": cobra.ShellCompDirectiveDefault,
+	"--archive":                            cobra.ShellCompDirectiveFilterFileExt, "--baseline": cobra.ShellCompDirectiveFilterFileExt, "--plot": cobra.ShellCompDirectiveFilterFileExt, "--data-dir": cobra.ShellCompDirectiveFilterDirs, "--kube-patch": cobra.ShellCompDirectiveFilterFileExt,
 	"benchctl plot --output": cobra.ShellCompDirectiveFilterFileExt, "benchctl plot --from": cobra.ShellCompDirectiveFilterFileExt, "benchctl report --output": cobra.ShellCompDirectiveFilterDirs,
 	"benchctl man --output": cobra.ShellCompDirectiveFilterDirs, "benchctl plugin check --output": cobra.ShellCompDirectiveFilterDirs,
 	"benchctl plugin install ARGUMENT": cobra.ShellCompDirectiveDefault,

@@ -135,7 +135,7 @@ func documentedShell(t *testing.T) shell {
 	paired := example.FindAllStringSubmatch(page(t, "paired.md"), -1)
 	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // any existing executable will do
 	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(pipeline[1][1], server)
-	for _, name := range []string{"doozerd", "old/consul", "new/consul"} { // placeholders that are never started
+	for _, name := range []string{"doozerd", "old/consul", "new/consul", "old/etcd", "new/etcd"} { // placeholders that are never started
 		path := filepath.Join(dir, name)
 		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.Symlink(server, path)); err != nil {
 			t.Fatal(err)
@@ -261,6 +261,8 @@ func (s shell) try(t *testing.T, line string) {
 		if err != nil || code == exitUsage || code == exitWorkload || code != exitDone && !strings.Contains(stderr, "a:") && !strings.Contains(stderr, " cannot be reached by ssh") && !strings.Contains(stderr, "kubectl") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
+	case strings.Contains(line, "benchctl suite run"): // a suite takes minutes
+		s.must(t, withoutComment(line)+" --dry-run")
 	case runs.MatchString(line):
 		s.tryRun(t, line)
 	case strings.Contains(line, "benchctl serve"):

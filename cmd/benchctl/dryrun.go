@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -38,12 +39,9 @@ func expected(plan *experiment.Plan, runs []experiment.Run) (least, most time.Du
 // slicingOverhead estimates the time that paired runs spend draining slices and switching
 // sides. The estimate is a tenth of the duration of their measured phases.
 func slicingOverhead(plan *experiment.Plan, runs []experiment.Run) (total time.Duration) {
-	if !plan.Paired {
-		return 0
-	}
 	for _, run := range runs {
 		for _, phase := range run.Load().Phases {
-			if !phase.Warmup {
+			if !phase.Warmup && plan.IsPaired(run) {
 				total += phase.For / 10
 			}
 		}
@@ -54,6 +52,9 @@ func slicingOverhead(plan *experiment.Plan, runs []experiment.Run) (total time.D
 // lasting formats the estimated duration of runs. The estimate is only a lower bound if a
 // phase ends after a fixed number of operations.
 func lasting(plan *experiment.Plan, runs []experiment.Run) string {
+	if plan.Suite != nil {
+		return "about " + format.Count(int(math.Ceil(plan.Estimate(runs).Minutes())), "minute")
+	}
 	word := "about"
 	if atMost(plan) == "" && slices.ContainsFunc(runs, func(run experiment.Run) bool { _, others := run.Load().Duration(); return others }) {
 		word = "at least"
@@ -70,13 +71,16 @@ func lasting(plan *experiment.Plan, runs []experiment.Run) string {
 func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []experiment.Run, decisions *report.Decisions, resumed int64, asJSON bool) error {
 	repeats := repeatsOf(plan)
 	foreseen, known := a.foresee(ctx, plan, repeats)
-	if phases := tooClose(runs); len(phases) > 0 {
+	if phases := tooClose(runs); len(phases) > 0 && plan.Suite == nil { // a suite does not report recovery time
 		report.Notes(a.stderr, "!", []string{fmt.Sprintf(
 			"recovery time cannot be measured for some faults in %s: each fault needs %s of load before it, and %s between the end of its outage and the next fault or the end of the phase",
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	if asJSON {
 		least, most := expected(plan, runs)
+		if plan.Suite != nil {
+			least = plan.Estimate(runs).Round(time.Second)
+		}
 		document := report.Plan{
 			Version: report.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
 			Seed: plan.Seed, ExpectedSeconds: least.Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
@@ -99,8 +103,8 @@ func (a *app) printPlan(ctx context.Context, plan *experiment.Plan, runs []exper
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
 	fmt.Fprintf(a.stdout, "\n%s: %s%s, %s\n", plan.Title(), atMost(plan), part(len(runs), len(plan.Runs)), lasting(plan, runs))
-	if plan.Paired && len(runs) > 0 {
-		fmt.Fprintf(a.stdout, "paired: %s%s; the runs of a round are deployed together and measured in alternating slices\n", atMost(plan), format.Count(len(plan.Rounds(runs)), "round"))
+	if paired := slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return !plan.IsPaired(r) }); len(paired) > 0 {
+		fmt.Fprintf(a.stdout, "paired: %s%s; the runs of a round are deployed together and measured in alternating slices\n", atMost(plan), format.Count(len(plan.Rounds(paired)), "round"))
 	}
 	if decisions != nil {
 		decisions.Foretell(a.stdout)
@@ -194,7 +198,7 @@ func (a *app) foresee(ctx context.Context, plan *experiment.Plan, repeats int) (
 		return comparison.Foresight{}, false
 	}
 	return c.Foresee(func(r *comparison.Run) bool {
-		return r.Setup.Paired == plan.Paired && slices.ContainsFunc(plan.Runs, func(p experiment.Run) bool { return alike(p, r) })
+		return slices.ContainsFunc(plan.Runs, func(p experiment.Run) bool { return r.Setup.Paired == plan.IsPaired(p) && alike(p, r) })
 	}, repeats)
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
@@ -85,8 +86,11 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 	case outcome.Experiment == 0:
 		return asUsage(err)
 	}
-	targets, printErr := e.printExperiment(reading, from, e.plan, outcome.Experiment, f.asJSON)
-	if printErr != nil {
+	var targets []comparison.TargetResult
+	var verdict, printErr error // a gate or scorecard has a verdict only after the last run
+	if hasReport(e.plan) && err == nil && ctx.Err() == nil {
+		targets, verdict = e.conclude(reading, from, e.plan, outcome.Experiment, f)
+	} else if targets, printErr = e.printExperiment(reading, from, e.plan, outcome.Experiment, f.asJSON); printErr != nil {
 		err = errors.Join(err, printErr)
 	}
 	if f.plot != "" && outcome.Complete > 0 {
@@ -99,8 +103,16 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 		fmt.Fprintf(e.console, "%s of at most %d not needed: their comparisons are already decided\n", format.Count(outcome.Spared, "run"), len(e.plan.Runs))
 	}
 	if outcome.Complete+outcome.Spared+outcome.Violated < len(e.plan.Runs) {
-		fmt.Fprintf(e.console, "to resume: %s\n", e.resumeCommand(outcome.Experiment))
+		fmt.Fprintf(e.console, "to resume: %s%s\n", e.resumeCommand(outcome.Experiment), f.reportFlag())
 	}
+	if err = errors.Join(verdict, e.failure(ctx, outcome, err)); err != nil {
+		return err
+	}
+	return missedTargets(targets)
+}
+
+// failure returns the error for an experiment that was interrupted or has failed runs.
+func (e *execution) failure(ctx context.Context, outcome experiment.Outcome, err error) error {
 	switch {
 	case ctx.Err() != nil && errors.Is(err, archive.ErrArchive):
 		return fmt.Errorf("interrupted: %d of %s%d runs are complete: %w", outcome.Complete, atMost(e.plan), len(e.plan.Runs), err)
@@ -113,7 +125,7 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 	case outcome.Failed > 0:
 		return fmt.Errorf("%d of %d runs failed; first failure: %w", outcome.Failed, len(e.plan.Runs)-outcome.Spared, outcome.Failure)
 	}
-	return missedTargets(targets)
+	return nil
 }
 
 // writeHistories writes the evidence for each violation to a file in the archive's
@@ -205,6 +217,7 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 	if err := e.plan.ResolveOptions(description); err != nil {
 		return err
 	}
+	e.plan.NotePlugin(description)
 	type known struct {
 		guarantees driver.Guarantees
 		ports      int
@@ -254,11 +267,15 @@ func (e *execution) checkPlugin(ctx context.Context, runs []experiment.Run, earl
 
 // resumeCommand returns the command line that resumes an experiment.
 func (a *app) resumeCommand(id int64) string {
-	command := fmt.Sprintf("benchctl run --resume %d", id)
-	if a.archivePath != a.unnamedArchive() {
-		command += " --archive " + escape.Shell(a.archivePath)
+	return fmt.Sprintf("benchctl run --resume %d%s", id, a.archiveFlag())
+}
+
+// archiveFlag returns the flag that a suggested command needs to find the archive.
+func (a *app) archiveFlag() string {
+	if a.archivePath == a.unnamedArchive() {
+		return ""
 	}
-	return command
+	return " --archive " + escape.Shell(a.archivePath)
 }
 
 // command returns benchctl's command line, quoted for a shell.

@@ -24,7 +24,7 @@ var flagHeadings = map[string][]struct{ title, flags string }{
 		{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked"},
 		{"Remote hosts and Kubernetes", "hosts node-hosts kube-context kube-namespace kube-image kube-patch kube-patience"},
 		{"Resuming", "resume trust-plan allow-changed-plugin"},
-		{"Output", "dry-run label plot preset serve json notes"},
+		{"Output", "dry-run label report plot preset serve json notes"},
 	},
 }
 

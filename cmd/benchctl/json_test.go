@@ -26,6 +26,8 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 		"report":          "report last:2",
 		"compare":         "compare --by threads",
 		"sql":             "sql 'select id, store from runs'",
+		"suite list":      "suite list",
+		"suite run":       "suite run choose-a-store --store memory --nodes 1 --dry-run",
 		"workload list":   "workload list --store memory",
 		"workload show":   "workload show lock@1",
 		"workload check":  "workload check w.yaml",
@@ -46,7 +48,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 	}
 	// These commands print no results. They write a file, or text for a shell or an
 	// editor.
-	others := []string{"plot", "export", "archive backup", "help", "plugin new", "workload schema", "man", "completion bash", "completion zsh", "completion fish", "completion powershell", "serve"}
+	others := []string{"plot", "export", "archive backup", "help", "plugin new", "workload schema", "suite show", "man", "completion bash", "completion zsh", "completion fish", "completion powershell", "serve"}
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
 	var visit func(cmd *cobra.Command)
 	visit = func(cmd *cobra.Command) {

@@ -24,9 +24,9 @@ import (
 // answerWithin is the timeout for connecting to an endpoint.
 const answerWithin = 2 * time.Second
 
-// checkPlot checks that the --plot file can be written, before hours are spent on the
+// checkWritable checks that the output file of a flag can be written, before hours are spent on the
 // runs.
-func checkPlot(file string) error {
+func checkWritable(flag, file string) error {
 	if file == "" {
 		return nil
 	}
@@ -40,7 +40,7 @@ func checkPlot(file string) error {
 	if existing, openErr := os.OpenFile(file, os.O_WRONLY, 0); errors.Is(err, fs.ErrPermission) && openErr == nil {
 		return existing.Close() // the file can be overwritten in place
 	}
-	return usagef("--plot %s: %v: name a file in a writable directory", file, unwrapped(err))
+	return usagef("%s %s: %v: name a file in a writable directory", flag, file, unwrapped(err))
 }
 
 // checkPlaces finds problems that would make a run fail at its start: an unwritable

@@ -19,7 +19,7 @@ import (
 )
 
 // resumeFlags lists the flags allowed with --resume. None of them changes the plan.
-var resumeFlags = []string{"resume", "allow-changed-plugin", "trust-plan", "locked", "dry-run", "json", "notes", "plot", "preset", "serve", "archive", "verbose",
+var resumeFlags = []string{"resume", "allow-changed-plugin", "trust-plan", "locked", "dry-run", "json", "notes", "plot", "preset", "report", "serve", "archive", "verbose",
 	"kube-context", "kube-namespace", "kube-image", "kube-patch", "kube-patience"}
 
 func checkResumeFlags(flags *pflag.FlagSet, args []string) error {
@@ -55,6 +55,9 @@ func (a *app) resume(ctx context.Context, f *runFlags) error {
 		return err
 	}
 	if err := checkTrust(ctx, from, plan, f); err != nil {
+		return err
+	}
+	if err := a.checkReport(plan, f); err != nil {
 		return err
 	}
 	if !f.dryRun {
@@ -129,7 +132,7 @@ func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *exper
 	}
 	if len(missing) == 0 {
 		a.sayComplete(plan, earlier)
-		targets, err := a.printExperiment(ctx, from, plan, f.resume, f.asJSON)
+		targets, err := a.conclude(ctx, from, plan, f.resume, f)
 		if err != nil {
 			return err
 		}

@@ -29,6 +29,7 @@ type runFlags struct {
 	hosts        []string
 	params       []string
 	faults       []string
+	storesGiven  bool
 	given        map[string]param // parsed from --param, --duration, --warmup and --fault
 	options      []string
 	labels       []string
@@ -58,6 +59,7 @@ type runFlags struct {
 	dryRun       bool
 	plot         string
 	preset       string
+	report       string
 	serve        string
 	asJSON       bool
 }
@@ -101,7 +103,7 @@ to --resume. Only the missing runs are executed.`,
 				if _, err := chart.ParseFormat(f.plot); err != nil {
 					return &usageError{err}
 				}
-				if err := checkPlot(f.plot); err != nil {
+				if err := checkWritable("--plot", f.plot); err != nil {
 					return err
 				}
 			}
@@ -199,6 +201,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing")
 	flags.StringVar(&f.plot, "plot", "", "write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a value is swept, otherwise bars")
 	presetFlag(flags, &f.preset)
+	flags.StringVar(&f.report, "report", "", "write the Markdown report of a suite, scorecard or gate to `FILE` (default: ARCHIVE-NAME.md, such as benchctl-etcd-release.md)")
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")
@@ -209,6 +212,14 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec) error 
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
 		return &usageError{f.blamed(spec, err)} // the files have already been validated
+	}
+	if err := a.checkReport(plan, f); err != nil {
+		return err
+	}
+	if spec.SkipUnsupported {
+		if plan, err = a.withoutUnsupported(ctx, f, spec, plan); err != nil {
+			return err
+		}
 	}
 	e, err := a.newExecution(plan, f.locked)
 	if err != nil {

@@ -69,7 +69,7 @@ func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 	if strings.HasPrefix(path, "/dev/") || strings.HasPrefix(path, "/proc/") {
 		directory = "." // a pipe has no directory
 	}
-	return experiment.ParseFile(path, source, func(named string) (*workload.Definition, error) {
+	spec, err := experiment.ParseFile(path, source, func(named string) (*workload.Definition, error) {
 		if (isFile(named) || isLocalFile(directory, named)) && !filepath.IsAbs(named) {
 			named = filepath.Join(directory, named)
 			if !isFile(named) {
@@ -78,6 +78,13 @@ func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 		}
 		return findWorkload(named)
 	})
+	if err != nil {
+		return spec, err
+	}
+	if _, err := gatesOf(spec.Gate); err != nil {
+		return spec, &workload.Error{File: path, Line: 1, Column: 1, Msg: err.Error()}
+	}
+	return spec, nil
 }
 
 // findWorkload reads a workload from a file or finds a built-in one.

@@ -19,6 +19,11 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 	if err != nil {
 		return spec, err
 	}
+	return f.override(spec, fromFile, given)
+}
+
+// override applies the flags to a specification.
+func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag string) bool) (_ experiment.Spec, err error) {
 	for i, store := range f.stores {
 		if f.stores[i], err = input.Name("store", store); err != nil {
 			return spec, usagef("--store: %w", err)
@@ -34,6 +39,7 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 	}
 	if given("store") {
 		replaceStores(&spec, f.stores)
+		f.storesGiven = true
 	}
 	if given("threads") {
 		spec.Threads = f.threads
@@ -51,6 +57,7 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 	if given("repeat") {
 		spec.Repeat = f.repeat
 	}
+	dropWorkloadSettings(spec.Workloads, given)
 	if given("endpoints") {
 		if err := f.applyEndpoints(&spec, fromFile, given("nodes")); err != nil {
 			return spec, err
@@ -60,6 +67,25 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 		return spec, err
 	}
 	return spec, f.applyParams(spec.Workloads, given)
+}
+
+// dropWorkloadSettings removes the per-workload settings that a flag replaces.
+func dropWorkloadSettings(all []experiment.Workload, given func(flag string) bool) {
+	for i := range all {
+		w := &all[i]
+		if given("threads") {
+			w.Threads = nil
+		}
+		if given("nodes") {
+			w.Nodes = nil
+		}
+		if given("repeat") || given("until-decided") {
+			w.Repeat = 0
+		}
+		if given("paired") {
+			w.Paired = nil
+		}
+	}
 }
 
 // readSpec reads an experiment file, or returns the default specification for a workload.

@@ -110,7 +110,7 @@ func (x *Executor) execute(ctx context.Context, plan *Plan, earlier Earlier) (ou
 
 // executeTogether executes one round of a paired plan, or a single run otherwise.
 func (e *execution) executeTogether(ctx context.Context, experiment int64, runs []Run) ([]ended, error) {
-	if e.plan.Paired {
+	if e.plan.IsPaired(runs[0]) {
 		return e.executeRound(ctx, experiment, runs)
 	}
 	end, err := e.executeRun(ctx, experiment, runs[0])

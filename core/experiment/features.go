@@ -27,7 +27,7 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 		return refuse("fault injection")
 	case r.load.Keys.Choose == load.ChooseScrambledZipfian && !slices.Contains(plugin.KeyChoices, load.ChooseScrambledZipfian):
 		return refuse(fmt.Sprintf("the key distribution %s of workload %s", load.ChooseScrambledZipfian, r.Workload))
-	case p.Paired && !plugin.Supports(protocol.FeaturePaired):
+	case p.IsPaired(r) && !plugin.Supports(protocol.FeaturePaired):
 		return refuse("paired runs")
 	case p.led() && !plugin.Supports(protocol.FeatureHosts):
 		return refuse("several or remote load generators")

@@ -24,9 +24,9 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 // The fields allowed in each YAML mapping.
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "labels", "timeout", "verify",
-		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "require"}
+		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "scorecard", "require"}
 	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance"}
-	workloadFields = []string{"workload", "params"}
+	workloadFields = []string{"workload", "params", "threads", "nodes", "repeat", "paired", "fail_on"}
 )
 
 //go:embed schema.json
@@ -105,6 +105,12 @@ func (p *reading) experiment(root ast.Node) {
 	}
 	if e, ok := top["paired"]; ok {
 		p.Paired = p.Boolean(e)
+	}
+	if e, ok := top["skip_unsupported"]; ok {
+		p.SkipUnsupported = p.Boolean(e)
+	}
+	if e, ok := top["scorecard"]; ok {
+		p.Scorecard = p.Boolean(e)
 	}
 	if e, ok := top["repeat"]; ok {
 		p.Repeat = p.upTo(limits.Runs)(e)
@@ -345,6 +351,7 @@ func (p *reading) workload(item yamlfile.Entry) Workload {
 			})
 		}
 	}
+	p.workloadSettings(&w, fields)
 	p.swept += choices(w.Params)
 	if err := checkRunCount(p.swept); err != nil { // check the count first, because binding allocates memory for every combination
 		p.Fail(item.At, "%v", err)

@@ -130,7 +130,7 @@ func TestIsFileDetectsWorkloadsField(t *testing.T) {
 // mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
 	"no YAML":               {"name: choice", "name: [", `x.yaml:1:7: this "[" has no closing "]"`},
-	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude`},
+	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude, skip_unsupported, scorecard, require`},
 	"missing field":         {"name: choice\n", "", "x.yaml:1:1: the experiment is missing the field \"name\""},
 	"bad name":              {"name: choice", "name: Choice", `x.yaml:1:7: invalid name "Choice": want lower-case letters, digits and hyphens, starting with a letter`},
 	"two lines":             {"summary: Which", "summary: |\n  x\n  Which", "x.yaml:2:10: summary should be one line"},
@@ -160,7 +160,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"nodes and endpoints":   {"  - endpoints:", "  - nodes: [1, 3]\n    endpoints:", "x.yaml:20:7: store etcd has 3 endpoints, so the number of nodes must be 3"},
 	"unequal endpoints":     {"workloads:", "      raftembed: [\"10.0.0.4:1\"]\nworkloads:", "x.yaml:20:7: store raftembed has 1 endpoint, so the number of nodes must be 1"},
 	"unknown workload":      {"create-set-delete@1", "create-set-delete@3", "x.yaml:21:5: no workload \"create-set-delete@3\" is shipped: `benchctl workload list` shows those that are; a file's name ends in .yaml"},
-	"workload of no name":   {"workload: read-write", "wrokload: read-write", `x.yaml:22:5: a workload has no field "wrokload" (did you mean workload?); it can have workload, params`},
+	"workload of no name":   {"workload: read-write", "wrokload: read-write", `x.yaml:22:5: a workload has no field "wrokload" (did you mean workload?); it can have workload, params, threads, nodes, repeat, paired, fail_on`},
 	"only parameters":       {"- workload: read-write\n    params", "- params", "x.yaml:22:5: the field \"workload\" is missing: give a workload name such as read-write, or a file path"},
 	"unknown parameter":     {"      size: 10", "      colour: 10", `x.yaml:25:7: workload read-write@2 has no parameter "colour"; it has reads, keys, size, duration, warmup`},
 	"bad parameter":         {"[0, 50, 100]", "[0, half, 100]", `x.yaml:24:18: parameter reads=half: "half" is not an integer`},

@@ -28,7 +28,7 @@ func checkRunCount(n float64) error {
 
 // checkTotalDuration rejects an experiment whose timed phases add up to more than the
 // limit. Below the limit, no sum of a plan's durations overflows.
-func checkTotalDuration(combinations []Run, repeat int) error {
+func checkTotalDuration(combinations []Run) error {
 	total := 0.0
 	for _, run := range combinations {
 		for _, phase := range run.load.Phases {
@@ -36,7 +36,7 @@ func checkTotalDuration(combinations []Run, repeat int) error {
 			if phase.Searches() {
 				steps = phase.Steps
 			}
-			total += float64(phase.For) * float64(steps) * float64(repeat)
+			total += float64(phase.For) * float64(steps) * float64(run.repeats)
 		}
 	}
 	if total > float64(limits.ExperimentDuration.Max) {

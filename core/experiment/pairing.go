@@ -15,16 +15,39 @@ var maxSides = limits.PairedSides.Int()
 
 // comparison returns a key that is equal for runs that are compared with each other.
 func (r Run) comparison() string {
-	return fmt.Sprintf("%q %q %d %d", r.Workload, r.Params, r.Threads, r.Nodes)
+	return fmt.Sprintf("%q %q %d %d %t", r.Workload, r.Params, r.Threads, r.Nodes, r.Paired)
 }
 
-// gather moves the sides of each comparison next to each other, and keeps their order.
-func gather(block []Run) []Run {
+// IsPaired reports whether a run of the plan is measured in slices.
+func (p *Plan) IsPaired(run Run) bool { return p.Paired || run.Paired }
+
+// settlePairing reports whether the whole experiment is paired. If it is, the runs lose
+// their own mark, because the plan records that once.
+func (s Spec) settlePairing(combinations []Run) (all bool) {
+	sides := map[string]int{}
+	for _, run := range combinations {
+		sides[run.comparison()]++
+	}
+	all = true
+	for i, run := range combinations {
+		if s.SkipUnsupported && sides[run.comparison()] == 1 {
+			combinations[i].Paired = false
+		}
+		all = all && combinations[i].Paired
+	}
+	for i := range combinations {
+		combinations[i].Paired = combinations[i].Paired && !all
+	}
+	return all
+}
+
+// gather moves the sides of each paired comparison next to each other, and keeps their order.
+func (p *Plan) gather(block []Run) []Run {
 	at := map[string]int{}
 	var groups [][]Run
 	for _, run := range block {
 		id := run.comparison()
-		if _, known := at[id]; !known {
+		if _, known := at[id]; !known || !p.IsPaired(run) {
 			at[id], groups = len(groups), append(groups, nil)
 		}
 		groups[at[id]] = append(groups[at[id]], run)
@@ -32,18 +55,18 @@ func gather(block []Run) []Run {
 	return slices.Concat(groups...)
 }
 
-// firstRound returns the leading runs that are executed together. Unless the plan is
+// firstRound returns the leading runs that are executed together. Unless they are
 // paired, that is a single run.
 func (p *Plan) firstRound(runs []Run) []Run {
 	n := 1
-	for p.Paired && n < len(runs) && runs[n].Repeat == runs[0].Repeat && runs[n].comparison() == runs[0].comparison() {
+	for n < len(runs) && p.IsPaired(runs[0]) && runs[n].Repeat == runs[0].Repeat && runs[n].comparison() == runs[0].comparison() {
 		n++
 	}
 	return runs[:n]
 }
 
 // Rounds divides the plan's runs into rounds, which are groups of runs that are executed
-// together. Unless the plan is paired, every round has one run.
+// together. An unpaired run is a round of its own.
 func (p *Plan) Rounds(runs []Run) (rounds [][]Run) {
 	for len(runs) > 0 {
 		round := p.firstRound(runs)
@@ -64,7 +87,7 @@ func (p *Plan) wholeRounds(runs []Run, wanted func(Run) bool) (kept []Run) {
 
 // checkPaired rejects a paired plan whose results would be distorted by time slicing.
 func (p *Plan) checkPaired() error {
-	if !p.Paired {
+	if !slices.ContainsFunc(p.Runs, p.IsPaired) {
 		return nil
 	}
 	refuse := func(format string, args ...any) error {
@@ -77,6 +100,9 @@ func (p *Plan) checkPaired() error {
 		return refuse("the load must come from one load generator on this machine, because the time slices are too short to coordinate several or remote load generators")
 	}
 	for _, round := range p.Rounds(p.Runs) {
+		if !p.IsPaired(round[0]) {
+			continue
+		}
 		for _, phase := range round[0].load.Phases {
 			for _, own := range phase.Each() {
 				if why := unsliceable(own); why != "" {

@@ -57,9 +57,18 @@ type Terms struct {
 	UntilDecided float64 `json:"until_decided,omitempty"`
 	// Paired deploys the sides of each comparison together. The sides then take turns
 	// running their measured phases in short time slices.
+	// In a Plan it is set only if that is true of every run: see [Plan.IsPaired].
 	Paired bool `json:"paired,omitempty"`
 	// Require lists absolute targets, such as p99<50ms, in addition to those of the workloads.
 	Require []string `json:"require,omitempty"`
+	// Scorecard ends the experiment with a scorecard.
+	Scorecard bool `json:"scorecard,omitempty"`
+	// Gate ends the experiment with a verdict on its second setup. It may be nil.
+	Gate *Gate `json:"gate,omitempty"`
+	// Skipped lists the combinations that are omitted because they cannot run.
+	Skipped []Skip `json:"skipped,omitempty"`
+	// Suite is set if the experiment is a built-in suite.
+	Suite *Suite `json:"suite,omitempty"`
 }
 
 // Spec describes a requested experiment. Its runs are the Cartesian product of its lists,
@@ -72,6 +81,9 @@ type Spec struct {
 	Threads   []int
 	Repeat    int
 	Exclude   []*selection.Expression
+	// SkipUnsupported asks the caller to fill Skipped with the combinations that cannot run,
+	// instead of failing. A paired workload that is left with one side runs unpaired.
+	SkipUnsupported bool
 }
 
 // Setup describes how stores are deployed. Its lists are also part of the Cartesian
@@ -93,6 +105,12 @@ type Setup struct {
 type Workload struct {
 	Definition *workload.Definition
 	Params     map[string][]string
+
+	// These fields replace the settings of the Spec and its setups, unless they are zero.
+	Threads []int
+	Nodes   []int
+	Repeat  int
+	Paired  *bool
 }
 
 // Defaults returns a Spec with the default settings and no stores or workloads.
@@ -109,6 +127,8 @@ func Defaults() Spec {
 type Plan struct {
 	Terms
 	Runs []Run `json:"runs"`
+
+	minWarmUps map[string]driver.WarmUp // by store; see NotePlugin
 }
 
 // NewPlan expands a spec into runs. Each repeat executes every combination once, in an
@@ -141,18 +161,16 @@ func NewPlan(spec Spec) (*Plan, error) {
 	if err := spec.checkKeyPrefix(left); err != nil {
 		return nil, err
 	}
-	if err := checkTotalDuration(left, spec.Repeat); err != nil {
+	if err := checkTotalDuration(left); err != nil {
 		return nil, err
 	}
 	plan := &Plan{Terms: spec.Terms}
 	order := rand.New(rand.NewPCG(spec.Seed, 0))
-	for repeat := range spec.Repeat {
-		block := slices.Clone(left)
+	plan.Paired = spec.settlePairing(left)
+	for repeat := range spec.mostRepeats() {
+		block := slices.DeleteFunc(slices.Clone(left), func(run Run) bool { return repeat >= run.repeats })
 		order.Shuffle(len(block), func(i, j int) { block[i], block[j] = block[j], block[i] })
-		if spec.Paired {
-			block = gather(block)
-		}
-		for _, run := range block {
+		for _, run := range plan.gather(block) {
 			run.Position = len(plan.Runs)
 			run.Repeat = repeat
 			run.Seed = spec.Seed + uint64(repeat)
@@ -197,6 +215,12 @@ func (s Spec) check() error {
 		if err := s.checkSetup(setup); err != nil {
 			return err
 		}
+	}
+	if err := s.checkWorkloads(); err != nil {
+		return err
+	}
+	if err := s.checkGate(); err != nil {
+		return err
 	}
 	if err := s.checkValues(); err != nil {
 		return err
@@ -244,28 +268,34 @@ func (s Spec) checkSetup(setup Setup) error {
 
 // size returns the number of runs before exclusions. It is a float because the product
 // could overflow an integer.
-func (s Spec) size() float64 {
-	deployed, workloads := 0.0, 0.0
-	for _, setup := range s.Setups {
-		for _, store := range s.Stores {
-			deployed += float64(len(setup.Nodes)) * float64(len(setup.Reads)) * choices(setup.Options[store]) * float64(max(len(setup.Distance), 1))
-		}
-	}
+func (s Spec) size() (runs float64) {
 	for _, w := range s.Workloads {
-		workloads += choices(w.Params)
+		own, deployed := s.of(w), 0.0
+		for _, setup := range own.Setups {
+			for _, store := range s.Stores {
+				deployed += float64(len(setup.Nodes)) * float64(len(setup.Reads)) * choices(setup.Options[store]) * float64(max(len(setup.Distance), 1))
+			}
+		}
+		runs += deployed * float64(len(own.Threads)) * choices(w.Params) * float64(own.Repeat)
 	}
-	return deployed * float64(len(s.Threads)) * workloads * float64(s.Repeat)
+	return runs
 }
 
 // combinations returns one run for each distinct combination, even if lists overlap.
 func (s Spec) combinations() ([]Run, error) {
-	var loads []Run // only the workload fields are set
+	// Workloads with the same settings are expanded together, so that a seed gives an
+	// experiment without per-workload settings the order that it has always had.
+	var batches []batch
 	for _, w := range s.Workloads {
 		bound, err := w.bind()
 		if err != nil {
 			return nil, err
 		}
-		loads = append(loads, bound...)
+		if last := len(batches) - 1; last >= 0 && batches[last].shared && !w.hasSettings() {
+			batches[last].loads = append(batches[last].loads, bound...)
+		} else {
+			batches = append(batches, batch{s.of(w), bound, !w.hasSettings()})
+		}
 	}
 	var runs []Run
 	seen := map[string]bool{}
@@ -275,10 +305,25 @@ func (s Spec) combinations() ([]Run, error) {
 			runs = append(runs, run)
 		}
 	}
-	for _, store := range s.Stores {
-		for _, run := range s.deployed(store) {
-			for _, threads := range s.Threads {
-				for _, load := range loads {
+	for _, b := range batches {
+		b.expand(add)
+	}
+	return runs, nil
+}
+
+// batch holds workloads and the settings that they run with.
+type batch struct {
+	Spec
+	loads  []Run // only the workload fields are set
+	shared bool  // the settings are those of the experiment
+}
+
+func (b batch) expand(add func(Run)) {
+	for _, store := range b.Stores {
+		for _, run := range b.deployed(store) {
+			run.Paired, run.repeats = b.Paired, b.Repeat
+			for _, threads := range b.Threads {
+				for _, load := range b.loads {
 					run.Threads = cmp.Or(load.load.GroupThreads(), threads)
 					run.Workload, run.Params, run.definition, run.load = load.Workload, load.Params, load.definition, load.load
 					add(run.onNetwork())
@@ -286,7 +331,6 @@ func (s Spec) combinations() ([]Run, error) {
 			}
 		}
 	}
-	return runs, nil
 }
 
 // deployed returns one run for each deployment configuration of a store.
@@ -323,6 +367,9 @@ func (s Setup) hostsOf(store string) []string {
 }
 
 func (s Spec) excludes(run Run) bool {
+	if slices.ContainsFunc(s.Skipped, func(skip Skip) bool { return skip.covers(run) }) {
+		return true
+	}
 	row := run.planned(s.Labels)
 	return slices.ContainsFunc(s.Exclude, func(e *selection.Expression) bool { return selects(e, row) })
 }

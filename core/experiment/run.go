@@ -33,7 +33,10 @@ type Run struct {
 	Workload  string             `json:"workload"` // name@version
 	Params    map[string]string  `json:"params"`   // every parameter, defaults included
 	Seed      uint64             `json:"seed"`
+	// Paired is set for the paired runs of a plan that also has unpaired runs.
+	Paired bool `json:"paired,omitempty"`
 
+	repeats    int // of the combination; known only while a plan is built
 	name       string
 	definition *workload.Definition
 	load       *load.Load
@@ -58,7 +61,7 @@ func (r Run) Deployment() string {
 
 // combination returns a key that is unique among the runs of one repeat.
 func (r Run) combination() string {
-	return fmt.Sprintf("%s %q %d %q %q", r.Deployment(), r.Setup, r.Threads, r.Workload, r.Params)
+	return fmt.Sprintf("%s %q %d %q %q %t", r.Deployment(), r.Setup, r.Threads, r.Workload, r.Params, r.Paired)
 }
 
 // labels returns the experiment's labels plus the name of the run's setup.
@@ -238,7 +241,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		NodeHosts: run.NodeHosts,
 		Hosts:     hosts,
 		Distance:  run.Distance,
-		Paired:    p.Paired,
+		Paired:    p.IsPaired(run),
 		Timeout:   p.Timeout,
 	}, nil
 }

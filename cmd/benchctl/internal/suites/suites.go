@@ -1,0 +1,102 @@
+// Package suites holds the experiments that benchctl ships. Each version of a suite has one
+// experiment file per form, NAME@VERSION.FORM.yaml, which never changes once it is released.
+package suites
+
+import (
+	"crypto/sha256"
+	"embed"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+//go:embed *.yaml
+var files embed.FS
+
+// The forms of a suite.
+const (
+	Quick    = "quick"
+	Thorough = "thorough"
+)
+
+// Suite is one version of a built-in experiment.
+type Suite struct {
+	Name    string
+	Version int
+	// Binaries names the arguments. Each is the server binary of one setup, in order.
+	Binaries []string
+}
+
+// shipped lists the versions of each suite in ascending order.
+var shipped = []Suite{
+	{Name: "choose-a-store", Version: 1},
+	{Name: "etcd-release", Version: 1, Binaries: []string{"BASELINE", "CANDIDATE"}},
+}
+
+// Ref returns name@version.
+func (s Suite) Ref() string { return fmt.Sprintf("%s@%d", s.Name, s.Version) }
+
+// Names returns the names of all suites.
+func Names() (names []string) {
+	for _, s := range shipped {
+		names = append(names, s.Name)
+	}
+	return slices.Compact(names)
+}
+
+// Find returns the current version of a suite by its name, or any version by name@version.
+func Find(ref string) (Suite, error) {
+	for _, s := range slices.Backward(shipped) {
+		if ref == s.Name || ref == s.Ref() {
+			return s, nil
+		}
+	}
+	return Suite{}, fmt.Errorf("there is no suite %q%s: `benchctl suite list` shows the suites", ref, spelling.Meant(ref, Names()))
+}
+
+// Spec returns the experiment of one form of the suite.
+func (s Suite) Spec(form string) (experiment.Spec, error) {
+	file := s.Ref() + "." + form + ".yaml"
+	source, err := files.ReadFile(file)
+	if err != nil {
+		return experiment.Spec{}, err
+	}
+	spec, err := experiment.ParseFile(file, source, workloads.Find)
+	if err != nil {
+		return spec, err
+	}
+	spec.Suite = &experiment.Suite{Ref: s.Ref(), Form: form, SHA256: fmt.Sprintf("%x", sha256.Sum256(source))}
+	spec.Labels["suite"], spec.Labels["form"] = s.Ref(), form
+	return spec, nil
+}
+
+// SetBinaries gives each setup of the suite's experiment its server binary.
+func (s Suite) SetBinaries(spec *experiment.Spec, binaries []string) error {
+	switch {
+	case len(binaries) > 0 && len(s.Binaries) == 0:
+		return fmt.Errorf("suite %s takes no further arguments, but got %q", s.Name, binaries[0])
+	case len(binaries) != len(s.Binaries):
+		return fmt.Errorf("suite %s needs %d server binaries (%s), but got %d", s.Name, len(s.Binaries), strings.Join(s.Binaries, " "), len(binaries))
+	case slices.Contains(binaries, ""):
+		return errors.New("the path of a server binary is empty")
+	}
+	for i, binary := range binaries {
+		setup, store := &spec.Setups[i], spec.Stores[0]
+		if setup.Options == nil {
+			setup.Options = map[string]map[string][]string{}
+		}
+		if setup.Options[store] == nil {
+			setup.Options[store] = map[string][]string{}
+		}
+		if setup.Options[store]["binary"] != nil {
+			return fmt.Errorf("suite %s takes its binaries as arguments: omit the option %s.binary", s.Name, store)
+		}
+		setup.Options[store]["binary"] = []string{binary}
+	}
+	return nil
+}

@@ -1,0 +1,41 @@
+package suites
+
+import (
+	"io/fs"
+	"regexp"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/experiment"
+)
+
+// TestReleasedSuitesAreUnchanged pins every suite's file, and checks that the file pins its
+// workloads, whose hashes are pinned in turn.
+func TestReleasedSuitesAreUnchanged(t *testing.T) {
+	released := map[string]string{
+		"choose-a-store@1.quick":    "2e297e71b849fccd700ac8beb0cacdaa2924602ee44d84d191d3d68a78e9797f",
+		"choose-a-store@1.thorough": "44c737950c185e3793408d02c32de78f9d6c6fa8efe61125b50dc596cfbc7730",
+		"etcd-release@1.quick":      "494893c205f579299ba1fb08cdfaf500eaed7c6af4842fd97fe3397bb69d1507",
+		"etcd-release@1.thorough":   "3933def6400721941c636ada988ca8ad1b09ad6837501516580488a3867fe6b2",
+	}
+	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
+	for _, s := range shipped {
+		for _, form := range []string{Quick, Thorough} {
+			spec, err := s.Spec(form)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if want := released[s.Ref()+"."+form]; spec.Suite.SHA256 != want {
+				t.Errorf("%s, %s has hash %s, was released with %q: add a new version", s.Ref(), form, spec.Suite.SHA256, want)
+			}
+			if ref := unversioned.FindString(spec.Source); ref != "" {
+				t.Errorf("%s, %s: %q has no version", s.Ref(), form, ref)
+			}
+			if _, err := experiment.NewPlan(spec); err != nil {
+				t.Errorf("%s, %s: %v", s.Ref(), form, err)
+			}
+		}
+	}
+	if all, _ := fs.Glob(files, "*"); len(all) != 2*len(shipped) || len(all) != len(released) {
+		t.Errorf("%d files for %d suites and %d hashes", len(all), len(shipped), len(released))
+	}
+}

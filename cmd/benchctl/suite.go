@@ -1,0 +1,143 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/report"
+)
+
+// The flags of `run` that `suite run` accepts. The report names those that change what the
+// suite measures.
+var (
+	suiteOverrides = []string{"repeat", "nodes", "threads", "duration", "warmup", "paired", "option", "env"}
+	suiteFlags     = []string{"store", "seed", "label", "node-hosts", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json"}
+)
+
+func (a *app) suiteCommand() *cobra.Command {
+	cmd := &cobra.Command{Use: "suite", Short: "List, show and run the built-in experiments, which end in a one-page report"}
+	var asJSON bool
+	list := &cobra.Command{
+		Use:   "list",
+		Short: "List the suites",
+		Args:  cobra.NoArgs,
+		RunE:  func(*cobra.Command, []string) error { return a.listSuites(asJSON) },
+	}
+	jsonFlag(list, &asJSON)
+	var thorough bool
+	show := &cobra.Command{
+		Use:   "show SUITE[@VERSION]",
+		Short: "Print a suite's experiment file, which you can save and adapt",
+		Args:  cobra.ExactArgs(1),
+		RunE: func(_ *cobra.Command, args []string) error {
+			_, spec, err := findSuite(args[0], thorough)
+			if err != nil {
+				return err
+			}
+			fmt.Fprintf(a.stdout, "# suite %s, %s form, sha256 %s\n%s", spec.Suite.Ref, spec.Suite.Form, spec.Suite.SHA256, spec.Source)
+			return nil
+		},
+	}
+	show.Flags().BoolVar(&thorough, "thorough", false, "show the thorough form instead of the quick one")
+	cmd.AddCommand(list, show, a.suiteRunCommand())
+	return cmd
+}
+
+func (a *app) suiteRunCommand() *cobra.Command {
+	f := &runFlags{}
+	var thorough bool
+	cmd := &cobra.Command{
+		Use:   "run SUITE[@VERSION] [BASELINE CANDIDATE]",
+		Short: "Run a suite and write its report",
+		Long: `Run a suite, print its one-page report, and write the report as Markdown.
+
+choose-a-store fills the scorecard for the installed stores, or those in --store.
+etcd-release compares two etcd binaries, and exits with code 6 on a regression.
+
+The expected duration is printed first. Continue an interrupted suite with the
+--resume flag of run. See docs/suites.md.`,
+		Example: `  benchctl suite run choose-a-store
+  benchctl suite run choose-a-store --store etcd,zookeeper --thorough
+  benchctl suite run etcd-release old/etcd new/etcd --report comment.md`,
+		Args: cobra.MinimumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			given := cmd.Flags().Changed
+			suite, spec, err := findSuite(args[0], thorough)
+			if err != nil {
+				return err
+			}
+			if given("store") && len(suite.Binaries) > 0 {
+				return usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
+			}
+			if spec, err = f.override(spec, true, given); err != nil {
+				return err
+			}
+			if err := suite.SetBinaries(&spec, args[1:]); err != nil {
+				return &usageError{err}
+			}
+			spec.Suite.Overridden = slices.DeleteFunc(slices.Clone(suiteOverrides), func(name string) bool { return !given(name) })
+			return a.run(cmd.Context(), f, spec)
+		},
+	}
+	run := &cobra.Command{}
+	f.register(run)
+	for _, name := range slices.Concat(suiteOverrides, suiteFlags) {
+		cmd.Flags().AddFlag(run.Flags().Lookup(name))
+	}
+	for name, zero := range map[string]string{"store": "", "nodes": "", "threads": "", "repeat": "0"} {
+		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
+	}
+	cmd.Flags().BoolVar(&thorough, "thorough", false, "run the thorough form instead of the quick one")
+	return cmd
+}
+
+func findSuite(ref string, thorough bool) (suites.Suite, experiment.Spec, error) {
+	suite, err := suites.Find(ref)
+	if err != nil {
+		return suite, experiment.Spec{}, &usageError{err}
+	}
+	form := suites.Quick
+	if thorough {
+		form = suites.Thorough
+	}
+	spec, err := suite.Spec(form)
+	return suite, spec, err
+}
+
+// suiteDocument is the JSON form of a suite.
+type suiteDocument struct {
+	Suite     string   `json:"suite"`
+	Version   int      `json:"version"`
+	Summary   string   `json:"summary"`
+	Arguments []string `json:"arguments,omitempty"`
+}
+
+func (a *app) listSuites(asJSON bool) error {
+	var documents []suiteDocument
+	t := report.Table{Columns: []report.Column{{Name: "suite"}, {Name: "arguments"}, {Name: "summary"}}}
+	for _, name := range suites.Names() {
+		suite, spec, err := findSuite(name, false)
+		if err != nil {
+			return err
+		}
+		t.Rows = append(t.Rows, []string{suite.Ref(), strings.Join(suite.Binaries, " "), spec.Summary})
+		documents = append(documents, suiteDocument{suite.Name, suite.Version, spec.Summary, suite.Binaries})
+	}
+	if asJSON {
+		return report.WriteJSON(a.json, documents)
+	}
+	return t.Write(a.stdout)
+}
+
+// suiteArguments completes a suite's name, and then its binaries.
+func suiteArguments(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return files()(cmd, args, begun)
+	}
+	return words(suites.Names()...)(cmd, args, begun)
+}

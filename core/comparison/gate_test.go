@@ -1,0 +1,82 @@
+package comparison_test
+
+import (
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+)
+
+func gateOf(t *testing.T, records []made, threshold string, moreRefs ...string) *comparison.Gate {
+	t.Helper()
+	parsed, err := comparison.ParseThreshold(threshold)
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, thresholds := by(t, records, "store"), map[string][]comparison.Threshold{}
+	for _, d := range all {
+		moreRefs = append(moreRefs, d.Ref)
+	}
+	for _, ref := range moreRefs {
+		thresholds[ref] = []comparison.Threshold{parsed}
+	}
+	return comparison.CheckGate(all, thresholds)
+}
+
+func TestGateStatus(t *testing.T) {
+	for _, c := range []struct {
+		name      string
+		factor    float64
+		threshold string
+		want      comparison.GateStatus
+	}{
+		{"equal", 1, "throughput<-5%", comparison.GatePassed},
+		{"faster", 2, "throughput<-5%", comparison.GatePassed},
+		{"slower within the threshold", 0.98, "throughput<-5%", comparison.GatePassed},
+		{"at the threshold", 0.95, "throughput<-5%", comparison.GateInconclusive},
+		{"lower throughput", 0.8, "throughput<-5%", comparison.GateRegressed},
+		{"higher latency", 0.5, "set p99>+25%", comparison.GateRegressed},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			g := gateOf(t, blocks(6, c.factor), c.threshold)
+			if len(g.Results) != 1 || g.Results[0].Status != c.want || len(g.Unjudged) > 0 {
+				t.Errorf("got %v, not judged %q; want one %s", g.Results, g.Unjudged, c.want)
+			}
+		})
+	}
+}
+
+func TestGateReportsMissingResults(t *testing.T) {
+	if g := gateOf(t, blocks(2, 0.5), "throughput<-5%"); len(g.Results) > 0 || len(g.Unjudged) != 1 {
+		t.Errorf("two repeats: got %v, not judged %q", g.Results, g.Unjudged)
+	}
+	if g := gateOf(t, blocks(6, 1), "throughput<-5%", "absent@1"); len(g.Unjudged) != 1 || !strings.HasPrefix(g.Unjudged[0], "absent@1") {
+		t.Errorf("absent workload: not judged %q", g.Unjudged)
+	}
+}
+
+// With a threshold of zero, only the correction prevents false alarms. Without it, about one
+// in four of these gates would fail.
+func TestGateControlsFalseAlarmsOverAllWorkloads(t *testing.T) {
+	const gates = 60
+	noise, alarms := rand.New(rand.NewPCG(1, 2)), 0
+	for range gates {
+		var records []made
+		for _, name := range strings.Split("abcdefghijkl", "") {
+			records = append(records, blocks(8, 1, func(r *made) {
+				r.Workload = name
+				r.Throughput *= math.Exp(0.2 * noise.NormFloat64())
+			})...)
+		}
+		g := gateOf(t, records, "throughput<-0%")
+		if want := 1 - 0.1/12; len(g.Results) != 12 || math.Abs(g.Confidence-want) > 1e-9 {
+			t.Fatalf("%d results at confidence %v, want 12 at %v", len(g.Results), g.Confidence, want)
+		}
+		alarms += min(1, len(g.With(comparison.GateRegressed)))
+	}
+	if alarms > gates/10 {
+		t.Errorf("%d of %d gates failed for identical stores", alarms, gates)
+	}
+}

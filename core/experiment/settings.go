@@ -1,0 +1,146 @@
+package experiment
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/limits"
+)
+
+// Gate holds the thresholds by which an experiment's second setup is compared with its first.
+type Gate struct {
+	Baseline  string              `json:"baseline"`  // setup name
+	Candidate string              `json:"candidate"` // setup name
+	FailOn    map[string][]string `json:"fail_on"`   // thresholds by workload (name@version)
+}
+
+// Skip is a store, or one workload on a store, that an experiment omits.
+type Skip struct {
+	Store    string `json:"store"`
+	Workload string `json:"workload,omitempty"` // name@version; empty means all
+	Reason   string `json:"reason"`
+}
+
+func (s Skip) covers(run Run) bool {
+	return s.Store == run.Store && (s.Workload == "" || s.Workload == run.Workload)
+}
+
+// Suite identifies the built-in suite that an experiment comes from.
+type Suite struct {
+	Ref        string   `json:"ref"` // name@version
+	Form       string   `json:"form"`
+	SHA256     string   `json:"sha256"`
+	Overridden []string `json:"overridden,omitempty"` // the settings that the user changed
+}
+
+// workloadSettings reads the fields with which a workload replaces the experiment's settings.
+func (p *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry) {
+	if e, ok := fields["threads"]; ok {
+		w.Threads = list(p, e, p.upTo(limits.Threads))
+	}
+	if e, ok := fields["nodes"]; ok {
+		w.Nodes = list(p, e, p.upTo(limits.Nodes))
+	}
+	if e, ok := fields["repeat"]; ok {
+		w.Repeat = p.upTo(limits.Runs)(e)
+	}
+	if e, ok := fields["paired"]; ok {
+		w.Paired = new(p.Boolean(e))
+	}
+	if e, ok := fields["fail_on"]; ok {
+		if len(p.Setups) != 2 || p.Setups[0].Name == "" || p.Setups[1].Name == "" {
+			p.Fail(e.At, "fail_on needs two named setups: the baseline, then the candidate")
+		}
+		if p.Gate == nil {
+			p.Gate = &Gate{Baseline: p.Setups[0].Name, Candidate: p.Setups[1].Name, FailOn: map[string][]string{}}
+		}
+		ref := w.Definition.Ref()
+		if p.Gate.FailOn[ref] != nil {
+			p.Fail(e.At, "fail_on is set twice for %s: set it once, and it applies to all runs of the workload", ref)
+		}
+		p.Gate.FailOn[ref] = list(p, e, p.TextOf)
+	}
+}
+
+func (w Workload) hasSettings() bool {
+	return len(w.Threads) > 0 || len(w.Nodes) > 0 || w.Repeat != 0 || w.Paired != nil
+}
+
+// of returns the spec with the settings of one of its workloads applied.
+func (s Spec) of(w Workload) Spec {
+	if len(w.Threads) > 0 {
+		s.Threads = w.Threads
+	}
+	if w.Repeat != 0 {
+		s.Repeat = w.Repeat
+	}
+	if w.Paired != nil {
+		s.Paired = *w.Paired
+	}
+	if len(w.Nodes) > 0 {
+		s.Setups = slices.Clone(s.Setups)
+		for i := range s.Setups {
+			s.Setups[i].Nodes = w.Nodes
+		}
+	}
+	return s
+}
+
+func (s Spec) mostRepeats() (most int) {
+	for _, w := range s.Workloads {
+		most = max(most, s.of(w).Repeat)
+	}
+	return most
+}
+
+// checkWorkloads validates the settings that workloads replace.
+func (s Spec) checkWorkloads() error {
+	for _, w := range s.Workloads {
+		if !w.hasSettings() {
+			continue
+		}
+		if err := s.checkWorkload(w); err != nil {
+			return fmt.Errorf("workload %s: %w", w.Definition.Ref(), err)
+		}
+	}
+	return nil
+}
+
+func (s Spec) checkWorkload(w Workload) error {
+	if w.Repeat != 0 && s.UntilDecided > 0 {
+		return errors.New("its own `repeat` cannot be combined with `until_decided`, which chooses the number of repeats")
+	}
+	own := s.of(w)
+	if err := checkNumber("repeats", hint.ChangeRepeat, own.Repeat, limits.Runs.Int()); err != nil {
+		return err
+	}
+	for _, threads := range w.Threads {
+		if err := checkNumber("threads", hint.ChangeThreads, threads, protocol.MaxThreads); err != nil {
+			return err
+		}
+	}
+	for _, setup := range own.Setups {
+		if err := own.checkSetup(setup); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s Spec) checkGate() error {
+	switch {
+	case s.Gate == nil:
+		return nil
+	case s.UntilDecided > 0:
+		return errors.New("`fail_on` cannot be combined with `until_decided`: stopping early would raise the false positive rate")
+	case s.Scorecard:
+		return errors.New("`fail_on` cannot be combined with `scorecard`: an experiment ends with one report")
+	case s.SkipUnsupported:
+		return errors.New("`fail_on` cannot be combined with `skip_unsupported`: a gate must judge all its workloads")
+	}
+	return nil
+}
