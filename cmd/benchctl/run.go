@@ -40,6 +40,7 @@ type runFlags struct {
 	untilDecided string
 	paired       bool
 	require      []string
+	metrics      bool
 	seed         uint64
 	reads        string
 	duration     time.Duration
@@ -201,6 +202,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing")
 	flags.StringVar(&f.plot, "plot", "", "write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a value is swept, otherwise bars")
 	presetFlag(flags, &f.preset)
+	flags.BoolVar(&f.metrics, "server-metrics", true, "archive the metrics that the servers publish (see docs/server-metrics.md); turn off with --server-metrics=false")
 	flags.StringVar(&f.report, "report", "", "write the Markdown report of a suite, scorecard or gate to `FILE` (default: ARCHIVE-NAME.md, such as benchctl-etcd-release.md)")
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby

@@ -239,6 +239,9 @@ func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string)
 		if given("node-hosts") {
 			setup.NodeHosts = f.nodeHosts
 		}
+		if given("server-metrics") {
+			setup.NoServerMetrics = !f.metrics
+		}
 		if given("distance") {
 			setup.Distance = f.distance
 		}

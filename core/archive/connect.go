@@ -128,6 +128,13 @@ var since = withRunColumns([]addition{
 		"create temp table client_groups (" + groupTable.names() + ")",
 		"create temp table group_summaries (" + groupSummaryTable.names() + ")",
 	}},
+	{13, nil, []string{
+		"create temp table server_metrics (" + serverMetricTable.names() + ")",
+		"create temp table server_seconds (" + serverSecondTable.names() + ")",
+		"create temp table server_phases (" + serverPhaseTable.names() + ")",
+		"create temp table server_scrapes (" + serverScrapeTable.names() + ")",
+		"create temp table profiles (" + profileTable.names() + ")",
+	}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

@@ -72,6 +72,8 @@ var ofRun = []struct {
 	{failureTable, "phase, op, status"}, {verdictTable, "rowid"}, {eventTable, "id"}, {faultTable, "fault"},
 	{hostTable, "process"}, {clockTable, "process, at_ns"}, {chunkTable, "phase, thread, first"},
 	{groupTable, "phase, client_group"}, {groupSummaryTable, "rowid"},
+	{serverMetricTable, "metric"}, {serverSecondTable, "at_ns, node, metric"}, {serverPhaseTable, "phase, node, metric"},
+	{serverScrapeTable, "phase, node"}, {profileTable, "phase, node, kind"},
 }
 
 // theirs is an error in the source archive of a merge.

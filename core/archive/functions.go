@@ -21,6 +21,7 @@ func addFunctions(c *sqlite3.SQLiteConn) error {
 	}
 	errs = append(errs,
 		c.RegisterFunc("log", logarithm, true),
+		c.RegisterFunc("gunzip", gunzip, true),
 		c.RegisterFunc("pi", func() float64 { return math.Pi }, true),
 		c.RegisterAggregator("median", func() *middle { return &middle{} }, true),
 		c.RegisterAggregator("percentile", func() *percentile { return &percentile{} }, true),

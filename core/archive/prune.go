@@ -48,7 +48,8 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 }
 
 // Prune deletes the samples that Prunable found and returns their space to the filesystem.
-// The runs' other data is kept. Each run is pruned atomically, so repeating an interrupted
+// It also deletes the runs' profiles, and keeps their other data.
+// Each run is pruned atomically, so repeating an interrupted
 // prune resumes it. The progress callback receives the name of the current step, the
 // amount done and the total.
 func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing string, done, total int)) (Pruned, error) {
@@ -56,8 +57,13 @@ func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing strin
 	for i, run := range p.Runs {
 		began := time.Now()
 		err := a.commit(ctx, fmt.Sprintf("drop the samples of run %d", run), func(tx *sql.Tx) error {
-			if _, err := tx.ExecContext(ctx, "delete from chunks where run_id = ?", run); err != nil {
-				return err
+			for _, of := range parts {
+				if !of.pruned {
+					continue
+				}
+				if _, err := tx.ExecContext(ctx, "delete from "+of.table+" where run_id = ?", run); err != nil {
+					return err
+				}
 			}
 			_, err := tx.ExecContext(ctx, "update runs set pruned_at = ? where id = ?", stamp(began), run)
 			return err

@@ -54,6 +54,7 @@ var runColumns = []runColumn{
 	{name: "watchers", compared: true, schema: 3, before: "0", field: func(r *archivedRun) any { return &r.Watchers }},
 	{name: "setup", compared: true, field: func(r *archivedRun) any { return documentIn(&r.Setup) }},
 	{name: "guarantees", compared: true, field: func(r *archivedRun) any { return documentIn(&r.Guarantees) }},
+	{name: "capabilities", compared: true, schema: 13, field: func(r *archivedRun) any { return encodedIf[[]string]{&r.Capabilities} }},
 	{name: "workload", compared: true, key: "workload", field: func(r *archivedRun) any { return &r.Workload }},
 	{name: "workload_version", compared: true, key: "workload-version",
 		field: func(r *archivedRun) any { return &r.WorkloadVersion }},

@@ -26,6 +26,7 @@ type part struct {
 	table   string
 	rows    string   // SQL that selects the rows of run ?1, in the order that readers expect
 	shared  bool     // other runs refer to the same rows
+	pruned  bool     // Prune deletes the rows
 	but     []string // columns excluded from the seal
 	columns string   // select list; empty means all columns
 }
@@ -46,12 +47,17 @@ var parts = []part{
 	{table: "failures", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "events", rows: "run_id = ?1", but: []string{"run_id", "id"}},
 	{table: "verdicts", rows: "run_id = ?1 order by rowid", but: []string{"run_id"}},
-	{table: "chunks", rows: "run_id = ?1", columns: "phase, thread, first, count, substr(data, 1, 5) as data"}, // the first bytes hold the chunk's checksum
+	{table: "chunks", rows: "run_id = ?1", pruned: true, columns: "phase, thread, first, count, substr(data, 1, 5) as data"}, // the first bytes hold the chunk's checksum
 	{table: "faults", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "hosts", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "clocks", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "client_groups", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "group_summaries", rows: "run_id = ?1", but: []string{"run_id"}},
+	{table: "server_metrics", rows: "run_id = ?1", but: []string{"run_id"}},
+	{table: "server_seconds", rows: "run_id = ?1", but: []string{"run_id"}},
+	{table: "server_phases", rows: "run_id = ?1", but: []string{"run_id"}},
+	{table: "server_scrapes", rows: "run_id = ?1", but: []string{"run_id"}},
+	{table: "profiles", rows: "run_id = ?1", but: []string{"run_id"}, pruned: true},
 }
 
 // firstParts is the number of parts in a seal of schema 7.
@@ -75,7 +81,7 @@ func seal(ctx context.Context, tx *sql.Tx, run int64, counted tally) error {
 }
 
 // changed returns the first part of a run that no longer matches its seal, or nil if the
-// run is intact or unsealed. Pruned samples do not count as a change.
+// run is intact or unsealed. Pruned rows do not count as a change.
 func changed(ctx context.Context, tx *sql.Tx, run int64, sealed string, pruned bool) (*part, error) {
 	if sealed == "" {
 		return nil, nil
@@ -85,7 +91,7 @@ func changed(ctx context.Context, tx *sql.Tx, run int64, sealed string, pruned b
 		return nil, unreadablef("the run's checksum (column seal) is invalid")
 	}
 	for i, p := range parts {
-		if p.table == "chunks" && pruned {
+		if p.pruned && pruned {
 			continue
 		}
 		digest, err := p.digest(ctx, tx, run, nil)

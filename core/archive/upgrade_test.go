@@ -24,9 +24,8 @@ import (
 
 // ofSchema returns the path of an archive with an older schema. The archives for schemas 3
 // to 10 were written by real builds. Each has complete runs of two stores, an interrupted
-// run, and a run that failed or lost its node. A real build upgraded 10 to 11.
-// The archive for schema 3 also has a run
-// whose process was killed.
+// run, and a run that failed or lost its node. A real build upgraded 10 to 11, and 12 is 11
+// with migration 12 applied. The archive for schema 3 also has a run whose process was killed.
 func ofSchema(t *testing.T, version int64) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "old.db")
@@ -281,7 +280,7 @@ func TestUpgradingLosesNothing(t *testing.T) {
 			if version < 3 {
 				columns["verdicts"] = []string{"*"}
 			}
-			for _, later := range []string{"failures", "faults", "hosts", "clocks", "client_groups", "group_summaries"} {
+			for _, later := range []string{"failures", "faults", "hosts", "clocks", "client_groups", "group_summaries", "server_metrics", "server_seconds", "server_phases", "server_scrapes", "profiles"} {
 				if columns[later] == nil {
 					columns[later] = []string{"*"}
 				}

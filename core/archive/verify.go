@@ -265,7 +265,7 @@ func (v *verifier) seal(ctx context.Context, run archivedRun, counted tally) err
 		return nil
 	}
 	for i, p := range parts {
-		if p.table == "chunks" && !run.PrunedAt.IsZero() {
+		if p.pruned && !run.PrunedAt.IsZero() {
 			continue
 		}
 		digest, err := v.digest(ctx, p, run, counted)
@@ -319,6 +319,11 @@ func (v *verifier) others(ctx context.Context) error {
 		func() error { return hostTable.each(ctx, a.reader, "", nil, ignore[record.Host]) },
 		func() error { return clockTable.each(ctx, a.reader, "", nil, ignore[record.Clock]) },
 		func() error { return nodeSecondTable.each(ctx, a.reader, "", nil, ignore[record.NodeSecond]) },
+		func() error { return serverMetricTable.each(ctx, a.reader, "", nil, ignore[record.ServerMetric]) },
+		func() error { return serverSecondTable.each(ctx, a.reader, "", nil, ignore[record.ServerSecond]) },
+		func() error { return serverPhaseTable.each(ctx, a.reader, "", nil, ignore[record.ServerPhase]) },
+		func() error { return serverScrapeTable.each(ctx, a.reader, "", nil, ignore[record.ServerScrape]) },
+		func() error { return profileTable.each(ctx, a.reader, "", nil, ignore[record.Profile]) },
 	} {
 		if err := v.damage(0, read()); err != nil {
 			return err

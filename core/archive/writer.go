@@ -58,11 +58,12 @@ type RunWriter struct {
 type entry struct {
 	header sample.Header
 	data   []byte
+	bytes  int                                  // approximate size of the data that the change holds
 	ended  bool                                 // marks the end of header.Phase
 	change func(context.Context, *sql.Tx) error // nil for a chunk
 }
 
-func (e entry) size() int { return entryBytes + len(e.data) }
+func (e entry) size() int { return entryBytes + len(e.data) + e.bytes }
 
 func (a *Archive) newRunWriter(r record.Run, phases []record.Phase) *RunWriter {
 	w := &RunWriter{

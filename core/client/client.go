@@ -29,6 +29,7 @@ type Client struct {
 	store   string // name of the plugin's store
 	rpc     driverpb.DriverClient
 	pairing driverpb.PairingClient
+	metrics driverpb.MetricsClient
 	ended   func(when string) error
 	grace   time.Duration
 
@@ -41,7 +42,7 @@ type Client struct {
 // Its argument is a phrase such as "during the run". Pass nil for `ended` if the process
 // is not known.
 func New(store string, conn grpc.ClientConnInterface, ended func(when string) error) *Client {
-	return &Client{store: store, rpc: driverpb.NewDriverClient(conn), pairing: driverpb.NewPairingClient(conn), ended: ended, grace: Grace}
+	return &Client{store: store, rpc: driverpb.NewDriverClient(conn), pairing: driverpb.NewPairingClient(conn), metrics: driverpb.NewMetricsClient(conn), ended: ended, grace: Grace}
 }
 
 // DialOptions returns the gRPC options for a connection to a plugin.

@@ -63,6 +63,10 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	if err != nil {
 		return ended(err)
 	}
+	var held holds
+	if r.Hold {
+		held.boundaries = 2 * len(i.stages)
+	}
 	for {
 		silence.reset(i.timeLimit())
 		began := clock()
@@ -72,6 +76,12 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 		}
 		silence.stop() // time spent in the sink does not count against the plugin
 		waited := clock() - began
+		if event.GetHeld() != nil {
+			if err := held.take(running, c, event, sink); err != nil {
+				return err
+			}
+			continue
+		}
 		if err := i.take(event); err != nil {
 			return c.blame(err)
 		}

@@ -115,7 +115,7 @@ var scoreFeatures = []struct {
 	{"Locks", driver.CapabilityEphemeralSequential},
 }
 
-// addCapabilities adds a row for each capability that some column used or lacks.
+// addCapabilities adds a row for each capability that some column used, declared or lacks.
 func (b *scoring) addCapabilities() {
 	used := make([]map[driver.Capability][]*Run, len(b.runs))
 	for i := range used {
@@ -148,15 +148,24 @@ func (b *scoring) addCapabilities() {
 			case b.lacks(column)(f.capability):
 				return scoreWithout(ScorecardNotSupported)
 			}
+			declaring := slices.IndexFunc(b.runs[column], func(r *Run) bool { return slices.Contains(r.Capabilities, string(f.capability)) })
+			switch {
+			case declaring >= 0 && f.capability == driver.CapabilityWatch && b.runs[column][declaring].Guarantees.WatchCoalesces:
+				return ScorecardCell{State: ScorecardDeclared, Text: "yes, may skip changes"}
+			case declaring >= 0:
+				return ScorecardCell{State: ScorecardDeclared, Text: "yes"}
+			}
 			return scoreWithout(ScorecardNotMeasured)
 		})
 	}
 }
 
 // lacks returns a function that reports whether a column's setup declared that it lacks a
-// capability.
+// capability, or its plugin declared its capabilities without that one.
 func (b *scoring) lacks(column int) func(driver.Capability) bool {
 	return func(c driver.Capability) bool {
-		return slices.ContainsFunc(b.runs[column], func(r *Run) bool { return slices.Contains(r.Guarantees.Lacks, c) })
+		return slices.ContainsFunc(b.runs[column], func(r *Run) bool {
+			return slices.Contains(r.Guarantees.Lacks, c) || r.Capabilities != nil && !slices.Contains(r.Capabilities, string(c))
+		})
 	}
 }

@@ -173,6 +173,9 @@ type Setup struct {
 	// sessions are idle between slices, for minutes if another run is warming up. A driver
 	// may ignore this field.
 	Paired bool `json:"paired,omitempty"`
+	// NoServerMetrics means that benchctl will not collect server metrics, so a
+	// MetricsProvider need not enable them.
+	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
 	// Secret is a random alphanumeric string, generated for each deployed cluster, for the
 	// passwords and keys of its nodes. Provision, Initiate and Open receive the same
 	// value. The secret is never archived, and is redacted from logs. Pass it through

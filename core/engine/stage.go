@@ -45,6 +45,9 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			}
 			encoder.observe = searching.observe
 		}
+		if err := e.hold(ctx, i, stage, false); err != nil {
+			return total, err
+		}
 		if e.Load.Offered(phase, e.Threads) > 0 {
 			if err := e.outbox.Put(protocol.Offered(i, e.offered(phase, stage, searching))); err != nil {
 				return total, err
@@ -56,6 +59,9 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			return total, err
 		}
 		total += ended.samples
+		if err := e.hold(ctx, i, stage, true); err != nil {
+			return total, err
+		}
 		if ctx.Err() != nil || !e.yield(ctx, false) {
 			return total, nil
 		}
@@ -74,6 +80,18 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 	e.yield(ctx, false)               // a paired run closes its sessions in a turn of its own
 	_, err = e.meet(ctx, len(stages)) // no load generator closes its sessions before verification is done
 	return total, err
+}
+
+// hold lets benchctl observe the idle store at the start or end of a measured phase.
+func (e *engine) hold(ctx context.Context, index int, stage load.Stage, end bool) error {
+	if !e.Hold || stage.Warmup || stage.Try > 0 || ctx.Err() != nil {
+		return nil
+	}
+	if err := e.outbox.Put(protocol.Held(index, end)); err != nil {
+		return err
+	}
+	e.recovered(ctx) // both wait for Proceed
+	return nil
 }
 
 // recovered waits until the cluster is healthy again, or the run is stopped.

@@ -89,7 +89,7 @@ func TestRunMetadataIsArchived(t *testing.T) {
 	want := record.Run{
 		ID: 1, Experiment: 5, Store: "a", StoreVersion: "1.2", PluginVersion: "0.9", PluginSHA256: w.sha256, Nodes: 3, Threads: 1,
 		Setup:      []byte(`{"nodes":3,"reads":"linearizable","timeout_ns":1000000000}`),
-		Guarantees: run.Guarantees, Workload: "create-set-delete", WorkloadVersion: 1, WorkloadSHA256: definition.SHA256(),
+		Guarantees: run.Guarantees, Capabilities: []string{"provision"}, Workload: "create-set-delete", WorkloadVersion: 1, WorkloadSHA256: definition.SHA256(),
 		Params: plan.Runs[0].Params, Seed: plan.Seed, Environment: 7, Fsync: time.Millisecond, Labels: map[string]string{"purpose": "review", "setup": "durable"},
 	}
 	if diff := cmp.Diff(want, run.Run); diff != "" {

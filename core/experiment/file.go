@@ -25,7 +25,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "scorecard", "require"}
-	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance"}
+	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance", "server_metrics"}
 	workloadFields = []string{"workload", "params", "threads", "nodes", "repeat", "paired", "fail_on"}
 )
 
@@ -267,6 +267,9 @@ func (p *reading) setup(node ast.Node) Setup {
 	}
 	if e, ok := fields["distance"]; ok {
 		setup.Distance = list(p, e, p.distance)
+	}
+	if e, ok := fields["server_metrics"]; ok {
+		setup.NoServerMetrics = !p.Boolean(e)
 	}
 	nodes, given := fields["nodes"]
 	if given {

@@ -147,7 +147,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"empty list":            {"[1, 10]", "[]", "x.yaml:7:10: threads is an empty list: name at least one, or omit the field"},
 	"bad store":             {"[etcd, raftembed]", "[etcd, Raft]", `x.yaml:8:16: stores: invalid store name "Raft": want a name such as etcd`},
 	"store is a number":     {"[etcd, raftembed]", "[etcd, 5]", "x.yaml:8:16: stores is a number: it should be text"},
-	"field of a setup":      {"    nodes: 3", "    node: 3", `x.yaml:14:5: a setup has no field "node" (did you mean nodes?); it can have name, nodes, reads, options, env, endpoints, node_hosts, distance`},
+	"field of a setup":      {"    nodes: 3", "    node: 3", `x.yaml:14:5: a setup has no field "node" (did you mean nodes?); it can have name, nodes, reads, options, env, endpoints, node_hosts, distance, server_metrics`},
 	"setups of one name":    {"name: loose", "name: durable", "x.yaml:13:5: two setups are called durable: give each a unique name"},
 	"bad name of a setup":   {"name: loose", "name: a b", `x.yaml:13:11: invalid name "a b": want lower-case letters, digits and hyphens, starting with a letter`},
 	"bad reads":             {"sequential]", "late]", `x.yaml:12:27: reads: invalid value "late": want one of linearizable, sequential, stale`},

@@ -99,6 +99,8 @@ type Setup struct {
 	// Distance lists emulated round-trip times between nodes, in addition to the network's
 	// own latency. It may be empty.
 	Distance []time.Duration
+	// NoServerMetrics turns the collection of server metrics off.
+	NoServerMetrics bool
 }
 
 // Workload is a workload definition together with the parameter values to sweep.
@@ -343,6 +345,7 @@ func (s Spec) deployed(store string) []Run {
 					run := Run{
 						Store: store, Setup: setup.Name, Nodes: nodes, Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store], NodeHosts: setup.hostsOf(store),
+						NoServerMetrics: setup.NoServerMetrics,
 					}
 					if len(setup.Distance) == 0 {
 						runs = append(runs, run)

@@ -3,6 +3,7 @@ package experiment
 import (
 	"context"
 	"encoding/json"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
@@ -107,6 +108,26 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	return p, nil
 }
 
+// capabilities returns what the plugin declares for the run's setup, including the
+// capabilities that its operations imply. It is nil if the plugin did not describe itself.
+func (p prepared) capabilities() []string {
+	if p.description.Name == "" {
+		return nil
+	}
+	description := p.description.Of(p.guarantees)
+	names := []string{}
+	for _, c := range description.Capabilities {
+		names = append(names, string(c))
+	}
+	for _, op := range description.Ops {
+		for _, c := range op.Needs() {
+			names = append(names, string(c))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
 func (p *prepared) warn(warnings ...record.Warning) { p.warnings = append(p.warnings, warnings...) }
 
 // beginRun archives the start of a prepared run.
@@ -137,6 +158,7 @@ func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, 
 		Watchers:        load.Watchers(),
 		Setup:           setup,
 		Guarantees:      guarantees,
+		Capabilities:    p.capabilities(),
 		Workload:        definition.Name,
 		WorkloadVersion: definition.Version,
 		WorkloadSHA256:  definition.SHA256(),

@@ -166,6 +166,7 @@ func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResul
 		return protocol.TurnResult{}, err
 	}
 	s.clock.Start()
+	defer s.metrics.Load().duringTurn()()
 	result, err := s.deployment.plugin.Loads.(TurnTaker).Turn(s.alive, turn)
 	switch {
 	case err == nil && !result.Finished && !s.closing.Load():

@@ -36,6 +36,8 @@ type Run struct {
 	// Paired is set for the paired runs of a plan that also has unpaired runs.
 	Paired bool `json:"paired,omitempty"`
 
+	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
+
 	repeats    int // of the combination; known only while a plan is built
 	name       string
 	definition *workload.Definition
@@ -56,7 +58,7 @@ func (r Run) Load() *load.Load { return r.load }
 
 // Deployment returns a key that is equal for runs that can share a cluster.
 func (r Run) Deployment() string {
-	return fmt.Sprintf("%q %d %q %q %q %q %q %q %t", r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.needsDisks())
+	return fmt.Sprintf("%q %d %q %q %q %q %q %q %t %t", r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.needsDisks(), r.NoServerMetrics)
 }
 
 // combination returns a key that is unique among the runs of one repeat.
@@ -243,6 +245,8 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		Distance:  run.Distance,
 		Paired:    p.IsPaired(run),
 		Timeout:   p.Timeout,
+
+		NoServerMetrics: run.NoServerMetrics,
 	}, nil
 }
 

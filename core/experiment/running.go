@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
@@ -36,7 +37,8 @@ type running struct {
 	keys       string // prefix of the run's keys
 	journal    journal
 	losses     losses
-	side       *side // nil: the run is not paired
+	side       *side                         // nil: the run is not paired
+	metrics    atomic.Pointer[serverMetrics] // nil: no server metrics are collected
 
 	mu     sync.Mutex
 	stop   context.CancelFunc // stops the load; nil before the load begins
@@ -116,6 +118,10 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err != nil {
 		return err
 	}
+	metrics := r.collectMetrics(ctx, p)
+	r.metrics.Store(metrics)
+	defer metrics.close()
+	request.Hold = metrics.holds()
 	x.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
@@ -127,7 +133,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	r.stop, r.faults = stop, injector
 	r.mu.Unlock()
 	s := &sink{
-		run: r.run, faults: injector, stages: r.run.load.Stages(), writer: r.writer, observer: x.Observer, journal: &r.journal, losses: &r.losses,
+		run: r.run, faults: injector, metrics: metrics, stages: r.run.load.Stages(), writer: r.writer, observer: x.Observer, journal: &r.journal, losses: &r.losses,
 		asked: time.Now(), around: around{environment: r.execution.environment, watch: r.watch, external: p.setup.External},
 		sample: func(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
 			r.sample(ctx, zero, p.site.known(report))
@@ -277,6 +283,7 @@ const lastFailures = time.Second
 func (r *running) nodeEvent(e node.Event) {
 	e = r.side.onClock(e)
 	r.journal.add(e)
+	r.metrics.Load().nodeEvent(e)
 	if e.Kind == node.Exited && !r.exitExpected(e.Node) {
 		if n, counts := r.losses.add(e); counts {
 			_ = r.writer.LostNodes(n)

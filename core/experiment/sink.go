@@ -27,6 +27,7 @@ type sink struct {
 	journal  *journal
 	losses   *losses
 	faults   *faults
+	metrics  *serverMetrics
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
 	asked       time.Time // when the run was requested from the plugin
@@ -48,6 +49,7 @@ func (s *sink) Started(zero time.Time, storeVersion string) error {
 	s.journal.begin(zero, s.writer)
 	s.losses.started(zero)
 	s.faults.zero = zero
+	s.metrics.started(zero)
 	s.sampling.begin(s.writer, func(ctx context.Context, report func(record.NodeSecond)) { s.sample(ctx, zero, report) })
 	return nil
 }
@@ -65,8 +67,12 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 		return err
 	}
 	s.faults.begin(s.stages[phase], at)
+	s.metrics.boundary(s.stages[phase], false, false)
 	return nil
 }
+
+// Held scrapes the server metrics while the load waits at the boundary of a phase.
+func (s *sink) Held(phase int, end bool) { s.metrics.boundary(s.stages[phase], end, true) }
 
 // Offered archives the offered load of a phase.
 func (s *sink) Offered(phase int, o record.Offered) error { return s.writer.Offered(phase, o) }
@@ -99,6 +105,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	}
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
+	s.metrics.boundary(p, true, false)
 	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 }) // with a rate, ramp or fault, throughput is expected to change
 	if !p.Warmup && closed && s.trend.rising(at, samples) {
 		s.warn(warning.ThroughputRising.New(warning.Phase(p.Name)))

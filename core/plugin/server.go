@@ -25,10 +25,11 @@ func Register(on grpc.ServiceRegistrar, d driver.Driver) {
 	s := newServer(d)
 	driverpb.RegisterDriverServer(on, s)
 	driverpb.RegisterPairingServer(on, s)
+	driverpb.RegisterMetricsServer(on, s)
 }
 
 // NewServer returns only the gRPC service named Driver. That service is enough for all
-// runs except paired runs.
+// runs except paired runs, but it offers no server metrics.
 func NewServer(d driver.Driver) driverpb.DriverServer { return newServer(d) }
 
 func newServer(d driver.Driver) *server {
@@ -38,6 +39,7 @@ func newServer(d driver.Driver) *server {
 type server struct {
 	driverpb.UnimplementedDriverServer
 	driverpb.UnimplementedPairingServer
+	driverpb.UnimplementedMetricsServer
 	driver driver.Driver
 
 	mu      sync.Mutex

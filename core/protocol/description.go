@@ -39,6 +39,8 @@ type Description struct {
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
 	// FindsLeader means that the driver is a driver.LeaderFinder.
 	FindsLeader bool `json:"finds_leader,omitempty"`
+	// ServerMetrics means that the driver is a driver.MetricsProvider.
+	ServerMetrics bool `json:"server_metrics,omitempty"`
 	// Unsupported lists the features that the plugin does not implement. A plugin does not
 	// send this list: client.Describe fills it in by probing the plugin.
 	Unsupported []Feature `json:"unsupported,omitempty"`
@@ -97,6 +99,7 @@ func Describe(d driver.Driver) Description {
 	}
 	description.Capabilities = append(description.Capabilities, driver.OperationsOf(d)...)
 	_, description.FindsLeader = d.(driver.LeaderFinder)
+	_, description.ServerMetrics = d.(driver.MetricsProvider)
 	if _, ok := d.(engineless); ok {
 		description.Engine = new(bool)
 	}

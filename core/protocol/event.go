@@ -24,6 +24,13 @@ type Sink interface {
 	Finished(f Finished) error
 }
 
+// HoldSink is a Sink that acts while the store is idle before and after each measured
+// phase. The run waits until Held returns. Held is called only if RunRequest.Hold is set,
+// and never by plugins of earlier releases.
+type HoldSink interface {
+	Held(phase int, end bool)
+}
+
 // Finished is a plugin's summary at the end of a run.
 type Finished struct {
 	Samples  int64
@@ -48,6 +55,11 @@ func PhaseStarted(phase int, at time.Duration) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_PhaseStarted{PhaseStarted: &driverpb.PhaseStarted{
 		Phase: int32(phase), AtNs: int64(at),
 	}}}
+}
+
+// Held returns the event with which a run waits at the start or end of a phase.
+func Held(phase int, end bool) *driverpb.RunEvent {
+	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Held{Held: &driverpb.Held{Phase: int32(phase), End: end}}}
 }
 
 // Offered returns the event that announces the offered load of the next phase.
@@ -116,6 +128,10 @@ func Hand(event *driverpb.RunEvent, sink Sink) error {
 		return sink.Started(time.Unix(0, e.Started.WallUnixNs), e.Started.StoreVersion)
 	case *driverpb.RunEvent_PhaseStarted:
 		return sink.PhaseStarted(int(e.PhaseStarted.Phase), time.Duration(e.PhaseStarted.AtNs))
+	case *driverpb.RunEvent_Held:
+		if s, ok := sink.(HoldSink); ok {
+			s.Held(int(e.Held.Phase), e.Held.End)
+		}
 	case *driverpb.RunEvent_Offered:
 		return sink.Offered(int(e.Offered.Phase), record.Offered{Rate: e.Offered.Rate, Bound: record.Bound(e.Offered.Bound)})
 	case *driverpb.RunEvent_Chunk:

@@ -21,6 +21,7 @@ type RunRequest struct {
 	SpillDir     string        // where samples spill when benchctl cannot keep up; empty means the temporary directory
 	StartTimeout time.Duration // limit for connecting and opening the sessions
 	Verify       load.Verify   // empty: VerifyNone
+	Hold         bool          // wait before and after each measured phase: see HoldSink
 }
 
 // Part is the range of a run's threads that one load generator executes. A thread's number
@@ -80,7 +81,7 @@ func (r RunRequest) Message() (*driverpb.RunRequest, error) {
 	}
 	return &driverpb.RunRequest{
 		SetupJson: setup, WorkloadJson: document, Threads: int32(r.Threads), Seed: r.Seed, KeyPrefix: r.KeyPrefix,
-		SpillDir: r.SpillDir, StartTimeoutNs: int64(r.StartTimeout), Verify: string(r.Verify),
+		SpillDir: r.SpillDir, StartTimeoutNs: int64(r.StartTimeout), Verify: string(r.Verify), Hold: r.Hold,
 		FirstThread: int32(r.Part.First), OwnThreads: int32(r.Part.Threads),
 	}, nil
 }
@@ -89,7 +90,7 @@ func (r RunRequest) Message() (*driverpb.RunRequest, error) {
 func ReadRunRequest(m *driverpb.RunRequest) (RunRequest, error) {
 	r := RunRequest{
 		Load: new(load.Load), Threads: int(m.Threads), Seed: m.Seed, KeyPrefix: m.KeyPrefix,
-		SpillDir: m.SpillDir, StartTimeout: time.Duration(m.StartTimeoutNs), Verify: load.Verify(m.Verify),
+		SpillDir: m.SpillDir, StartTimeout: time.Duration(m.StartTimeoutNs), Verify: load.Verify(m.Verify), Hold: m.Hold,
 		Part: Part{int(m.FirstThread), int(m.OwnThreads)},
 	}
 	if err := json.Unmarshal(m.SetupJson, &r.Setup); err != nil {

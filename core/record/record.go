@@ -84,10 +84,11 @@ type Run struct {
 	PluginSHA256    string            `json:"plugin_sha256"`
 	Nodes           int               `json:"nodes"`
 	Threads         int               `json:"threads"`
-	Generators      int               `json:"generators,omitempty"` // number of load generators; 0 means one
-	Watchers        int               `json:"watchers,omitempty"`   // watch sessions, numbered after the threads
-	Setup           json.RawMessage   `json:"setup"`                // a driver.Setup
-	Guarantees      json.RawMessage   `json:"guarantees"`           // a driver.Guarantees
+	Generators      int               `json:"generators,omitempty"`   // number of load generators; 0 means one
+	Watchers        int               `json:"watchers,omitempty"`     // watch sessions, numbered after the threads
+	Setup           json.RawMessage   `json:"setup"`                  // a driver.Setup
+	Guarantees      json.RawMessage   `json:"guarantees"`             // a driver.Guarantees
+	Capabilities    []string          `json:"capabilities,omitempty"` // as the plugin declared them for the setup; nil if not recorded
 	Workload        string            `json:"workload"`
 	WorkloadVersion int               `json:"workload_version"`
 	WorkloadSHA256  string            `json:"workload_sha256"`

@@ -75,7 +75,7 @@ func (x ControlNodeRequest_Action) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ControlNodeRequest_Action.Descriptor instead.
 func (ControlNodeRequest_Action) EnumDescriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{8, 0}
+	return file_driver_proto_rawDescGZIP(), []int{10, 0}
 }
 
 type Instruction_Verb int32
@@ -193,7 +193,103 @@ func (x Instruction_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Instruction_Verb.Descriptor instead.
 func (Instruction_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{29, 0}
+	return file_driver_proto_rawDescGZIP(), []int{32, 0}
+}
+
+type LocateRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	SetupJson     []byte                 `protobuf:"bytes,1,opt,name=setup_json,json=setupJson,proto3" json:"setup_json,omitempty"`
+	PlacesJson    []byte                 `protobuf:"bytes,2,opt,name=places_json,json=placesJson,proto3" json:"places_json,omitempty"` // null for an existing cluster
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LocateRequest) Reset() {
+	*x = LocateRequest{}
+	mi := &file_driver_proto_msgTypes[0]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LocateRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LocateRequest) ProtoMessage() {}
+
+func (x *LocateRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[0]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LocateRequest.ProtoReflect.Descriptor instead.
+func (*LocateRequest) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{0}
+}
+
+func (x *LocateRequest) GetSetupJson() []byte {
+	if x != nil {
+		return x.SetupJson
+	}
+	return nil
+}
+
+func (x *LocateRequest) GetPlacesJson() []byte {
+	if x != nil {
+		return x.PlacesJson
+	}
+	return nil
+}
+
+type LocateReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	MetricsJson   []byte                 `protobuf:"bytes,1,opt,name=metrics_json,json=metricsJson,proto3" json:"metrics_json,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LocateReply) Reset() {
+	*x = LocateReply{}
+	mi := &file_driver_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LocateReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LocateReply) ProtoMessage() {}
+
+func (x *LocateReply) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LocateReply.ProtoReflect.Descriptor instead.
+func (*LocateReply) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *LocateReply) GetMetricsJson() []byte {
+	if x != nil {
+		return x.MetricsJson
+	}
+	return nil
 }
 
 type DescribeRequest struct {
@@ -204,7 +300,7 @@ type DescribeRequest struct {
 
 func (x *DescribeRequest) Reset() {
 	*x = DescribeRequest{}
-	mi := &file_driver_proto_msgTypes[0]
+	mi := &file_driver_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -216,7 +312,7 @@ func (x *DescribeRequest) String() string {
 func (*DescribeRequest) ProtoMessage() {}
 
 func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[0]
+	mi := &file_driver_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -229,7 +325,7 @@ func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeRequest.ProtoReflect.Descriptor instead.
 func (*DescribeRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{0}
+	return file_driver_proto_rawDescGZIP(), []int{2}
 }
 
 type DescribeReply struct {
@@ -241,7 +337,7 @@ type DescribeReply struct {
 
 func (x *DescribeReply) Reset() {
 	*x = DescribeReply{}
-	mi := &file_driver_proto_msgTypes[1]
+	mi := &file_driver_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -253,7 +349,7 @@ func (x *DescribeReply) String() string {
 func (*DescribeReply) ProtoMessage() {}
 
 func (x *DescribeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[1]
+	mi := &file_driver_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -266,7 +362,7 @@ func (x *DescribeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeReply.ProtoReflect.Descriptor instead.
 func (*DescribeReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{1}
+	return file_driver_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *DescribeReply) GetDescriptionJson() []byte {
@@ -285,7 +381,7 @@ type PrepareRequest struct {
 
 func (x *PrepareRequest) Reset() {
 	*x = PrepareRequest{}
-	mi := &file_driver_proto_msgTypes[2]
+	mi := &file_driver_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -297,7 +393,7 @@ func (x *PrepareRequest) String() string {
 func (*PrepareRequest) ProtoMessage() {}
 
 func (x *PrepareRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[2]
+	mi := &file_driver_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -310,7 +406,7 @@ func (x *PrepareRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareRequest.ProtoReflect.Descriptor instead.
 func (*PrepareRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{2}
+	return file_driver_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *PrepareRequest) GetSetupJson() []byte {
@@ -330,7 +426,7 @@ type PrepareReply struct {
 
 func (x *PrepareReply) Reset() {
 	*x = PrepareReply{}
-	mi := &file_driver_proto_msgTypes[3]
+	mi := &file_driver_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -342,7 +438,7 @@ func (x *PrepareReply) String() string {
 func (*PrepareReply) ProtoMessage() {}
 
 func (x *PrepareReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[3]
+	mi := &file_driver_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -355,7 +451,7 @@ func (x *PrepareReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareReply.ProtoReflect.Descriptor instead.
 func (*PrepareReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{3}
+	return file_driver_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *PrepareReply) GetGuaranteesJson() []byte {
@@ -382,7 +478,7 @@ type ProvisionRequest struct {
 
 func (x *ProvisionRequest) Reset() {
 	*x = ProvisionRequest{}
-	mi := &file_driver_proto_msgTypes[4]
+	mi := &file_driver_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -394,7 +490,7 @@ func (x *ProvisionRequest) String() string {
 func (*ProvisionRequest) ProtoMessage() {}
 
 func (x *ProvisionRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[4]
+	mi := &file_driver_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -407,7 +503,7 @@ func (x *ProvisionRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProvisionRequest.ProtoReflect.Descriptor instead.
 func (*ProvisionRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{4}
+	return file_driver_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ProvisionRequest) GetSetupJson() []byte {
@@ -433,7 +529,7 @@ type ProvisionReply struct {
 
 func (x *ProvisionReply) Reset() {
 	*x = ProvisionReply{}
-	mi := &file_driver_proto_msgTypes[5]
+	mi := &file_driver_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -445,7 +541,7 @@ func (x *ProvisionReply) String() string {
 func (*ProvisionReply) ProtoMessage() {}
 
 func (x *ProvisionReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[5]
+	mi := &file_driver_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -458,7 +554,7 @@ func (x *ProvisionReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProvisionReply.ProtoReflect.Descriptor instead.
 func (*ProvisionReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{5}
+	return file_driver_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ProvisionReply) GetNodesJson() []byte {
@@ -478,7 +574,7 @@ type InitiateRequest struct {
 
 func (x *InitiateRequest) Reset() {
 	*x = InitiateRequest{}
-	mi := &file_driver_proto_msgTypes[6]
+	mi := &file_driver_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -490,7 +586,7 @@ func (x *InitiateRequest) String() string {
 func (*InitiateRequest) ProtoMessage() {}
 
 func (x *InitiateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[6]
+	mi := &file_driver_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -503,7 +599,7 @@ func (x *InitiateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InitiateRequest.ProtoReflect.Descriptor instead.
 func (*InitiateRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{6}
+	return file_driver_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *InitiateRequest) GetSetupJson() []byte {
@@ -528,7 +624,7 @@ type InitiateReply struct {
 
 func (x *InitiateReply) Reset() {
 	*x = InitiateReply{}
-	mi := &file_driver_proto_msgTypes[7]
+	mi := &file_driver_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -540,7 +636,7 @@ func (x *InitiateReply) String() string {
 func (*InitiateReply) ProtoMessage() {}
 
 func (x *InitiateReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[7]
+	mi := &file_driver_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -553,7 +649,7 @@ func (x *InitiateReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InitiateReply.ProtoReflect.Descriptor instead.
 func (*InitiateReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{7}
+	return file_driver_proto_rawDescGZIP(), []int{9}
 }
 
 type ControlNodeRequest struct {
@@ -566,7 +662,7 @@ type ControlNodeRequest struct {
 
 func (x *ControlNodeRequest) Reset() {
 	*x = ControlNodeRequest{}
-	mi := &file_driver_proto_msgTypes[8]
+	mi := &file_driver_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -578,7 +674,7 @@ func (x *ControlNodeRequest) String() string {
 func (*ControlNodeRequest) ProtoMessage() {}
 
 func (x *ControlNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[8]
+	mi := &file_driver_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -591,7 +687,7 @@ func (x *ControlNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ControlNodeRequest.ProtoReflect.Descriptor instead.
 func (*ControlNodeRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{8}
+	return file_driver_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ControlNodeRequest) GetAction() ControlNodeRequest_Action {
@@ -616,7 +712,7 @@ type ControlNodeReply struct {
 
 func (x *ControlNodeReply) Reset() {
 	*x = ControlNodeReply{}
-	mi := &file_driver_proto_msgTypes[9]
+	mi := &file_driver_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -628,7 +724,7 @@ func (x *ControlNodeReply) String() string {
 func (*ControlNodeReply) ProtoMessage() {}
 
 func (x *ControlNodeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[9]
+	mi := &file_driver_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -641,7 +737,7 @@ func (x *ControlNodeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ControlNodeReply.ProtoReflect.Descriptor instead.
 func (*ControlNodeReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{9}
+	return file_driver_proto_rawDescGZIP(), []int{11}
 }
 
 type OperateRequest struct {
@@ -655,7 +751,7 @@ type OperateRequest struct {
 
 func (x *OperateRequest) Reset() {
 	*x = OperateRequest{}
-	mi := &file_driver_proto_msgTypes[10]
+	mi := &file_driver_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -667,7 +763,7 @@ func (x *OperateRequest) String() string {
 func (*OperateRequest) ProtoMessage() {}
 
 func (x *OperateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[10]
+	mi := &file_driver_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -680,7 +776,7 @@ func (x *OperateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OperateRequest.ProtoReflect.Descriptor instead.
 func (*OperateRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{10}
+	return file_driver_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *OperateRequest) GetSetupJson() []byte {
@@ -712,7 +808,7 @@ type OperateReply struct {
 
 func (x *OperateReply) Reset() {
 	*x = OperateReply{}
-	mi := &file_driver_proto_msgTypes[11]
+	mi := &file_driver_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -724,7 +820,7 @@ func (x *OperateReply) String() string {
 func (*OperateReply) ProtoMessage() {}
 
 func (x *OperateReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[11]
+	mi := &file_driver_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -737,7 +833,7 @@ func (x *OperateReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OperateReply.ProtoReflect.Descriptor instead.
 func (*OperateReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{11}
+	return file_driver_proto_rawDescGZIP(), []int{13}
 }
 
 type RunRequest struct {
@@ -750,6 +846,7 @@ type RunRequest struct {
 	SpillDir       string                 `protobuf:"bytes,6,opt,name=spill_dir,json=spillDir,proto3" json:"spill_dir,omitempty"`                      // where chunks wait when benchctl cannot keep up
 	StartTimeoutNs int64                  `protobuf:"varint,7,opt,name=start_timeout_ns,json=startTimeoutNs,proto3" json:"start_timeout_ns,omitempty"` // to connect and open all sessions
 	Verify         string                 `protobuf:"bytes,8,opt,name=verify,proto3" json:"verify,omitempty"`                                          // none, read-back, linearizable; empty: none
+	Hold           bool                   `protobuf:"varint,9,opt,name=hold,proto3" json:"hold,omitempty"`                                             // send Held before and after each measured phase
 	// With several load generators, threads are numbered globally. This one runs
 	// own_threads of them, starting at first_thread. If own_threads is 0, it runs all.
 	FirstThread   int32 `protobuf:"varint,400,opt,name=first_thread,json=firstThread,proto3" json:"first_thread,omitempty"`
@@ -760,7 +857,7 @@ type RunRequest struct {
 
 func (x *RunRequest) Reset() {
 	*x = RunRequest{}
-	mi := &file_driver_proto_msgTypes[12]
+	mi := &file_driver_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -772,7 +869,7 @@ func (x *RunRequest) String() string {
 func (*RunRequest) ProtoMessage() {}
 
 func (x *RunRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[12]
+	mi := &file_driver_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -785,7 +882,7 @@ func (x *RunRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunRequest.ProtoReflect.Descriptor instead.
 func (*RunRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{12}
+	return file_driver_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *RunRequest) GetSetupJson() []byte {
@@ -844,6 +941,13 @@ func (x *RunRequest) GetVerify() string {
 	return ""
 }
 
+func (x *RunRequest) GetHold() bool {
+	if x != nil {
+		return x.Hold
+	}
+	return false
+}
+
 func (x *RunRequest) GetFirstThread() int32 {
 	if x != nil {
 		return x.FirstThread
@@ -872,6 +976,7 @@ type RunEvent struct {
 	//	*RunEvent_Verdict
 	//	*RunEvent_Failure
 	//	*RunEvent_Offered
+	//	*RunEvent_Held
 	Event         isRunEvent_Event `protobuf_oneof:"event"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -879,7 +984,7 @@ type RunEvent struct {
 
 func (x *RunEvent) Reset() {
 	*x = RunEvent{}
-	mi := &file_driver_proto_msgTypes[13]
+	mi := &file_driver_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -891,7 +996,7 @@ func (x *RunEvent) String() string {
 func (*RunEvent) ProtoMessage() {}
 
 func (x *RunEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[13]
+	mi := &file_driver_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -904,7 +1009,7 @@ func (x *RunEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunEvent.ProtoReflect.Descriptor instead.
 func (*RunEvent) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{13}
+	return file_driver_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *RunEvent) GetEvent() isRunEvent_Event {
@@ -1004,6 +1109,15 @@ func (x *RunEvent) GetOffered() *Offered {
 	return nil
 }
 
+func (x *RunEvent) GetHeld() *Held {
+	if x != nil {
+		if x, ok := x.Event.(*RunEvent_Held); ok {
+			return x.Held
+		}
+	}
+	return nil
+}
+
 type isRunEvent_Event interface {
 	isRunEvent_Event()
 }
@@ -1048,6 +1162,10 @@ type RunEvent_Offered struct {
 	Offered *Offered `protobuf:"bytes,10,opt,name=offered,proto3,oneof"`
 }
 
+type RunEvent_Held struct {
+	Held *Held `protobuf:"bytes,11,opt,name=held,proto3,oneof"`
+}
+
 func (*RunEvent_Started) isRunEvent_Event() {}
 
 func (*RunEvent_PhaseStarted) isRunEvent_Event() {}
@@ -1068,6 +1186,61 @@ func (*RunEvent_Failure) isRunEvent_Event() {}
 
 func (*RunEvent_Offered) isRunEvent_Event() {}
 
+func (*RunEvent_Held) isRunEvent_Event() {}
+
+// Held says that the run is idle at the boundary of a measured phase, and waits for Proceed.
+type Held struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
+	End           bool                   `protobuf:"varint,2,opt,name=end,proto3" json:"end,omitempty"` // the phase has ended and is not yet verified; otherwise it is about to begin
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Held) Reset() {
+	*x = Held{}
+	mi := &file_driver_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Held) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Held) ProtoMessage() {}
+
+func (x *Held) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Held.ProtoReflect.Descriptor instead.
+func (*Held) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *Held) GetPhase() int32 {
+	if x != nil {
+		return x.Phase
+	}
+	return 0
+}
+
+func (x *Held) GetEnd() bool {
+	if x != nil {
+		return x.End
+	}
+	return false
+}
+
 // Started marks the run start, the origin of all other times. Those times are
 // nanoseconds on a monotonic clock.
 type Started struct {
@@ -1080,7 +1253,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_driver_proto_msgTypes[14]
+	mi := &file_driver_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1092,7 +1265,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[14]
+	mi := &file_driver_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1105,7 +1278,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{14}
+	return file_driver_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Started) GetWallUnixNs() int64 {
@@ -1137,7 +1310,7 @@ type Incident struct {
 
 func (x *Incident) Reset() {
 	*x = Incident{}
-	mi := &file_driver_proto_msgTypes[15]
+	mi := &file_driver_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1149,7 +1322,7 @@ func (x *Incident) String() string {
 func (*Incident) ProtoMessage() {}
 
 func (x *Incident) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[15]
+	mi := &file_driver_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1162,7 +1335,7 @@ func (x *Incident) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Incident.ProtoReflect.Descriptor instead.
 func (*Incident) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{15}
+	return file_driver_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Incident) GetAtNs() int64 {
@@ -1203,7 +1376,7 @@ type PhaseStarted struct {
 
 func (x *PhaseStarted) Reset() {
 	*x = PhaseStarted{}
-	mi := &file_driver_proto_msgTypes[16]
+	mi := &file_driver_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1215,7 +1388,7 @@ func (x *PhaseStarted) String() string {
 func (*PhaseStarted) ProtoMessage() {}
 
 func (x *PhaseStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[16]
+	mi := &file_driver_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1228,7 +1401,7 @@ func (x *PhaseStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhaseStarted.ProtoReflect.Descriptor instead.
 func (*PhaseStarted) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{16}
+	return file_driver_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *PhaseStarted) GetPhase() int32 {
@@ -1258,7 +1431,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_driver_proto_msgTypes[17]
+	mi := &file_driver_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1270,7 +1443,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[17]
+	mi := &file_driver_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1283,7 +1456,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{17}
+	return file_driver_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Offered) GetPhase() int32 {
@@ -1322,7 +1495,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_driver_proto_msgTypes[18]
+	mi := &file_driver_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1334,7 +1507,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[18]
+	mi := &file_driver_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1347,7 +1520,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{18}
+	return file_driver_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Chunk) GetPhase() int32 {
@@ -1398,7 +1571,7 @@ type PhaseEnded struct {
 
 func (x *PhaseEnded) Reset() {
 	*x = PhaseEnded{}
-	mi := &file_driver_proto_msgTypes[19]
+	mi := &file_driver_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1410,7 +1583,7 @@ func (x *PhaseEnded) String() string {
 func (*PhaseEnded) ProtoMessage() {}
 
 func (x *PhaseEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[19]
+	mi := &file_driver_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1423,7 +1596,7 @@ func (x *PhaseEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhaseEnded.ProtoReflect.Descriptor instead.
 func (*PhaseEnded) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{19}
+	return file_driver_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *PhaseEnded) GetPhase() int32 {
@@ -1471,7 +1644,7 @@ type Failure struct {
 
 func (x *Failure) Reset() {
 	*x = Failure{}
-	mi := &file_driver_proto_msgTypes[20]
+	mi := &file_driver_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1483,7 +1656,7 @@ func (x *Failure) String() string {
 func (*Failure) ProtoMessage() {}
 
 func (x *Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[20]
+	mi := &file_driver_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1496,7 +1669,7 @@ func (x *Failure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Failure.ProtoReflect.Descriptor instead.
 func (*Failure) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{20}
+	return file_driver_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Failure) GetPhase() int32 {
@@ -1557,7 +1730,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_driver_proto_msgTypes[21]
+	mi := &file_driver_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1569,7 +1742,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[21]
+	mi := &file_driver_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1582,7 +1755,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{21}
+	return file_driver_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Verdict) GetPhase() int32 {
@@ -1640,7 +1813,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_driver_proto_msgTypes[22]
+	mi := &file_driver_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1652,7 +1825,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[22]
+	mi := &file_driver_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1665,7 +1838,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{22}
+	return file_driver_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Progress) GetPhase() int32 {
@@ -1714,7 +1887,7 @@ type Finished struct {
 
 func (x *Finished) Reset() {
 	*x = Finished{}
-	mi := &file_driver_proto_msgTypes[23]
+	mi := &file_driver_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1726,7 +1899,7 @@ func (x *Finished) String() string {
 func (*Finished) ProtoMessage() {}
 
 func (x *Finished) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[23]
+	mi := &file_driver_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1739,7 +1912,7 @@ func (x *Finished) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finished.ProtoReflect.Descriptor instead.
 func (*Finished) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{23}
+	return file_driver_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Finished) GetSamples() int64 {
@@ -1825,7 +1998,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1837,7 +2010,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1850,7 +2023,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{24}
+	return file_driver_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Warning) GetCode() string {
@@ -1938,7 +2111,7 @@ type ProceedRequest struct {
 
 func (x *ProceedRequest) Reset() {
 	*x = ProceedRequest{}
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1950,7 +2123,7 @@ func (x *ProceedRequest) String() string {
 func (*ProceedRequest) ProtoMessage() {}
 
 func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1963,7 +2136,7 @@ func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedRequest.ProtoReflect.Descriptor instead.
 func (*ProceedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{25}
+	return file_driver_proto_rawDescGZIP(), []int{28}
 }
 
 type ProceedReply struct {
@@ -1974,7 +2147,7 @@ type ProceedReply struct {
 
 func (x *ProceedReply) Reset() {
 	*x = ProceedReply{}
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1986,7 +2159,7 @@ func (x *ProceedReply) String() string {
 func (*ProceedReply) ProtoMessage() {}
 
 func (x *ProceedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1999,7 +2172,7 @@ func (x *ProceedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedReply.ProtoReflect.Descriptor instead.
 func (*ProceedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{26}
+	return file_driver_proto_rawDescGZIP(), []int{29}
 }
 
 type StopRequest struct {
@@ -2010,7 +2183,7 @@ type StopRequest struct {
 
 func (x *StopRequest) Reset() {
 	*x = StopRequest{}
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2022,7 +2195,7 @@ func (x *StopRequest) String() string {
 func (*StopRequest) ProtoMessage() {}
 
 func (x *StopRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2035,7 +2208,7 @@ func (x *StopRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRequest.ProtoReflect.Descriptor instead.
 func (*StopRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{27}
+	return file_driver_proto_rawDescGZIP(), []int{30}
 }
 
 type StopReply struct {
@@ -2046,7 +2219,7 @@ type StopReply struct {
 
 func (x *StopReply) Reset() {
 	*x = StopReply{}
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2058,7 +2231,7 @@ func (x *StopReply) String() string {
 func (*StopReply) ProtoMessage() {}
 
 func (x *StopReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2071,7 +2244,7 @@ func (x *StopReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopReply.ProtoReflect.Descriptor instead.
 func (*StopReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{28}
+	return file_driver_proto_rawDescGZIP(), []int{31}
 }
 
 // Instruction is one request in a Converse call. The first must open the store, or
@@ -2103,7 +2276,7 @@ type Instruction struct {
 
 func (x *Instruction) Reset() {
 	*x = Instruction{}
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2115,7 +2288,7 @@ func (x *Instruction) String() string {
 func (*Instruction) ProtoMessage() {}
 
 func (x *Instruction) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2128,7 +2301,7 @@ func (x *Instruction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Instruction.ProtoReflect.Descriptor instead.
 func (*Instruction) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{29}
+	return file_driver_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Instruction) GetId() int64 {
@@ -2270,7 +2443,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2282,7 +2455,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2295,7 +2468,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{30}
+	return file_driver_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Outcome) GetId() int64 {
@@ -2388,7 +2561,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2400,7 +2573,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2413,7 +2586,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{31}
+	return file_driver_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Change) GetType() string {
@@ -2452,7 +2625,7 @@ type ClockRequest struct {
 
 func (x *ClockRequest) Reset() {
 	*x = ClockRequest{}
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2464,7 +2637,7 @@ func (x *ClockRequest) String() string {
 func (*ClockRequest) ProtoMessage() {}
 
 func (x *ClockRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2477,7 +2650,7 @@ func (x *ClockRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockRequest.ProtoReflect.Descriptor instead.
 func (*ClockRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{32}
+	return file_driver_proto_rawDescGZIP(), []int{35}
 }
 
 type ClockReply struct {
@@ -2490,7 +2663,7 @@ type ClockReply struct {
 
 func (x *ClockReply) Reset() {
 	*x = ClockReply{}
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2502,7 +2675,7 @@ func (x *ClockReply) String() string {
 func (*ClockReply) ProtoMessage() {}
 
 func (x *ClockReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2515,7 +2688,7 @@ func (x *ClockReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockReply.ProtoReflect.Descriptor instead.
 func (*ClockReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{33}
+	return file_driver_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ClockReply) GetAskedNs() int64 {
@@ -2542,7 +2715,7 @@ type ReadyRequest struct {
 
 func (x *ReadyRequest) Reset() {
 	*x = ReadyRequest{}
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2554,7 +2727,7 @@ func (x *ReadyRequest) String() string {
 func (*ReadyRequest) ProtoMessage() {}
 
 func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2567,7 +2740,7 @@ func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyRequest.ProtoReflect.Descriptor instead.
 func (*ReadyRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{34}
+	return file_driver_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ReadyRequest) GetPhase() int32 {
@@ -2593,7 +2766,7 @@ type ReadyReply struct {
 
 func (x *ReadyReply) Reset() {
 	*x = ReadyReply{}
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2605,7 +2778,7 @@ func (x *ReadyReply) String() string {
 func (*ReadyReply) ProtoMessage() {}
 
 func (x *ReadyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2618,7 +2791,7 @@ func (x *ReadyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyReply.ProtoReflect.Descriptor instead.
 func (*ReadyReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{35}
+	return file_driver_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ReadyReply) GetMemory() []byte {
@@ -2639,7 +2812,7 @@ type Memory struct {
 
 func (x *Memory) Reset() {
 	*x = Memory{}
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2651,7 +2824,7 @@ func (x *Memory) String() string {
 func (*Memory) ProtoMessage() {}
 
 func (x *Memory) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2664,7 +2837,7 @@ func (x *Memory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Memory.ProtoReflect.Descriptor instead.
 func (*Memory) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{36}
+	return file_driver_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Memory) GetMemory() []byte {
@@ -2692,7 +2865,7 @@ type BeginRequest struct {
 
 func (x *BeginRequest) Reset() {
 	*x = BeginRequest{}
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2704,7 +2877,7 @@ func (x *BeginRequest) String() string {
 func (*BeginRequest) ProtoMessage() {}
 
 func (x *BeginRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2717,7 +2890,7 @@ func (x *BeginRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginRequest.ProtoReflect.Descriptor instead.
 func (*BeginRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{37}
+	return file_driver_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *BeginRequest) GetPhase() int32 {
@@ -2752,7 +2925,7 @@ type BeginReply struct {
 
 func (x *BeginReply) Reset() {
 	*x = BeginReply{}
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2764,7 +2937,7 @@ func (x *BeginReply) String() string {
 func (*BeginReply) ProtoMessage() {}
 
 func (x *BeginReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2777,7 +2950,7 @@ func (x *BeginReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginReply.ProtoReflect.Descriptor instead.
 func (*BeginReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{38}
+	return file_driver_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *BeginReply) GetBeganNs() int64 {
@@ -2810,7 +2983,7 @@ type EndRequest struct {
 
 func (x *EndRequest) Reset() {
 	*x = EndRequest{}
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2822,7 +2995,7 @@ func (x *EndRequest) String() string {
 func (*EndRequest) ProtoMessage() {}
 
 func (x *EndRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2835,7 +3008,7 @@ func (x *EndRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndRequest.ProtoReflect.Descriptor instead.
 func (*EndRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{39}
+	return file_driver_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *EndRequest) GetPhase() int32 {
@@ -2853,7 +3026,7 @@ type EndReply struct {
 
 func (x *EndReply) Reset() {
 	*x = EndReply{}
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2865,7 +3038,7 @@ func (x *EndReply) String() string {
 func (*EndReply) ProtoMessage() {}
 
 func (x *EndReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2878,7 +3051,7 @@ func (x *EndReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndReply.ProtoReflect.Descriptor instead.
 func (*EndReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{40}
+	return file_driver_proto_rawDescGZIP(), []int{43}
 }
 
 type AcknowledgedRequest struct {
@@ -2892,7 +3065,7 @@ type AcknowledgedRequest struct {
 
 func (x *AcknowledgedRequest) Reset() {
 	*x = AcknowledgedRequest{}
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2904,7 +3077,7 @@ func (x *AcknowledgedRequest) String() string {
 func (*AcknowledgedRequest) ProtoMessage() {}
 
 func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2917,7 +3090,7 @@ func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedRequest.ProtoReflect.Descriptor instead.
 func (*AcknowledgedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{41}
+	return file_driver_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *AcknowledgedRequest) GetPhase() int32 {
@@ -2950,7 +3123,7 @@ type AcknowledgedReply struct {
 
 func (x *AcknowledgedReply) Reset() {
 	*x = AcknowledgedReply{}
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2962,7 +3135,7 @@ func (x *AcknowledgedReply) String() string {
 func (*AcknowledgedReply) ProtoMessage() {}
 
 func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2975,7 +3148,7 @@ func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedReply.ProtoReflect.Descriptor instead.
 func (*AcknowledgedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{42}
+	return file_driver_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *AcknowledgedReply) GetMemory() []byte {
@@ -2996,7 +3169,7 @@ type TurnRequest struct {
 
 func (x *TurnRequest) Reset() {
 	*x = TurnRequest{}
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3008,7 +3181,7 @@ func (x *TurnRequest) String() string {
 func (*TurnRequest) ProtoMessage() {}
 
 func (x *TurnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3021,7 +3194,7 @@ func (x *TurnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnRequest.ProtoReflect.Descriptor instead.
 func (*TurnRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{43}
+	return file_driver_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *TurnRequest) GetSliceNs() int64 {
@@ -3057,7 +3230,7 @@ type TurnReply struct {
 
 func (x *TurnReply) Reset() {
 	*x = TurnReply{}
-	mi := &file_driver_proto_msgTypes[44]
+	mi := &file_driver_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3069,7 +3242,7 @@ func (x *TurnReply) String() string {
 func (*TurnReply) ProtoMessage() {}
 
 func (x *TurnReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[44]
+	mi := &file_driver_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3082,7 +3255,7 @@ func (x *TurnReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnReply.ProtoReflect.Descriptor instead.
 func (*TurnReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{44}
+	return file_driver_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *TurnReply) GetAtNs() int64 {
@@ -3117,7 +3290,14 @@ var File_driver_proto protoreflect.FileDescriptor
 
 const file_driver_proto_rawDesc = "" +
 	"\n" +
-	"\fdriver.proto\x12\x12benchctl.driver.v1\"\x11\n" +
+	"\fdriver.proto\x12\x12benchctl.driver.v1\"O\n" +
+	"\rLocateRequest\x12\x1d\n" +
+	"\n" +
+	"setup_json\x18\x01 \x01(\fR\tsetupJson\x12\x1f\n" +
+	"\vplaces_json\x18\x02 \x01(\fR\n" +
+	"placesJson\"0\n" +
+	"\vLocateReply\x12!\n" +
+	"\fmetrics_json\x18\x01 \x01(\fR\vmetricsJson\"\x11\n" +
 	"\x0fDescribeRequest\":\n" +
 	"\rDescribeReply\x12)\n" +
 	"\x10description_json\x18\x01 \x01(\fR\x0fdescriptionJson\"/\n" +
@@ -3155,7 +3335,7 @@ const file_driver_proto_rawDesc = "" +
 	"setup_json\x18\x01 \x01(\fR\tsetupJson\x12\x12\n" +
 	"\x04what\x18\x02 \x01(\tR\x04what\x12\x1a\n" +
 	"\bendpoint\x18\x03 \x01(\tR\bendpoint\"\x0e\n" +
-	"\fOperateReply\"\xc2\x02\n" +
+	"\fOperateReply\"\xd6\x02\n" +
 	"\n" +
 	"RunRequest\x12\x1d\n" +
 	"\n" +
@@ -3167,10 +3347,11 @@ const file_driver_proto_rawDesc = "" +
 	"key_prefix\x18\x05 \x01(\tR\tkeyPrefix\x12\x1b\n" +
 	"\tspill_dir\x18\x06 \x01(\tR\bspillDir\x12(\n" +
 	"\x10start_timeout_ns\x18\a \x01(\x03R\x0estartTimeoutNs\x12\x16\n" +
-	"\x06verify\x18\b \x01(\tR\x06verify\x12\"\n" +
+	"\x06verify\x18\b \x01(\tR\x06verify\x12\x12\n" +
+	"\x04hold\x18\t \x01(\bR\x04hold\x12\"\n" +
 	"\ffirst_thread\x18\x90\x03 \x01(\x05R\vfirstThread\x12 \n" +
 	"\vown_threads\x18\x91\x03 \x01(\x05R\n" +
-	"ownThreads\"\xea\x04\n" +
+	"ownThreads\"\x9a\x05\n" +
 	"\bRunEvent\x127\n" +
 	"\astarted\x18\x01 \x01(\v2\x1b.benchctl.driver.v1.StartedH\x00R\astarted\x12G\n" +
 	"\rphase_started\x18\x02 \x01(\v2 .benchctl.driver.v1.PhaseStartedH\x00R\fphaseStarted\x121\n" +
@@ -3183,8 +3364,12 @@ const file_driver_proto_rawDesc = "" +
 	"\averdict\x18\b \x01(\v2\x1b.benchctl.driver.v1.VerdictH\x00R\averdict\x127\n" +
 	"\afailure\x18\t \x01(\v2\x1b.benchctl.driver.v1.FailureH\x00R\afailure\x127\n" +
 	"\aoffered\x18\n" +
-	" \x01(\v2\x1b.benchctl.driver.v1.OfferedH\x00R\aofferedB\a\n" +
-	"\x05event\"P\n" +
+	" \x01(\v2\x1b.benchctl.driver.v1.OfferedH\x00R\aoffered\x12.\n" +
+	"\x04held\x18\v \x01(\v2\x18.benchctl.driver.v1.HeldH\x00R\x04heldB\a\n" +
+	"\x05event\".\n" +
+	"\x04Held\x12\x14\n" +
+	"\x05phase\x18\x01 \x01(\x05R\x05phase\x12\x10\n" +
+	"\x03end\x18\x02 \x01(\bR\x03end\"P\n" +
 	"\aStarted\x12 \n" +
 	"\fwall_unix_ns\x18\x01 \x01(\x03R\n" +
 	"wallUnixNs\x12#\n" +
@@ -3401,7 +3586,9 @@ const file_driver_proto_rawDesc = "" +
 	"\x03End\x12\x1e.benchctl.driver.v1.EndRequest\x1a\x1c.benchctl.driver.v1.EndReply\x12^\n" +
 	"\fAcknowledged\x12'.benchctl.driver.v1.AcknowledgedRequest\x1a%.benchctl.driver.v1.AcknowledgedReply2Q\n" +
 	"\aPairing\x12F\n" +
-	"\x04Turn\x12\x1f.benchctl.driver.v1.TurnRequest\x1a\x1d.benchctl.driver.v1.TurnReplyB5Z3github.com/benchctl/benchctl/core/protocol/driverpbb\x06proto3"
+	"\x04Turn\x12\x1f.benchctl.driver.v1.TurnRequest\x1a\x1d.benchctl.driver.v1.TurnReply2W\n" +
+	"\aMetrics\x12L\n" +
+	"\x06Locate\x12!.benchctl.driver.v1.LocateRequest\x1a\x1f.benchctl.driver.v1.LocateReplyB5Z3github.com/benchctl/benchctl/core/protocol/driverpbb\x06proto3"
 
 var (
 	file_driver_proto_rawDescOnce sync.Once
@@ -3416,114 +3603,120 @@ func file_driver_proto_rawDescGZIP() []byte {
 }
 
 var file_driver_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 47)
+var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 50)
 var file_driver_proto_goTypes = []any{
 	(ControlNodeRequest_Action)(0), // 0: benchctl.driver.v1.ControlNodeRequest.Action
 	(Instruction_Verb)(0),          // 1: benchctl.driver.v1.Instruction.Verb
-	(*DescribeRequest)(nil),        // 2: benchctl.driver.v1.DescribeRequest
-	(*DescribeReply)(nil),          // 3: benchctl.driver.v1.DescribeReply
-	(*PrepareRequest)(nil),         // 4: benchctl.driver.v1.PrepareRequest
-	(*PrepareReply)(nil),           // 5: benchctl.driver.v1.PrepareReply
-	(*ProvisionRequest)(nil),       // 6: benchctl.driver.v1.ProvisionRequest
-	(*ProvisionReply)(nil),         // 7: benchctl.driver.v1.ProvisionReply
-	(*InitiateRequest)(nil),        // 8: benchctl.driver.v1.InitiateRequest
-	(*InitiateReply)(nil),          // 9: benchctl.driver.v1.InitiateReply
-	(*ControlNodeRequest)(nil),     // 10: benchctl.driver.v1.ControlNodeRequest
-	(*ControlNodeReply)(nil),       // 11: benchctl.driver.v1.ControlNodeReply
-	(*OperateRequest)(nil),         // 12: benchctl.driver.v1.OperateRequest
-	(*OperateReply)(nil),           // 13: benchctl.driver.v1.OperateReply
-	(*RunRequest)(nil),             // 14: benchctl.driver.v1.RunRequest
-	(*RunEvent)(nil),               // 15: benchctl.driver.v1.RunEvent
-	(*Started)(nil),                // 16: benchctl.driver.v1.Started
-	(*Incident)(nil),               // 17: benchctl.driver.v1.Incident
-	(*PhaseStarted)(nil),           // 18: benchctl.driver.v1.PhaseStarted
-	(*Offered)(nil),                // 19: benchctl.driver.v1.Offered
-	(*Chunk)(nil),                  // 20: benchctl.driver.v1.Chunk
-	(*PhaseEnded)(nil),             // 21: benchctl.driver.v1.PhaseEnded
-	(*Failure)(nil),                // 22: benchctl.driver.v1.Failure
-	(*Verdict)(nil),                // 23: benchctl.driver.v1.Verdict
-	(*Progress)(nil),               // 24: benchctl.driver.v1.Progress
-	(*Finished)(nil),               // 25: benchctl.driver.v1.Finished
-	(*Warning)(nil),                // 26: benchctl.driver.v1.Warning
-	(*ProceedRequest)(nil),         // 27: benchctl.driver.v1.ProceedRequest
-	(*ProceedReply)(nil),           // 28: benchctl.driver.v1.ProceedReply
-	(*StopRequest)(nil),            // 29: benchctl.driver.v1.StopRequest
-	(*StopReply)(nil),              // 30: benchctl.driver.v1.StopReply
-	(*Instruction)(nil),            // 31: benchctl.driver.v1.Instruction
-	(*Outcome)(nil),                // 32: benchctl.driver.v1.Outcome
-	(*Change)(nil),                 // 33: benchctl.driver.v1.Change
-	(*ClockRequest)(nil),           // 34: benchctl.driver.v1.ClockRequest
-	(*ClockReply)(nil),             // 35: benchctl.driver.v1.ClockReply
-	(*ReadyRequest)(nil),           // 36: benchctl.driver.v1.ReadyRequest
-	(*ReadyReply)(nil),             // 37: benchctl.driver.v1.ReadyReply
-	(*Memory)(nil),                 // 38: benchctl.driver.v1.Memory
-	(*BeginRequest)(nil),           // 39: benchctl.driver.v1.BeginRequest
-	(*BeginReply)(nil),             // 40: benchctl.driver.v1.BeginReply
-	(*EndRequest)(nil),             // 41: benchctl.driver.v1.EndRequest
-	(*EndReply)(nil),               // 42: benchctl.driver.v1.EndReply
-	(*AcknowledgedRequest)(nil),    // 43: benchctl.driver.v1.AcknowledgedRequest
-	(*AcknowledgedReply)(nil),      // 44: benchctl.driver.v1.AcknowledgedReply
-	(*TurnRequest)(nil),            // 45: benchctl.driver.v1.TurnRequest
-	(*TurnReply)(nil),              // 46: benchctl.driver.v1.TurnReply
-	nil,                            // 47: benchctl.driver.v1.Warning.NumbersEntry
-	nil,                            // 48: benchctl.driver.v1.Warning.StringsEntry
+	(*LocateRequest)(nil),          // 2: benchctl.driver.v1.LocateRequest
+	(*LocateReply)(nil),            // 3: benchctl.driver.v1.LocateReply
+	(*DescribeRequest)(nil),        // 4: benchctl.driver.v1.DescribeRequest
+	(*DescribeReply)(nil),          // 5: benchctl.driver.v1.DescribeReply
+	(*PrepareRequest)(nil),         // 6: benchctl.driver.v1.PrepareRequest
+	(*PrepareReply)(nil),           // 7: benchctl.driver.v1.PrepareReply
+	(*ProvisionRequest)(nil),       // 8: benchctl.driver.v1.ProvisionRequest
+	(*ProvisionReply)(nil),         // 9: benchctl.driver.v1.ProvisionReply
+	(*InitiateRequest)(nil),        // 10: benchctl.driver.v1.InitiateRequest
+	(*InitiateReply)(nil),          // 11: benchctl.driver.v1.InitiateReply
+	(*ControlNodeRequest)(nil),     // 12: benchctl.driver.v1.ControlNodeRequest
+	(*ControlNodeReply)(nil),       // 13: benchctl.driver.v1.ControlNodeReply
+	(*OperateRequest)(nil),         // 14: benchctl.driver.v1.OperateRequest
+	(*OperateReply)(nil),           // 15: benchctl.driver.v1.OperateReply
+	(*RunRequest)(nil),             // 16: benchctl.driver.v1.RunRequest
+	(*RunEvent)(nil),               // 17: benchctl.driver.v1.RunEvent
+	(*Held)(nil),                   // 18: benchctl.driver.v1.Held
+	(*Started)(nil),                // 19: benchctl.driver.v1.Started
+	(*Incident)(nil),               // 20: benchctl.driver.v1.Incident
+	(*PhaseStarted)(nil),           // 21: benchctl.driver.v1.PhaseStarted
+	(*Offered)(nil),                // 22: benchctl.driver.v1.Offered
+	(*Chunk)(nil),                  // 23: benchctl.driver.v1.Chunk
+	(*PhaseEnded)(nil),             // 24: benchctl.driver.v1.PhaseEnded
+	(*Failure)(nil),                // 25: benchctl.driver.v1.Failure
+	(*Verdict)(nil),                // 26: benchctl.driver.v1.Verdict
+	(*Progress)(nil),               // 27: benchctl.driver.v1.Progress
+	(*Finished)(nil),               // 28: benchctl.driver.v1.Finished
+	(*Warning)(nil),                // 29: benchctl.driver.v1.Warning
+	(*ProceedRequest)(nil),         // 30: benchctl.driver.v1.ProceedRequest
+	(*ProceedReply)(nil),           // 31: benchctl.driver.v1.ProceedReply
+	(*StopRequest)(nil),            // 32: benchctl.driver.v1.StopRequest
+	(*StopReply)(nil),              // 33: benchctl.driver.v1.StopReply
+	(*Instruction)(nil),            // 34: benchctl.driver.v1.Instruction
+	(*Outcome)(nil),                // 35: benchctl.driver.v1.Outcome
+	(*Change)(nil),                 // 36: benchctl.driver.v1.Change
+	(*ClockRequest)(nil),           // 37: benchctl.driver.v1.ClockRequest
+	(*ClockReply)(nil),             // 38: benchctl.driver.v1.ClockReply
+	(*ReadyRequest)(nil),           // 39: benchctl.driver.v1.ReadyRequest
+	(*ReadyReply)(nil),             // 40: benchctl.driver.v1.ReadyReply
+	(*Memory)(nil),                 // 41: benchctl.driver.v1.Memory
+	(*BeginRequest)(nil),           // 42: benchctl.driver.v1.BeginRequest
+	(*BeginReply)(nil),             // 43: benchctl.driver.v1.BeginReply
+	(*EndRequest)(nil),             // 44: benchctl.driver.v1.EndRequest
+	(*EndReply)(nil),               // 45: benchctl.driver.v1.EndReply
+	(*AcknowledgedRequest)(nil),    // 46: benchctl.driver.v1.AcknowledgedRequest
+	(*AcknowledgedReply)(nil),      // 47: benchctl.driver.v1.AcknowledgedReply
+	(*TurnRequest)(nil),            // 48: benchctl.driver.v1.TurnRequest
+	(*TurnReply)(nil),              // 49: benchctl.driver.v1.TurnReply
+	nil,                            // 50: benchctl.driver.v1.Warning.NumbersEntry
+	nil,                            // 51: benchctl.driver.v1.Warning.StringsEntry
 }
 var file_driver_proto_depIdxs = []int32{
 	0,  // 0: benchctl.driver.v1.ControlNodeRequest.action:type_name -> benchctl.driver.v1.ControlNodeRequest.Action
-	16, // 1: benchctl.driver.v1.RunEvent.started:type_name -> benchctl.driver.v1.Started
-	18, // 2: benchctl.driver.v1.RunEvent.phase_started:type_name -> benchctl.driver.v1.PhaseStarted
-	20, // 3: benchctl.driver.v1.RunEvent.chunk:type_name -> benchctl.driver.v1.Chunk
-	21, // 4: benchctl.driver.v1.RunEvent.phase_ended:type_name -> benchctl.driver.v1.PhaseEnded
-	24, // 5: benchctl.driver.v1.RunEvent.progress:type_name -> benchctl.driver.v1.Progress
-	25, // 6: benchctl.driver.v1.RunEvent.finished:type_name -> benchctl.driver.v1.Finished
-	17, // 7: benchctl.driver.v1.RunEvent.incident:type_name -> benchctl.driver.v1.Incident
-	23, // 8: benchctl.driver.v1.RunEvent.verdict:type_name -> benchctl.driver.v1.Verdict
-	22, // 9: benchctl.driver.v1.RunEvent.failure:type_name -> benchctl.driver.v1.Failure
-	19, // 10: benchctl.driver.v1.RunEvent.offered:type_name -> benchctl.driver.v1.Offered
-	26, // 11: benchctl.driver.v1.Finished.warning_details:type_name -> benchctl.driver.v1.Warning
-	47, // 12: benchctl.driver.v1.Warning.numbers:type_name -> benchctl.driver.v1.Warning.NumbersEntry
-	48, // 13: benchctl.driver.v1.Warning.strings:type_name -> benchctl.driver.v1.Warning.StringsEntry
-	1,  // 14: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
-	33, // 15: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
-	38, // 16: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
-	38, // 17: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
-	2,  // 18: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
-	4,  // 19: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
-	6,  // 20: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
-	8,  // 21: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
-	10, // 22: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
-	12, // 23: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
-	14, // 24: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
-	27, // 25: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
-	29, // 26: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
-	31, // 27: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
-	34, // 28: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
-	36, // 29: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
-	39, // 30: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
-	41, // 31: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
-	43, // 32: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
-	45, // 33: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
-	3,  // 34: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
-	5,  // 35: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
-	7,  // 36: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
-	9,  // 37: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
-	11, // 38: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
-	13, // 39: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
-	15, // 40: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
-	28, // 41: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
-	30, // 42: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
-	32, // 43: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
-	35, // 44: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
-	37, // 45: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
-	40, // 46: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
-	42, // 47: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
-	44, // 48: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
-	46, // 49: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
-	34, // [34:50] is the sub-list for method output_type
-	18, // [18:34] is the sub-list for method input_type
-	18, // [18:18] is the sub-list for extension type_name
-	18, // [18:18] is the sub-list for extension extendee
-	0,  // [0:18] is the sub-list for field type_name
+	19, // 1: benchctl.driver.v1.RunEvent.started:type_name -> benchctl.driver.v1.Started
+	21, // 2: benchctl.driver.v1.RunEvent.phase_started:type_name -> benchctl.driver.v1.PhaseStarted
+	23, // 3: benchctl.driver.v1.RunEvent.chunk:type_name -> benchctl.driver.v1.Chunk
+	24, // 4: benchctl.driver.v1.RunEvent.phase_ended:type_name -> benchctl.driver.v1.PhaseEnded
+	27, // 5: benchctl.driver.v1.RunEvent.progress:type_name -> benchctl.driver.v1.Progress
+	28, // 6: benchctl.driver.v1.RunEvent.finished:type_name -> benchctl.driver.v1.Finished
+	20, // 7: benchctl.driver.v1.RunEvent.incident:type_name -> benchctl.driver.v1.Incident
+	26, // 8: benchctl.driver.v1.RunEvent.verdict:type_name -> benchctl.driver.v1.Verdict
+	25, // 9: benchctl.driver.v1.RunEvent.failure:type_name -> benchctl.driver.v1.Failure
+	22, // 10: benchctl.driver.v1.RunEvent.offered:type_name -> benchctl.driver.v1.Offered
+	18, // 11: benchctl.driver.v1.RunEvent.held:type_name -> benchctl.driver.v1.Held
+	29, // 12: benchctl.driver.v1.Finished.warning_details:type_name -> benchctl.driver.v1.Warning
+	50, // 13: benchctl.driver.v1.Warning.numbers:type_name -> benchctl.driver.v1.Warning.NumbersEntry
+	51, // 14: benchctl.driver.v1.Warning.strings:type_name -> benchctl.driver.v1.Warning.StringsEntry
+	1,  // 15: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
+	36, // 16: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
+	41, // 17: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
+	41, // 18: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
+	4,  // 19: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
+	6,  // 20: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
+	8,  // 21: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
+	10, // 22: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
+	12, // 23: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
+	14, // 24: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
+	16, // 25: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
+	30, // 26: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
+	32, // 27: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
+	34, // 28: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
+	37, // 29: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
+	39, // 30: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
+	42, // 31: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
+	44, // 32: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
+	46, // 33: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
+	48, // 34: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
+	2,  // 35: benchctl.driver.v1.Metrics.Locate:input_type -> benchctl.driver.v1.LocateRequest
+	5,  // 36: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
+	7,  // 37: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
+	9,  // 38: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
+	11, // 39: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
+	13, // 40: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
+	15, // 41: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
+	17, // 42: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
+	31, // 43: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
+	33, // 44: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
+	35, // 45: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
+	38, // 46: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
+	40, // 47: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
+	43, // 48: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
+	45, // 49: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
+	47, // 50: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
+	49, // 51: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
+	3,  // 52: benchctl.driver.v1.Metrics.Locate:output_type -> benchctl.driver.v1.LocateReply
+	36, // [36:53] is the sub-list for method output_type
+	19, // [19:36] is the sub-list for method input_type
+	19, // [19:19] is the sub-list for extension type_name
+	19, // [19:19] is the sub-list for extension extendee
+	0,  // [0:19] is the sub-list for field type_name
 }
 
 func init() { file_driver_proto_init() }
@@ -3531,7 +3724,7 @@ func file_driver_proto_init() {
 	if File_driver_proto != nil {
 		return
 	}
-	file_driver_proto_msgTypes[13].OneofWrappers = []any{
+	file_driver_proto_msgTypes[15].OneofWrappers = []any{
 		(*RunEvent_Started)(nil),
 		(*RunEvent_PhaseStarted)(nil),
 		(*RunEvent_Chunk)(nil),
@@ -3542,6 +3735,7 @@ func file_driver_proto_init() {
 		(*RunEvent_Verdict)(nil),
 		(*RunEvent_Failure)(nil),
 		(*RunEvent_Offered)(nil),
+		(*RunEvent_Held)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -3549,9 +3743,9 @@ func file_driver_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_driver_proto_rawDesc), len(file_driver_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   47,
+			NumMessages:   50,
 			NumExtensions: 0,
-			NumServices:   2,
+			NumServices:   3,
 		},
 		GoTypes:           file_driver_proto_goTypes,
 		DependencyIndexes: file_driver_proto_depIdxs,

@@ -62,7 +62,7 @@ type DriverClient interface {
 	// stops all threads. To receive the samples measured until then, end the
 	// run with Stop instead.
 	Run(ctx context.Context, in *RunRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[RunEvent], error)
-	// Proceed resumes a run that is waiting after a phase with fault injection.
+	// Proceed resumes a run that is waiting after a phase with fault injection, or after Held.
 	Proceed(ctx context.Context, in *ProceedRequest, opts ...grpc.CallOption) (*ProceedReply, error)
 	// Stop ends the run in progress, which then finishes as stopped.
 	Stop(ctx context.Context, in *StopRequest, opts ...grpc.CallOption) (*StopReply, error)
@@ -279,7 +279,7 @@ type DriverServer interface {
 	// stops all threads. To receive the samples measured until then, end the
 	// run with Stop instead.
 	Run(*RunRequest, grpc.ServerStreamingServer[RunEvent]) error
-	// Proceed resumes a run that is waiting after a phase with fault injection.
+	// Proceed resumes a run that is waiting after a phase with fault injection, or after Held.
 	Proceed(context.Context, *ProceedRequest) (*ProceedReply, error)
 	// Stop ends the run in progress, which then finishes as stopped.
 	Stop(context.Context, *StopRequest) (*StopReply, error)
@@ -811,6 +811,114 @@ var Pairing_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "Turn",
 			Handler:    _Pairing_Turn_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
+	Metadata: "driver.proto",
+}
+
+const (
+	Metrics_Locate_FullMethodName = "/benchctl.driver.v1.Metrics/Locate"
+)
+
+// MetricsClient is the client API for Metrics service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// Metrics is served by plugins whose description has server_metrics set.
+type MetricsClient interface {
+	// Locate returns where the nodes of a running cluster publish their metrics.
+	Locate(ctx context.Context, in *LocateRequest, opts ...grpc.CallOption) (*LocateReply, error)
+}
+
+type metricsClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewMetricsClient(cc grpc.ClientConnInterface) MetricsClient {
+	return &metricsClient{cc}
+}
+
+func (c *metricsClient) Locate(ctx context.Context, in *LocateRequest, opts ...grpc.CallOption) (*LocateReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(LocateReply)
+	err := c.cc.Invoke(ctx, Metrics_Locate_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// MetricsServer is the server API for Metrics service.
+// All implementations must embed UnimplementedMetricsServer
+// for forward compatibility.
+//
+// Metrics is served by plugins whose description has server_metrics set.
+type MetricsServer interface {
+	// Locate returns where the nodes of a running cluster publish their metrics.
+	Locate(context.Context, *LocateRequest) (*LocateReply, error)
+	mustEmbedUnimplementedMetricsServer()
+}
+
+// UnimplementedMetricsServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedMetricsServer struct{}
+
+func (UnimplementedMetricsServer) Locate(context.Context, *LocateRequest) (*LocateReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Locate not implemented")
+}
+func (UnimplementedMetricsServer) mustEmbedUnimplementedMetricsServer() {}
+func (UnimplementedMetricsServer) testEmbeddedByValue()                 {}
+
+// UnsafeMetricsServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to MetricsServer will
+// result in compilation errors.
+type UnsafeMetricsServer interface {
+	mustEmbedUnimplementedMetricsServer()
+}
+
+func RegisterMetricsServer(s grpc.ServiceRegistrar, srv MetricsServer) {
+	// If the following call panics, it indicates UnimplementedMetricsServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&Metrics_ServiceDesc, srv)
+}
+
+func _Metrics_Locate_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(LocateRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(MetricsServer).Locate(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Metrics_Locate_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(MetricsServer).Locate(ctx, req.(*LocateRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// Metrics_ServiceDesc is the grpc.ServiceDesc for Metrics service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var Metrics_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "benchctl.driver.v1.Metrics",
+	HandlerType: (*MetricsServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Locate",
+			Handler:    _Metrics_Locate_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},

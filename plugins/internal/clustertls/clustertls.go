@@ -33,6 +33,15 @@ const (
 // Probe names the files with which a probe connects to a node.
 var Probe = driver.Files{CA: CA, Certificate: Pair, Key: Pair}
 
+// ProbeFiles returns the files with which benchctl connects to a node of a deployed or
+// existing cluster that uses TLS.
+func ProbeFiles(setup driver.Setup) driver.Files {
+	if setup.External {
+		return driver.Files{CA: setup.Option("tls-ca"), Certificate: setup.Option("tls-cert"), Key: setup.Option("tls-key")}
+	}
+	return Probe
+}
+
 // Enabled reports whether the setup asks for a deployment with TLS.
 func Enabled(setup driver.Setup) bool { return setup.Bool(Option.Name) }
 

@@ -1,0 +1,146 @@
+package experiment
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/scrape"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// noServerMetrics is the kind of event that says why server metrics are missing.
+const noServerMetrics = "no-server-metrics"
+
+// metricsLocator is a Preparer that knows where servers publish their metrics.
+type metricsLocator interface {
+	ServerMetrics(ctx context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error)
+}
+
+// serverMetrics connects the collector of a run's server metrics to the run's events. A nil
+// *serverMetrics does nothing.
+type serverMetrics struct {
+	collector *scrape.Collector
+	run       *running
+	held      bool                      // the load waits before and after each measured phase
+	zero      atomic.Pointer[time.Time] // nil until the run has started
+}
+
+// collectMetrics returns nil if the run has no server metrics. It never fails the run.
+func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics {
+	locator, locates := r.deployment.plugin.Setups.(metricsLocator)
+	writer, writes := r.writer.(scrape.Writer)
+	if !locates || !writes || !p.description.ServerMetrics || p.setup.NoServerMetrics {
+		return nil
+	}
+	// Several load generators cannot wait for a scrape, because they begin each phase at an
+	// agreed time.
+	m := &serverMetrics{run: r, held: !r.execution.plan.led()}
+	sources, curated, err := r.metricsSources(ctx, locator, p.setup)
+	if err == nil && len(sources) > 0 {
+		m.collector, err = scrape.New(ctx, curated, sources, m.clock, writer)
+	}
+	if err != nil {
+		m.missing("", err)
+	}
+	if m.collector == nil {
+		return nil
+	}
+	return m
+}
+
+func (r *running) metricsSources(ctx context.Context, locator metricsLocator, setup driver.Setup) (sources []scrape.Source, curated []driver.ServerMetric, err error) {
+	var places []driver.Place
+	cluster, deployed := r.deployment.cluster.(*node.Cluster)
+	if deployed {
+		places = cluster.Places()
+	}
+	located, err := locator.ServerMetrics(ctx, setup, places)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, s := range located.Sources {
+		var fetcher *node.Fetcher
+		switch {
+		case deployed:
+			if fetcher, err = cluster.Fetcher(s.Node, s.Request); err != nil {
+				return nil, nil, err
+			}
+		case slices.Contains(setup.Endpoints, s.Node):
+			fetcher = node.NewFetcher(r.deployment.pluginHost(), s.Request)
+		default:
+			return nil, nil, fmt.Errorf("%.60q is not among the endpoints", s.Node)
+		}
+		sources = append(sources, scrape.Source{Node: s.Node, Format: s.Format, Fetcher: fetcher})
+	}
+	return sources, located.Curated, nil
+}
+
+// clock returns the time since the run start.
+func (m *serverMetrics) clock() time.Duration {
+	zero := m.zero.Load()
+	switch {
+	case zero == nil:
+		return 0
+	case m.run.side != nil:
+		return m.run.side.clock.Elapsed()
+	}
+	return time.Since(*zero)
+}
+
+func (m *serverMetrics) missing(node string, err error) {
+	_ = m.run.writer.Event(record.Event{At: m.clock(), Kind: noServerMetrics, Node: node, Detail: protocol.Line(m.run.hide(err.Error()))}) // see RunWriter
+}
+
+// holds reports whether the load has to wait at the boundaries of measured phases.
+func (m *serverMetrics) holds() bool { return m != nil && m.held }
+
+func (m *serverMetrics) started(zero time.Time) {
+	if m == nil {
+		return
+	}
+	m.zero.Store(&zero)
+	if m.run.side == nil {
+		m.collector.Resume()
+	}
+}
+
+// duringTurn scrapes a side of a paired round until the returned function is called, so
+// that no scrape takes CPU time from another side.
+func (m *serverMetrics) duringTurn() (end func()) {
+	if m == nil || m.zero.Load() == nil {
+		return func() {}
+	}
+	m.collector.Resume()
+	return m.collector.Pause
+}
+
+// boundary scrapes at the start or end of a measured phase. `held` says whether the load is
+// waiting. Of the two calls for each boundary, only the one that fits the run counts.
+func (m *serverMetrics) boundary(stage load.Stage, end, held bool) {
+	switch {
+	case m == nil || held != m.held || stage.Warmup || stage.Try > 0:
+	case end:
+		m.collector.EndPhase(stage.Name, held)
+	default:
+		m.collector.BeginPhase()
+	}
+}
+
+func (m *serverMetrics) nodeEvent(e node.Event) {
+	if m != nil && e.Kind == node.Started {
+		m.collector.Restarted(e.Node)
+	}
+}
+
+func (m *serverMetrics) close() {
+	if m != nil {
+		m.collector.Close(m.missing)
+	}
+}

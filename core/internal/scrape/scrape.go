@@ -1,0 +1,169 @@
+// Package scrape collects the metrics that a store's servers publish. It keeps a driver's
+// curated metrics every second, and all series for each measured phase.
+package scrape
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// Writer archives a run's server metrics. The collector ignores its errors, which the
+// archive reports again when the run ends.
+type Writer interface {
+	ServerMetrics(metrics []record.ServerMetric) error
+	ServerSeconds(seconds []record.ServerSecond) error
+	ServerPhases(phases []record.ServerPhase) error
+	ServerScrape(scrape record.ServerScrape) error
+}
+
+// Fetcher returns a node's metrics as the node publishes them.
+type Fetcher interface {
+	Fetch(ctx context.Context, limit int64) ([]byte, error)
+	Close()
+}
+
+// Source is one node.
+type Source struct {
+	Node    string
+	Format  driver.MetricsFormat
+	Fetcher Fetcher
+}
+
+// Collector collects the server metrics of one run. It is safe for concurrent use, and a
+// nil *Collector does nothing.
+type Collector struct {
+	catalog *catalog
+	writer  Writer
+	clock   func() time.Duration
+	targets []*target
+	ctx     context.Context // ends with the run
+	cancel  context.CancelFunc
+
+	mu      sync.Mutex
+	pause   chan struct{} // closed to end the periodic scrapes; nil while they are paused
+	ticking sync.WaitGroup
+}
+
+// New returns a paused collector. The clock gives the time since the run start.
+func New(ctx context.Context, curated []driver.ServerMetric, sources []Source, clock func() time.Duration, w Writer) (*Collector, error) {
+	catalog, err := newCatalog(curated)
+	if err != nil {
+		return nil, err
+	}
+	c := &Collector{catalog: catalog, writer: w, clock: clock}
+	seen := map[string]bool{}
+	for _, s := range sources {
+		if seen[s.Node] {
+			return nil, fmt.Errorf("node %.60q has two sources", s.Node)
+		}
+		seen[s.Node] = true
+		c.targets = append(c.targets, &target{Collector: c, Source: s})
+	}
+	c.ctx, c.cancel = context.WithCancel(ctx)
+	_ = w.ServerMetrics(catalog.records()) // see Writer
+	return c, nil
+}
+
+// Resume starts the periodic scrapes. Each node is scraped on its own, so that a node that
+// hangs does not delay the others.
+func (c *Collector) Resume() {
+	if c == nil {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.pause != nil {
+		return
+	}
+	pause := make(chan struct{})
+	c.pause = pause
+	for _, t := range c.targets {
+		c.ticking.Go(func() {
+			for {
+				// The start of a phase can bring the next scrape forward to half an interval.
+				wait := min(t.tick(c.ctx), interval/2)
+				select {
+				case <-pause:
+					return
+				case <-c.ctx.Done():
+					return
+				case <-time.After(wait):
+				}
+			}
+		})
+	}
+}
+
+// Pause stops the periodic scrapes, and waits for those in progress.
+func (c *Collector) Pause() {
+	if c == nil {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.pause != nil {
+		close(c.pause)
+		c.pause = nil
+	}
+	c.ticking.Wait()
+}
+
+// each calls f for all nodes concurrently, and waits.
+func (c *Collector) each(f func(*target)) {
+	if c == nil {
+		return
+	}
+	var all sync.WaitGroup
+	for _, t := range c.targets {
+		all.Go(func() {
+			t.mu.Lock()
+			defer t.mu.Unlock()
+			f(t)
+		})
+	}
+	all.Wait()
+}
+
+// BeginPhase reads the state at the start of a measured phase.
+func (c *Collector) BeginPhase() { c.each(func(t *target) { t.beginPhase(c.ctx) }) }
+
+// EndPhase archives the changes since BeginPhase. Set `idle` if the load waits for the
+// call; the nodes then get some time to finish their background work.
+func (c *Collector) EndPhase(name string, idle bool) {
+	c.each(func(t *target) { t.endPhase(c.ctx, name, idle) })
+}
+
+// Restarted notes that a node's counters have restarted from zero. Without it, a restart
+// would go unnoticed for counters that have already passed their earlier values.
+func (c *Collector) Restarted(node string) {
+	if c == nil {
+		return
+	}
+	for _, t := range c.targets {
+		if t.Node == node {
+			t.restarted.Store(true)
+		}
+	}
+}
+
+// Close ends the collection. For each node that never gave metrics, it calls `missing`
+// with the reason.
+func (c *Collector) Close(missing func(node string, err error)) {
+	if c == nil {
+		return
+	}
+	c.cancel()
+	c.Pause()
+	c.each(func(t *target) {
+		t.archiveSecond(interval / 4)
+		t.Fetcher.Close()
+		if t.totals == nil && t.failure != nil {
+			missing(t.Node, t.failure)
+		}
+	})
+}

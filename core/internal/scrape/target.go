@@ -1,0 +1,195 @@
+package scrape
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/record"
+)
+
+const (
+	interval = time.Second
+	timeout  = 2 * time.Second // for one scrape
+	maxBytes = 16 << 20        // of one response
+
+	// maxAttempts is how often a node that has never answered is tried.
+	maxAttempts = 3
+
+	// After a phase, background work may take settleTimeout to end.
+	settleTimeout = 2 * time.Second
+	settleEvery   = 100 * time.Millisecond
+)
+
+// target is the state of one node's metrics.
+type target struct {
+	*Collector
+	Source
+	restarted atomic.Bool // since the last scrape
+
+	mu       sync.Mutex    // held during a scrape; guards the fields below
+	due      time.Duration // of the next periodic scrape, on the run's clock
+	totals   page          // the latest state of each series; nil until the node has answered
+	failures int
+	failure  error // the latest
+
+	second   page          // changes that are not yet archived as a second
+	from, to time.Duration // the interval that they cover
+	phase    *phase        // nil outside measured phases, and if the phase's first scrape failed
+}
+
+// phase accumulates a node's metrics during a measured phase.
+type phase struct {
+	changes page
+	resets  int
+	gauges  map[string][]float64 // periodic samples of the curated gauges
+}
+
+// scrape reads the node's metrics and accumulates their changes. It returns false if the
+// node gave none.
+func (t *target) scrape(ctx context.Context, all bool) bool {
+	if t.totals == nil && t.failures >= maxAttempts {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	text, err := t.Fetcher.Fetch(ctx, maxBytes)
+	var now page
+	if err == nil {
+		now, err = t.catalog.parse(t.Format, text, all)
+	}
+	if err != nil {
+		t.failures, t.failure = t.failures+1, err
+		return false
+	}
+	t.to = t.clock()
+	reset := t.restarted.Swap(false)
+	if t.totals == nil {
+		t.totals, t.second, t.from = now, page{}, t.to
+		return true
+	}
+	// The start time is derived from the boot time, which can jitter by a second.
+	if before, known := t.totals[startTime]; known && now[startTime].value > before.value+1 {
+		reset = true
+	}
+	if reset || len(t.totals) > maxSeries {
+		clear(t.totals)
+	}
+	changes := make(page, len(now))
+	for name, s := range now {
+		change, fell := s.since(t.totals[name])
+		changes[name], t.totals[name], reset = change, s, reset || fell
+	}
+	t.second.extend(t.catalog.curate(changes))
+	if t.phase != nil {
+		t.phase.changes.extend(changes)
+		if reset {
+			t.phase.resets++
+		}
+	}
+	return true
+}
+
+// archiveSecond archives the accumulated changes if they cover at least the given time.
+func (t *target) archiveSecond(least time.Duration) {
+	if t.to <= t.from || t.to-t.from < least {
+		return
+	}
+	var rows []record.ServerSecond
+	for _, m := range t.catalog.metrics {
+		if s, known := t.second[m.Name]; known && (s.kind == record.Gauge || s.value != 0 || s.count != 0) {
+			rows = append(rows, record.ServerSecond{Node: t.Node, Metric: m.Name, At: t.to, Seconds: (t.to - t.from).Seconds(), Reading: s.reading()})
+		}
+	}
+	_ = t.writer.ServerSeconds(rows) // see Writer
+	t.second, t.from = page{}, t.to
+}
+
+// tick scrapes the curated metrics if they are due, and returns the time until they are
+// due again.
+func (t *target) tick(ctx context.Context) time.Duration {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if now := t.clock(); now >= t.due {
+		t.due = now + interval
+		if t.scrape(ctx, false) {
+			for name, s := range t.second {
+				if t.phase != nil && s.kind == record.Gauge {
+					t.phase.gauges[name] = append(t.phase.gauges[name], s.value)
+				}
+			}
+			t.archiveSecond(interval / 4)
+		}
+	}
+	return t.due - t.clock()
+}
+
+func (t *target) beginPhase(ctx context.Context) {
+	t.phase = nil
+	if t.scrape(ctx, true) {
+		t.phase = &phase{changes: page{}, gauges: map[string][]float64{}}
+		t.archiveSecond(interval / 4)
+	}
+	t.due = t.clock() + interval/2 // so that a phase of one second has a sample under load
+}
+
+func (t *target) endPhase(ctx context.Context, name string, settle bool) {
+	p := t.phase
+	if p == nil {
+		return
+	}
+	answered := t.scrape(ctx, true)
+	t.archiveSecond(interval / 4)
+	atEnd := t.catalog.curate(p.changes)
+	if settle && answered && t.catalog.unfinished(t.totals) {
+		t.settle(ctx)
+	}
+	t.phase, t.due = nil, t.clock()+interval
+	if len(p.changes) == 0 {
+		return
+	}
+	curated := t.catalog.curate(p.changes)
+	var rows []record.ServerPhase
+	for _, m := range t.catalog.metrics {
+		s, known := curated[m.Name]
+		if !known {
+			continue
+		}
+		row := record.ServerPhase{Phase: name, Node: t.Node, Metric: m.Name, Reading: s.reading(), Buckets: s.sortedBuckets()}
+		if s.kind == record.Gauge {
+			row.Value, row.Peak = meanAndPeak(p.gauges[m.Name], atEnd[m.Name].value)
+		}
+		rows = append(rows, row)
+	}
+	_ = t.writer.ServerPhases(rows) // see Writer
+	_ = t.writer.ServerScrape(record.ServerScrape{Phase: name, Node: t.Node, Resets: p.resets, Series: p.changes.records()})
+}
+
+// settle waits for background work to end, so that the work counts towards the phase that
+// caused it.
+func (t *target) settle(ctx context.Context) {
+	for deadline := time.Now().Add(settleTimeout); time.Now().Before(deadline) && t.catalog.unfinished(t.totals); {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(settleEvery):
+		}
+		if !t.scrape(ctx, true) {
+			return
+		}
+	}
+}
+
+// meanAndPeak summarizes a gauge. Queues are empty once the load has ended, so the value at
+// the end of the phase stands in for the mean only if there are no samples.
+func meanAndPeak(samples []float64, atEnd float64) (mean, peak float64) {
+	if len(samples) == 0 {
+		return atEnd, atEnd
+	}
+	peak = atEnd
+	for _, v := range samples {
+		mean, peak = mean+v, max(peak, v)
+	}
+	return mean / float64(len(samples)), peak
+}
