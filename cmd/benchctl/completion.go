@@ -140,7 +140,8 @@ func (a *app) flagCompletions() map[string]completion {
 	return map[string]completion{
 		"archive": files("db"), "baseline": files("db"), "data-dir": completeDirs, "report": files("md"), "plot": files("svg", "png", "pdf"),
 		"store": listed("store", a.stores), "option": a.options, "param": a.params, "resume": a.experiments,
-		"reads": words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale)), "verify": words(verifications()...),
+		"profile": listed("profile", words(string(driver.ProfileCPU), string(driver.ProfileHeap), string(driver.ProfileMutex), string(driver.ProfileBlock))),
+		"reads":   words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale)), "verify": words(verifications()...),
 		"preset": words(slices.Sorted(maps.Keys(presets))...),
 		"theme":  words(slices.Sorted(maps.Keys(themes))...), "over": a.over, "by": listed("by", a.runKeys), "vs": a.sideNames, "fail-on": a.thresholds, "metric": listed("metric", words(comparison.MetricNames()...)), "from": files("svg", "png", "pdf"),
 		"nodes": nothing, "threads": nothing, "repeat": nothing, "until-decided": nothing, "margin": nothing, "seed": nothing, "label": nothing, "fault": nothing, "env": nothing, "endpoints": nothing,
@@ -165,6 +166,7 @@ var ownCompletions = map[string]completion{
 	"benchctl workload list --format": words("table", "markdown", "json"),
 	"benchctl plugin check --format":  words("table", "markdown", "json"),
 	"benchctl man --output":           completeDirs,
+	"benchctl profile --output":       completeDirs,
 	"benchctl plugin check --case":    listed("case", words(conformance.Cases()...)),
 	"benchctl plugin check --output":  completeDirs,
 	"benchctl plugin new --output":    completeDirs,

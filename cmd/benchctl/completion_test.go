@@ -41,7 +41,7 @@ var withFiles = map[string]cobra.ShellCompDirective{
 	"benchctl suite run ARGUMENT ARGUMENT": cobra.ShellCompDirectiveDefault,
 	"--archive":                            cobra.ShellCompDirectiveFilterFileExt, "--baseline": cobra.ShellCompDirectiveFilterFileExt, "--plot": cobra.ShellCompDirectiveFilterFileExt, "--data-dir": cobra.ShellCompDirectiveFilterDirs, "--kube-patch": cobra.ShellCompDirectiveFilterFileExt,
 	"benchctl plot --output": cobra.ShellCompDirectiveFilterFileExt, "benchctl plot --from": cobra.ShellCompDirectiveFilterFileExt, "benchctl report --output": cobra.ShellCompDirectiveFilterDirs,
-	"benchctl man --output": cobra.ShellCompDirectiveFilterDirs, "benchctl plugin check --output": cobra.ShellCompDirectiveFilterDirs,
+	"benchctl man --output": cobra.ShellCompDirectiveFilterDirs, "benchctl profile --output": cobra.ShellCompDirectiveFilterDirs, "benchctl plugin check --output": cobra.ShellCompDirectiveFilterDirs,
 	"benchctl plugin install ARGUMENT": cobra.ShellCompDirectiveDefault,
 	"benchctl export --output":         cobra.ShellCompDirectiveDefault, "benchctl import ARGUMENT": cobra.ShellCompDirectiveDefault, "benchctl import ARGUMENT ARGUMENT": cobra.ShellCompDirectiveDefault,
 	"benchctl archive merge ARGUMENT": cobra.ShellCompDirectiveFilterFileExt, "benchctl archive merge ARGUMENT ARGUMENT": cobra.ShellCompDirectiveFilterFileExt,

@@ -248,6 +248,9 @@ func (s shell) try(t *testing.T, line string) {
 		}
 	case strings.Contains(line, "benchctl import"):
 		s.must(t, line+" --archive others.db") // use a separate archive, so that the newest run stays the same for other lines
+	case strings.Contains(line, "benchctl profile"):
+		s.must(t, "benchctl run --store etcd --nodes 1 --profile cpu,heap --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 50ms --warmup 20ms --archive profiled.db")
+		s.must(t, line+" --archive profiled.db")
 	case strings.Contains(line, "| benchstat"):
 		if out, err := exec.Command("go", "build", "-o", filepath.Join(s.dir, "benchstat"), "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)

@@ -198,7 +198,8 @@ func (a *app) foresee(ctx context.Context, plan *experiment.Plan, repeats int) (
 		return comparison.Foresight{}, false
 	}
 	return c.Foresee(func(r *comparison.Run) bool {
-		return slices.ContainsFunc(plan.Runs, func(p experiment.Run) bool { return r.Setup.Paired == plan.IsPaired(p) && alike(p, r) })
+		return slices.Equal(r.Setup.Profile, plan.Profile) &&
+			slices.ContainsFunc(plan.Runs, func(p experiment.Run) bool { return r.Setup.Paired == plan.IsPaired(p) && alike(p, r) })
 	}, repeats)
 }
 

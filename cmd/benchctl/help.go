@@ -22,6 +22,7 @@ var flagHeadings = map[string][]struct{ title, flags string }{
 		{"Repeats and statistics", "repeat until-decided paired require"},
 		{"Fault injection and network emulation", "fault distance"},
 		{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked server-metrics"},
+		{"Profiling", "profile"},
 		{"Remote hosts and Kubernetes", "hosts node-hosts kube-context kube-namespace kube-image kube-patch kube-patience"},
 		{"Resuming", "resume trust-plan allow-changed-plugin"},
 		{"Output", "dry-run label report plot preset serve json notes"},

@@ -22,9 +22,9 @@ func (a *app) pruneCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "prune [SELECT]",
 		Short: "Delete the raw samples of runs to save space, and keep their results",
-		Long: `Delete the samples of the selected finished runs and return the disk space to the
-filesystem. Summaries, histograms and per-second results of each thread are kept.
-Commands that need the samples then report that they were dropped.
+		Long: `Delete the samples and profiles of the selected finished runs and return the disk
+space to the filesystem. Summaries, histograms and per-second results of each thread
+are kept. Commands that need the samples then report that they were dropped.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without it, --older-than alone
 selects the runs.`,
@@ -112,6 +112,9 @@ func (a *app) prune(ctx context.Context, what archive.Pruned) (archive.Pruned, e
 
 func (a *app) printPruned(p archive.Pruned, dryRun bool) {
 	what := fmt.Sprintf("the samples of %s: %s in %s", format.Count(len(p.Runs), "run"), format.Integer(p.Samples), format.Size(p.Bytes))
+	if p.ProfileBytes > 0 {
+		what += ", and " + format.Size(p.ProfileBytes) + " of profiles"
+	}
 	switch {
 	case len(p.Runs) == 0:
 		fmt.Fprintln(a.stdout, "there are no samples to drop")

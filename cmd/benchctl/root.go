@@ -83,7 +83,7 @@ Exit codes:
 	root.SetHelpCommand(helpCommand())
 	root.AddCommand(
 		a.runCommand(), a.suiteCommand(), a.runsCommand(), a.showCommand(), a.explainCommand(), a.compareCommand(), a.plotCommand(), a.reportCommand(), a.serveCommand(), a.sqlCommand(),
-		a.exportCommand(), a.importCommand(),
+		a.profileCommand(), a.exportCommand(), a.importCommand(),
 		a.workloadCommand(), a.pluginCommand(), a.hostsCommand(), a.archiveCommand(), a.versionCommand(), a.manCommand(),
 	)
 	root.InitDefaultHelpCmd()

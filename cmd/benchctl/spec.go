@@ -54,6 +54,11 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 	if given("paired") {
 		spec.Paired = f.paired
 	}
+	if given("profile") {
+		if spec.Profile, err = experiment.ParseProfile(f.profile); err != nil {
+			return spec, usagef("--profile: %w", err)
+		}
+	}
 	if given("repeat") {
 		spec.Repeat = f.repeat
 	}

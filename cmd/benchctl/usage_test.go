@@ -66,7 +66,7 @@ func TestUsageErrorsExitWith2(t *testing.T) {
 		"run --endpoints a:1 --store etcd,zookeeper", "run --endpoints a:1,b:2 --nodes 3", "run lcok", "run lock@77", "run none.yaml", "run .",
 		"show x", "show 0", "show -- -1", "plot pie -o a.svg", "plot latency", "plot latency -o a.gif", "plot latency -o a", "plot latency -o op:set.svg", "plot latency -o a.svg --theme dark",
 		"plot latency -o a.svg --over nodes", "plot latency -op:delete", "runs -op:set", "report -o x:y", "sql --format xml q",
-		"export", "export --format xml", "export --format hdrlog --of samples", "export --format csv --of rows", "export --format csv -o .", "export -o op:set.csv",
+		"profile", "export", "export --format xml", "export --format hdrlog --of samples", "export --format csv --of rows", "export --format csv -o .", "export -o op:set.csv",
 		"import", "import --published x", "import --format csv", "import none.csv", "import --published zookeeper-vs-etcd --format csv",
 		"workload list --format xml", "workload show nothing", "workload check none.yaml", "workload schema x", "plugin check memory --format xml", "plugin check memory --reads any",
 		"plugin check memory --nodes 0", "plugin check memory --timeout 0s", "plugin check memory --option x", "plugin check etcd memory --endpoints a:1",

@@ -21,6 +21,8 @@ type Pruned struct {
 	Bytes   int64   `json:"bytes"`  // size of the samples
 	Freed   int64   `json:"freed"`  // bytes returned to the filesystem
 	Unused  int64   `json:"unused"` // free bytes left in the file for later runs
+	// ProfileBytes is the size of the runs' profiles, which are deleted with the samples.
+	ProfileBytes int64 `json:"profile_bytes,omitempty"`
 }
 
 // Prunable returns the samples that Prune would delete: the samples of finished runs that
@@ -30,7 +32,9 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 	const doing = "look for samples to drop"
 	p := Pruned{Runs: []int64{}}
 	rows, err := a.reader.QueryContext(ctx, `
-		select c.run_id, sum(c.count), sum(length(c.data)) from chunks c join runs r on r.id = c.run_id`+amongAnd("r.id", ids)+`
+		select c.run_id, sum(c.count), sum(length(c.data)),
+			(select coalesce(sum(length(p.data)), 0) from profiles p where p.run_id = c.run_id)
+		from chunks c join runs r on r.id = c.run_id`+amongAnd("r.id", ids)+`
 		r.ended_at is not null and r.started_at < ? and exists (select 1 from summaries s where s.run_id = r.id)
 		group by c.run_id order by c.run_id`, append(values(ids), stamp(before))...)
 	if err != nil {
@@ -38,11 +42,12 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 	}
 	defer rows.Close()
 	for rows.Next() {
-		var run, samples, bytes int64
-		if err := readRow(rows, &run, &samples, &bytes); err != nil {
+		var run, samples, bytes, profiles int64
+		if err := readRow(rows, &run, &samples, &bytes, &profiles); err != nil {
 			return p, explain(a.path, doing, err)
 		}
 		p.Runs, p.Samples, p.Bytes = append(p.Runs, run), p.Samples+samples, p.Bytes+bytes
+		p.ProfileBytes += profiles
 	}
 	return p, explain(a.path, doing, rows.Err())
 }

@@ -62,6 +62,18 @@ const loadKey = "load"
 // depends on.
 const promiseWords = "promise"
 
+// profiled returns the value of the key selection.Profile.
+func profiled(kinds []driver.ProfileKind) string {
+	if len(kinds) == 0 {
+		return selection.NotProfiled
+	}
+	text := string(kinds[0])
+	for _, kind := range kinds[1:] {
+		text += "+" + string(kind)
+	}
+	return text
+}
+
 // Value returns the run's value of a key.
 func (r *Run) Value(key string) string {
 	switch key {
@@ -95,6 +107,8 @@ func (r *Run) Value(key string) string {
 		return r.Setup.Distance
 	case selection.Paired:
 		return strconv.FormatBool(r.Setup.Paired)
+	case selection.Profile:
+		return profiled(r.Setup.Profile)
 	case "promised":
 		return string(r.reads())
 	case "plugin":

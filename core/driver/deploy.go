@@ -103,6 +103,9 @@ type Node struct {
 	// losing that state: see [MemberReplacer]. Files are then written again.
 	Data  string   `json:"data,omitempty"`
 	Joins []string `json:"joins,omitempty"`
+
+	// Profile is set if the setup asks for profiles: see [Profiler].
+	Profile ProfileSource `json:"profile,omitzero"`
 }
 
 // NodeName returns the conventional name of the node at an index: node-1 for index 0.

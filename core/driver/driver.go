@@ -32,6 +32,7 @@
 //     [MemberReplacer].
 //   - Deploying the store: [Provisioner] and, for a few stores,
 //     [Initiator], [NodeController] and [Commander].
+//   - Profiling the deployed nodes: [Profiler].
 //
 // # Keys and values
 //
@@ -176,6 +177,8 @@ type Setup struct {
 	// NoServerMetrics means that benchctl will not collect server metrics, so a
 	// MetricsProvider need not enable them.
 	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
+	// Profile lists the kinds of profile to capture from the nodes: see [Profiler].
+	Profile []ProfileKind `json:"profile,omitempty"`
 	// Secret is a random alphanumeric string, generated for each deployed cluster, for the
 	// passwords and keys of its nodes. Provision, Initiate and Open receive the same
 	// value. The secret is never archived, and is redacted from logs. Pass it through

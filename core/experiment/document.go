@@ -57,6 +57,11 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	if plan.UntilDecided != 0 && !isMargin(plan.UntilDecided) {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: invalid margin %v for running until decided", plan.UntilDecided)
 	}
+	for _, kind := range plan.Profile {
+		if !slices.Contains(profileKinds, string(kind)) {
+			return nil, errkind.Errorf(ErrPlan, "read the plan: unknown kind of profile %q", kind)
+		}
+	}
 	known := map[string]*workload.Definition{}
 	find := func(ref string) (_ *workload.Definition, err error) {
 		if known[ref] == nil {

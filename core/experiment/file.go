@@ -23,7 +23,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
 // The fields allowed in each YAML mapping.
 var (
-	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "labels", "timeout", "verify",
+	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "profile", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "scorecard", "require"}
 	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance", "server_metrics"}
 	workloadFields = []string{"workload", "params", "threads", "nodes", "repeat", "paired", "fail_on"}
@@ -111,6 +111,16 @@ func (p *reading) experiment(root ast.Node) {
 	}
 	if e, ok := top["scorecard"]; ok {
 		p.Scorecard = p.Boolean(e)
+	}
+	if e, ok := top["profile"]; ok {
+		var names []string
+		for _, kind := range p.Items(e) {
+			names = append(names, p.value(kind))
+		}
+		var err error
+		if p.Profile, err = ParseProfile(names); err != nil {
+			p.Fail(p.At(e.Value), "profile: %v", err)
+		}
 	}
 	if e, ok := top["repeat"]; ok {
 		p.Repeat = p.upTo(limits.Runs)(e)

@@ -130,7 +130,7 @@ func TestIsFileDetectsWorkloadsField(t *testing.T) {
 // mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
 	"no YAML":               {"name: choice", "name: [", `x.yaml:1:7: this "[" has no closing "]"`},
-	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude, skip_unsupported, scorecard, require`},
+	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, profile, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude, skip_unsupported, scorecard, require`},
 	"missing field":         {"name: choice\n", "", "x.yaml:1:1: the experiment is missing the field \"name\""},
 	"bad name":              {"name: choice", "name: Choice", `x.yaml:1:7: invalid name "Choice": want lower-case letters, digits and hyphens, starting with a letter`},
 	"two lines":             {"summary: Which", "summary: |\n  x\n  Which", "x.yaml:2:10: summary should be one line"},
@@ -167,7 +167,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"parameter twice":       {"[0, 50, 100]", "[0, 50, 050]", "x.yaml:24:22: reads lists 50 twice"},
 	"parameter that is out": {"[0, 50, 100]", "[0, 50, 101]", "x.yaml:23:5: phase warm-up: no weight is left for set: the other operations already have 101 of 100"},
 	"no selection":          {"nodes:1\n", "nodes:(1\n", `x.yaml:27:5: selection "store:etcd nodes:(1": nodes: invalid value list: want OR inside parentheses, such as (10 OR 50), or commas without parentheses, such as 10,50`},
-	"unknown key":           {"nodes:1\n", "node:1\n", `x.yaml:27:5: selection "store:etcd node:1": there is no key "node" (did you mean nodes?); the keys are store, nodes, threads, workload, workload-version, reads, node-hosts, distance, durability, held-by, promised, store-version, plugin-version, plugin, machine, filesystem, generators, hosts, endpoints, paired, origin, phase, op, state, lost, fault, run, experiment, started, param.NAME, option.NAME, env.NAME and label.NAME`},
+	"unknown key":           {"nodes:1\n", "node:1\n", `x.yaml:27:5: selection "store:etcd node:1": there is no key "node" (did you mean nodes?); the keys are store, nodes, threads, workload, workload-version, reads, node-hosts, distance, durability, held-by, promised, store-version, plugin-version, plugin, machine, filesystem, generators, hosts, endpoints, paired, profile, origin, phase, op, state, lost, fault, run, experiment, started, param.NAME, option.NAME, env.NAME and label.NAME`},
 	"key of a result":       {"nodes:1\n", "op:set\n", `x.yaml:27:5: selection "store:etcd op:set": op is not known before a run is executed; use one of store, nodes, threads, workload, workload-version, reads, node-hosts, distance, param.NAME, option.NAME, env.NAME and label.NAME`},
 	"excludes nothing":      {"nodes:1\n", "nodes:5\n", `x.yaml:27:5: "store:etcd nodes:5" excludes nothing: it matches no run of this experiment`},
 	"excludes all":          {"  - store:etcd nodes:1\n", "  - store:(etcd OR raftembed)\n", "x.yaml:26:1: every run is excluded: nothing is left to run"},

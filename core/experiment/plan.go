@@ -69,6 +69,9 @@ type Terms struct {
 	Skipped []Skip `json:"skipped,omitempty"`
 	// Suite is set if the experiment is a built-in suite.
 	Suite *Suite `json:"suite,omitempty"`
+	// Profile lists the kinds of profile to capture from the nodes in each measured phase, as
+	// returned by ParseProfile.
+	Profile []driver.ProfileKind `json:"profile,omitempty"`
 }
 
 // Spec describes a requested experiment. Its runs are the Cartesian product of its lists,

@@ -85,6 +85,9 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if len(run.Env) > 0 {
 		p.guarantees.Notes = append(p.guarantees.Notes, "added to the environment of plugin and servers: "+format.Pairs(run.Env))
 	}
+	if len(p.setup.Profile) > 0 {
+		p.guarantees.Notes = append(p.guarantees.Notes, "the servers were profiled, which slows them down")
+	}
 	from, err := e.loadNotes(ctx, d)
 	if err != nil {
 		return p, &runFault{err}

@@ -244,6 +244,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		Hosts:     hosts,
 		Distance:  run.Distance,
 		Paired:    p.IsPaired(run),
+		Profile:   p.Profile,
 		Timeout:   p.Timeout,
 
 		NoServerMetrics: run.NoServerMetrics,

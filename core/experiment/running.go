@@ -150,12 +150,14 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	}
 	s.sampling.used.apart, s.sampling.used.remoteCPUs = len(p.site.hosts) > 0, r.remoteCPUs()
 	r.losses.load(true)
+	s.profiling = r.profiling(ctx, p.setup)
 	err = r.execute(loading, request, s)
 	r.losses.load(false)
 	if err != nil { // the load may have stopped in the middle of a phase
 		stop()
 		injector.end()
 	}
+	s.profiling.wait()
 	r.nodesLost(ctx, err)
 	warn(r.writer, r.run, s.sampling.end(r.execution.environment)...)
 	if errors.Is(err, context.Canceled) && loading.Err() != nil && ctx.Err() == nil {

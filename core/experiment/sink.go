@@ -34,6 +34,7 @@ type sink struct {
 	around      around
 	remoteUsage *remoteUsage
 	sampling    sampling
+	profiling   *profiling
 	trend       trend            // throughput of the current phase
 	violations  []error          // violated guarantees
 	failed      []record.Failure // failures in the current phase
@@ -58,6 +59,7 @@ func (s *sink) Started(zero time.Time, storeVersion string) error {
 func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.observer.PhaseStarted(s.stages[phase].Phase)
 	s.sampling.phase(s.stages[phase].Warmup)
+	s.profiling.begin(s.stages[phase])
 	s.trend.start(at)
 	s.failed = nil
 	s.losses.phase(s.stages[phase].Name, at)
@@ -84,6 +86,7 @@ func (s *sink) Chunk(header sample.Header, data []byte) error { return s.writer.
 // the phase's faults.
 func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	p := s.stages[phase]
+	s.profiling.end()
 	interference, warnings := s.around.end(p.Phase, at)
 	if interference != nil {
 		if err := s.writer.Surroundings(phase, *interference); err != nil {

@@ -101,6 +101,9 @@ func (c *Cluster) add(m *member) error {
 	if m.place.Host != Host && !strings.Contains(m.Endpoint, m.place.Host) {
 		return fmt.Errorf("has endpoint %s, but was placed on %s", m.Endpoint, m.place.Host)
 	}
+	if err := checkProfileSource(m.Profile); err != nil {
+		return err
+	}
 	for _, name := range m.After {
 		before, err := c.member(name)
 		if err != nil {
@@ -355,6 +358,9 @@ func (c *Cluster) Close(keep bool) error {
 			}
 		}
 		kill(all)
+		for _, m := range c.nodes {
+			m.removeAttachSockets(ctx)
+		}
 		err = c.closeDisks()
 		c.logs = c.readLogs()
 		err = errors.Join(err, c.allocation.leave(keep))

@@ -29,6 +29,7 @@ type member struct {
 	lost      *process // the process that exited unexpectedly, after which the others were killed
 	closed    bool     // the node must not be started again
 	joins     bool     // the node lost its data and must rejoin
+	sockets   []string // the attach sockets of all JVMs that the node has started
 }
 
 // mainProcess is the name of the process that runs a node's Command.
@@ -69,6 +70,9 @@ func (m *member) add(p *process) error {
 	}
 	if p != nil {
 		m.processes = append(m.processes, p)
+		if m.Profile.FlightRecorder && p.name == mainProcess {
+			m.sockets = append(m.sockets, attachSocket(p))
+		}
 	}
 	m.running = true
 	return nil

@@ -77,6 +77,11 @@ func (s *server) Prepare(ctx context.Context, request *driverpb.PrepareRequest) 
 	if err != nil {
 		return nil, failure(codes.InvalidArgument, err)
 	}
+	if p, ok := s.driver.(driver.Profiler); ok && len(setup.Profile) > 0 && !setup.External {
+		if err := p.CheckProfile(setup); err != nil {
+			return nil, status.Errorf(codes.InvalidArgument, "cannot profile: %v", err)
+		}
+	}
 	reply := &driverpb.PrepareReply{}
 	if reply.GuaranteesJson, err = json.Marshal(guarantees); err != nil {
 		return nil, err

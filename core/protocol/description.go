@@ -41,6 +41,8 @@ type Description struct {
 	FindsLeader bool `json:"finds_leader,omitempty"`
 	// ServerMetrics means that the driver is a driver.MetricsProvider.
 	ServerMetrics bool `json:"server_metrics,omitempty"`
+	// Profiles means that the driver is a driver.Profiler.
+	Profiles bool `json:"profiles,omitempty"`
 	// Unsupported lists the features that the plugin does not implement. A plugin does not
 	// send this list: client.Describe fills it in by probing the plugin.
 	Unsupported []Feature `json:"unsupported,omitempty"`
@@ -100,6 +102,7 @@ func Describe(d driver.Driver) Description {
 	description.Capabilities = append(description.Capabilities, driver.OperationsOf(d)...)
 	_, description.FindsLeader = d.(driver.LeaderFinder)
 	_, description.ServerMetrics = d.(driver.MetricsProvider)
+	_, description.Profiles = d.(driver.Profiler)
 	if _, ok := d.(engineless); ok {
 		description.Engine = new(bool)
 	}

@@ -212,8 +212,8 @@ func Varies[R Row](rows []R, key string) bool {
 func Name(keys, values []string) string {
 	var parts []string
 	for i, key := range keys {
-		if values[i] == "" || key == Origin && values[i] == Measured {
-			continue // unset for this series, or the default origin
+		if values[i] == "" || key == Origin && values[i] == Measured || key == Profile && values[i] == NotProfiled {
+			continue // unset for this series, or the default
 		}
 		switch key {
 		case "store", "workload", Origin:

@@ -64,6 +64,7 @@ var Keys = []Key{
 	{"hosts", Runs, false, Decides, "hosts of the load generators if any is remote, such as ssh:load1"},
 	{"endpoints", Runs, false, Decides, "endpoints of an external cluster, sorted alphabetically"},
 	{Paired, Runs, false, Choice, "whether the run was measured in slices that alternated with other runs: true or false"},
+	{Profile, Runs, false, Choice, "the kinds of profile that were captured, such as cpu+heap, or none"},
 	{Origin, Runs, false, Choice, "source of the results: measured, external (another tool) or published"},
 	{"phase", Operations, false, Single, "a phase of the workload"},
 	{"op", Operations, false, Single, "an operation: create, set, get and so on"},
@@ -102,6 +103,13 @@ const Distance = "distance"
 // Paired is the key for whether a run was paired. A paired run executes in time slices,
 // which lowers throughput, so paired and unpaired runs never share a series.
 const Paired = "paired"
+
+// Profile is the key for the kinds of profile that a run captured, joined by plus signs.
+// Profiling slows the servers, so runs with different values never share a series.
+const (
+	Profile     = "profile"
+	NotProfiled = "none"
+)
 
 // Started is the key for a run's start time.
 const Started = "started"

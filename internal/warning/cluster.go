@@ -30,6 +30,13 @@ var (
 		Effect:   "This run started on a fresh cluster, unlike the other repeats.",
 		Remedy:   "Read the lost node's log in `benchctl show RUN`.",
 	})
+	ProfileIncomplete = define(Kind{
+		Code: "profile-incomplete", Scope: node, Severity: note,
+		Template: "the {kind} profile of {node} is incomplete or missing: {detail}",
+		Meaning:  "A node did not deliver a profile of the whole phase, for example because it was killed.",
+		Effect:   "The profiles of the phase omit some of that node's work. Other results are not affected.",
+		Remedy:   "Profile a phase that has no faults and lasts several seconds.",
+	})
 	FaultSkipped = define(Kind{
 		Code: "fault-skipped", Scope: phase, Severity: caution, Rank: "times",
 		Template: "{fault} was skipped[ {times} times]: {reason}",

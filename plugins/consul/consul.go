@@ -172,6 +172,7 @@ func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver
 			"connect":              map[string]bool{"enabled": false},
 			"disable_host_node_id": true,
 			"disable_update_check": true,
+			"enable_debug":         len(setup.Profile) > 0,
 			"log_level":            "warn",
 		}, "", "  ")
 		if err != nil {
@@ -186,6 +187,9 @@ func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver
 			Ready:    driver.Probe{Address: api + "/v1/status/leader", Expect: ":"}, // the leader's address contains a colon
 			Leads:    driver.Probe{Address: api + "/v1/agent/self", Field: "Stats.consul.leader", Expect: "true"},
 		})
+		if len(setup.Profile) > 0 {
+			nodes[i].Profile.Pprof = api + "/debug/pprof"
+		}
 	}
 	return nodes, nil
 }

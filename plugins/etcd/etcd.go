@@ -17,6 +17,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
 const (
@@ -134,7 +135,9 @@ func deployedDurability(setup driver.Setup) (durability driver.Durability, note 
 	return singleNodeDurability(version)
 }
 
-func (etcd) Ports(context.Context, driver.Setup) (int, error) { return 2, nil }
+func (etcd) Ports(_ context.Context, setup driver.Setup) (int, error) {
+	return 2 + pprofserver.Ports(setup), nil
+}
 
 // Provision returns the command line of each node. Apart from the user's flags, it uses
 // only flags that all etcd versions accept.
@@ -189,6 +192,7 @@ func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Pla
 			Leads: driver.Probe{Address: scheme + client + "/metrics", Expect: "etcd_server_is_leader 1", TLS: probe},
 			Data:  "data", Joins: []string{"--initial-cluster-state", "existing"},
 		})
+		enableProfiles(&nodes[i], setup, place, scheme)
 	}
 	return nodes, nil
 }

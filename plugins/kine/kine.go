@@ -128,10 +128,16 @@ const (
 )
 
 func (kine) Ports(_ context.Context, setup driver.Setup) (int, error) {
+	ports := 1 + min(1, len(setup.Profile)) // profiles are served on the last port
 	if setup.Option(optionBackend) == backendPostgres {
-		return 2, nil
+		ports++
 	}
-	return 1, nil
+	return ports, nil
+}
+
+// CheckProfile rejects mutex and block profiles, which kine never turns on.
+func (kine) CheckProfile(setup driver.Setup) error {
+	return setup.CheckProfileKinds(name, driver.ProfileCPU, driver.ProfileHeap)
 }
 
 // Provision describes the only node. By default kine would serve clients and metrics on
@@ -150,6 +156,11 @@ func (kine) Provision(ctx context.Context, setup driver.Setup, places []driver.P
 		Endpoint: address,
 		Command:  []string{binary, "--listen-address", address, "--metrics-bind-address", "0"},
 		Ready:    driver.Probe{Address: "grpc://" + address},
+	}
+	if len(setup.Profile) > 0 {
+		debug := places[0].Loopback(len(places[0].Ports) - 1)
+		node.Command = append(node.Command, "--metrics-bind-address", debug, "--metrics-enable-profiling") // the last address wins
+		node.Profile.Pprof = "http://" + debug + "/debug/pprof"
 	}
 	switch {
 	case setup.Option(optionBackend) == backendPostgres:

@@ -15,6 +15,7 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
 const (
@@ -105,7 +106,9 @@ const (
 	portsPerNode
 )
 
-func (natsDriver) Ports(context.Context, driver.Setup) (int, error) { return portsPerNode, nil }
+func (natsDriver) Ports(_ context.Context, setup driver.Setup) (int, error) {
+	return portsPerNode + pprofserver.Ports(setup), nil
+}
 
 // Provision returns the configuration of each node.
 func (natsDriver) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
@@ -132,6 +135,7 @@ func (natsDriver) Provision(_ context.Context, setup driver.Setup, places []driv
 			Ready:    driver.Probe{Address: "http://" + place.Address(portHealth) + "/healthz"},
 			Leads:    driver.Probe{Address: "http://" + place.Address(portHealth) + "/jsz?accounts=true&streams=true&stream-leader-only=true", Expect: stream},
 		})
+		enableProfiles(&nodes[i], setup, place)
 	}
 	return nodes, nil
 }

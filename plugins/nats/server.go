@@ -6,6 +6,8 @@ import (
 	"fmt"
 
 	"github.com/nats-io/nats-server/v2/server"
+
+	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
 // serve runs the bundled server like the nats-server command.
@@ -14,6 +16,9 @@ func serve(ctx context.Context, args []string) error {
 	options, err := server.ConfigureOptions(flags, args, server.PrintServerAndExit, flags.PrintDefaults, server.PrintTLSHelpAndDie)
 	if err != nil {
 		return fmt.Errorf("nats-server: %w", err)
+	}
+	if err := pprofserver.Start(); err != nil {
+		return err
 	}
 	options.NoSigs = true // a signal cancels ctx instead
 	s, err := server.NewServer(options)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/plugin"
+	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 	"github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 )
 
@@ -65,6 +66,9 @@ func runNode(ctx context.Context, args []string) error {
 	}
 	if *withParent {
 		plugin.ExitWithParent()
+	}
+	if err := pprofserver.Start(); err != nil {
+		return err
 	}
 	return raftstore.Serve(ctx, raftstore.Config{
 		Peer: peers[i], Peers: peers, Dir: *dir, Role: *role, Sync: *sync,

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 	"github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 )
 
@@ -100,7 +101,7 @@ func separate(setup driver.Setup) bool {
 
 func (*raftembed) Ports(_ context.Context, setup driver.Setup) (int, error) {
 	if separate(setup) {
-		return 3, nil
+		return 3 + pprofserver.Ports(setup), nil
 	}
 	return 2, nil
 }
@@ -114,8 +115,8 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 		}
 		peers = append(peers, p)
 	}
-	// A node reports its role on its last port.
-	role := func(place driver.Place) string { return place.Address(len(place.Ports) - 1) }
+	// A node reports its role on its last port, apart from the port for profiles.
+	role := func(place driver.Place) string { return place.Address(len(place.Ports) - 1 - pprofserver.Ports(setup)) }
 	leads := func(place driver.Place) driver.Probe {
 		return driver.Probe{Address: role(place), Expect: raftstore.Leads}
 	}
@@ -144,6 +145,7 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 			"-snapshot-threshold", setup.Option("snapshot-threshold"), "-with-parent",
 		}
 		nodes = append(nodes, driver.Node{Name: p.Name, Endpoint: p.Client, Command: command, Ready: driver.Probe{Address: p.Client}, Leads: leads(places[i]), Data: "data"})
+		pprofserver.Enable(&nodes[i], setup, places[i])
 	}
 	return nodes, nil
 }

@@ -71,6 +71,7 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 			Data:  "data",
 		})
 		maps.Copy(nodes[i].Files, certificates)
+		nodes[i].Profile.FlightRecorder = len(setup.Profile) > 0
 	}
 	return nodes, nil
 }
@@ -96,6 +97,9 @@ func arguments(setup driver.Setup, jars string, places []driver.Place) []string 
 	}
 	if !slices.ContainsFunc(places, mayBeIPv6) {
 		args = append(args, "-Djava.net.preferIPv4Stack=true") // disables IPv6
+	}
+	if len(setup.Profile) > 0 {
+		args = append(args, profileFlags...)
 	}
 	args = append(args, strings.Fields(setup.Option("jvm-flags"))...)
 	return append(args, mainClass, "zoo.cfg")
