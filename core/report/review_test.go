@@ -107,8 +107,9 @@ func TestReportStartsWithConclusion(t *testing.T) {
 			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "| set | – | b | ", "1.99× slower than b, not comparable"}},
 	} {
 		got := section(pageOf(t, c.records), "Summary")
-		rest, found := got, false
+		rest := got
 		for _, want := range c.want {
+			var found bool
 			if _, rest, found = strings.Cut(rest, want); !found {
 				t.Errorf("%s: %q is missing or out of order in\n%s", name, want, got)
 				break

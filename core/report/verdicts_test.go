@@ -54,7 +54,7 @@ func TestVerdictsOfAnExperiment(t *testing.T) {
 	} {
 		var got strings.Builder
 		compared := comparisontest.Compare(t, c.records)
-		if err := PrintVerdicts(&got, compared.BetweenSetups(), compared); err != nil || got.String() != c.want {
+		if err := PrintVerdicts(&got, compared.BetweenSetups(), compared); err != nil || got.String() != c.want { //nolint:staticcheck // the deprecated API must keep working
 			t.Errorf("%s: %q, %v; want %q", name, got.String(), err, c.want)
 		}
 	}
@@ -67,7 +67,7 @@ func TestVerdictMentionsUnsteadyRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := Verdicts(c.BetweenSetups()[0]); len(got) != 2 || !strings.HasSuffix(got[0], notSteady) || strings.HasSuffix(got[1], notSteady) {
+	if got := Verdicts(c.BetweenSetups()[0]); len(got) != 2 || !strings.HasSuffix(got[0], notSteady) || strings.HasSuffix(got[1], notSteady) { //nolint:staticcheck // the deprecated API must keep working
 		t.Errorf("%q", got)
 	}
 }

@@ -5,6 +5,7 @@ package kubeshape
 
 import (
 	"context"
+	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -97,7 +98,7 @@ func (r *Requests) Range(ctx context.Context, prefix []byte, limit, pageSize int
 		if request.Revision == 0 {
 			request.Revision = page.Header.Revision
 		}
-		request.Key = append(page.Kvs[len(page.Kvs)-1].Key, 0)
+		request.Key = slices.Concat(page.Kvs[len(page.Kvs)-1].Key, []byte{0})
 	}
 }
 

@@ -47,7 +47,7 @@ var escapePattern = regexp.MustCompile(`\\(u[0-9A-Fa-f]{4}|[^u])`)
 // unescape resolves escapes. It keeps a malformed \u escape, so that an error can show it.
 func unescape(text string) string {
 	return escapePattern.ReplaceAllStringFunc(text, func(escape string) string {
-		if strings.Contains("utnrf", escape[1:2]) {
+		if strings.ContainsAny(escape[1:2], "utnrf") {
 			if r, _, _, err := strconv.UnquoteChar(escape, 0); err == nil {
 				return string(r)
 			}
