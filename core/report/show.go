@@ -256,8 +256,15 @@ func summaries(r record.Account) Table {
 		t.Columns = append(t.Columns, Column{"service p50", true}, Column{"p99", true}, Column{"max", true})
 	}
 	off, _ := clocks(r)
-	for _, s := range r.Summaries {
+	rows := r.Summaries
+	if len(r.GroupSummaries) > 0 {
+		rows = r.GroupSummaries
+	}
+	for _, s := range rows {
 		phase, op := s.Phase, s.Op
+		if s.Group != "" {
+			op = s.Group + "/" + op
+		}
 		if s.Warmup {
 			phase += " (warm-up)"
 		}
