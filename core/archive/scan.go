@@ -77,7 +77,17 @@ func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Heade
 // order. With no ids, Quantiles covers all runs. Values are in nanoseconds, have three
 // significant digits and are capped at one hour.
 func (a *Archive) Quantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error {
-	return a.Histograms(ctx, func(s record.Summary) error {
+	return a.Histograms(ctx, a.atPercentiles(ctx, percentiles, take), ids...)
+}
+
+// GroupQuantiles is like [Archive.Quantiles], for the summaries of [Archive.GroupSummaries].
+func (a *Archive) GroupQuantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error {
+	return a.GroupHistograms(ctx, a.atPercentiles(ctx, percentiles, take), ids...)
+}
+
+// atPercentiles returns a callback that reads percentiles from a summary's histogram.
+func (a *Archive) atPercentiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error) func(record.Summary) error {
+	return func(s record.Summary) error {
 		if s.Warmup || s.Ops == 0 {
 			return nil
 		}
@@ -97,5 +107,5 @@ func (a *Archive) Quantiles(ctx context.Context, percentiles []float64, take fun
 			values[i] = min(values[i], s.MaxNS)
 		}
 		return take(s, values)
-	}, ids...)
+	}
 }

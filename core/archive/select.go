@@ -32,6 +32,7 @@ var keyColumns = withRunKeys(map[string]string{
 	"filesystem": "case when r.fsync_ns > 0 then (select e.filesystem from environments e where e.id = r.environment) end",
 	"phase":      "s.phase",
 	"op":         "s.op",
+	"group":      "g.client_group",
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 })
@@ -64,7 +65,7 @@ func keyColumn(key string) (expression string, path []any, err error) {
 }
 
 // Values calls `take` with each run's values for the given keys, in order of run id. A
-// missing value is "". If the keys include "phase" or "op", `take` is called once per
+// missing value is "". If the keys include "phase", "group" or "op", `take` is called once per
 // summary, and once for a run that has no summaries. The slice of values is reused between
 // calls.
 func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64, values []string)) error {
@@ -112,6 +113,10 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		if key == "state" {
 			state = i
 		}
+	}
+	if slices.Contains(keys, "group") {
+		from = "runs r left join summaries s on s.run_id = r.id left join group_summaries g on (g.run_id, g.phase, g.op) = (s.run_id, s.phase, s.op)"
+		columns[2] = "coalesce(g.ops + g.errors, s.ops + s.errors, 0)"
 	}
 	_, check, err := a.runsBefore(ctx, doing, ids)
 	if err != nil {

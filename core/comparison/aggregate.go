@@ -34,6 +34,10 @@ type Measured struct {
 	Alike        bool                             // merge workloads that differ only in their faults
 	Damaged      []string                         // further warnings, about selected runs that are missing from the Runs field
 
+	// Groups holds the client groups by run and phase. The Summaries of such a run are those
+	// of its groups.
+	Groups map[int64]map[string][]record.Group
+
 	corrupt []corruptRun
 }
 
@@ -49,7 +53,7 @@ func Of(m Measured) (*Comparison, error) {
 			return nil, err
 		}
 		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
-		run.unsettled = m.Unsettled[r.ID]
+		run.unsettled, run.groups = m.Unsettled[r.ID], m.Groups[r.ID]
 		if coverage, ok := m.Sampled[r.ID]; ok {
 			run.sample = &coverage
 		}
@@ -84,6 +88,7 @@ func Of(m Measured) (*Comparison, error) {
 		if !selected || s.Warmup || !m.compares(run) {
 			continue
 		}
+		s = run.noteGroup(s)
 		used[run.group] |= ops.of(s.Op) // includes unselected operations, because operations affect each other
 		run.noteThroughput(s)
 		run.notePhase(s.Phase)
@@ -200,7 +205,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	runs := runsOf(rows)
 	l := &Workload{
 		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,
-		Keys: selection.Series(runs), Phases: phases(rows), requested: m.Metrics,
+		Keys: seriesKeysOf(runs), Phases: phases(rows), requested: m.Metrics,
 		Guarantees: guarantees(runs), Verified: verified(runs),
 	}
 	l.From, l.Until = span(runs)
@@ -228,7 +233,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	for _, s := range l.Series {
 		s.summarize(l.Phases, m.Latency)
 		if l.Mixed() {
-			all := operation("", "", Totals(s.Rows), false)
+			all := operation(Part{}, Totals(s.Rows), false)
 			s.All = &all
 		}
 	}
@@ -236,7 +241,7 @@ func (m Measured) loadOf(rows []*Row, failures reasons) (*Workload, repeats) {
 	counted := repeatsOf(l)
 	fewRepeats, mixture := counted.warnings(), apartInTime(l)
 	l.Interval, l.FewRepeats, l.Mixture = counted.name(), lines(fewRepeats), lines(mixture)
-	l.computed = slices.Concat(fewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), mixedTransports(runs), mixedTLS(runs), mixture, drift(l), brief(l))
+	l.computed = slices.Concat(fewRepeats, notFound(l), notBack(l), timeoutOutages(l), failed(l, failures), unequal(runs, len(l.Series)), mixedTransports(runs), mixedTLS(runs), mixture, drift(l), m.brief(l))
 	return l, counted
 }
 

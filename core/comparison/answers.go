@@ -30,7 +30,7 @@ func (m Measured) answers(l *Workload) workload.Answers {
 	if len(answers.Figures) == 0 || !slices.ContainsFunc(l.Parts, func(p Part) bool { return answers.Of(p.Phase, p.Op) }) {
 		return perThread
 	}
-	return answers
+	return withOffered(answers, l.Rows)
 }
 
 // bound returns the latency target of the workload's rate search, if it is the same in all runs.
@@ -68,8 +68,12 @@ func partsOf(rows []*Row, phases []string) []Part {
 	var parts []Part
 	of := rowsByPhase(rows)
 	for _, phase := range phases {
-		for _, op := range selection.ValuesOf(of[phase], "op") {
-			parts = append(parts, Part{Phase: phase, Op: op, Name: op})
+		for _, group := range byGroup(of[phase]) {
+			for _, op := range selection.ValuesOf(group, "op") {
+				p := Part{Phase: phase, Group: group[0].Group, Op: op}
+				p.Name = p.Label()
+				parts = append(parts, p)
+			}
 		}
 	}
 	return withPhases(parts)
@@ -79,11 +83,11 @@ func partsOf(rows []*Row, phases []string) []Part {
 func withPhases(parts []Part) []Part {
 	in := map[string]int{} // number of phases, by operation
 	for _, p := range parts {
-		in[p.Op]++
+		in[p.Label()]++
 	}
 	for i, p := range parts {
-		if in[p.Op] > 1 {
-			parts[i].Name = p.Phase + " " + p.Op
+		if in[p.Label()] > 1 {
+			parts[i].Name = p.Phase + " " + p.Label()
 		}
 	}
 	return parts
@@ -130,10 +134,10 @@ func (s *Series) Phase(name string) Phase {
 // Answer returns a metric for one part of the series. The estimate has N = 0 if there is no
 // value.
 func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
-	phase := s.Phase(of.Phase)
+	phase := s.Load(of)
 	switch f {
 	case workload.FigureRate:
-		return phase.Rate
+		return s.Phase(of.Phase).Rate
 	case workload.FigureOffered:
 		return phase.Offered
 	case workload.FigureThroughput:

@@ -22,6 +22,7 @@ type Affected struct {
 	Workload string          `json:"workload,omitempty"`
 	Series   string          `json:"series,omitempty"` // see Series.Name
 	Phase    string          `json:"phase,omitempty"`
+	Group    string          `json:"group,omitempty"` // the client group
 	Op       string          `json:"op,omitempty"`
 	Severity record.Severity `json:"severity"` // the severity for these results, which may be lower than the caveat's severity
 }
@@ -36,7 +37,7 @@ func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity 
 	matches := func(field, value string) bool { return field == "" || value == "" || field == value }
 	var worst record.Severity
 	for _, a := range c.Affects {
-		if matches(a.Workload, workload) && matches(a.Series, series) && matches(a.Phase, part.Phase) && matches(a.Op, part.Op) &&
+		if matches(a.Workload, workload) && matches(a.Series, series) && matches(a.Phase, part.Phase) && matches(a.Group, part.Group) && matches(a.Op, part.Op) &&
 			warning.Weight(a.Severity) > warning.Weight(worst) {
 			worst = a.Severity
 		}

@@ -37,6 +37,9 @@ func (m Metric) phrasing() phrasing {
 
 // noun names the metric in a sentence.
 func (m Metric) noun() string {
+	if m.called != "" {
+		return m.called
+	}
 	if of := metric.Of(m.Name); of.Group != metric.Throughput && of.Group != metric.Search {
 		return of.Label
 	}

@@ -39,6 +39,7 @@ type Decided struct {
 type Look struct {
 	Metric     string            `json:"metric"`
 	Phase      string            `json:"phase"`
+	Group      string            `json:"group,omitempty"` // the client group
 	Op         string            `json:"op,omitempty"`
 	Name       string            `json:"-"`      // the name of the operation or phase
 	Blocks     int               `json:"blocks"` // number of blocks that both sides completed
@@ -75,27 +76,12 @@ func (d Deciding) Of(c *Comparison) []Decided {
 	}
 	for _, l := range c.Workloads {
 		d.noteIncomparable(l, decided)
-		m := l.Primary()
-		asked := l.askedAbout(m)
-		for _, part := range m.Parts(l) {
-			if !asked(part) {
-				continue
-			}
-			values, lacking := d.valuesOf(l, m, part)
-			for i, p := range d.Pairs {
-				if len(values[p.A])+len(values[p.B]) == 0 {
-					continue
+		for _, m := range l.primaries() {
+			primary := l.primaryFor(m)
+			for _, part := range m.Parts(l) {
+				if primary(part) {
+					d.addLooks(l, m, part, decided)
 				}
-				look := Look{Metric: m.Name, Phase: part.Phase, Op: part.Op, Name: part.Name, Decision: Undecided}
-				switch {
-				case lacking[p.B]:
-					look.NoData = m.lackedBy(p.NameOfB)
-				case lacking[p.A]:
-					look.NoData = m.lackedBy(p.NameOfA)
-				default:
-					look.at(values[p.A], values[p.B], d)
-				}
-				decided[i].Parts = append(decided[i].Parts, look)
 			}
 		}
 	}
@@ -104,6 +90,26 @@ func (d Deciding) Of(c *Comparison) []Decided {
 		decided[i].Decided = len(decided[i].Parts) > 0 && !slices.ContainsFunc(decided[i].Parts, undecided)
 	}
 	return decided
+}
+
+// addLooks adds the analyses of one part to every pair that measured it.
+func (d Deciding) addLooks(l *Workload, m Metric, part Part, decided []Decided) {
+	values, lacking := d.valuesOf(l, m, part)
+	for i, p := range d.Pairs {
+		if len(values[p.A])+len(values[p.B]) == 0 {
+			continue
+		}
+		look := Look{Metric: m.Name, Phase: part.Phase, Group: part.Group, Op: part.Op, Name: part.Name, Decision: Undecided}
+		switch {
+		case lacking[p.B]:
+			look.NoData = m.lackedBy(p.NameOfB)
+		case lacking[p.A]:
+			look.NoData = m.lackedBy(p.NameOfA)
+		default:
+			look.at(values[p.A], values[p.B], d)
+		}
+		decided[i].Parts = append(decided[i].Parts, look)
+	}
 }
 
 // noteIncomparable marks the pairs whose two sides differ in their transport, or in the
@@ -138,7 +144,7 @@ func (d Deciding) valuesOf(l *Workload, m Metric, part Part) (map[int][]inBlock,
 	}
 	for _, r := range rows {
 		planned := r.Position >= 0 && r.Position < len(d.Sides)
-		if !planned || r.Phase != part.Phase || !m.phase && r.Op != part.Op || seen[r.Run] {
+		if !planned || r.Phase != part.Phase || !m.phase && r.part() != part.key() || seen[r.Run] {
 			continue
 		}
 		seen[r.Run] = true

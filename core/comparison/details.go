@@ -25,6 +25,11 @@ type Detailed interface {
 	Events(ctx context.Context, run int64) ([]record.Event, error)
 }
 
+// GroupDetailed is a [Detailed] that has the latency distributions of client groups.
+type GroupDetailed interface {
+	GroupQuantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error
+}
+
 // Wanted selects the per-run data to read.
 type Wanted struct {
 	Quantiles bool
@@ -37,7 +42,7 @@ type Wanted struct {
 type Details struct {
 	Quantiles map[*Row][]int64       // latencies at Percentiles
 	Courses   map[*Series]*Course    // timelines, each merged from all runs of a series
-	Threads   map[*Row][]ThreadTotal // indexed by thread
+	Threads   map[*Row][]ThreadTotal // indexed by thread, from the first of the row's client group
 }
 
 // Course is a timeline of one or more runs, in equally wide time columns measured from each
@@ -145,15 +150,15 @@ func (l *Workload) Detail(ctx context.Context, from Detailed, of Wanted) error {
 
 // part identifies a row.
 type part struct {
-	run       int64
-	phase, op string
+	run int64
+	of  Part // see Part.key
 }
 
 // rowsBy indexes the compared rows.
 func (l *Workload) rowsBy() map[part]*Row {
 	rows := make(map[part]*Row, len(l.Rows))
 	for _, r := range l.Rows {
-		rows[part{r.RunID, r.Phase, r.Op}] = r
+		rows[part{r.RunID, r.part()}] = r
 	}
 	return rows
 }
@@ -169,8 +174,12 @@ func (l *Workload) ids() []int64 {
 func (l *Workload) quantiles(ctx context.Context, from Detailed) (map[*Row][]int64, error) {
 	rows := l.rowsBy()
 	read := map[*Row][]int64{}
-	err := from.Quantiles(ctx, Percentiles, func(s record.Summary, at []int64) error {
-		if row := rows[part{s.RunID, s.Phase, s.Op}]; row != nil {
+	quantiles := from.Quantiles
+	if split, ok := from.(GroupDetailed); ok && l.Grouped() {
+		quantiles = split.GroupQuantiles
+	}
+	err := quantiles(ctx, Percentiles, func(s record.Summary, at []int64) error {
+		if row := rows[part{s.RunID, Part{Phase: s.Phase, Group: s.Group, Op: s.Op}}]; row != nil {
 			read[row] = slices.Clone(at)
 		}
 		return nil
@@ -185,7 +194,7 @@ func (l *Workload) threads(ctx context.Context, from Detailed) (map[*Row][]Threa
 	}
 	rows, read := l.rowsBy(), map[*Row][]ThreadTotal{}
 	for _, run := range l.Runs {
-		g := grid{columns: run.Threads, phases: phases[run.ID], wanted: func(p record.Phase, op string) bool { return rows[part{run.ID, p.Name, op}] != nil }}
+		g := grid{columns: run.Threads, phases: phases[run.ID], grouped: run.grouped, wanted: func(_ record.Phase, p Part) bool { return rows[part{run.ID, p}] != nil }}
 		parts, err := g.scan(ctx, from, run.ID)
 		if err != nil {
 			return nil, err
@@ -199,7 +208,10 @@ func (l *Workload) threads(ctx context.Context, from Detailed) (map[*Row][]Threa
 					totals[i].P99NS = of.Percentile(99)
 				}
 			}
-			read[rows[part{run.ID, p.Phase, p.Op}]] = totals
+			if g, known := run.clients(p.Phase, p.Group); known {
+				totals = totals[min(g.FirstThread, run.Threads):min(g.FirstThread+g.Threads, run.Threads)]
+			}
+			read[rows[part{run.ID, p.key()}]] = totals
 		}
 	}
 	return read, nil
@@ -236,9 +248,9 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 	c.Width = l.widthOf(run, end)
 	c.Columns = int(end/c.Width) + 1
 	rows := l.rowsBy()
-	g := grid{width: c.Width, columns: c.Columns, phases: phases, wanted: func(p record.Phase, op string) bool {
-		compared := func(other Part) bool { return other.Op == op }
-		return p.Warmup && slices.ContainsFunc(l.Parts, compared) || rows[part{run.ID, p.Name, op}] != nil
+	g := grid{width: c.Width, columns: c.Columns, phases: phases, grouped: run.grouped, wanted: func(p record.Phase, of Part) bool {
+		compared := func(other Part) bool { return other.Label() == of.Label() }
+		return p.Warmup && slices.ContainsFunc(l.Parts, compared) || rows[part{run.ID, of}] != nil
 	}}
 	if c.Parts, err = g.scan(ctx, from, run.ID); err != nil {
 		return nil, err
@@ -292,7 +304,7 @@ func (l *Workload) moments(ctx context.Context, from Detailed) (map[*Series]*Cou
 			if c.Phases == nil {
 				c.Phases = phases[run.ID]
 			}
-			g := grid{begin: begin, width: c.Width, columns: c.Columns, phases: phases[run.ID], wanted: func(p record.Phase, op string) bool { return rows[part{run.ID, p.Name, op}] != nil }}
+			g := grid{begin: begin, width: c.Width, columns: c.Columns, phases: phases[run.ID], grouped: run.grouped, wanted: func(_ record.Phase, p Part) bool { return rows[part{run.ID, p}] != nil }}
 			parts, err := g.scan(ctx, from, run.ID)
 			if err != nil {
 				return nil, err

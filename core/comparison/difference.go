@@ -59,9 +59,10 @@ type Table struct {
 type Cells struct {
 	Values []string `json:"values"` // one for each of Differences.Keys
 	Phase  string   `json:"phase"`
-	Op     string   `json:"op,omitempty"` // empty for per-phase metrics
-	Name   string   `json:"-"`            // the name of the operation or phase
-	Cells  []Cell   `json:"cells"`        // one per side
+	Group  string   `json:"group,omitempty"` // the client group
+	Op     string   `json:"op,omitempty"`    // empty for per-phase metrics
+	Name   string   `json:"-"`               // the name of the operation or phase
+	Cells  []Cell   `json:"cells"`           // one per side
 
 	partly  bool      // only some runs of a side have a value
 	samples []sampled // one per side
@@ -206,7 +207,7 @@ func within(sides []*Side, asked []string) []string {
 			continue
 		}
 		all = append(all, s.runs...)
-		for _, key := range selection.Series(s.runs) {
+		for _, key := range seriesKeysOf(s.runs) {
 			if selection.Varies(s.runs, key) {
 				vary[key] = true
 			}
@@ -265,12 +266,15 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 		parts = append(slices.Clone(parts), Part{Phase: l.Phases[0], Name: "all"})
 		rows = slices.Concat(rows, totals(rows))
 	}
+	if m.Name == string(workload.FigureThroughput) && l.Grouped() {
+		parts, rows = withGroupTotals(parts, rows)
+	}
 	if m.fault {
 		parts, rows = ofFaults(l, d.Sides)
 	}
 	keys := append(slices.Clone(d.Keys), "phase")
 	if !m.phase {
-		keys = append(keys, "op")
+		keys = append(keys, selection.ClientGroup, "op")
 	}
 	groups := selection.GroupBy(rows, keys...)
 	groupOf := map[string]int{}
@@ -278,23 +282,23 @@ func tableOf(l *Workload, m Metric, d *Differences, rows []sided, blocks map[*Ru
 	for i, g := range groups {
 		firsts[i], groupOf[fmt.Sprintf("%q", g.Values)] = g.Rows[0], i
 	}
-	asked := l.askedAbout(m)
+	primary := l.primaryFor(m)
 	for _, place := range selection.GroupBy(firsts, d.Keys...) {
 		for _, part := range parts {
 			of := append(slices.Clone(place.Values), part.Phase)
 			if !m.phase {
-				of = append(of, part.Op)
+				of = append(of, part.Group, part.Op)
 			}
 			i, known := groupOf[fmt.Sprintf("%q", of)]
 			if !known {
 				continue
 			}
-			c := &Cells{Values: append([]string{}, place.Values...), Phase: part.Phase, Op: part.Op, Name: part.Name}
+			c := &Cells{Values: append([]string{}, place.Values...), Phase: part.Phase, Group: part.Group, Op: part.Op, Name: part.Name}
 			if c.fill(m, groups[i].Rows, len(d.Sides), blocks) {
 				t.Rows = append(t.Rows, c)
 			}
 			for side := 1; side < len(c.Cells); side++ {
-				c.Cells[side].Primary = m.Name == d.Primary && asked(part)
+				c.Cells[side].Primary = primary(part)
 			}
 			d.noteGaps(m, c)
 		}

@@ -41,9 +41,9 @@ func failed(l *Workload, why reasons) []Caveat {
 		if i == worst {
 			reason, count = why.mostFrequent(f.op.Rows)
 		}
-		w := warning.OperationsFailed.New(warning.Phase(f.op.Phase), warning.Ops(f.op.Op), warning.Int("failed", f.op.Errors), warning.Int("total", f.op.Ops+f.op.Errors),
+		w := warning.OperationsFailed.New(warning.Phase(f.op.Phase), warning.Ops(f.op.Rows[0].part().Label()), warning.Int("failed", f.op.Errors), warning.Int("total", f.op.Ops+f.op.Errors),
 			warning.Fraction(f.share), warning.Int("most_common", count), warning.Detail(reason), warning.Int("cases", len(all)).If(len(all) > few))
-		at := Affected{Series: f.series.Name, Phase: f.op.Phase, Op: f.op.Op, Severity: w.Severity}
+		at := Affected{Series: f.series.Name, Phase: f.op.Phase, Group: f.op.Group, Op: f.op.Op, Severity: w.Severity}
 		caveats, affects = append(caveats, caveat(warning.Named(f.series.Name, w), at)...), append(affects, at)
 	}
 	if len(all) > few {
@@ -74,6 +74,9 @@ func (r reasons) mostFrequent(rows []*Row) (reason string, count int64) {
 	counts := map[string]int64{}
 	most := ""
 	for _, row := range rows {
+		if row.Group != "" && r.total(row) != row.Errors {
+			return "", 0 // errors are not archived by client group, and another group has some too
+		}
 		for _, f := range r[failing{row.RunID, row.Phase, row.Op}] {
 			said := f.Said()
 			counts[said] += f.Count
@@ -83,6 +86,14 @@ func (r reasons) mostFrequent(rows []*Row) (reason string, count int64) {
 		}
 	}
 	return most, counts[most]
+}
+
+// total counts the failures of a row's operation in all client groups.
+func (r reasons) total(row *Row) (n int64) {
+	for _, f := range r[failing{row.RunID, row.Phase, row.Op}] {
+		n += f.Count
+	}
+	return n
 }
 
 // compares reports whether a run is compared.

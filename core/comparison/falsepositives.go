@@ -12,6 +12,7 @@ type Alarms struct {
 	Workload string `json:"workload"`
 	Series   string `json:"series"`
 	Phase    string `json:"phase"`
+	Group    string `json:"group,omitempty"` // the client group
 	Op       string `json:"op"`
 	Name     string `json:"-"` // the operation's display name
 	Metric   string `json:"metric"`
@@ -50,7 +51,7 @@ func (l *Workload) alarms(s *Series, m Metric) (all []Alarms) {
 			continue
 		}
 		if repeats := inTime(o.Rows, m); len(repeats) >= FewestForSelf {
-			all = append(all, Alarms{l.Ref(), s.Name, part.Phase, part.Op, part.Name, m.Name, len(repeats), stats.FalseAlarms(repeats, splits)})
+			all = append(all, Alarms{l.Ref(), s.Name, part.Phase, part.Group, part.Op, part.Name, m.Name, len(repeats), stats.FalseAlarms(repeats, splits)})
 		}
 	}
 	return all

@@ -16,6 +16,7 @@ type Gap struct {
 	Metric string   `json:"metric"`
 	Values []string `json:"values"` // one for each of Differences.Keys
 	Phase  string   `json:"phase"`
+	Group  string   `json:"group,omitempty"` // the client group
 	Op     string   `json:"op,omitempty"`
 	Side   string   `json:"side"`
 	Reason string   `json:"reason"`
@@ -44,7 +45,7 @@ func (d *Differences) noteGaps(m Metric, row *Cells) {
 		default:
 			reason = m.lackedBy(d.Sides[0].Name)
 		}
-		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Op, name, reason, d.rowName(row)})
+		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.rowName(row)})
 	}
 }
 

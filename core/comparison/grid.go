@@ -11,13 +11,14 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// grid aggregates a run's samples by phase, operation and column, without retaining the
+// grid aggregates a run's samples by phase, client group, operation and column, without retaining the
 // samples. A column is a bin of end times, or a thread number if the width is 0.
 type grid struct {
 	begin, width time.Duration
 	columns      int
 	phases       []record.Phase
-	wanted       func(record.Phase, string) bool
+	grouped      bool // keep the phases' client groups apart
+	wanted       func(record.Phase, Part) bool
 }
 
 // mostTakers is the number of goroutines that one archive reader can keep busy.
@@ -37,7 +38,7 @@ func (g *grid) scan(ctx context.Context, from Detailed, run int64) ([]CoursePart
 	for _, c := range counts[1:] {
 		counts[0].add(c)
 	}
-	return counts[0].parts(g.phases), nil
+	return counts[0].parts(), nil
 }
 
 // operations is the number of possible sample.Op values.
@@ -47,17 +48,48 @@ const operations = math.MaxUint8 + 1
 type counter struct {
 	begin, width int64
 	columns      int
-	wanted       [][operations]bool // by phase and operation
+	slots        []slot
+	wanted       [][operations]bool // by slot and operation
 	counts       [][operations][]Tally
 }
 
+// slot is one client group in a phase, or the whole phase if the group has no name.
+type slot struct {
+	index int // of the phase
+	phase *record.Phase
+	group record.Group
+}
+
+func (s slot) part(op sample.Op) Part {
+	return Part{Phase: s.phase.Name, Group: s.group.Name, Op: op.String()}
+}
+
+// slotOf returns the index of a chunk's slot, or -1.
+func (c *counter) slotOf(h sample.Header) int {
+	for i := range c.slots {
+		if s := &c.slots[i]; s.index == h.Phase && (s.group.Name == "" || s.group.Has(h.Thread)) {
+			return i
+		}
+	}
+	return -1
+}
+
 func (g *grid) counter() *counter {
-	c := &counter{begin: int64(g.begin), width: int64(g.width), columns: g.columns,
-		wanted: make([][operations]bool, len(g.phases)), counts: make([][operations][]Tally, len(g.phases))}
-	for i, p := range g.phases {
+	c := &counter{begin: int64(g.begin), width: int64(g.width), columns: g.columns}
+	for i := range g.phases {
+		groups := g.phases[i].Groups
+		if !g.grouped {
+			groups = []record.Group{{}}
+		}
+		for _, group := range groups {
+			c.slots = append(c.slots, slot{i, &g.phases[i], group})
+		}
+	}
+	c.wanted, c.counts = make([][operations]bool, len(c.slots)), make([][operations][]Tally, len(c.slots))
+	for i, s := range c.slots {
 		for op := range operations {
 			o := sample.Op(op)
-			c.wanted[i][op] = o.Known() && g.wanted(p, o.String())
+			c.wanted[i][op] = o.Known() && g.wanted(*s.phase, s.part(o))
 		}
 	}
 	return c
@@ -66,10 +98,11 @@ func (g *grid) counter() *counter {
 // take counts a chunk. A thread's samples are ordered by end time, so the column is
 // recomputed only when a sample ends after the current column.
 func (c *counter) take(h sample.Header, samples []sample.Sample) {
-	if h.Phase >= len(c.counts) || c.width == 0 && h.Thread >= c.columns {
+	at := c.slotOf(h)
+	if at < 0 || c.width == 0 && h.Thread >= c.columns {
 		return
 	}
-	wanted, counts := &c.wanted[h.Phase], &c.counts[h.Phase]
+	wanted, counts := &c.wanted[at], &c.counts[at]
 	column, until := h.Thread, int64(math.MaxInt64)
 	if c.width > 0 {
 		until = math.MinInt64
@@ -108,9 +141,9 @@ func (c *counter) column(at int64) (column int, until int64) {
 
 // add merges another counter into c.
 func (c *counter) add(other *counter) {
-	for phase := range c.counts {
-		for op, tallies := range other.counts[phase] {
-			c.counts[phase][op] = together(c.counts[phase][op], tallies)
+	for i := range c.counts {
+		for op, tallies := range other.counts[i] {
+			c.counts[i][op] = together(c.counts[i][op], tallies)
 		}
 	}
 }
@@ -128,14 +161,15 @@ func together(tallies, more []Tally) []Tally {
 	return tallies
 }
 
-// parts returns the tallies, ordered by phase and operation.
-func (c *counter) parts(phases []record.Phase) []CoursePart {
+// parts returns the tallies, ordered by phase, client group and operation.
+func (c *counter) parts() []CoursePart {
 	var parts []CoursePart
-	for phase := range c.counts {
-		for op, tallies := range c.counts[phase] {
+	for i, s := range c.slots {
+		for op, tallies := range c.counts[i] {
 			if tallies != nil {
-				name := sample.Op(op).String()
-				parts = append(parts, CoursePart{Part{Phase: phases[phase].Name, Op: name, Name: name}, phases[phase].Warmup, tallies})
+				p := s.part(sample.Op(op))
+				p.Name = p.Label()
+				parts = append(parts, CoursePart{p, s.phase.Warmup, tallies})
 			}
 		}
 	}

@@ -222,7 +222,7 @@ func (w writer) outsider() string {
 	side, versus := -1, ""
 	for _, r := range w.Ranking {
 		i := slices.IndexFunc(r.Entries, func(e Entry) bool { return e.Group > 0 && e.Ratio != nil && (side < 0 || e.side == side) })
-		if r.Entries[0].Rank == 0 || i < 0 || r.Entries[i].Versus != r.Entries[0].Side {
+		if r.Metric != "" || r.Entries[0].Rank == 0 || i < 0 || r.Entries[i].Versus != r.Entries[0].Side {
 			continue
 		}
 		if name := w.name(r.Entries[0].side); side < 0 {

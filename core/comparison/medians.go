@@ -25,13 +25,7 @@ func (s *Summary) results(l *Workload, f workload.Figure) []result {
 	if len(s.Ranking) > 0 && s.splitsSeries() {
 		return s.resultsOfSides(f)
 	}
-	parts := l.AnsweringOf(f)
-	if f.OfPhase() {
-		parts = slices.CompactFunc(parts, func(a, b Part) bool { return a.Phase == b.Phase })
-		for i := range parts {
-			parts[i].Name = parts[i].Phase
-		}
-	}
+	parts := l.ResultsOf(f)
 	varies := make([]bool, len(l.Keys))
 	for i := range l.Keys {
 		varies[i] = slices.ContainsFunc(l.Series, func(s *Series) bool { return s.Values[i] != l.Series[0].Values[i] })

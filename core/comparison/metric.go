@@ -22,6 +22,7 @@ type Metric struct {
 	phase  bool   // the metric covers all operations of a phase together
 	fault  bool   // the metric measures faults; its rows have the fault name in Op
 	always bool   // the metric is compared without being requested
+	called string // replaces the metric's noun in a sentence
 	of     func(*Row) (float64, bool)
 }
 

@@ -11,8 +11,12 @@ import (
 
 // Primary returns the workload's primary metric, which is the first of its `answers`. If
 // the workload fixes the request rate, throughput is predetermined, so the first latency
-// metric is used instead. Watch delay is judged by p99.
+// metric is used instead. Watch delay is judged by p99. Client groups can differ in their
+// primary metric; Primary then returns the first latency metric among them.
 func (l *Workload) Primary() Metric {
+	if _, used := l.groupPrimaries(); len(used) > 0 {
+		return metricOf(used[0])
+	}
 	figures := l.Answers.Figures
 	if len(figures) == 0 {
 		return metricOf(workload.FigureThroughput)
@@ -24,7 +28,7 @@ func (l *Workload) Primary() Metric {
 	offered := l.Answers.Has(workload.FigureOffered)
 	if !offered {
 		first := metricOf(figures[0])
-		closedLoop := func(r *Row) bool { return l.Answers.Of(r.Phase, r.Op) && r.fixedRate(r.Phase) == 0 }
+		closedLoop := func(r *Row) bool { return l.Answers.Of(r.Phase, r.Op) && r.fixedRate(r.Phase, r.Group) == 0 }
 		if first.Name != string(workload.FigureThroughput) || slices.ContainsFunc(l.Rows, closedLoop) {
 			return first
 		}
@@ -61,7 +65,7 @@ func (l *Workload) askedAbout(m Metric) func(Part) bool {
 		if m.phase || m.fault {
 			return Part{Phase: p.Phase}
 		}
-		return Part{Phase: p.Phase, Op: p.Op}
+		return p.key()
 	}
 	asked := map[Part]bool{}
 	for _, p := range l.Answering() {
@@ -70,24 +74,28 @@ func (l *Workload) askedAbout(m Metric) func(Part) bool {
 	return func(p Part) bool { return asked[key(p)] }
 }
 
-// fixedRate returns the request rate that the workload prescribes for a phase, or 0. A
-// rate found by a search is measured, not prescribed, so it gives 0.
-func (r *Run) fixedRate(phase string) float64 {
+// fixedRate returns the request rate that the workload prescribes for a phase or for a
+// client group in it, or 0. A rate found by a search is measured, not prescribed, so it gives 0.
+func (r *Run) fixedRate(phase, group string) float64 {
+	if group != "" {
+		g, _ := r.clients(phase, group)
+		return g.OfferedRate
+	}
 	if o := r.offered[phase]; o.Bound == "" {
 		return o.Rate
 	}
 	return 0
 }
 
-// noteThroughput adds up the operations of a fixed-rate phase, whether selected or not.
+// noteThroughput adds up the operations of a fixed-rate phase or group, whether selected or not.
 func (r *Run) noteThroughput(s *record.Summary) {
-	if r.fixedRate(s.Phase) == 0 || watched(s.Op) {
+	if r.fixedRate(s.Phase, s.Group) == 0 || watched(s.Op) {
 		return
 	}
 	if r.achieved == nil {
-		r.achieved = map[string]float64{}
+		r.achieved = map[Part]float64{}
 	}
-	r.achieved[s.Phase] += s.Throughput
+	r.achieved[Part{Phase: s.Phase, Group: s.Group}] += s.Throughput
 }
 
 // keptUp reports whether the rows ran at a fixed rate and the median run achieved that
@@ -96,11 +104,15 @@ func keptUp(rows []*Row) bool {
 	const enough = 0.95 // random arrivals vary by a few percent
 	fractions := make([]float64, len(rows))
 	for i, r := range rows {
-		rate := r.fixedRate(r.Phase)
+		rate := r.fixedRate(r.Phase, r.Group)
 		if rate == 0 {
 			return false
 		}
-		fractions[i] = r.achieved[r.Phase] / rate
+		achieved := r.achieved[Part{Phase: r.Phase, Group: r.Group}]
+		if r.Group != "" {
+			achieved += slack(rate, r.Seconds)
+		}
+		fractions[i] = achieved / rate
 	}
 	return stats.Summarize(fractions).Value >= enough
 }

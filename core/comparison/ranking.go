@@ -16,7 +16,9 @@ type Ranking struct {
 	Values []string `json:"values"` // one for each of Summary.Keys
 	Name   string   `json:"name"`   // the row's label, such as an operation, a phase or a fault
 	Phase  string   `json:"phase"`
+	Group  string   `json:"group,omitempty"` // the client group
 	Op     string   `json:"op,omitempty"`
+	Metric string   `json:"metric,omitempty"` // set if the case is not ranked by Summary.Metric
 	// Entries are ordered by group, and from best to worst within each group. Sides without
 	// a value come last.
 	Entries []Entry `json:"entries"`
@@ -59,7 +61,7 @@ func (d *Differences) rankings(t *Table) []Ranking {
 		if !row.Cells[len(row.Cells)-1].Primary || len(slices.Concat(groups...)) < 2 {
 			continue
 		}
-		r := Ranking{Case: row.Name, Values: row.Values, Name: row.Name, Phase: row.Phase, Op: row.Op, row: row}
+		r := Ranking{Case: row.Name, Values: row.Values, Name: row.Name, Phase: row.Phase, Group: row.Group, Op: row.Op, row: row}
 		if settings := selection.Name(d.Keys, row.Values); settings != "" {
 			r.Case = settings + ", " + row.Name
 		}

@@ -315,6 +315,9 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 			return err
 		}
 	}
+	if err := m.readGroups(ctx, from, ids); err != nil {
+		return err
+	}
 	if want.offered || needs.Latency { // latency is measured from the intended start in an open loop
 		if m.Offered, err = from.Offered(ctx, ids...); err != nil {
 			return err

@@ -35,13 +35,15 @@ type Run struct {
 	sample     *record.Coverage       // nil unless read-back checked only a sample
 	costs      map[string]record.Cost // by phase
 	offered    map[string]record.Offered
-	achieved   map[string]float64 // throughput of all operations, by fixed-rate phase
-	unsettled  bool               // the run was not measured at steady state
-	phases     map[string]bool    // the measured phases; nil unless the run has warnings
-	timedOut   []string           // the phases in which operations timed out
+	groups     map[string][]record.Group // the client groups, by phase
+	grouped    bool                      // the rows have client groups
+	achieved   map[Part]float64          // throughput of all operations, by fixed-rate phase or client group
+	unsettled  bool                      // the run was not measured at steady state
+	phases     map[string]bool           // the measured phases; nil unless the run has warnings
+	timedOut   []string                  // the phases in which operations timed out
 }
 
-// Row is one operation of a measured phase of a run.
+// Row is one operation of a measured phase of a run, or of one client group in that phase.
 type Row struct {
 	*Run
 	*record.Summary
@@ -171,6 +173,8 @@ func (r *Row) Value(key string) string {
 	switch key {
 	case "phase":
 		return r.Phase
+	case selection.ClientGroup:
+		return r.Group
 	case "op":
 		return r.Op
 	}
@@ -178,7 +182,13 @@ func (r *Row) Value(key string) string {
 }
 
 // PerThread returns the throughput of one thread.
-func (r *Row) PerThread() float64 { return r.Throughput / float64(max(r.Threads, 1)) }
+func (r *Row) PerThread() float64 {
+	threads := r.Threads
+	if g, known := r.clients(r.Phase, r.Group); known {
+		threads = g.Threads
+	}
+	return r.Throughput / float64(max(threads, 1))
+}
 
 // ErrDocument marks errors caused by an invalid JSON document in an archive.
 var ErrDocument = errors.New("the archive is corrupt")

@@ -66,7 +66,7 @@ func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
 			return l.Ref(), l.Keys
 		}
 	}
-	return fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion), selection.Series(runs)
+	return fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion), seriesKeysOf(runs)
 }
 
 func (r *Run) notePhase(name string) {

@@ -45,15 +45,12 @@ func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 // columns, so that the scorecard cannot contradict it. It also maps the sides to columns.
 func (l *scoredLoad) summaryRanking(m Metric, part Part, rows [][]*Row, columns []int) ([]Entry, map[int]int) {
 	s, run := l.summarized, rows[columns[0]][0].Run
-	if s.Metric.Name != m.Name {
-		return nil, nil
-	}
 	values := make([]string, len(s.Keys))
 	for i, key := range s.Keys {
 		values[i] = run.Value(key)
 	}
 	at := slices.IndexFunc(s.Ranking, func(r Ranking) bool {
-		return r.Phase == part.Phase && r.Op == part.Op && slices.Equal(r.Values, values)
+		return r.row.part() == part.key() && s.MetricOf(r).Name == m.Name && slices.Equal(r.Values, values)
 	})
 	if at < 0 {
 		return nil, nil

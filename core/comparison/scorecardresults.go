@@ -90,6 +90,10 @@ func (b *scoring) addResourceUsage(loads []*scoredLoad) {
 }
 
 func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
+	if of, used := l.groupPrimaries(); len(used) > 0 {
+		b.addGroups(l, of)
+		return
+	}
 	m, parts := l.Primary(), l.Answering()
 	short := metric.Of(m.Name).Short
 	switch kind {
@@ -127,6 +131,23 @@ func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
 	}
 	if kind == scoreFault {
 		b.addDataLoss(l)
+	}
+}
+
+// addGroups adds a row for each client group, with the primary metric of its most frequent
+// operation. Watch deliveries count only if the group has no other result.
+func (b *scoring) addGroups(l *scoredLoad, primary map[Part]workload.Figure) {
+	ops := map[Part]int64{}
+	for _, r := range l.Rows {
+		if !watched(r.Op) {
+			ops[r.part()] += r.Ops + r.Errors
+		}
+	}
+	for _, group := range l.ResultsOf(workload.FigureThroughput) {
+		own := slices.DeleteFunc(l.Answering(), func(p Part) bool { return p.Phase != group.Phase || p.Group != group.Group })
+		part := slices.MaxFunc(own, func(x, y Part) int { return cmp.Compare(ops[x.key()], ops[y.key()]) })
+		m := metricOf(primary[part.key()])
+		b.addResult(scorePerformance, scoreTitle(m.noun())+", "+part.Name, l, m, part)
 	}
 }
 

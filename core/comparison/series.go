@@ -18,6 +18,7 @@ type Series struct {
 	Operations []Operation `json:"operations"`
 	All        *Operation  `json:"all,omitempty"` // the sum over a mixed phase; it has no latency
 	Phases     []Phase     `json:"phases,omitempty"`
+	Groups     []Phase     `json:"groups,omitempty"` // the phases, split by client group
 	Faults     []Fault     `json:"faults,omitempty"`
 	Rows       []*Row      `json:"-"`
 
@@ -27,16 +28,19 @@ type Series struct {
 // Phase is the result of one measured phase of a series, over all operations.
 type Phase struct {
 	Name       string         `json:"phase"`
+	Group      string         `json:"group,omitempty"` // set in Series.Groups
 	Throughput stats.Estimate `json:"throughput"`
 	Offered    stats.Estimate `json:"offered"` // arrivals per second in an open loop
 	Rate       stats.Estimate `json:"rate"`    // the rate search's result; 0 if no rate met the latency target
 	Searches   int            `json:"searches,omitempty"`
 	Found      int            `json:"found,omitempty"` // the number of searches that found a rate
+	Slack      float64        `json:"-"`               // how far a client group's Throughput can be below Offered by chance
 }
 
 // Operation is the result of one operation in a series, as medians over its runs.
 type Operation struct {
 	Phase      string         `json:"phase,omitempty"`
+	Group      string         `json:"group,omitempty"` // the client group
 	Op         string         `json:"op,omitempty"`
 	Ops        int64          `json:"ops"`    // successful operations in all runs
 	Errors     int64          `json:"errors"` // failed operations in all runs
@@ -77,28 +81,28 @@ func (l *Latency) of(f workload.Figure) (stats.Estimate, bool) {
 // Operation returns an operation of the series, or nil.
 func (s *Series) Operation(of Part) *Operation {
 	if len(s.index.operations) == len(s.Operations) {
-		i, known := s.index.operations[[2]string{of.Phase, of.Op}]
+		i, known := s.index.operations[of.key()]
 		if !known {
 			return nil
 		}
-		if o := &s.Operations[i]; o.Phase == of.Phase && o.Op == of.Op {
+		if o := &s.Operations[i]; o.Phase == of.Phase && o.Group == of.Group && o.Op == of.Op {
 			return o
 		}
 	}
-	if i := slices.IndexFunc(s.Operations, func(o Operation) bool { return o.Phase == of.Phase && o.Op == of.Op }); i >= 0 {
+	if i := slices.IndexFunc(s.Operations, func(o Operation) bool { return o.Phase == of.Phase && o.Group == of.Group && o.Op == of.Op }); i >= 0 {
 		return &s.Operations[i]
 	}
 	return nil
 }
 
-func operation(phase, op string, rows []*Row, latency bool) Operation {
-	o := Operation{Phase: phase, Op: op, Throughput: Estimate(rows, Throughput), PerThread: Estimate(rows, (*Row).PerThread), Rows: rows}
+func operation(of Part, rows []*Row, latency bool) Operation {
+	o := Operation{Phase: of.Phase, Group: of.Group, Op: of.Op, Throughput: Estimate(rows, Throughput), PerThread: Estimate(rows, (*Row).PerThread), Rows: rows}
 	for _, r := range rows {
 		o.Ops, o.Errors = o.Ops+r.Ops, o.Errors+r.Errors
 	}
 	if latency && o.Ops > 0 {
-		of := func(f workload.Figure) stats.Estimate { return stats.Summarize(metricOf(f).Values(rows)) }
-		o.Latency = &Latency{of(workload.FigureP50), of(workload.FigureP90), of(workload.FigureP99), of(workload.FigureP999), of(workload.FigureMax)}
+		at := func(f workload.Figure) stats.Estimate { return stats.Summarize(metricOf(f).Values(rows)) }
+		o.Latency = &Latency{at(workload.FigureP50), at(workload.FigureP90), at(workload.FigureP99), at(workload.FigureP999), at(workload.FigureMax)}
 	}
 	return o
 }
@@ -148,7 +152,7 @@ func Totals(rows []*Row) []*Row {
 // benchmarks can have thousands of parts. The fields of [Series] are exported, so the
 // methods of Series fall back to a search if a caller has built or changed the series.
 type seriesIndex struct {
-	operations map[[2]string]int // by phase and operation
+	operations map[Part]int // by Part.key
 	phases     map[string]int
 	rows       map[string][]*Row // by phase
 	rowCount   int
@@ -156,14 +160,15 @@ type seriesIndex struct {
 
 // summarize computes the operations and the phases of a series from its rows.
 func (s *Series) summarize(phases []string, latency bool) {
-	s.index = seriesIndex{map[[2]string]int{}, map[string]int{}, rowsByPhase(s.Rows), len(s.Rows)}
-	for i, of := range selection.GroupBy(s.Rows, "phase", "op") {
-		s.index.operations[[2]string(of.Values)] = i
-		s.Operations = append(s.Operations, operation(of.Values[0], of.Values[1], of.Rows, latency))
+	s.index = seriesIndex{map[Part]int{}, map[string]int{}, rowsByPhase(s.Rows), len(s.Rows)}
+	for i, of := range selection.GroupBy(s.Rows, "phase", selection.ClientGroup, "op") {
+		s.index.operations[of.Rows[0].part()] = i
+		s.Operations = append(s.Operations, operation(of.Rows[0].part(), of.Rows, latency))
 	}
 	for i, phase := range phases {
 		s.index.phases[phase] = i
 		s.Phases = append(s.Phases, phaseOf(phase, s.index.rows[phase]))
+		s.Groups = append(s.Groups, groupsOf(phase, s.index.rows[phase])...)
 	}
 }
 

@@ -97,6 +97,8 @@ func besides(sides []*Side, keys, asked []string) []Caveat {
 				continue // expected to differ between stores
 			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && slices.Contains(slices.Concat(a, b), ""):
 				continue // expected to differ between workloads
+			case name == "threads" && slices.ContainsFunc(pair, (*Run).Grouped):
+				continue // follows from the parameters that size the client groups
 			case byFault && (name == "workload" || name == selection.ParamPrefix+workload.ParamFaults):
 				continue // these define the fault being compared
 			case name == "durability" || name == "promised" || name == selection.LabelPrefix+selection.SetupLabel:

@@ -18,7 +18,7 @@ import (
 type Summary struct {
 	Workload   string   `json:"workload"`   // name@version
 	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
-	Sentences  []string `json:"sentences"`  // the conclusion, in one or two sentences
+	Sentences  []string `json:"sentences"`  // the conclusion, in one or two sentences, or one per finding about client groups
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
 	// RepeatsNeeded estimates the repeats that would settle the cases that the sentences
 	// call inconclusive. See stats.Difference.RepeatsToDecide.
@@ -116,8 +116,10 @@ func (l *Workload) Summarize() *Summary {
 // judgePrimary compares sides in only the metrics that a summary needs. The primary metric
 // is a family of its own, so its verdicts are the same as in a full comparison.
 func (l *Workload) judgePrimary(sides []*Side, by []string, margin float64) *Differences {
-	primary := l.Primary().Name
-	d := differIn(l, slices.DeleteFunc(l.Metrics(), func(m Metric) bool { return m.Name != primary && !m.fault }), sides, by)
+	primaries := l.primaries()
+	d := differIn(l, slices.DeleteFunc(l.Metrics(), func(m Metric) bool {
+		return !m.fault && !slices.ContainsFunc(primaries, func(p Metric) bool { return p.Name == m.Name })
+	}), sides, by)
 	// Resource usage is not compared, and may not have been read.
 	d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.UsageUnknown.Code })
 	Criteria{Margin: margin}.Judge([]*Differences{d})
@@ -158,10 +160,12 @@ func (l *Workload) summary(d *Differences) *Summary {
 		if t := d.table(d.Primary); t != nil && !lost {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, d.rankings(t)
 			s.addPerThread(l)
+			s.addGroupRankings(l)
 		}
 	}
 	if len(s.Ranking) > 0 {
 		s.conclude(l)
+		s.concludeGroups(l)
 	} else {
 		s.describe(l, lost)
 	}

@@ -16,7 +16,7 @@ import (
 type Threshold struct {
 	text   string
 	metric string
-	op     string // an operation or phase; empty matches all
+	op     string // an operation, phase, client group or GROUP/OP; empty matches all
 	share  float64
 	points bool // the `share` field is an absolute difference of fractions, not a change relative to the baseline
 }
@@ -26,9 +26,9 @@ var ErrThreshold = errors.New("threshold")
 
 var thresholdForm = regexp.MustCompile(`^\s*(?:(\S+)\s+)?([a-z0-9._-]+)\s*([<>])\s*([+-]?)\s*([0-9]+(?:\.[0-9]+)?)\s*(%|pp)\s*$`)
 
-// ParseThreshold parses a threshold: an optional operation or phase, a metric, and a limit. The
-// limit is in percent of the baseline or, for a fraction such as the error rate, in percentage
-// points (pp).
+// ParseThreshold parses a threshold: an optional scope, a metric, and a limit. The scope is an
+// operation, a phase, a client group or GROUP/OP. The limit is in percent of the baseline or,
+// for a fraction such as the error rate, in percentage points (pp).
 func ParseThreshold(text string) (Threshold, error) {
 	fail := func(why string) (Threshold, error) {
 		return Threshold{}, fmt.Errorf("%w %q: %s; examples: 'p99>+10%%', 'throughput<-5%%', 'set p99>+10%%' or 'error-rate>+0.1pp'", ErrThreshold, text, why)
@@ -74,11 +74,13 @@ func (t Threshold) beyond(share float64) bool {
 
 // names reports whether the threshold applies to a cell.
 func (t Threshold) names(c Compared) bool {
-	return c.Table.Name == t.metric && t.covers(c.Row.Phase, c.Row.Op)
+	return c.Table.Name == t.metric && t.covers(c.Row.part())
 }
 
 // covers reports whether the threshold applies to an operation of a phase.
-func (t Threshold) covers(phase, op string) bool { return t.op == "" || t.op == op || t.op == phase }
+func (t Threshold) covers(p Part) bool {
+	return t.op == "" || t.op == p.Op || t.op == p.Phase || t.op == p.Group || t.op == p.Label()
+}
 
 // Checked is the result of checking a threshold.
 type Checked struct {
@@ -193,7 +195,7 @@ func (t Threshold) check(named []Compared, all []*Differences) (Checked, error) 
 func (t Threshold) gaps(d *Differences) []string {
 	var gaps []string
 	for _, g := range d.Gaps {
-		if g.Metric == t.metric && t.covers(g.Phase, g.Op) {
+		if g.Metric == t.metric && t.covers(Part{Phase: g.Phase, Group: g.Group, Op: g.Op}) {
 			gaps = append(gaps, g.Name+": "+g.Reason)
 		}
 	}
@@ -203,7 +205,7 @@ func (t Threshold) gaps(d *Differences) []string {
 		return gaps
 	}
 	for _, part := range l.Parts {
-		if t.covers(part.Phase, part.Op) {
+		if t.covers(part) {
 			gaps = append(gaps, fmt.Sprintf("%s: %s is not a metric of this workload", part.Name, t.metric))
 		}
 	}

@@ -31,7 +31,7 @@ func repeatsOf(l *Workload) repeats {
 				if n := len(phase.Rows); n < stats.Enough {
 					r.few++
 					r.least = min(r.least, n)
-					r.affects = append(r.affects, Affected{Series: s.Name, Phase: o.Phase, Op: o.Op})
+					r.affects = append(r.affects, Affected{Series: s.Name, Phase: o.Phase, Group: o.Group, Op: o.Op})
 				}
 			}
 		}
@@ -76,14 +76,15 @@ func (r repeats) warnings() []Caveat {
 
 // brief warns of measured phases that, in most runs, were too short to check for warm-up or
 // background load.
-func brief(l *Workload) []Caveat {
+func (m Measured) brief(l *Workload) []Caveat {
+	planned := m.plannedDurations()
 	var affects []Affected
 	var phases []string
 	rows := rowsByPhase(l.Rows)
 	for _, phase := range l.Phases {
 		short := 0
 		for _, r := range rows[phase] {
-			if r.Seconds < 1 && r.Origin == nil {
+			if r.Seconds < 1 && r.Origin == nil && planned(r) < time.Second {
 				short++
 			}
 		}
@@ -99,6 +100,28 @@ func brief(l *Workload) []Caveat {
 		noun = "phases "
 	}
 	return caveat(warning.ShortPhase.New(warning.String("phases", noun+few(phases, ", "))), affects...)
+}
+
+// plannedDurations returns a function that gives the `for` of a row's phase in a complete
+// run, or 0. A row's own duration ends with the last operation, which in an open loop can be
+// well before the end of the phase.
+func (m Measured) plannedDurations() func(*Row) time.Duration {
+	known := map[string]map[string]time.Duration{} // many runs share the same parameters
+	return func(r *Row) time.Duration {
+		d, id := m.Definitions[r.WorkloadSHA256], fmt.Sprint(r.WorkloadSHA256, r.Params)
+		if d == nil || r.State != record.Complete {
+			return 0
+		}
+		if known[id] == nil {
+			known[id] = map[string]time.Duration{}
+			if bound, _, err := d.Bind(r.Params); err == nil { // otherwise it is for another version of the workload language
+				for _, p := range bound.Phases {
+					known[id][p.Name] = p.For
+				}
+			}
+		}
+		return known[id][r.Phase]
+	}
 }
 
 // machineNumbers maps each environment to a machine number. Environments that differ only

@@ -53,11 +53,12 @@ type Workload struct {
 	united    string   // the joined references of merged workloads; see unite
 }
 
-// Part identifies one operation in one measured phase.
+// Part identifies one operation in one measured phase, or in one client group of that phase.
 type Part struct {
 	Phase string `json:"phase"`
+	Group string `json:"group,omitempty"` // the client group
 	Op    string `json:"op"`
-	Name  string `json:"name"` // the operation, prefixed with its phase if it occurs in several
+	Name  string `json:"name"` // see Label; prefixed with its phase if it occurs in several
 }
 
 // Answering returns the parts that the workload's primary metrics cover.
@@ -104,8 +105,8 @@ func (l *Workload) FileName() string {
 }
 
 // Mixed reports whether the workload is a single phase with several operations, whose
-// throughputs can be summed.
-func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) == 1 }
+// throughputs can be summed. The throughputs of different client groups are not summed.
+func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) == 1 && !l.Grouped() }
 
 // watched reports whether op is a watch delivery, which no thread executes.
 func watched(op string) bool { return op == sample.OpWatch.String() }

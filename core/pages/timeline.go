@@ -177,12 +177,12 @@ func timelineOf(c *comparison.Course, faults []record.Fault) timelineData {
 	}
 	var ops []string
 	for _, p := range c.Parts {
-		if !slices.Contains(ops, p.Op) {
-			ops = append(ops, p.Op)
+		if !slices.Contains(ops, p.Label()) {
+			ops = append(ops, p.Label())
 		}
 	}
 	for _, op := range ops {
-		d, _ := doneOf(c, func(p comparison.CoursePart) bool { return p.Op == op })
+		d, _ := doneOf(c, func(p comparison.CoursePart) bool { return p.Label() == op })
 		d.Op = op
 		of.Load = append(of.Load, d)
 	}

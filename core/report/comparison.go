@@ -82,14 +82,14 @@ func perThread(l *comparison.Workload, notes *footnotes) Table {
 }
 
 // byOperation returns a table with a row for each combination of a series and an operation
-// that the primary metrics cover. A value that applies to a whole phase or series appears
-// only in the first row of that phase or series.
+// that the primary metrics cover. A value that applies to a whole client group, phase or series
+// appears only in its first row.
 func byOperation(l *comparison.Workload, notes *footnotes) Table {
 	t := keyed(l)
 	parts := l.Answering()
 	ofPhase := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfPhase() })
 	ofPart := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return f.OfPhase() || f.OfFaults() })
-	several := len(parts) > 1 && (len(ofPart) > 0 || len(l.Phases) > 1)
+	several := len(parts) > 1 && (len(ofPart) > 0 || len(l.Phases) > 1 || l.Grouped())
 	for _, f := range ofPhase {
 		t.Columns = append(t.Columns, headed(l, f, "")...)
 	}
@@ -105,7 +105,7 @@ func byOperation(l *comparison.Workload, notes *footnotes) Table {
 	}
 	t.Columns = append(t.Columns, Column{"runs", true})
 	for _, s := range l.Series {
-		phase := ""
+		var before comparison.Part
 		for i, part := range parts {
 			row := slices.Clone(s.Values)
 			runs := format.Integer(s.Runs)
@@ -114,14 +114,18 @@ func byOperation(l *comparison.Workload, notes *footnotes) Table {
 			}
 			for _, f := range ofPhase {
 				cells := written(f, s.Answer(f, part))
-				if part.Phase == phase {
+				covered := comparison.Part{Phase: part.Phase}
+				if comparison.OfGroups(f) {
+					covered.Group = part.Group
+				}
+				if part.Phase == before.Phase && (covered.Group == "" || part.Group == before.Group) {
 					cells = make([]string, len(cells))
 				} else if f != workload.FigureOffered {
-					cells = notes.marked(cells, l, comparison.Part{Phase: part.Phase}, s.Name)
+					cells = notes.marked(cells, l, covered, s.Name)
 				}
 				row = append(row, cells...)
 			}
-			phase = part.Phase
+			before = part
 			if several {
 				row = append(row, part.Name)
 			}
@@ -181,11 +185,15 @@ func lead(l *comparison.Workload) string {
 	if a.Has(workload.FigureRate) {
 		of = append(of, "the highest arrival rate per second that met "+cmp.Or(l.Bound, "the latency target"))
 	}
+	together := "all threads together"
+	if l.Grouped() {
+		together = "by client group"
+	}
 	switch {
 	case a.Has(workload.FigureOffered):
-		of = append(of, "arrivals and successful operations per second, all threads together")
+		of = append(of, "arrivals and successful operations per second, "+together)
 	case a.Has(workload.FigureThroughput):
-		of = append(of, "successful operations per second, all threads together")
+		of = append(of, "successful operations per second, "+together)
 	}
 	if a.Has(workload.FigurePerThread) {
 		of = append(of, "successful operations per second and thread")

@@ -28,7 +28,7 @@ func differenceTable(d *comparison.Differences, t comparison.Table, notes *footn
 		if notes == nil {
 			return cells
 		}
-		return notes.marked(cells, d.Workload, comparison.Part{Phase: row.Phase, Op: row.Op}, d.SeriesOf(row, side)...)
+		return notes.marked(cells, d.Workload, comparison.Part{Phase: row.Phase, Group: row.Group, Op: row.Op}, d.SeriesOf(row, side)...)
 	}
 	var table Table
 	for i, key := range d.Keys {

@@ -103,9 +103,12 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 
 // casesShown returns the number of cases whose rankings are shown with the conclusion.
 func casesShown(s *comparison.Summary) int {
-	rows := 0
+	rows, most := 0, mostRanked
+	if len(s.Ranking) > 0 && s.Ranking[0].Group != "" {
+		most *= 2 // a client group must not be left out for being listed last
+	}
 	for i, r := range s.Ranking {
-		if rows += len(r.Entries); rows > mostRanked && i > 0 {
+		if rows += len(r.Entries); rows > most && i > 0 {
 			return i
 		}
 	}
@@ -140,12 +143,12 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 	for _, r := range rankings {
 		name := r.Case
 		for _, e := range r.Entries {
-			gap, interval := gapOf(s, e)
+			gap, interval := gapOf(s, s.MetricOf(r), e)
 			median := e.Estimate
 			if e.PerThread.N > 0 {
 				median = e.PerThread
 			}
-			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, figure(s.Metric.Unit, median)[0], gap, interval})
+			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, figure(s.MetricOf(r).Unit, median)[0], gap, interval})
 			name = "" // do not repeat the case
 		}
 	}
@@ -171,6 +174,9 @@ func rankedBy(s *comparison.Summary) string {
 	}
 	if m.Name == string(workload.FigureThroughput) {
 		return "total ops/s"
+	}
+	if slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool { return r.Metric != "" }) {
+		return metric.Of(m.Name).Label + ", unless the case names another metric"
 	}
 	return metric.Of(m.Name).Label
 }
@@ -201,14 +207,14 @@ func rankOf(r comparison.Ranking, e comparison.Entry) string {
 }
 
 // gapOf describes an entry's ratio and its interval.
-func gapOf(s *comparison.Summary, e comparison.Entry) (gap, interval string) {
+func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry) (gap, interval string) {
 	switch {
 	case e.Estimate.N == 0:
 		return "no value", ""
 	case e.Ratio == nil:
 		return "", ""
 	}
-	gap, r := s.Metric.Gap(*e.Ratio)
+	gap, r := m.Gap(*e.Ratio)
 	if e.Group > 0 {
 		gap += " than " + e.Versus
 	}

@@ -67,6 +67,7 @@ var Keys = []Key{
 	{Profile, Runs, false, Choice, "the kinds of profile that were captured, such as cpu+heap, or none"},
 	{Origin, Runs, false, Choice, "source of the results: measured, external (another tool) or published"},
 	{"phase", Operations, false, Single, "a phase of the workload"},
+	{ClientGroup, Operations, false, Single, "a client group of the workload"},
 	{"op", Operations, false, Single, "an operation: create, set, get and so on"},
 	{"state", Runs, false, Single, "running, complete, failed or interrupted"},
 	{Lost, Runs, false, Single, "number of nodes that exited unexpectedly during the run"},
@@ -82,6 +83,9 @@ const (
 	Origin   = "origin"
 	Measured = "measured"
 )
+
+// ClientGroup is the key for the client group that executed an operation.
+const ClientGroup = "group"
 
 // Lost is the key for the number of nodes that a run lost. Runs that lost nodes are
 // compared only if the selection names this key.

@@ -182,12 +182,19 @@ func (t *translation) parts(key string, values []value) ([]string, error) {
 			t.choices = append(t.choices, c)
 			continue
 		}
+		group, op, grouped := strings.Cut(v.text, "/")
+		if grouped = grouped && key == "op"; grouped {
+			v.text = op
+		}
 		name, version, versioned := cutVersion(key, v.text)
 		s, ranged, err := v.meaning(named)
 		c.exact = !ranged
 		switch {
 		case err != nil:
 			return nil, err
+		case grouped:
+			c = choice{text: ClientGroup + ":" + group, keys: []int{t.index(ClientGroup)}, value: group, exact: true}
+			parts = append(parts, "("+ClientGroup+":"+strconv.Quote(group)+" AND op:"+strconv.Quote(op)+")")
 		case versioned:
 			c.keys = append(c.keys, t.index("workload-version"))
 			parts = append(parts, "(workload:"+strconv.Quote(name)+" AND workload-version:"+strconv.Quote(version)+")")

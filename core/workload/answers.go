@@ -96,7 +96,7 @@ func (d *Definition) Answers() Answers {
 	}
 	latency := []Figure{FigureP50, FigureP99, FigureP999}
 	if len(d.groups) > 0 && !slices.ContainsFunc(measured, func(p phaseDefinition) bool { return len(p.faults) > 0 }) {
-		return Answers{Figures: []Figure{FigureThroughput, FigureP50, FigureP99}}
+		return Answers{Figures: []Figure{FigureThroughput, FigureP99, FigureP50}}
 	}
 	if phases := having(given("until")); len(phases) > 0 {
 		return Answers{Figures: append([]Figure{FigureRate}, latency...), Phases: phases}

@@ -121,14 +121,8 @@ func scaleOf(f workload.Figure) chart.Scale {
 // partsOf lists the phases, operations or faults that a primary metric applies to. Watch
 // deliveries have no per-thread throughput.
 func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
-	parts := l.AnsweringOf(of)
-	switch {
-	case of.OfPhase():
-		parts = slices.CompactFunc(parts, func(a, b comparison.Part) bool { return a.Phase == b.Phase })
-		for i, p := range parts {
-			parts[i].Name = p.Phase
-		}
-	case of == workload.FigurePerThread:
+	parts := l.ResultsOf(of)
+	if of == workload.FigurePerThread {
 		executed := map[comparison.Part]bool{}
 		for _, p := range l.Executed() {
 			executed[p] = true

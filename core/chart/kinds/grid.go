@@ -90,7 +90,7 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 		return keys[0], keys[1], nil
 	}
 	keys = slices.DeleteFunc(selection.KeysOf(runs), func(key string) bool { return !strings.HasPrefix(key, selection.ParamPrefix) })
-	keys = slices.DeleteFunc(append(keys, selection.Distance, "threads"), func(key string) bool { return !selection.Differs(runs, key) })
+	keys = slices.DeleteFunc(append(keys, selection.Distance, "threads"), func(key string) bool { return !isSwept(runs, key) })
 	if len(keys) < 2 && selection.Differs(runs, "nodes") {
 		keys = append(keys, "nodes")
 	}
@@ -176,7 +176,7 @@ func (g plane) names(key string, values []string) []string {
 
 // sides returns a panel of medians for each side.
 func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel) {
-	value := func(s *comparison.Series, key string) string { return s.Values[slices.Index(g.l.Keys, key)] }
+	value := func(s *comparison.Series, key string) string { return valueOf(g.l, s, key) }
 	sides := map[string]chart.Grid{}
 	for _, s := range g.l.Series {
 		var values []string
@@ -223,11 +223,14 @@ func (g plane) ratios(d *comparison.Differences, part comparison.Part) (panels [
 }
 
 // covers reports whether a table row of the part's phase has the result that the grid shows.
-// Throughput is the total of all operations.
+// Throughput is the total of all operations of the phase or client group.
 func (g plane) covers(row *comparison.Cells, part comparison.Part) bool {
-	other := func(p comparison.Part) bool { return p.Phase == part.Phase && p.Op != part.Op }
+	other := func(p comparison.Part) bool { return p.Phase == part.Phase && p.Group == part.Group && p.Op != part.Op }
+	if row.Group != part.Group {
+		return false
+	}
 	if g.of == workload.FigureThroughput && slices.ContainsFunc(g.l.Executed(), other) {
-		return row.Name == "all"
+		return row.Op == ""
 	}
 	return row.Op == "" || row.Op == part.Op
 }

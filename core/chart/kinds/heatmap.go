@@ -10,28 +10,28 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// heatmap shows latency over time. Each series has one panel, which counts the operations
-// of all the series' runs by end time and latency.
+// heatmap shows latency over time. Each series, or each of its client groups, has one panel,
+// which counts the operations of all the series' runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("How does latency change during a run?", "colour counts successful operations; latency is "+measuredFrom(l, l.Parts), l)
 	f.XLabel = "time since the load started"
 	edges := rowsOf(l)
-	titles := toldApart(legend(l))
 	most := 0.0
 	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
-	for i, s := range l.Series {
-		c := l.Details.Courses[s]
+	all := heatsOf(l)
+	for _, h := range all {
+		c := h.course
 		if c == nil || len(edges) < 2 {
 			continue
 		}
-		table.Rows = append(table.Rows, latencies(c, titles[i], mostRowsOfTable/len(l.Series))...)
+		table.Rows = append(table.Rows, latencies(c, h.title, mostRowsOfTable/len(all))...)
 		counts := cells(c, edges)
 		for _, column := range counts.Counts {
 			most = max(most, slices.Max(column))
 		}
 		begin, end := float64(c.Begin), float64(c.Begin+c.Width*time.Duration(c.Columns))
 		panel := chart.Panel{
-			Title: titles[i], YLabel: "latency", X: &chart.Axis{Unit: chart.Time, Low: begin, High: end}, Y: chart.Scale{Unit: chart.Time, Log: true},
+			Title: h.title, YLabel: "latency", X: &chart.Axis{Unit: chart.Time, Low: begin, High: end}, Y: chart.Scale{Unit: chart.Time, Log: true},
 			Marks: []chart.Mark{counts},
 		}
 		if len(l.Phases) > 1 {
@@ -52,7 +52,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 	}
 	chart.Align(f.Panels)
-	if len(l.Series) == 1 { // the chart already names the only series
+	if len(all) == 1 { // the chart already names the only series
 		table.Columns = table.Columns[1:]
 		for i, row := range table.Rows {
 			table.Rows[i] = row[1:]
@@ -62,6 +62,34 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Tables = []chart.Values{table}
 	}
 	return f, nil
+}
+
+// heat is the data of one panel.
+type heat struct {
+	title  string
+	course *comparison.Course
+}
+
+// heatsOf returns the timeline of each series, split by client group.
+func heatsOf(l *comparison.Workload) (all []heat) {
+	titles := toldApart(legend(l))
+	for i, s := range l.Series {
+		c := l.Details.Courses[s]
+		if c == nil || !l.Grouped() {
+			all = append(all, heat{titles[i], c})
+			continue
+		}
+		groups := map[string]*comparison.Course{}
+		for _, p := range c.Parts {
+			if groups[p.Group] == nil {
+				own := *c
+				own.Parts, groups[p.Group] = nil, &own
+				all = append(all, heat{titles[i] + ": " + p.Group, &own})
+			}
+			groups[p.Group].Parts = append(groups[p.Group].Parts, p)
+		}
+	}
+	return all
 }
 
 // mostNamed is the number of panels above which phase labels no longer fit.

@@ -78,7 +78,7 @@ func history(l *comparison.Workload, o Options) (chart.Figure, error) {
 			continue
 		}
 		panel := chart.Panel{YLabel: label(l, a.of), X: axis, Marks: []chart.Mark{levels, chart.Lines{Estimates: values, Bridge: true}}}
-		if !a.of.OfPhase() || len(l.Phases) > 1 {
+		if !a.of.OfPhase() || a.part.Group != "" || len(l.Phases) > 1 {
 			panel.YLabel = a.part.Name + ", " + panel.YLabel
 		}
 		panel.Y = scaleOf(a.of)
@@ -179,7 +179,7 @@ func recalled(runs []*comparison.Run, over string) (string, error) {
 		return "run", nil
 	}
 	for _, name := range []string{over, selection.LabelPrefix + over} {
-		if _, known := selection.Lookup(name); !known || !slices.Contains(append(selection.KeysOf(runs), "run", "experiment"), name) {
+		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations || !slices.Contains(append(selection.KeysOf(runs), "run", "experiment"), name) {
 			continue
 		}
 		if !selection.Varies(runs, name) {

@@ -206,15 +206,15 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 		}
 	}
 	name, options := "answers", Options{}
-	perThread := onlyPerThread(l)
+	perThread, byThreads := onlyPerThread(l), selection.Varies(l.Runs, "threads") && !l.Grouped()
 	switch {
 	case len(l.Faults) > 0:
 		name = "outage"
 	case len(swept) == 1:
 		name, options.Over = "sweep", swept[0]
-	case selection.Varies(l.Runs, "threads") && perThread:
+	case byThreads && perThread:
 		name = "threads"
-	case selection.Varies(l.Runs, "threads"):
+	case byThreads:
 		name, options.Over = "sweep", "threads"
 	case perThread:
 		name = "throughput"

@@ -69,7 +69,7 @@ func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 			k = kind{p.Op, told}
 		case p.Op == sample.OpExpire.String():
 			k = kind{p.Op, gone}
-		case open(l, p.Phase):
+		case open(l, p):
 			k.from = due
 		}
 		if !slices.Contains(kinds, k) {
@@ -90,7 +90,7 @@ func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 	return strings.Join(said, ", ")
 }
 
-// open reports whether a phase was an open loop in any run.
-func open(l *comparison.Workload, phase string) bool {
-	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Phase(phase).Offered.N > 0 })
+// open reports whether a part's client group or phase was an open loop in any run.
+func open(l *comparison.Workload, of comparison.Part) bool {
+	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Load(of).Offered.N > 0 })
 }

@@ -40,7 +40,6 @@ func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T
 	for i := range placed {
 		placed[i] = make([]T, len(ls.values))
 	}
-	at := slices.Index(l.Keys, ls.key)
 	lineOf, placeOf := map[string]int{}, map[string]int{}
 	for i, g := range ls.series {
 		lineOf[idOf(g.Values)] = i
@@ -49,13 +48,25 @@ func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T
 		placeOf[value] = i
 	}
 	for _, s := range l.Series {
-		others := slices.Delete(slices.Clone(s.Values), at, at+1)
+		others := make([]string, len(ls.keys))
+		for i, key := range ls.keys {
+			others[i] = valueOf(l, s, key)
+		}
 		i, hasLine := lineOf[idOf(others)]
-		if place, hasPlace := placeOf[s.Values[at]]; hasLine && hasPlace {
+		if place, hasPlace := placeOf[valueOf(l, s, ls.key)]; hasLine && hasPlace {
 			placed[i][place] = of(s)
 		}
 	}
 	return placed
+}
+
+// valueOf returns a series' value of a key. The thread count of client groups is the same in
+// all runs of a series, although it may not be one of the workload's keys.
+func valueOf(l *comparison.Workload, s *comparison.Series, key string) string {
+	if i := slices.Index(l.Keys, key); i >= 0 {
+		return s.Values[i]
+	}
+	return s.Rows[0].Value(key)
 }
 
 // idOf makes a map key of a list of values.

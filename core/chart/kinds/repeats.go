@@ -14,7 +14,7 @@ func repeats(f workload.Figure, of comparison.Part, rows []*comparison.Row) []fl
 		rows = comparison.OfFault(rows, of)
 	}
 	rows = slices.DeleteFunc(slices.Clone(rows), func(r *comparison.Row) bool {
-		return r.Phase != of.Phase || !f.OfPhase() && r.Op != of.Op
+		return r.Phase != of.Phase || of.Group != "" && r.Group != of.Group || !f.OfPhase() && r.Op != of.Op
 	})
 	var values []float64
 	switch f {

@@ -50,7 +50,7 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 				}
 				return e
 			})
-			flags := each(over, l, func(s *comparison.Series) bool { return isSaturated(s, part.Phase) })
+			flags := each(over, l, func(s *comparison.Series) bool { return isSaturated(s, part) })
 			if !anyOf(values) {
 				without.add(l, of, part)
 				empty++

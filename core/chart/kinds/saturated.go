@@ -13,11 +13,11 @@ import (
 // Requests then queue up, so latency reflects the run's length rather than the store's speed.
 const keepsUp = 0.98
 
-// isSaturated reports whether a series fell behind the offered rate in a phase. The result of a
-// rate search never counts as saturated.
-func isSaturated(s *comparison.Series, phase string) bool {
-	p := s.Phase(phase)
-	return p.Offered.N > 0 && p.Searches == 0 && p.Throughput.Value < keepsUp*p.Offered.Value
+// isSaturated reports whether a series fell behind the offered rate in a part's client group
+// or phase. The result of a rate search never counts as saturated.
+func isSaturated(s *comparison.Series, of comparison.Part) bool {
+	p := s.Load(of)
+	return p.Offered.N > 0 && p.Searches == 0 && p.Throughput.Value+p.Slack < keepsUp*p.Offered.Value
 }
 
 // saturated flags the parts in which each series fell behind the offered rate.
@@ -25,7 +25,7 @@ func saturated(l *comparison.Workload, parts []comparison.Part) chart.Flags {
 	flags := make(chart.Flags, len(l.Series))
 	for i, s := range l.Series {
 		for _, p := range parts {
-			flags[i] = append(flags[i], isSaturated(s, p.Phase))
+			flags[i] = append(flags[i], isSaturated(s, p))
 		}
 	}
 	return flags

@@ -39,14 +39,14 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	var of []workload.Figure // the metric of each panel
 	for _, a := range shown.figures {
 		values := each(over, l, func(s *comparison.Series) stats.Estimate { return answer(s, a.of, a.part) })
-		flags := each(over, l, func(s *comparison.Series) bool { return isSaturated(s, a.part.Phase) })
+		flags := each(over, l, func(s *comparison.Series) bool { return isSaturated(s, a.part) })
 		if !slices.ContainsFunc(slices.Concat(values...), func(e stats.Estimate) bool { return e.N > 0 }) {
 			without.add(l, a.of, a.part)
 			continue
 		}
 		ringed(&f, flags)
 		panel := chart.Panel{YLabel: label(l, a.of), Groups: over.values, X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags}}}
-		if !a.of.OfPhase() || len(l.Phases) > 1 {
+		if !a.of.OfPhase() || a.part.Group != "" || len(l.Phases) > 1 {
 			panel.YLabel = a.part.Name + ", " + panel.YLabel
 		}
 		panel.Y = scaleOf(a.of)
@@ -85,8 +85,15 @@ type answering struct {
 func shownOf(l *comparison.Workload, o Options) shown {
 	if onlyPerThread(l) {
 		s := shown{topic: "throughput", subtitle: "successful operations per second of all threads, and p99 latency of each operation"}
+		var totals []comparison.Part
 		for _, phase := range l.Phases {
-			s.figures = append(s.figures, answering{workload.FigureThroughput, comparison.Part{Phase: phase, Name: phase}})
+			totals = append(totals, comparison.Part{Phase: phase, Name: phase})
+		}
+		if l.Grouped() {
+			totals = l.ResultsOf(workload.FigureThroughput)
+		}
+		for _, p := range totals {
+			s.figures = append(s.figures, answering{workload.FigureThroughput, p})
 		}
 		for _, p := range l.Parts {
 			s.figures = append(s.figures, answering{workload.FigureP99, p})
@@ -157,7 +164,7 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 	if vary(selection.Distance) {
 		keys = append(keys, selection.Distance)
 	}
-	varying := slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return !vary(key) })
+	varying := slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return !isSwept(runs, key) })
 	if len(varying) == 0 && vary("nodes") {
 		varying = []string{"nodes"}
 	}
@@ -178,6 +185,12 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 		return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrOver, "cannot plot over %s: it is %s in all selected runs, and a sweep needs at least two values", over, runs[0].Value(keys[i])))
 	}
 	return keys[i], nil
+}
+
+// isSwept reports whether runs were made to differ in a key. The thread count of a run with
+// client groups only follows from its parameters.
+func isSwept(runs []*comparison.Run, key string) bool {
+	return selection.Differs(runs, key) && (key != "threads" || !slices.ContainsFunc(runs, (*comparison.Run).Grouped))
 }
 
 // The errors of a sweep.

@@ -48,7 +48,7 @@ func (t timed) loadTable() chart.Values {
 			}
 			sum := summed(p.Columns[first:min(first+each, len(p.Columns))])
 			table.Rows = append(table.Rows, []string{
-				p.Phase, p.Op, format.Moment(from), format.Number(float64(sum.Latency.N()) / seconds),
+				p.Phase, p.Label(), format.Moment(from), format.Number(float64(sum.Latency.N()) / seconds),
 				latencyAt(&sum, 50), latencyAt(&sum, 99), format.Number(float64(sum.Errors) / seconds),
 			})
 		}

@@ -146,8 +146,8 @@ type timed struct {
 func operationsOf(c *comparison.Course) []string {
 	var ops []string
 	for _, p := range c.Parts {
-		if !p.Warmup && !slices.Contains(ops, p.Op) {
-			ops = append(ops, p.Op)
+		if !p.Warmup && !slices.Contains(ops, p.Label()) {
+			ops = append(ops, p.Label())
 		}
 	}
 	return ops
@@ -190,7 +190,7 @@ func percentile(percent float64) func(*comparison.Tally, float64) float64 {
 func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
 	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
 	for _, p := range t.runTimeline.Parts {
-		i := slices.Index(t.ops, p.Op)
+		i := slices.Index(t.ops, p.Label())
 		phase := t.runTimeline.Phase(p.Phase)
 		line := curves.Series[i]
 		if len(line) > 0 {

@@ -64,7 +64,7 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// pointsOf returns a part's latency against the throughput of its phase.
+// pointsOf returns a part's latency against the throughput of its client group or phase.
 func pointsOf(l *comparison.Workload, over lines, of workload.Figure, part comparison.Part) (points chart.Points, flagged bool) {
 	points.Joined = len(over.values) > 1
 	type pair struct {
@@ -72,7 +72,7 @@ func pointsOf(l *comparison.Workload, over lines, of workload.Figure, part compa
 		saturated           bool
 	}
 	pairs := each(over, l, func(s *comparison.Series) pair {
-		return pair{s.Answer(workload.FigureThroughput, part), answer(s, of, part), isSaturated(s, part.Phase)}
+		return pair{s.Answer(workload.FigureThroughput, part), answer(s, of, part), isSaturated(s, part)}
 	})
 	for _, along := range pairs {
 		var line []chart.Point

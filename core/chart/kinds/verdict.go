@@ -107,9 +107,16 @@ func shownCells(d *comparison.Differences, requested []string) (groups [][]compa
 	if len(first) == 0 {
 		first = of(all[0].Table.Name)
 	}
-	groups = append(groups, first)
+	for _, c := range first { // client groups can differ in their primary metric
+		if last := len(groups) - 1; last >= 0 && groups[last][0].Table == c.Table {
+			groups[last] = append(groups[last], c)
+		} else {
+			groups = append(groups, []comparison.Compared{c})
+		}
+	}
 	for _, name := range requested {
-		if cells := of(name); name != first[0].Table.Name && len(cells) > 0 {
+		shown := slices.ContainsFunc(first, func(c comparison.Compared) bool { return c.Table.Name == name })
+		if cells := of(name); !shown && len(cells) > 0 {
 			groups = append(groups, cells)
 		}
 	}

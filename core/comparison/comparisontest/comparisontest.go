@@ -4,6 +4,7 @@ package comparisontest
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"testing"
 	"time"
 
@@ -51,6 +52,7 @@ type Record struct {
 	Timeout          time.Duration  // the operation timeout
 	FailureDetection string
 	WarningDetails   []record.Warning // the structured forms of Warnings
+	Group            record.Group     // the client group that the record belongs to, if it has a name
 }
 
 // Measured converts records to the input of a comparison.
@@ -60,8 +62,15 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 		Verified: map[int64]record.Result{}, Latency: true, Environments: map[int64]record.Environment{},
 		Definitions: map[string]*workload.Definition{}, Offered: map[int64]map[string]record.Offered{}, Costs: map[int64]map[string]record.Cost{},
 	}
+	m.Groups = map[int64]map[string][]record.Group{}
 	seen := map[int64]bool{}
 	for _, r := range records {
+		if r.Group.Name != "" && !slices.Contains(m.Groups[r.Run][r.Phase], r.Group) {
+			if m.Groups[r.Run] == nil {
+				m.Groups[r.Run] = map[string][]record.Group{}
+			}
+			m.Groups[r.Run][r.Phase] = append(m.Groups[r.Run][r.Phase], r.Group)
+		}
 		if r.Offered.Rate > 0 {
 			if m.Offered[r.Run] == nil {
 				m.Offered[r.Run] = map[string]record.Offered{}
@@ -99,7 +108,7 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 			m.Failures = append(m.Failures, f)
 		}
 		m.Summaries = append(m.Summaries, record.Summary{
-			RunID: r.Run, Phase: r.Phase, Warmup: r.Warmup, Op: r.Op, Ops: r.Ops, Errors: r.Errors, Seconds: 1, Throughput: r.Throughput,
+			RunID: r.Run, Phase: r.Phase, Warmup: r.Warmup, Group: r.Group.Name, Op: r.Op, Ops: r.Ops, Errors: r.Errors, Seconds: 1, Throughput: r.Throughput,
 			P50NS: int64(r.P50), P90NS: int64(r.P90), P99NS: int64(r.P99), P999NS: int64(r.P999), MaxNS: int64(r.Max),
 		})
 	}

@@ -1,0 +1,141 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// MetricOf returns the metric by which a case is ranked.
+func (s *Summary) MetricOf(r Ranking) Metric {
+	if m, own := FindMetric(r.Metric); own {
+		return m
+	}
+	return s.Metric
+}
+
+// addGroupRankings adds the cases whose primary metric is not the summary's, and puts all
+// cases in the order of the groups.
+func (s *Summary) addGroupRankings(l *Workload) {
+	if !l.Grouped() || s.Metric.fault || s.Metric.phase {
+		return
+	}
+	for _, m := range l.primaries()[1:] {
+		if t := s.Differences.table(m.Name); t != nil {
+			for _, r := range s.Differences.rankings(t) {
+				r.Metric, r.Case = m.Name, fmt.Sprintf("%s (%s)", r.Case, m.Name)
+				s.Ranking = append(s.Ranking, r)
+			}
+		}
+	}
+	place := func(r Ranking) int {
+		return slices.IndexFunc(l.Parts, func(p Part) bool { return p.key() == r.row.part() })
+	}
+	slices.SortStableFunc(s.Ranking, func(a, b Ranking) int {
+		if order := selection.Order(s.Keys, a.Values, b.Values); order != 0 {
+			return order
+		}
+		return place(a) - place(b)
+	})
+}
+
+// concludeGroups rewrites the conclusion about a workload with client groups. Each finding
+// gets a sentence that names its groups. Latency and throughput are stated separately.
+func (s *Summary) concludeGroups(l *Workload) {
+	if s.Ranking[0].Group == "" {
+		return
+	}
+	s.Sentences, s.Brief, s.Headline = nil, "", ""
+	if lead := s.lead(l); lead != "" {
+		s.Sentences = []string{lead + "."}
+	}
+	byThroughput := func(r Ranking) bool { return s.MetricOf(r).Name == string(workload.FigureThroughput) }
+	for _, throughput := range []bool{false, true} {
+		some := *s
+		some.Ranking = slices.DeleteFunc(slices.Clone(s.Ranking), func(r Ranking) bool { return byThroughput(r) != throughput })
+		for _, f := range some.findings() {
+			stated := *s
+			stated.Metric = s.metricOfAll(f.cases)
+			w := writer{Summary: &stated, words: stated.Metric.phrasing()}
+			scope := capital(w.groupScope(f.cases))
+			s.Sentences = append(s.Sentences, scope+", "+w.full(f)+".")
+			if s.Brief == "" {
+				s.Brief = scope + ", " + w.brief(f) + "."
+				w.bare = true
+				s.Headline = scope + ", " + w.brief(f)
+			}
+		}
+	}
+	if gaps := s.primaryGaps(l); len(gaps) > 0 {
+		s.Sentences = append(s.Sentences, "The comparison omits "+few(gaps, ", ")+".")
+	}
+}
+
+// primaryGaps describes the results that could not be compared in their primary metric.
+func (s *Summary) primaryGaps(l *Workload) (gaps []string) {
+	for _, m := range l.primaries() {
+		primary := l.primaryFor(m)
+		for _, g := range s.Differences.Gaps {
+			if g.Metric == m.Name && primary(Part{Phase: g.Phase, Group: g.Group, Op: g.Op}) {
+				gaps = append(gaps, fmt.Sprintf("%s (%s)", g.Name, g.Reason))
+			}
+		}
+	}
+	return gaps
+}
+
+// metricOfAll returns the metric of some cases. If they are ranked by different
+// percentiles, its noun names all of them.
+func (s *Summary) metricOfAll(cases []Ranking) Metric {
+	var names []string
+	for _, r := range cases {
+		if name := metric.Of(s.MetricOf(r).Name).Short; !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	m := s.MetricOf(cases[0])
+	if len(names) > 1 {
+		m.called = strings.Join(names, " or ") + " latency"
+	}
+	return m
+}
+
+// groupScope names some cases by their client groups. It names single operations if a group
+// has only one case, or has other cases too.
+func (w writer) groupScope(cases []Ranking) string {
+	count := func(among []Ranking, is func(Ranking) bool) (n int) {
+		for _, r := range among {
+			if is(r) {
+				n++
+			}
+		}
+		return n
+	}
+	several := slices.ContainsFunc(w.Ranking, func(r Ranking) bool { return r.Name != w.Ranking[0].Name })
+	var names []string
+	for _, c := range cases {
+		group, row := func(r Ranking) bool { return r.Group == c.Group }, func(r Ranking) bool { return r.Name == c.Name }
+		name := c.Name
+		switch {
+		case several && count(cases, group) == count(w.Ranking, group):
+			name = c.Group
+		case count(cases, row) < count(w.Ranking, row):
+			name += fmt.Sprintf(" (%d of %d settings)", count(cases, row), count(w.Ranking, row))
+			if count(cases, row) == 1 {
+				name = fmt.Sprintf("%s (%s)", c.Name, selection.Name(w.Keys, c.Values))
+			}
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	const most = 8
+	if len(names) > most {
+		names = append(names[:most-1], fmt.Sprintf("%d more", len(names)-most+1))
+	}
+	return "for " + list(names)
+}

@@ -1,0 +1,277 @@
+package comparison
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// GroupSource is a [Source] that has the results of client groups. With any other source,
+// the groups of a run are pooled.
+type GroupSource interface {
+	// Groups returns the client groups by run and phase.
+	Groups(ctx context.Context, ids ...int64) (map[int64]map[string][]record.Group, error)
+	GroupSummaries(ctx context.Context, ids ...int64) ([]record.Summary, error)
+}
+
+// readGroups replaces the summaries of the runs that have client groups with those of
+// their groups.
+func (m *Measured) readGroups(ctx context.Context, from Source, ids []int64) (err error) {
+	source, ok := from.(GroupSource)
+	if !ok {
+		return nil
+	}
+	if m.Groups, err = source.Groups(ctx, ids...); err != nil || len(m.Groups) == 0 {
+		return err
+	}
+	split, err := source.GroupSummaries(ctx, ids...)
+	m.Summaries = append(slices.DeleteFunc(m.Summaries, func(s record.Summary) bool { return m.Groups[s.RunID] != nil }), split...)
+	return err
+}
+
+// noteGroup returns a summary of the run with its client group set. An imported run of a
+// known workload has the group in the name of the operation.
+func (r *Run) noteGroup(s *record.Summary) *record.Summary {
+	if r.Origin != nil && r.WorkloadVersion > 0 {
+		group, op, _ := strings.Cut(s.Op, "/")
+		if _, err := sample.ParseOp(op); err == nil {
+			split := *s
+			split.Group, split.Op = group, op
+			s = &split
+		}
+	}
+	r.grouped = r.grouped || s.Group != ""
+	return s
+}
+
+// Grouped reports whether the run's results are split by client group.
+func (r *Run) Grouped() bool { return r.grouped }
+
+// Grouped reports whether the workload's results are split by client group.
+func (l *Workload) Grouped() bool { return slices.ContainsFunc(l.Runs, (*Run).Grouped) }
+
+// clients returns a client group as it ran in a phase, and whether it is known.
+func (r *Run) clients(phase, name string) (record.Group, bool) {
+	for _, g := range r.groups[phase] {
+		if g.Name == name {
+			return g, true
+		}
+	}
+	return record.Group{}, false
+}
+
+// seriesKeysOf returns the keys that distinguish the series among runs. The thread count of
+// a run with groups follows from its parameters, so it distinguishes nothing.
+func seriesKeysOf(runs []*Run) []string {
+	keys := selection.Series(runs)
+	if slices.ContainsFunc(runs, (*Run).Grouped) && selection.Varies(runs, "threads") {
+		return slices.DeleteFunc(keys, func(key string) bool { return key == "threads" })
+	}
+	return keys
+}
+
+// Label returns the part's operation, preceded by its client group if it has one, as in
+// pods/update.
+func (p Part) Label() string {
+	if p.Group == "" {
+		return p.Op
+	}
+	return p.Group + "/" + p.Op
+}
+
+// key returns the part without its name, for use as a map key.
+func (p Part) key() Part { return Part{Phase: p.Phase, Group: p.Group, Op: p.Op} }
+
+func (r *Row) part() Part { return Part{Phase: r.Phase, Group: r.Group, Op: r.Op} }
+
+func (c *Cells) part() Part { return Part{Phase: c.Phase, Group: c.Group, Op: c.Op} }
+
+// byGroup splits rows by client group, in order of first appearance. Rows without groups
+// stay together.
+func byGroup(rows []*Row) [][]*Row {
+	if len(rows) > 0 && !slices.ContainsFunc(rows, func(r *Row) bool { return r.Group != "" }) {
+		return [][]*Row{rows}
+	}
+	var groups [][]*Row
+	for _, r := range rows {
+		i := slices.IndexFunc(groups, func(of []*Row) bool { return of[0].Group == r.Group })
+		if i < 0 {
+			i, groups = len(groups), append(groups, nil)
+		}
+		groups[i] = append(groups[i], r)
+	}
+	return groups
+}
+
+// groupsOf aggregates the rows of one phase of a series by client group.
+func groupsOf(phase string, rows []*Row) (groups []Phase) {
+	for _, of := range byGroup(rows) {
+		if of[0].Group == "" {
+			continue
+		}
+		sums := Totals(of)
+		var offered []float64
+		for _, run := range runsOf(of) {
+			if rate := run.fixedRate(phase, of[0].Group); rate > 0 {
+				offered = append(offered, rate)
+			}
+		}
+		p := Phase{Name: phase, Group: of[0].Group, Throughput: Estimate(sums, Throughput), Offered: stats.Summarize(offered)}
+		p.Slack = slack(p.Offered.Value, of[0].Seconds)
+		groups = append(groups, p)
+	}
+	return groups
+}
+
+// slack returns how far a client group's throughput can be below its offered rate by
+// chance, which is two standard deviations of random arrivals. A group may have only a few
+// dozen arrivals.
+func slack(rate, seconds float64) float64 {
+	if seconds <= 0 {
+		return 0
+	}
+	return 2 * math.Sqrt(rate/seconds)
+}
+
+// Load returns the offered and achieved rate of a part's client group or, if the part has
+// no group, of its phase.
+func (s *Series) Load(of Part) Phase {
+	if of.Group == "" {
+		return s.Phase(of.Phase)
+	}
+	if i := slices.IndexFunc(s.Groups, func(p Phase) bool { return p.Name == of.Phase && p.Group == of.Group }); i >= 0 {
+		return s.Groups[i]
+	}
+	return Phase{Name: of.Phase, Group: of.Group}
+}
+
+// OfGroups reports whether a metric that covers several operations has a value for each
+// client group, rather than one for the phase.
+func OfGroups(f workload.Figure) bool {
+	return f == workload.FigureThroughput || f == workload.FigureOffered
+}
+
+// ResultsOf is like AnsweringOf, but returns only one part for each phase or client group
+// if the metric covers several operations.
+func (l *Workload) ResultsOf(f workload.Figure) []Part {
+	parts := l.AnsweringOf(f)
+	if !f.OfPhase() {
+		return parts
+	}
+	for i, p := range parts {
+		switch {
+		case p.Group == "" || !OfGroups(f):
+			parts[i].Group, parts[i].Name = "", p.Phase
+		case len(l.Phases) > 1:
+			parts[i].Name = p.Phase + " " + p.Group
+		default:
+			parts[i].Name = p.Group
+		}
+	}
+	return slices.CompactFunc(parts, func(a, b Part) bool { return a.Phase == b.Phase && a.Group == b.Group })
+}
+
+// withGroupTotals adds, after the operations of each client group that has several, a part
+// for their total throughput. It also adds the rows of those totals.
+func withGroupTotals(parts []Part, rows []sided) ([]Part, []sided) {
+	var all []Part
+	var sums []sided
+	for i, p := range parts {
+		all = append(all, p)
+		same := func(j int) bool {
+			return j >= 0 && j < len(parts) && parts[j].Phase == p.Phase && parts[j].Group == p.Group
+		}
+		if !same(i-1) || same(i+1) {
+			continue
+		}
+		name := p.Group + "/all"
+		if slices.ContainsFunc(parts, func(o Part) bool { return o.Group == p.Group && o.Phase != p.Phase }) {
+			name = p.Phase + " " + name
+		}
+		all = append(all, Part{Phase: p.Phase, Group: p.Group, Name: name})
+		for _, sum := range totals(slices.DeleteFunc(slices.Clone(rows), func(r sided) bool { return r.Phase != p.Phase || r.Group != p.Group })) {
+			sum.Group, sums = p.Group, append(sums, sum)
+		}
+	}
+	return all, slices.Concat(rows, sums)
+}
+
+// withOffered adds the offered rate to answers that show the throughput of an open-loop group.
+func withOffered(answers workload.Answers, rows []*Row) workload.Answers {
+	open := func(r *Row) bool { return r.Group != "" && r.fixedRate(r.Phase, r.Group) > 0 }
+	if i := slices.Index(answers.Figures, workload.FigureThroughput); i >= 0 && !answers.Has(workload.FigureOffered) && slices.ContainsFunc(rows, open) {
+		answers.Figures = slices.Insert(slices.Clone(answers.Figures), i, workload.FigureOffered)
+	}
+	return answers
+}
+
+// groupPrimaries returns the primary metric of each answering part of a workload with
+// client groups, and the distinct ones among them. It returns nil if one metric is primary
+// for the whole workload.
+//
+// Throughput cannot be primary for an open-loop group or for watch deliveries, which get
+// the first latency metric instead. An operation that is too rare for that percentile in
+// every run gets the next one.
+func (l *Workload) groupPrimaries() (of map[Part]workload.Figure, used []workload.Figure) {
+	if len(l.Answers.Figures) == 0 || !l.Grouped() {
+		return nil, nil
+	}
+	first := l.Answers.Figures[0]
+	if !first.OfLatency() && !OfGroups(first) && first != workload.FigurePerThread {
+		return nil, nil
+	}
+	latencies := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfLatency() })
+	if len(latencies) == 0 {
+		latencies = append(latencies, workload.FigureP99)
+	}
+	rows := map[Part][]*Row{}
+	for _, r := range l.Rows {
+		if l.Answers.Of(r.Phase, r.Op) {
+			rows[r.part()] = append(rows[r.part()], r)
+		}
+	}
+	of = make(map[Part]workload.Figure, len(rows))
+	chosen := map[workload.Figure]bool{}
+	for part, own := range rows {
+		open := slices.ContainsFunc(own, func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 })
+		of[part] = workload.FigureThroughput
+		if open || first.OfLatency() || watched(part.Op) {
+			of[part] = latencies[max(0, slices.IndexFunc(latencies, func(f workload.Figure) bool {
+				_, some := metricOf(f).repeats(own, func(*Run) int { return 0 })
+				return some
+			}))]
+		}
+		chosen[of[part]] = true
+	}
+	return of, slices.DeleteFunc(append(latencies, workload.FigureThroughput), func(f workload.Figure) bool { return !chosen[f] })
+}
+
+// primaries returns the metrics that are primary for some part, starting with [Workload.Primary].
+func (l *Workload) primaries() (all []Metric) {
+	_, used := l.groupPrimaries()
+	if len(used) == 0 {
+		return []Metric{l.Primary()}
+	}
+	for _, f := range used {
+		all = append(all, metricOf(f))
+	}
+	return all
+}
+
+// primaryFor returns a function that reports whether a metric is the primary metric of a part.
+func (l *Workload) primaryFor(m Metric) func(Part) bool {
+	if of, used := l.groupPrimaries(); len(used) > 0 {
+		return func(p Part) bool { return string(of[p.key()]) == m.Name }
+	}
+	if m.Name != l.Primary().Name {
+		return func(Part) bool { return false }
+	}
+	return l.askedAbout(m)
+}
