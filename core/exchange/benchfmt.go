@@ -79,6 +79,9 @@ func exportedOf(l *comparison.Workload) []comparison.Metric {
 // value for it, because using only the other runs would bias the result.
 func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Result {
 	name := benchfmt.Name(escape.BenchfmtName(o.Phase, o.Op))
+	if o.Group != "" {
+		name = fmt.Appendf(name, "/%s=%s", groupColumn.name, escape.BenchfmtPart(o.Group))
+	}
 	all := make([]*benchfmt.Result, len(o.Rows))
 	for i, r := range o.Rows {
 		all[i] = &benchfmt.Result{Name: name, Iters: int(r.Ops)}

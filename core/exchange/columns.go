@@ -95,8 +95,24 @@ func (t table[R]) append(values []value, row *R) []value {
 type run struct {
 	*record.Run
 	machine   record.Environment
-	summaries []record.Summary
+	summaries []record.Summary          // by client group, if the run has any
+	groups    map[string][]record.Group // by phase
 }
+
+// groupOf returns the name of a thread's client group, or "".
+func (r *run) groupOf(phase string, thread int) string {
+	for _, g := range r.groups[phase] {
+		if g.Has(thread) {
+			return g.Name
+		}
+	}
+	return ""
+}
+
+// groupColumn names the client group of a row. It is the last column of every export.
+var groupColumn = described{"client_group", text}
+
+func groupValue(name string) value { return given(textOf(name), name != "") }
 
 // values appends the run's columns, which are repeated in each of its rows.
 func (r *run) values(values []value, of Of) []value {
@@ -112,11 +128,11 @@ func columnsOf(of Of) []described {
 	all := runColumns.describe(nil)
 	switch of {
 	case Summaries:
-		return summaryColumns.describe(setupColumns.describe(all))
+		return append(summaryColumns.describe(setupColumns.describe(all)), groupColumn)
 	case Seconds:
-		return secondColumns.describe(all)
+		return append(secondColumns.describe(all), groupColumn)
 	}
-	return sampleColumns.describe(all)
+	return append(sampleColumns.describe(all), groupColumn)
 }
 
 // runColumns are included in every row.
@@ -222,6 +238,7 @@ var secondColumns = table[record.ThreadSecond]{
 // executed is a sample with its phase, thread and sequence number.
 type executed struct {
 	phase  *record.Phase
+	group  string
 	thread int
 	seq    int64
 	sample *sample.Sample

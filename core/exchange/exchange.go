@@ -184,9 +184,9 @@ func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, w
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
 		beside := r.values(nil, of)
-		put := func(more func([]value) []value) error {
+		put := func(group string, more func([]value) []value) error {
 			m.row()
-			values = more(append(values[:0], beside...))
+			values = append(more(append(values[:0], beside...)), groupValue(group))
 			return to.row(values)
 		}
 		switch of {
@@ -196,7 +196,7 @@ func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, w
 				if s.Warmup && !warmups {
 					continue
 				}
-				if err := put(func(v []value) []value { return summaryColumns.append(v, &s) }); err != nil {
+				if err := put(s.Group, func(v []value) []value { return summaryColumns.append(v, &s) }); err != nil {
 					return err
 				}
 			}
@@ -204,14 +204,15 @@ func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, w
 		case Seconds:
 			seconds, err := from.ThreadSeconds(ctx, r.ID)
 			for i := range seconds {
-				if err := put(func(v []value) []value { return secondColumns.append(v, &seconds[i]) }); err != nil {
+				s := &seconds[i]
+				if err := put(r.groupOf(s.Phase, s.Thread), func(v []value) []value { return secondColumns.append(v, s) }); err != nil {
 					return err
 				}
 			}
 			return err
 		}
 		return eachSample(ctx, from, r, func(s *executed) error {
-			return put(func(v []value) []value { return sampleColumns.append(v, s) })
+			return put(s.group, func(v []value) []value { return sampleColumns.append(v, s) })
 		})
 	})
 }
@@ -231,19 +232,19 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 		if err != nil {
 			return err
 		}
-		summaries, err := from.Summaries(ctx, some...)
+		groups, err := from.Groups(ctx, some...)
 		if err != nil {
 			return err
 		}
-		by := map[int64][]record.Summary{}
-		for _, s := range summaries {
-			by[s.RunID] = append(by[s.RunID], s)
+		by, err := summariesOf(ctx, from, some, groups)
+		if err != nil {
+			return err
 		}
 		for i := range runs {
 			if err := ctx.Err(); err != nil {
 				return err
 			}
-			r := &run{Run: &runs[i], machine: machines[runs[i].Environment], summaries: by[runs[i].ID]}
+			r := &run{Run: &runs[i], machine: machines[runs[i].Environment], summaries: by[runs[i].ID], groups: groups[runs[i].ID]}
 			if err := take(r); err != nil {
 				return err
 			}
@@ -251,6 +252,24 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 		}
 	}
 	return nil
+}
+
+// summariesOf returns the summaries by run. A run with client groups has only those of its
+// groups, so that no operation is counted twice.
+func summariesOf(ctx context.Context, from *archive.Archive, ids []int64, groups map[int64]map[string][]record.Group) (map[int64][]record.Summary, error) {
+	pooled, err := from.Summaries(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	split, err := from.GroupSummaries(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	by := map[int64][]record.Summary{}
+	for _, s := range append(slices.DeleteFunc(pooled, func(s record.Summary) bool { return groups[s.RunID] != nil }), split...) {
+		by[s.RunID] = append(by[s.RunID], s)
+	}
+	return by, nil
 }
 
 // eachSample calls take for each sample of a run, ordered by phase, thread and position.
@@ -263,7 +282,7 @@ func eachSample(ctx context.Context, from *archive.Archive, r *run, take func(*e
 		if h.Phase < 0 || h.Phase >= len(phases) {
 			return fmt.Errorf("run %d has samples of an unknown phase: run `benchctl archive verify` for details", r.ID)
 		}
-		e := executed{phase: &phases[h.Phase], thread: h.Thread}
+		e := executed{phase: &phases[h.Phase], group: r.groupOf(phases[h.Phase].Name, h.Thread), thread: h.Thread}
 		for i := range samples {
 			e.seq, e.sample = h.First+int64(i), &samples[i]
 			if err := take(&e); err != nil {

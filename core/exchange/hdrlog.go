@@ -91,7 +91,11 @@ func (l *hdrLog) summaries(ctx context.Context, from *archive.Archive, r *run) e
 	if err != nil {
 		return err
 	}
-	return from.Histograms(ctx, func(s record.Summary) error {
+	histograms := from.Histograms
+	if r.groups != nil {
+		histograms = from.GroupHistograms
+	}
+	return histograms(ctx, func(s record.Summary) error {
 		i := slices.IndexFunc(phases, func(p record.Phase) bool { return p.Name == s.Phase })
 		if s.Ops == 0 || i < 0 {
 			return nil
@@ -101,7 +105,7 @@ func (l *hdrLog) summaries(ctx context.Context, from *archive.Archive, r *run) e
 			return err
 		}
 		begin := r.Zero.Add(phases[i].Started)
-		h.SetTag(tag(r.ID, s.Phase, s.Op))
+		h.SetTag(tag(r.ID, s.Phase, s.Group, s.Op))
 		h.SetStartTimeMs(begin.UnixMilli())
 		h.SetEndTimeMs(begin.Add(time.Duration(s.Seconds * float64(time.Second))).UnixMilli())
 		l.done.row()
@@ -113,6 +117,7 @@ func (l *hdrLog) summaries(ctx context.Context, from *archive.Archive, r *run) e
 type interval struct {
 	second int64
 	phase  *record.Phase
+	group  string
 	op     sample.Op
 }
 
@@ -126,7 +131,7 @@ func (l *hdrLog) seconds(ctx context.Context, from *archive.Archive, r *run) err
 		if s.Status != sample.OK {
 			return nil
 		}
-		at := interval{s.End() / int64(time.Second), e.phase, s.Op}
+		at := interval{s.End() / int64(time.Second), e.phase, e.group, s.Op}
 		if intervals[at] == nil {
 			intervals[at] = hdrhistogram.NewPacked(1, int64(time.Hour), 3)
 		}
@@ -136,11 +141,11 @@ func (l *hdrLog) seconds(ctx context.Context, from *archive.Archive, r *run) err
 		return err
 	}
 	inOrder := slices.SortedFunc(maps.Keys(intervals), func(a, b interval) int {
-		return cmp.Or(cmp.Compare(a.second, b.second), cmp.Compare(a.phase.Index, b.phase.Index), cmp.Compare(a.op, b.op))
+		return cmp.Or(cmp.Compare(a.second, b.second), cmp.Compare(a.phase.Index, b.phase.Index), cmp.Compare(a.group, b.group), cmp.Compare(a.op, b.op))
 	})
 	for _, at := range inOrder {
 		h, begin := intervals[at], r.Zero.Add(time.Duration(at.second)*time.Second)
-		h.SetTag(tag(r.ID, at.phase.Name, at.op.String()))
+		h.SetTag(tag(r.ID, at.phase.Name, at.group, at.op.String()))
 		h.SetStartTimeMs(begin.UnixMilli())
 		h.SetEndTimeMs(begin.Add(time.Second).UnixMilli())
 		l.done.row()
@@ -152,9 +157,12 @@ func (l *hdrLog) seconds(ctx context.Context, from *archive.Archive, r *run) err
 }
 
 // tag names an interval.
-func tag(run int64, phase, op string) string {
+func tag(run int64, phase, group, op string) string {
 	name := fmt.Sprintf("%d/%s", run, escape.HDRTag(phase))
-	if op != phase {
+	if group != "" {
+		name += "/" + escape.HDRTag(group)
+	}
+	if op != phase || group != "" {
 		name += "/" + escape.HDRTag(op)
 	}
 	return name

@@ -289,7 +289,7 @@ func (in *cellReader) workload(r *importedRun) {
 
 // summary reads the metrics of a row, and derives the missing ones.
 func (in *cellReader) summary(threads int) (record.Summary, error) {
-	phase, op := in.name("phase"), in.name("op")
+	phase, group, op := in.name("phase"), in.name(groupColumn.name), in.name("op")
 	s := record.Summary{
 		Phase: cmp.Or(phase, op), Op: cmp.Or(op, phase), Warmup: in.boolean("warmup"),
 		Ops: in.limited("ops", limits.ImportCount), Errors: in.limited("errors", limits.ImportCount),
@@ -305,6 +305,9 @@ func (in *cellReader) summary(threads int) (record.Summary, error) {
 		return s, in.err
 	case s.Op == "":
 		return s, errors.New("the operation is missing: fill in op, or remove the row if it is a total or a note")
+	}
+	if group != "" { // an imported run has no thread ranges, so its groups are only names
+		s.Op = group + "/" + s.Op
 	}
 	err := cmp.Or(deriveThroughput(&s, threads), checkLatencies(&s))
 	return s, err

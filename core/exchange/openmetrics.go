@@ -99,7 +99,7 @@ func (m *metrics) summaries(ctx context.Context, from *archive.Archive, ids []in
 			labels, stamp := labelsOf(r), seconds(at)
 			for j := range r.summaries {
 				if s := (&summary{&r.summaries[j], r.Origin != nil}); !s.Warmup {
-					family.write(m, family.name, labels+label("phase", s.Phase)+label("op", s.Op), stamp, s)
+					family.write(m, family.name, labels+label("phase", s.Phase)+label(groupColumn.name, s.Group)+label("op", s.Op), stamp, s)
 				}
 			}
 			return nil
@@ -124,7 +124,8 @@ func (m *metrics) seconds(ctx context.Context, from *archive.Archive, ids []int6
 				s := &rows[j]
 				if value, known := family.value(s); known && !s.Warmup {
 					at := r.Zero.Add(time.Duration(s.Second+1) * time.Second)
-					m.sample(family.name, labels+label("phase", s.Phase)+label("op", s.Op)+label("thread", strconv.Itoa(s.Thread)), value, seconds(at))
+					of := label("phase", s.Phase) + label(groupColumn.name, r.groupOf(s.Phase, s.Thread)) + label("op", s.Op)
+					m.sample(family.name, labels+of+label("thread", strconv.Itoa(s.Thread)), value, seconds(at))
 				}
 			}
 			return nil

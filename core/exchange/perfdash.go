@@ -60,6 +60,9 @@ func perfdashData(latency *comparison.Latency) map[string]float64 {
 // they cannot collide with the fixed labels.
 func perfdashLabels(l *comparison.Workload, s *comparison.Series, o comparison.Operation) map[string]string {
 	labels := map[string]string{"Operation": strings.ToUpper(o.Op), "Phase": o.Phase, "Workload": l.Ref()}
+	if o.Group != "" {
+		labels["Group"] = o.Group
+	}
 	for i, key := range l.Keys {
 		if s.Values[i] != "" && key != "workload" {
 			labels[key] = s.Values[i]

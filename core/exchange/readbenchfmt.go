@@ -90,7 +90,7 @@ func (c *collector) readBenchfmt(text []byte) error {
 	text = c.tidyBenchfmt(text)
 	c.decimal = input.Point
 	in := benchfmt.NewReader(bytes.NewReader(text), c.file)
-	omitted, names := map[string]bool{}, map[[4]string]string{}
+	omitted, names := map[string]bool{}, map[[5]string]string{}
 	var malformed error
 	for in.Scan() {
 		_, c.line = in.Result().Pos()
@@ -140,8 +140,8 @@ func lineOfError(text []byte, result int, err error) int {
 }
 
 // takeResult adds a result. To detect collisions, the map `names` holds the benchmark name
-// of each earlier result, keyed by phase, operation and parameters.
-func (c *collector) takeResult(r *benchfmt.Result, names map[[4]string]string, omitted map[string]bool) error {
+// of each earlier result, keyed by phase, client group, operation and parameters.
+func (c *collector) takeResult(r *benchfmt.Result, names map[[5]string]string, omitted map[string]bool) error {
 	row := cells{}
 	params, labels := map[string]string{}, map[string]string{}
 	for _, config := range r.Config {
@@ -168,10 +168,12 @@ func (c *collector) takeResult(r *benchfmt.Result, names map[[4]string]string, o
 	}
 	configured := row["params"]
 	row["phase"], row["op"] = splitName(r.Name, params)
+	row[groupColumn.name] = escape.FromBenchfmtPart(params[groupColumn.name])
+	delete(params, groupColumn.name)
 	if err := errors.Join(row.setPairs("params", params), row.setPairs("labels", labels)); err != nil {
 		return err
 	}
-	key := [4]string{row["phase"], row["op"], row["params"], configured}
+	key := [5]string{row["phase"], row[groupColumn.name], row["op"], row["params"], configured}
 	if other, seen := names[key]; seen && other != string(r.Name) {
 		return fmt.Errorf("benchmarks %s and %s have the same phase, operation and parameters, and would be merged: rename one", input.Quote(other), input.Quote(string(r.Name)))
 	}

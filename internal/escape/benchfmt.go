@@ -19,10 +19,10 @@ func BenchfmtName(phase, op string) string {
 	name := benchfmtBase(phase)
 	first, size := utf8.DecodeRuneInString(name)
 	if string(unicode.ToLower(first))+name[size:] != phase || op == phase && gomaxprocs.MatchString(name) {
-		name += "/phase=" + benchfmtPart(phase)
+		name += "/phase=" + BenchfmtPart(phase)
 	}
 	if op != phase {
-		name += "/op=" + benchfmtPart(op)
+		name += "/op=" + BenchfmtPart(op)
 	}
 	return name
 }
@@ -38,7 +38,7 @@ func FromBenchfmtPhase(base, value string) (string, bool) {
 // FromBenchfmtPart decodes the value of /op=. If BenchfmtName could not have written the
 // value, as with 50%, the value is returned unchanged.
 func FromBenchfmtPart(value string) string {
-	if text, err := url.PathUnescape(value); err == nil && benchfmtPart(text) == value {
+	if text, err := url.PathUnescape(value); err == nil && BenchfmtPart(text) == value {
 		return text
 	}
 	return value
@@ -63,7 +63,7 @@ func benchfmtBase(phase string) string {
 // gomaxprocs matches the end of a name that benchstat reads as the value of GOMAXPROCS.
 var gomaxprocs = regexp.MustCompile(`-([0-9]+)$`)
 
-func benchfmtPart(text string) string {
+func BenchfmtPart(text string) string {
 	text = percent(text, func(r rune) bool { return r == '/' || unicode.IsSpace(r) })
 	return gomaxprocs.ReplaceAllString(text, "%2D$1")
 }
