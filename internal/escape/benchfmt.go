@@ -63,6 +63,7 @@ func benchfmtBase(phase string) string {
 // gomaxprocs matches the end of a name that benchstat reads as the value of GOMAXPROCS.
 var gomaxprocs = regexp.MustCompile(`-([0-9]+)$`)
 
+// BenchfmtPart encodes the value of a /key=value part of a benchmark name.
 func BenchfmtPart(text string) string {
 	text = percent(text, func(r rune) bool { return r == '/' || unicode.IsSpace(r) })
 	return gomaxprocs.ReplaceAllString(text, "%2D$1")
