@@ -60,6 +60,8 @@ func TestExportedRowsMatchArchive(t *testing.T) {
 				name = "r.id"
 			case "fsync_ns", "nodes", "threads":
 				name = "r." + name
+			case "client_group": // the run has no groups; the script groupresults has some
+				name = "(select client_group from client_groups g where g.run_id = r.id and g.phase = s.phase)"
 			case "warmup":
 				if of == exchange.Samples {
 					name = "(select warmup from phases p where p.run_id = r.id and p.name = s.phase)"
