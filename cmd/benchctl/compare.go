@@ -40,7 +40,7 @@ func (a *app) compareCommand() *cobra.Command {
 	var by, versus, baseline, layout, margin string
 	var metrics []string
 	var failOn []string
-	var self, asJSON bool
+	var self, explain, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "compare A B | compare --by KEY[,KEY] [--vs VALUE] [SELECT] | compare --baseline FILE [SELECT] | compare --self [SELECT]",
 		Short: "Compare runs, with confidence intervals and significance tests",
@@ -79,7 +79,7 @@ baseline that could not be judged.
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
-			case self && (by != "" || baseline != "" || versus != "" || len(failOn) > 0 || layout != "" || margin != "" || len(metrics) > 0):
+			case self && (explain || by != "" || baseline != "" || versus != "" || len(failOn) > 0 || layout != "" || margin != "" || len(metrics) > 0):
 				return usagef("--self cannot be used with other comparison flags, except --json")
 			case self:
 				return a.compareSelf(cmd.Context(), args, asJSON)
@@ -125,6 +125,11 @@ baseline that could not be judged.
 			if err := summarize(cmd.Context(), from, c, all); err != nil {
 				return err
 			}
+			if explain {
+				if err := a.explainDifferences(cmd.Context(), all, from, baseline); err != nil {
+					return err
+				}
+			}
 			checked, unjudged := comparison.Check(all, criteria.Thresholds)
 			if err := a.printDifferences(all, c, checked, layout, asJSON); err != nil {
 				return err
@@ -139,6 +144,7 @@ baseline that could not be judged.
 	cmd.Flags().StringVar(&versus, "vs", "", "use the group with this `VALUE` of --by as the baseline")
 	cmd.Flags().StringVar(&baseline, "baseline", "", "use the runs in the archive `FILE` as the baseline, such as those of the last release")
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 if a difference is significantly beyond `THRESHOLD` (repeatable)")
+	cmd.Flags().BoolVar(&explain, "explain", false, "list the server metrics and functions that changed most (needs 4 repeats)")
 	cmd.Flags().BoolVar(&self, "self", false, "A/A test: split identical runs into groups and report this machine's false positive rate")
 	cmd.Flags().StringVar(&layout, "format", "", "output `FORMAT`: text or markdown")
 	marginFlag(cmd, &margin)

@@ -30,6 +30,8 @@ type Differences struct {
 	Caveats []Caveat `json:"caveats,omitempty"`
 	Primary string   `json:"primary_metric"` // see Workload.Primary
 	Margin  float64  `json:"margin"`         // for equivalence, as a fraction; set by Judge
+	// Explanations has one element for each side after the baseline, if [Explain] was called.
+	Explanations []Explanation `json:"explanations,omitempty"`
 
 	absent []*Differences // see noteAbsent
 }

@@ -172,6 +172,7 @@ func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparis
 		fmt.Fprintf(w, "## %s\n", escape.MarkdownBlock(heading(d)))
 		conclusionOf(summaryOf(d)).markdown(w)
 		fmt.Fprintln(w)
+		printExplanations(w, d, true)
 		for _, t := range d.Tables {
 			fmt.Fprintf(w, "**%s**: %s\n\n", t.Name, t.Help)
 			if err := Difference(d, t).WriteMarkdown(w); err != nil {

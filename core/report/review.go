@@ -152,6 +152,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 			verdict.Values = nil // the section's tables show the values
 		}
 		page.add(s)
+		page.addExplanations(d)
 	}
 	return nil
 }

@@ -183,6 +183,7 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 		fmt.Fprintf(w, "%s\n\n", heading(d))
 		printConclusion(w, summaryOf(d))
 		printPipelining(w, d.Workload)
+		printExplanations(w, d, false)
 		for _, table := range d.Tables {
 			fmt.Fprintf(w, "%s: %s\n\n", table.Name, table.Help)
 			if err := differenceTable(d, table, notes).Write(w); err != nil {

@@ -33,6 +33,9 @@ func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, 
 	if err != nil {
 		return report.Page{}, err
 	}
+	if err := comparison.Explain(ctx, differences, from, nil); err != nil {
+		return report.Page{}, err
+	}
 	return report.NewPage(report.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
 		Experiments: experiments, Files: files,
