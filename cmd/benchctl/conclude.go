@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -189,7 +190,10 @@ func (a *app) gate(ctx context.Context, from *archive.Archive, plan *experiment.
 	}
 	gate := comparison.CheckGate(all, thresholds)
 	page.Gate, page.Comparison = gate, c
-	page.Details = fmt.Sprintf("benchctl compare --by %s --vs %s experiment:%d%s", key, plan.Gate.Baseline, id, a.archiveFlag())
+	if page.Evidence, err = evidenceFor(ctx, from, gate); err != nil {
+		return nil, err
+	}
+	page.Details = fmt.Sprintf("benchctl compare --explain --by %s --vs %s experiment:%d%s", key, plan.Gate.Baseline, id, a.archiveFlag())
 	var regressions []string
 	for _, r := range gate.With(comparison.GateRegressed) {
 		regressions = append(regressions, fmt.Sprintf("%s (%s)", r, r.Threshold))
@@ -201,4 +205,31 @@ func (a *app) gate(ctx context.Context, from *archive.Archive, plan *experiment.
 		return fmt.Errorf("%s cannot be judged; the first is %s", format.Count(len(gate.Unjudged), "threshold"), gate.Unjudged[0]), nil
 	}
 	return nil, nil
+}
+
+// evidenceShown limits the lines of evidence for one workload, to keep the report short.
+const evidenceShown = 3
+
+// evidenceFor explains the workloads that have regressed.
+func evidenceFor(ctx context.Context, from *archive.Archive, gate *comparison.Gate) (lines []string, err error) {
+	var regressed []*comparison.Differences
+	for _, r := range gate.With(comparison.GateRegressed) {
+		if !slices.Contains(regressed, r.Of) {
+			regressed = append(regressed, r.Of)
+		}
+	}
+	if err := comparison.Explain(ctx, regressed, from, nil); err != nil {
+		return nil, err
+	}
+	for _, d := range regressed {
+		for _, x := range d.Explanations {
+			for _, e := range x.Evidence[:min(len(x.Evidence), evidenceShown)] {
+				lines = append(lines, d.Workload.Name+", "+e.String())
+			}
+			if len(x.Evidence) == 0 {
+				lines = append(lines, d.Workload.Name+": "+cmp.Or(x.Note, "no server metric stands out"))
+			}
+		}
+	}
+	return lines, nil
 }
