@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -57,7 +58,9 @@ func (s *Summary) concludeGroups(l *Workload) {
 	for _, throughput := range []bool{false, true} {
 		some := *s
 		some.Ranking = slices.DeleteFunc(slices.Clone(s.Ranking), func(r Ranking) bool { return byThroughput(r) != throughput })
-		for _, f := range some.findings() {
+		findings := some.findings()
+		slices.SortStableFunc(findings, func(a, b finding) int { return a.precedence() - b.precedence() })
+		for _, f := range findings {
 			stated := *s
 			stated.Metric = s.metricOfAll(f.cases)
 			w := writer{Summary: &stated, words: stated.Metric.phrasing()}
@@ -71,17 +74,26 @@ func (s *Summary) concludeGroups(l *Workload) {
 		}
 	}
 	if gaps := s.primaryGaps(l); len(gaps) > 0 {
-		s.Sentences = append(s.Sentences, "The comparison omits "+few(gaps, ", ")+".")
+		more := nameIf(len(gaps) > 1, " and "+format.Count(len(gaps)-1, "more result"))
+		s.Sentences = append(s.Sentences, fmt.Sprintf("The comparison omits %s%s: %s.", gaps[0].Name, more, gaps[0].Reason))
 	}
 }
 
-// primaryGaps describes the results that could not be compared in their primary metric.
-func (s *Summary) primaryGaps(l *Workload) (gaps []string) {
+// precedence puts the findings that name a leader first.
+func (f finding) precedence() int {
+	if f.outcome == Differs {
+		return 0
+	}
+	return 1
+}
+
+// primaryGaps returns the results that could not be compared in their primary metric.
+func (s *Summary) primaryGaps(l *Workload) (gaps []Gap) {
 	for _, m := range l.primaries() {
 		primary := l.primaryFor(m)
 		for _, g := range s.Differences.Gaps {
 			if g.Metric == m.Name && primary(Part{Phase: g.Phase, Group: g.Group, Op: g.Op}) {
-				gaps = append(gaps, fmt.Sprintf("%s (%s)", g.Name, g.Reason))
+				gaps = append(gaps, g)
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package comparison
 
 import (
 	"context"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -218,7 +219,8 @@ func withOffered(answers workload.Answers, rows []*Row) workload.Answers {
 //
 // Throughput cannot be primary for an open-loop group or for watch deliveries, which get
 // the first latency metric instead. An operation that is too rare for that percentile in
-// every run gets the next one.
+// every run gets the next one. If it is too rare for all of them and never failed, its
+// group is judged by the other operations.
 func (l *Workload) groupPrimaries() (of map[Part]workload.Figure, used []workload.Figure) {
 	if len(l.Answers.Figures) == 0 || !l.Grouped() {
 		return nil, nil
@@ -238,19 +240,33 @@ func (l *Workload) groupPrimaries() (of map[Part]workload.Figure, used []workloa
 		}
 	}
 	of = make(map[Part]workload.Figure, len(rows))
-	chosen := map[workload.Figure]bool{}
+	var rare []Part
+	measured := map[Part]bool{} // by client group
 	for part, own := range rows {
 		open := slices.ContainsFunc(own, func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 })
 		of[part] = workload.FigureThroughput
-		if open || first.OfLatency() || watched(part.Op) {
-			of[part] = latencies[max(0, slices.IndexFunc(latencies, func(f workload.Figure) bool {
-				_, some := metricOf(f).repeats(own, func(*Run) int { return 0 })
-				return some
-			}))]
+		if !open && !first.OfLatency() && !watched(part.Op) {
+			continue
 		}
-		chosen[of[part]] = true
+		i := slices.IndexFunc(latencies, func(f workload.Figure) bool {
+			_, some := metricOf(f).repeats(own, func(*Run) int { return 0 })
+			return some
+		})
+		of[part] = latencies[max(0, i)]
+		switch {
+		case i >= 0 && !watched(part.Op):
+			measured[Part{Phase: part.Phase, Group: part.Group}] = true
+		case i < 0 && !slices.ContainsFunc(own, func(r *Row) bool { return r.Errors > 0 }):
+			rare = append(rare, part)
+		}
 	}
-	return of, slices.DeleteFunc(append(latencies, workload.FigureThroughput), func(f workload.Figure) bool { return !chosen[f] })
+	for _, part := range rare {
+		if measured[Part{Phase: part.Phase, Group: part.Group}] {
+			delete(of, part)
+		}
+	}
+	chosen := slices.Collect(maps.Values(of))
+	return of, slices.DeleteFunc(append(latencies, workload.FigureThroughput), func(f workload.Figure) bool { return !slices.Contains(chosen, f) })
 }
 
 // primaries returns the metrics that are primary for some part, starting with [Workload.Primary].

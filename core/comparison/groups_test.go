@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -129,5 +130,41 @@ func TestShortPhaseGoesByItsPlannedDuration(t *testing.T) {
 		if got := slices.ContainsFunc(c.Caveats, func(c comparison.Caveat) bool { return c.Code == "short-phase" }); got != want {
 			t.Errorf("for: %s: warned: %t", duration, got)
 		}
+	}
+}
+
+// Each group is decided by its own metric, and a rare operation does not block the decision.
+func TestGroupsAreDecided(t *testing.T) {
+	var records []comparisontest.Record
+	var sides []int
+	for run := range 12 {
+		slower := float64(1+run%2) * (1 + 1e-4*float64(run%5))
+		add := func(group string, rate float64, op string, ops int64) {
+			records = append(records, comparisontest.Record{
+				Run: int64(run + 1), Repeat: run / 2, Store: strconv.Itoa(run % 2), Definition: withGroups, Phase: "load", Op: op, Ops: ops, Throughput: 100 / slower,
+				Group: record.Group{Name: group, Threads: 1, OfferedRate: rate}, P50: time.Duration(1e6 * slower), P99: time.Duration(2e6 * slower),
+			})
+		}
+		add("leases", 30, "set", 30)
+		add("pods", 1000, "set", 1000)
+		add("pods", 1000, "create", 1)
+		add("lists", 0, "list", 1000)
+		sides = append(sides, run%2)
+	}
+	m := comparisontest.Measured(t, records)
+	for i := range m.Runs {
+		m.Runs[i].Position = i
+	}
+	c, err := comparison.Of(m)
+	if err != nil {
+		t.Fatal(err)
+	}
+	pair := comparison.Deciding{Pairs: []comparison.Pair{{A: 0, B: 1}}, Sides: sides, Looks: stats.Looks{At: []int{6}, Level: 0.05}, Margin: 0.05}.Of(c)[0]
+	var got []string
+	for _, look := range pair.Parts {
+		got = append(got, look.Name+" "+look.Metric)
+	}
+	if want := []string{"pods/set p99", "leases/set p50", "lists/list throughput"}; !pair.Decided || !slices.Equal(got, want) {
+		t.Errorf("decided %t by %q, want %q", pair.Decided, got, want)
 	}
 }

@@ -144,7 +144,9 @@ func (b *scoring) addGroups(l *scoredLoad, primary map[Part]workload.Figure) {
 		}
 	}
 	for _, group := range l.ResultsOf(workload.FigureThroughput) {
-		own := slices.DeleteFunc(l.Answering(), func(p Part) bool { return p.Phase != group.Phase || p.Group != group.Group })
+		own := slices.DeleteFunc(l.Answering(), func(p Part) bool {
+			return p.Phase != group.Phase || p.Group != group.Group || primary[p.key()] == ""
+		})
 		part := slices.MaxFunc(own, func(x, y Part) int { return cmp.Compare(ops[x.key()], ops[y.key()]) })
 		m := metricOf(primary[part.key()])
 		b.addResult(scorePerformance, scoreTitle(m.noun())+", "+part.Name, l, m, part)
