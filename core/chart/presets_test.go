@@ -56,7 +56,7 @@ func TestPresetsShowWholeTexts(t *testing.T) {
 		want   []string
 	}{
 		"long titles": {long, []string{long.Title, long.Subtitle}},
-		"missing bar": {missing, []string{"not measured", "12.0", "no end"}},
+		"missing bar": {missing, []string{"not measured", "12.0", "not recovered"}},
 		"heat maps":   {heat, []string{last, "operations: 1 750"}},
 		"grid":        {gridFigure(Ratio), []string{"1.04×", "not measured", "64 KiB", "zookeeper: 0.250× 4.00×"}},
 	} {

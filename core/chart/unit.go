@@ -23,7 +23,7 @@ const (
 // measured formats a measured value.
 func (u Unit) measured(x float64) string {
 	if math.IsInf(x, 1) {
-		return "no end"
+		return "not recovered"
 	}
 	switch u {
 	case Time:

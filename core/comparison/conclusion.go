@@ -117,9 +117,9 @@ func (s *Summary) conclude(l *Workload) {
 	}
 	s.Guarantees = w.guarantees()
 	s.unlike = w.unlike
-	s.Brief = capital(w.scoped(findings[0], w.brief(findings[0]))) + "."
+	s.Brief = capital(w.scoped(findings[0], w.brief(findings[0]))) + s.unrecovered(l) + "."
 	w.bare = true
-	s.Headline = capital(w.scoped(findings[0], w.brief(findings[0])))
+	s.Headline = capital(w.scoped(findings[0], w.brief(findings[0]))) + s.unrecovered(l)
 	for _, r := range s.Ranking {
 		for _, e := range r.rivals() {
 			if e.Ratio.repeats > 0 {
@@ -132,7 +132,7 @@ func (s *Summary) conclude(l *Workload) {
 // capital capitalizes a clause that starts with one of the writer's own words. The names
 // of stores and setups keep their case.
 func capital(clause string) string {
-	if word, _, _ := strings.Cut(clause, " "); slices.Contains([]string{"in", "on", "for", "with", "the", "others"}, word) {
+	if word, _, _ := strings.Cut(clause, " "); slices.Contains([]string{"in", "on", "for", "with", "the", "too", "others"}, word) {
 		return strings.ToUpper(clause[:1]) + clause[1:]
 	}
 	return clause
@@ -218,7 +218,8 @@ func (w writer) full(f finding) string {
 	case f.outcome == Differs:
 		return w.ahead(leader, f.standings(anyRatio))
 	case f.outcome == Inconclusive && steady:
-		return "the result is inconclusive, although in these runs " + w.ahead(leader, f.standings(notBehind)) + w.trailing(f)
+		measured := strings.ReplaceAll(w.ahead(leader, f.standings(notBehind)), noInterval, "")
+		return f.obstacle() + " to decide; as measured, " + measured + w.trailing(f)
 	case f.outcome == Inconclusive:
 		text := w.brief(f)
 		if ratios := pooled(f.standings(notBehind)); len(ratios) > 0 && known(ratios) {
@@ -254,7 +255,24 @@ func (w writer) brief(f finding) string {
 	case NotTested:
 		return w.names(f.contenders()) + " keep up with the fixed request rate"
 	}
-	return "the result is inconclusive between " + w.names(f.contenders())
+	return f.obstacle() + " to decide between " + w.names(f.contenders())
+}
+
+// obstacle gives the reason why a finding is inconclusive.
+func (f finding) obstacle() string {
+	var runs []int // of the sides whose ratio has no confidence interval
+	for _, r := range f.cases {
+		for _, e := range r.rivals() {
+			if e.Ratio.undecided() && !e.Ratio.Bounded() {
+				runs = append(runs, r.Entries[0].Estimate.N, e.Estimate.N)
+			}
+		}
+	}
+	if len(runs) == 0 {
+		return "too much noise"
+	}
+	least, most := slices.Min(runs), slices.Max(runs)
+	return fmt.Sprintf("too few runs (%s%d each)", nameIf(least < most, fmt.Sprintf("%d to ", least)), most)
 }
 
 // others states the remaining findings in one clause each. If several more sides lead in

@@ -177,6 +177,9 @@ func (w writer) guarantees() string {
 		reason = "only some connections use TLS"
 	case transports:
 		reason = "a store that is called in-process saves a network round trip"
+		if sides := slices.DeleteFunc(slices.Sorted(maps.Keys(under)), func(side int) bool { return !under[side].inProcess }); len(sides) > 0 {
+			reason += " (" + w.names(sides) + ")"
+		}
 	case len(all.promises) > 1:
 		return "In each case the guarantees are the same."
 	case len(w.Differences.Sides) == 2:

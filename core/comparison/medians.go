@@ -168,6 +168,22 @@ func (s *Summary) lead(l *Workload) string {
 	return ""
 }
 
+// unrecovered returns a clause to append on the setups that have no rank because their
+// outage did not end, or "".
+func (s *Summary) unrecovered(l *Workload) string {
+	if !s.Metric.fault {
+		return ""
+	}
+	switch names := unmeasured(s.results(l, workload.FigureOutage)); {
+	case len(names) == 0:
+		return ""
+	case len(names) > mostNamed || len(names) > 1 && strings.Contains(names[0], ","):
+		return "; no recovery within the run in " + format.Count(len(names), "case")
+	default:
+		return "; " + list(names) + " did not recover within the run"
+	}
+}
+
 // recoveryRange gives the range of recovery times in a clause.
 func recoveryRange(results []result) string {
 	var times []float64

@@ -252,7 +252,7 @@ func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 	case len(rows) == 0:
 		return scoreWithout(ScorecardNotMeasured)
 	case cell.Estimate.N == 0 && m.fault:
-		cell.State, cell.Text = ScorecardFailed, "outlasted the run"
+		cell.State, cell.Text = ScorecardFailed, "no recovery within the run"
 	case cell.Estimate.N == 0 && metric.Of(m.Name).Group == metric.Latency && rows[0].MaxNS > 0:
 		cell.State, cell.Text = ScorecardNotMeasured, "too few samples"
 	case cell.Estimate.N == 0:

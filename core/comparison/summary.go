@@ -59,9 +59,9 @@ func (s *Summary) Advice() string {
 	case s.RepeatsNeeded > stats.MostRepeats:
 		return "Settling it would take over " + format.Count(stats.MostRepeats, "repeat") + ": use paired runs, a quieter machine or a wider margin."
 	}
-	text := "About " + format.Count(s.RepeatsNeeded, "repeat") + " should settle it"
+	text := "A new experiment with about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it"
 	if s.Command == "" {
-		return text + ", with all setups in one experiment."
+		return text + ", if it includes all setups."
 	}
 	return text + ":"
 }
@@ -83,9 +83,22 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		command := commands[l.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
 		if n := l.Summary.RepeatsNeeded; n > 0 && n <= stats.MostRepeats && !slices.ContainsFunc(l.Runs, other) {
-			l.Summary.Command = rerun.WithRepeats(command, n)
+			l.Summary.Command = rerun.WithRepeats(rerun.WithoutShort(command, l.tooShort()...), n)
 		}
 	}
+}
+
+// tooShort names the parameters that the workload's warnings say to lengthen.
+func (l *Workload) tooShort() (params []string) {
+	for _, c := range l.Caveats {
+		switch c.Code {
+		case warning.ShortPhase.Code:
+			params = append(params, "duration", "warmup")
+		case warning.NotSteady.Code:
+			params = append(params, "warmup")
+		}
+	}
+	return params
 }
 
 // Experiments returns the sorted ids of the compared runs' experiments.

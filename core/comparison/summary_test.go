@@ -63,7 +63,7 @@ func TestSummarySentences(t *testing.T) {
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
 			"With 3 nodes and 1 thread, s1 is 1.40× as fast as s0 (CI). With 1 node, s1 and s0 are within 5 % of each other in throughput. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
-			"On 1 node with 1 thread, the result is inconclusive, although in these runs s1 is 2.0× as fast as s0 (too few repeats for a confidence interval). Both" + same},
+			"On 1 node with 1 thread, too few runs (1 each) to decide; as measured, s1 is 2.0× as fast as s0. Both" + same},
 		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). s2 measured 1.50× faster than s1 (CI), but is ranked separately because " +
 			"the guarantees differ (s2: writes acknowledged in memory of a majority; s0 and s1: writes acknowledged after fsync on a majority)."},
 		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
@@ -80,7 +80,7 @@ func TestSummarySentences(t *testing.T) {
 
 func TestSummaryAgreesWithTables(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
-	claim := regexp.MustCompile(`(in these runs )?(s\d) is ([0-9.]+×)`)
+	claim := regexp.MustCompile(`(as measured, )?(s\d) is ([0-9.]+×)`)
 	for range 80 {
 		speeds := map[[2]int]float64{}
 		s := sweep{stores: 2 + random.IntN(7), repeats: 2 + random.IntN(8), nodes: []int{1, 3, 5}[:1+random.IntN(3)], ops: []string{"create", "set"}[:1+random.IntN(2)],
@@ -108,7 +108,7 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 			t.Fatalf("%d of %d stores are in memory, but: %s", s.inMemory, s.stores, summary.Guarantees)
 		}
 		leaders, factors, undecided := checkRankings(t, all[0], summary)
-		if strings.Contains(text, "inconclusive") != undecided || undecided != (summary.RepeatsNeeded > 0) {
+		if strings.Contains(text, " to decide") != undecided || undecided != (summary.RepeatsNeeded > 0) {
 			t.Fatalf("undecided: %t, but %d repeats are needed and the text is %s", undecided, summary.RepeatsNeeded, text)
 		}
 		for _, m := range claim.FindAllStringSubmatch(text, -1) {
@@ -176,6 +176,9 @@ func TestGuaranteesCoverUnrankedSides(t *testing.T) {
 		s := comparisontest.Workload(t, records).Summarize()
 		if text := s.Text(); !strings.Contains(text, "s2 had not resumed writes") || strings.Contains(text, "same guarantees") != (inMemory == 0) || s.LikeForLike() != (inMemory == 0) {
 			t.Errorf("%d in memory: %s", inMemory, text)
+		}
+		if want := "; s2 did not recover within the run"; !strings.HasSuffix(s.Headline, want) || !strings.HasSuffix(s.Brief, want+".") {
+			t.Errorf("%q or %q omits s2", s.Headline, s.Brief)
 		}
 	}
 }

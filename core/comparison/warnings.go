@@ -89,7 +89,7 @@ func (m Measured) brief(l *Workload) []Caveat {
 			}
 		}
 		if 2*short > len(rows[phase]) {
-			phases, affects = append(phases, phase), append(affects, Affected{Phase: phase})
+			phases, affects = append(phases, `"`+phase+`"`), append(affects, Affected{Phase: phase})
 		}
 	}
 	if len(phases) == 0 {

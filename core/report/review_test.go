@@ -93,16 +93,16 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
 			[]string{"On 1 node with 10 threads, b is 1.99× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| 1.99× slower | 1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
-			[]string{"as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %), the worst of 20 affected runs.", "| set | 1 | b | "}},
+			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) in the worst run; 20 runs were affected. Stop the other processes", "| set | 1 | b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			[]string{"the result is inconclusive", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "slower, inconclusive |"}},
+			[]string{"too few runs (3 each) to decide; as measured, b is ", "6 repeats in total", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "slower, inconclusive |"}},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"as fast as a", "The comparison omits 3 nodes, set (no complete run of b measured it)."}},
 		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
 			if r.Store == "a" {
 				r.Connections = 1
 			}
-		}), []string{"as fast as a", "This is not like for like: ", "in-process", "not comparable"}},
+		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "not comparable"}},
 		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
 			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "| set | – | b | ", "1.99× slower than b, not comparable"}},
 	} {
@@ -130,6 +130,18 @@ func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
 		if strings.Count(page, `<a id="`+link[1]+`">`) != 1 {
 			t.Errorf("#%s has no single target", link[1])
 		}
+	}
+}
+
+func TestInvalidWorkloadIsNamed(t *testing.T) {
+	sides := []side{{"a", 1, driver.DurableFsync, []int{1}}, {"b", 2, driver.DurableFsync, []int{1}}}
+	w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
+	busy := changed(measured(6, sides...), func(r *comparisontest.Record) {
+		r.Run, r.Workload, r.Warnings, r.WarningDetails = r.Run+10_000, "x", []string{w.Text}, []record.Warning{w}
+	})
+	summary := section(pageOf(t, append(measured(6, sides...), busy...)), "Summary")
+	if !regexp.MustCompile(`(?s)\[w@1\]\S+ b is .*\[x@1\]\S+ Invalid result.*Do not rely on x@1:\*\* other processes`).MatchString(summary) {
+		t.Errorf("want only x@1 to be called invalid:\n%s", summary)
 	}
 }
 

@@ -34,7 +34,7 @@ var scoreMarks = []scoreMark{
 		func(c comparison.ScorecardCell) bool { return c.Incomparable != "" }},
 	{"!", "invalid", "do not use this number",
 		func(c comparison.ScorecardCell) bool { return c.Invalid }},
-	{"✗", "failed", "",
+	{"✗", "failed", "the runs, their verification or the recovery failed",
 		func(c comparison.ScorecardCell) bool { return c.State == comparison.ScorecardFailed }},
 }
 
@@ -71,7 +71,7 @@ func (s Scorecard) lead() string {
 func (s Scorecard) legend() (entries []string) {
 	for _, m := range scoreMarks {
 		used := slices.ContainsFunc(s.Rows, func(r comparison.ScorecardRow) bool { return slices.ContainsFunc(r.Cells, m.applies) })
-		if used && m.Meaning != "" {
+		if used {
 			entries = append(entries, fmt.Sprintf("%s %s: %s.", m.Symbol, m.Name, m.Meaning))
 		}
 	}
@@ -237,9 +237,13 @@ type (
 	}
 )
 
+// scoreSpread explains the two forms of [spread].
+const scoreSpread = "± and [low, high] both give the median's confidence interval, or the range of fewer than 6 runs."
+
 // HTML returns the scorecard as a fragment of a page, without a heading.
 func (s Scorecard) HTML() (template.HTML, error) {
 	var groups []scoreGroupView
+	lead := s.lead()
 	for i, r := range s.Rows {
 		if s.starts(i) {
 			groups = append(groups, scoreGroupView{Name: r.Group})
@@ -249,6 +253,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 			cell := scoreCellView{Column: s.Columns[column].Name, Text: c.Text, Address: s.address(r, c), Class: scoreClass(c), Marks: scoreMarksOf(c)}
 			if c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 {
 				cell.Spread = spread(c.Estimate, metric.Unit(r.Unit).Format)
+				lead = s.lead() + " " + scoreSpread
 			}
 			row.Cells = append(row.Cells, cell)
 		}
@@ -262,7 +267,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		Span             int
 		Groups           []scoreGroupView
 		Legend, Warnings []string
-	}{s.lead(), s.Columns, len(s.Columns) + 1, groups, s.legend(), s.warnings()})
+	}{lead, s.Columns, len(s.Columns) + 1, groups, s.legend(), s.warnings()})
 	return template.HTML(b.String()), err
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Conclusion is the opening of a section: findings, the warnings about them, and a ranking.
@@ -37,10 +38,15 @@ type Finding struct {
 type Alert struct {
 	Invalid bool // the warning invalidates the conclusion
 	Text    string
+
+	workloads []string // those that it invalidates, if the section is about several
 }
 
 // Label returns the words that introduce the alert.
 func (a Alert) Label() string {
+	if len(a.workloads) > 0 {
+		return "Do not rely on " + strings.Join(a.workloads, " or ")
+	}
 	if a.Invalid {
 		return "Do not rely on this result"
 	}
@@ -63,9 +69,9 @@ func SummarySection(c *comparison.Comparison) Section {
 		f := Finding{Workload: Link{Name: l.Ref()}, Text: summary.Brief}
 		switch {
 		case len(summary.Invalid) > 0:
-			f.Aside = "Invalid: see the warning."
+			f.Text = asInvalid(f.Text)
 		case !summary.LikeForLike():
-			f.Aside = "Not all setups are like for like."
+			f.Aside = summary.Guarantees
 		}
 		s.Conclusion.Findings, invalid = append(s.Conclusion.Findings, f), append(invalid, summary.Invalid...)
 		if summary.Caveat != nil {
@@ -88,6 +94,9 @@ const mostRanked = 12
 
 func conclusionOf(s *comparison.Summary) *Conclusion {
 	c := &Conclusion{Findings: []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}}, Advice: s.Advice(), Command: s.Command}
+	if len(s.Invalid) > 0 {
+		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
+	}
 	var main []comparison.Caveat
 	if s.Caveat != nil {
 		main = append(main, *s.Caveat)
@@ -99,6 +108,11 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 		c.Ranking.Name += fmt.Sprintf(". Showing %s of %s (all are under Statistical details)", format.Integer(cases), format.Count(len(s.Ranking), "case"))
 	}
 	return c
+}
+
+// asInvalid calls a finding invalid before the reader gets to its numbers.
+func asInvalid(finding string) string {
+	return "Invalid result (see the warning below). For reference only: " + finding
 }
 
 // casesShown returns the number of cases whose rankings are shown with the conclusion.
@@ -124,9 +138,28 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 	}
 	var all []Alert
 	for _, n := range notes {
-		all = append(all, Alert{Invalid: len(invalid) > 0, Text: n.text(nameWorkload) + "."})
+		if len(invalid) == 0 {
+			all = append(all, Alert{Text: n.text(nameWorkload) + "."})
+			continue
+		}
+		a := Alert{Invalid: true}
+		for _, c := range n.caveats {
+			if nameWorkload && c.Workload != "" && !slices.Contains(a.workloads, c.Workload) {
+				a.workloads = append(a.workloads, c.Workload)
+			}
+		}
+		a.Text = n.text(len(a.workloads) > 1) + "." + n.remedy()
+		all = append(all, a)
 	}
 	return all
+}
+
+// remedy returns the next step after a note, preceded by a space, or "".
+func (n note) remedy() string {
+	if kind := warning.Lookup(n.caveats[0].Code); kind != nil && kind.Remedy != "" {
+		return " " + kind.Remedy
+	}
+	return ""
 }
 
 // rankingTable returns the table of some of a summary's rankings.
@@ -157,7 +190,7 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 
 // estimated says why a ratio can differ from the ratio of the medians.
 func estimated(s *comparison.Summary) string {
-	text := "Ratios are estimated run against run, not from the medians; CIs are at least 95 %"
+	text := "Ratios compare individual runs, not the medians. CI is the confidence interval (95 % or higher)"
 	if len(s.Ranking) > 0 && s.Ranking[0].Op == sample.OpWatch.String() {
 		text += ". " + sentence(watchDelay)
 	}
@@ -259,7 +292,7 @@ func (c *Conclusion) markdown(w io.Writer) {
 		fmt.Fprintf(w, "- **%s**: %s\n", name, text)
 	}
 	for _, a := range c.Alerts {
-		fmt.Fprintf(w, "\n> **%s:** %s\n", a.Label(), escape.MarkdownProse(a.Text))
+		fmt.Fprintf(w, "\n> **%s:** %s\n", escape.Markdown(a.Label()), escape.MarkdownProse(a.Text))
 	}
 	if c.Advice != "" {
 		fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(c.Advice))

@@ -129,7 +129,8 @@ func printExclusions(w io.Writer, c *comparison.Comparison) {
 func printConclusion(w io.Writer, s *comparison.Summary) {
 	lines := append(slices.Clone(s.Sentences), s.Guarantees)
 	if len(s.Invalid) > 0 {
-		lines = append(lines, fmt.Sprintf("%s: %s.", Alert{Invalid: true}.Label(), shortened(merged(s.Invalid)[0].text(false))))
+		worst := merged(s.Invalid)[0]
+		lines = slices.Insert(lines, 0, fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:")
 	}
 	if advice := s.Advice(); advice != "" {
 		lines = append(lines, advice)

@@ -39,7 +39,7 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 		if len(notes) != mostNotes || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more notes: add MORE") {
 			t.Errorf("notes:\n%s", text)
 		}
-		if !strings.Contains(text, c.Workloads[0].Summarize().Sentences[0]+"\n") || !strings.Contains(text, "\nDo not rely on this result: other processes") {
+		if !strings.Contains(text, "machine.\nFor reference only:\n"+c.Workloads[0].Summarize().Sentences[0]+"\n") || !strings.Contains(text, "Invalid result: other processes") {
 			t.Errorf("conclusion:\n%s", text)
 		}
 	}

@@ -4,7 +4,9 @@ package rerun
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
+	"time"
 )
 
 // word matches one word of a command line that was quoted for a POSIX shell.
@@ -29,4 +31,25 @@ func WithRepeats(command string, n int) string {
 		return ""
 	}
 	return fmt.Sprintf("%s --repeat %d", strings.Join(kept, " "), n)
+}
+
+// WithoutShort removes the flags that set any of the parameters to a second or less, so that
+// the workload's defaults apply. Longer values stay, because they may exceed the defaults.
+func WithoutShort(command string, params ...string) string {
+	var kept []string
+	words := word.FindAllString(command, -1)
+	for i := 0; i < len(words); i++ {
+		flag, last := words[i], i
+		if !strings.Contains(flag, "=") && i+1 < len(words) {
+			flag, last = flag+"="+words[i+1], i+1
+		}
+		setting, isFlag := strings.CutPrefix(flag, "--")
+		name, value, _ := strings.Cut(strings.TrimPrefix(setting, "param="), "=")
+		if d, err := time.ParseDuration(value); isFlag && err == nil && d <= time.Second && slices.Contains(params, name) {
+			i = last
+			continue
+		}
+		kept = append(kept, words[i])
+	}
+	return strings.Join(kept, " ")
 }

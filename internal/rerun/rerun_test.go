@@ -17,3 +17,16 @@ func TestWithRepeats(t *testing.T) {
 		}
 	}
 }
+
+func TestWithoutShort(t *testing.T) {
+	for command, want := range map[string]string{
+		"run w --duration 500ms --warmup=1s --timeout 1s": "run w --timeout 1s",
+		"run --paired --param duration=1s w":              "run --paired w",
+		"run w --duration 30s --warmup auto":              "run w --duration 30s --warmup auto",
+		"run w --label duration=1s":                       "run w --label duration=1s",
+	} {
+		if got := WithoutShort(command, "duration", "warmup"); got != want {
+			t.Errorf("%s: got %q, want %q", command, got, want)
+		}
+	}
+}

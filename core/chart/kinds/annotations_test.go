@@ -52,7 +52,7 @@ func TestSubtitleMentionsWhiskersOnlyIfDrawn(t *testing.T) {
 	for _, kind := range []string{"throughput", "threads", "latency"} {
 		ratio := ""
 		if kind == "throughput" {
-			ratio = " The title's ratio is estimated run against run, not from the medians."
+			ratio = " The title's ratio compares individual runs, not these medians."
 		}
 		if got := figureOf(t, kind, records()).Subtitle; !strings.HasSuffix(got, ". Medians of 6 runs; whiskers show the 95 % confidence interval."+ratio) {
 			t.Errorf("%s: %q", kind, got)

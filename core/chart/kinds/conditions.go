@@ -34,6 +34,8 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	combined := k.says
 	switch {
+	case slices.ContainsFunc(f.Notes, func(note string) bool { return strings.HasPrefix(note, noIntervals) }):
+		combined = "the points are estimates without confidence intervals"
 	case combined != "":
 	case f.Single() || l.Compared == len(l.Series):
 		combined = "each value is from one run"
@@ -43,7 +45,7 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 		combined = medians(l, k)
 	}
 	if k.Name != "verdict" && strings.Contains(f.Title, "×") {
-		combined += ". The title's ratio is estimated run against run, not from the medians"
+		combined += ". The title's ratio compares individual runs, not these medians"
 	}
 	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -58,23 +60,28 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure(headline(l, workload.FigureOutage), withoutWrites, l)
 	f.Series = legend(l)
 	var endless, partly bool
+	var timeouts []string // the values that reflect the operation timeout
 	for _, part := range l.Suffered() {
 		panel := chart.Panel{Title: part.Name, YLabel: "duration, less is better", Y: chart.Scale{Unit: chart.Time}}
 		bars, flags := make(chart.Estimates, len(l.Series)), make(chart.Flags, len(l.Series))
 		some := false
-		for _, cost := range costsOfFaults {
+		for c, cost := range costsOfFaults {
 			panel.Groups = append(panel.Groups, cost.name)
 			for i, s := range l.Series {
 				var e stats.Estimate
-				open := 0
+				open, timeout := 0, false
 				if found := s.Fault(part); found != nil {
 					if e, open = cost.of(found); e.N == 0 && open > 0 {
 						e = chart.Endless(found.Runs)
 					}
+					timeout = []bool{found.OutageIsTimeout, found.OfThreadIsTimeout, false}[c]
 				}
 				ends := e.N > 0 && !math.IsInf(e.Value, 1)
 				some, partly, endless = some || ends, partly || ends && open > 0, endless || !ends && open > 0
-				bars[i], flags[i] = append(bars[i], e), append(flags[i], ends && open > 0)
+				bars[i], flags[i] = append(bars[i], e), append(flags[i], ends && open > 0 || timeout)
+				if timeout {
+					timeouts = append(timeouts, format.Duration(time.Duration(e.Value)))
+				}
 			}
 		}
 		if !some {
@@ -85,14 +92,29 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels = append(f.Panels, panel)
 	}
 	chart.Match(f.Panels)
+	if note := circled(timeouts, partly); note != "" {
+		f.Notes = append(f.Notes, note)
+	}
 	if endless {
 		f.Notes = append(f.Notes, "dashed arrow: no recovery in at least half of the runs")
 	}
-	if partly {
-		f.Notes = append(f.Notes, "circled: no recovery in some runs")
-	}
 	f.Notes = append(f.Notes, l.FailureDetection()...)
 	return f, nil
+}
+
+// circled explains the circled bars of the outage chart, or returns "" if there are none.
+func circled(timeouts []string, partly bool) string {
+	var reasons []string
+	if slices.Sort(timeouts); len(timeouts) > 0 {
+		reasons = append(reasons, "operation timeout ("+strings.Join(slices.Compact(timeouts), ", ")+")")
+	}
+	if partly {
+		reasons = append(reasons, "no recovery in some runs")
+	}
+	if len(reasons) == 0 {
+		return ""
+	}
+	return "circled: " + strings.Join(reasons, ", or else ")
 }
 
 // recovery shows the CDF of outage and recovery times for each kind of fault, in the style of

@@ -40,8 +40,8 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels = append(f.Panels, panel)
 	}
 	small := len(f.Panels) > mostNamed
-	if small && len(l.Phases) > 1 {
-		f.Notes = []string{"dashed lines mark the start of each phase"}
+	if len(l.Phases) > 1 {
+		f.Notes = []string{"dashed lines start the phases; nothing is measured between phases, so gaps there are not outages"}
 	}
 	for _, p := range f.Panels { // all panels share one colour scale and one colour bar
 		counts := p.Marks[0].(chart.Cells)

@@ -281,7 +281,7 @@ func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
 				return e
 			})
 			panel := chart.Panel{YLabel: part.Name + ", " + row.label, X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values}}}
-			if row.total {
+			if row.total && len(over.values) > 1 {
 				panel.Marks = append(panel.Marks, ideal(axis.Places, values))
 			}
 			panels = append(panels, panel)
@@ -290,6 +290,9 @@ func threads(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels = append(f.Panels, panels...)
 	}
 	f.Notes = []string{"thin lines: ideal linear scaling from the lowest thread count"}
+	if len(over.values) == 1 {
+		f.Title, f.Notes = "What is the throughput with "+counted(l, "threads", "client thread")+"?", []string{"only one thread count was measured, so scaling is unknown"}
+	}
 	return f, nil
 }
 

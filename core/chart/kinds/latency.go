@@ -37,6 +37,8 @@ func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 		for j, f := range percentiles {
 			if !carried[j] {
 				without.add(l, f, part)
+			} else {
+				without.addSparse(l, f, part)
 			}
 		}
 		if slices.Contains(carried, true) {

@@ -10,8 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// missing lists the results that are absent from every series, grouped by reason.
+// missing lists the results that are absent from a chart, grouped by reason.
 type missing struct {
+	sparse    []string // percentiles for which only some series have enough samples
 	few       []string // too few samples for a percentile
 	failed    []string // no operation succeeded
 	unstarted []string // no thread executed the operation
@@ -38,6 +39,19 @@ func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.P
 	}
 }
 
+// addSparse records a percentile that is drawn for a part, if some series has too few samples
+// for it.
+func (m *missing) addSparse(l *comparison.Workload, f workload.Figure, of comparison.Part) {
+	lacks := func(s *comparison.Series) bool {
+		o := s.Operation(of)
+		return o != nil && o.Succeeded() && s.Phase(of.Phase).Searches == 0 && s.Answer(f, of).N == 0 &&
+			!slices.ContainsFunc(o.Rows, func(r *comparison.Row) bool { return r.Origin != nil })
+	}
+	if f.OfLatency() && !slices.Contains(m.sparse, called(f)) && slices.ContainsFunc(l.Series, lacks) {
+		m.sparse = append(m.sparse, called(f))
+	}
+}
+
 // latency records that no series has the named latency result for a part.
 func (m *missing) latency(l *comparison.Workload, name string, of comparison.Part) {
 	succeeded, measured := false, false
@@ -60,6 +74,9 @@ func (m *missing) latency(l *comparison.Workload, name string, of comparison.Par
 // lines returns one caption line per reason.
 func (m *missing) lines() []string {
 	var lines []string
+	if len(m.sparse) > 0 {
+		lines = append(lines, "missing points: too few samples for "+strings.Join(m.sparse, ", "))
+	}
 	say := func(of []string, why string) {
 		if len(of) > 0 {
 			lines = append(lines, strings.Join(of, ", ")+why)

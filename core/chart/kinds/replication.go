@@ -55,6 +55,7 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 				without.add(l, of, part)
 				empty++
 			} else {
+				without.addSparse(l, of, part)
 				ringed(&f, flags)
 			}
 			panel := chart.Panel{YLabel: part.Name + ", " + label(l, of), X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags}}}

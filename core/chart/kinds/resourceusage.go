@@ -29,7 +29,7 @@ func cost(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 		bars := make(chart.Estimates, len(l.Series))
 		for _, part := range m.Parts(l) {
-			panel.Groups = append(panel.Groups, part.Name)
+			panel.Groups = append(panel.Groups, part.Name+" phase")
 			for i, s := range l.Series {
 				var values []float64
 				for _, value := range m.Values(inPhase(s, part.Phase)) {

@@ -44,6 +44,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 			without.add(l, a.of, a.part)
 			continue
 		}
+		without.addSparse(l, a.of, a.part)
 		ringed(&f, flags)
 		panel := chart.Panel{YLabel: label(l, a.of), Groups: over.values, X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags}}}
 		if !a.of.OfPhase() || a.part.Group != "" || len(l.Phases) > 1 {

@@ -46,7 +46,7 @@ func finding(s *comparison.Summary) string {
 	switch {
 	case len(s.Ranking) == 0 || len(s.Invalid) > 0:
 		return ""
-	case strings.Contains(s.Headline, string(comparison.Inconclusive)): // such a headline does not name the metric
+	case strings.Contains(s.Headline, " to decide"): // an inconclusive headline does not name the metric
 		return capital(nounOf(s.Metric.Name)) + ": " + strings.ToLower(s.Headline[:1]) + s.Headline[1:]
 	case slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool { return r.Entries[0].Rank == 0 }):
 		return s.Headline + " (not like for like)" // no two sides have the same guarantees and transport

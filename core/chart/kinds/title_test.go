@@ -29,8 +29,8 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		"different":   {at("90"), "zookeeper is 2.00× as fast as etcd"},
 		"unequal":     {unequal, "zookeeper is 2.00× as fast as etcd (not like for like)"},
 		"equivalent":  {at("10"), "are within 5 % of each other in throughput"},
-		"noisy":       {at("50"), "the result is inconclusive between"},
-		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "the result is inconclusive between"},
+		"noisy":       {at("50"), "too much noise to decide between"},
+		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "too few runs (1 each) to decide between"},
 		"partly sure": {at("50", "90"), "With reads 90, zookeeper is 2.00× as fast as etcd"},
 	} {
 		reported := comparisontest.Workload(t, c.records).Summarize().Headline
@@ -60,7 +60,7 @@ func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 
 func TestSubtitleStatesTheConditions(t *testing.T) {
 	const want = "Workload read-write (reads=90, size=256) on 3 nodes with 10 client threads. Successful operations per second per thread. " +
-		"Medians of 10 runs; whiskers show the 95 % confidence interval. The title's ratio is estimated run against run, not from the medians."
+		"Medians of 10 runs; whiskers show the 95 % confidence interval. The title's ratio compares individual runs, not these medians."
 	if got := figureOf(t, "throughput", at("90")).Subtitle; got != want {
 		t.Errorf("got %q", got)
 	}

@@ -131,6 +131,9 @@ func verdictName(c comparison.Cell) string {
 	return string(c.Verdict)
 }
 
+// noIntervals starts the note of a forest plot that has only points.
+const noIntervals = "no confidence intervals: "
+
 // judgement explains the shaded band, and gives the confidence levels of the intervals.
 func judgement(d *comparison.Differences, cells []comparison.Compared) []string {
 	var levels []string
@@ -140,7 +143,10 @@ func judgement(d *comparison.Differences, cells []comparison.Compared) []string 
 		}
 	}
 	if len(levels) == 0 {
-		return []string{"no confidence intervals: there are too few repeats, or the workload fixes the result"}
+		if slices.ContainsFunc(cells, func(c comparison.Compared) bool { return c.Outcome != comparison.NotTested }) {
+			return []string{noIntervals + "there are too few repeats"}
+		}
+		return []string{noIntervals + "the request rate is fixed, so throughput is not tested"}
 	}
 	return []string{fmt.Sprintf("shaded: equivalent, within ±%s %%; confidence level, corrected for the number of tests: %s", format.Exact(100*d.Margin), strings.Join(levels, ", "))}
 }
