@@ -155,11 +155,12 @@ func (a *app) flagCompletions() map[string]completion {
 var ownCompletions = map[string]completion{
 	"benchctl plot --output":          files("svg", "png", "pdf"),
 	"benchctl plot --format":          words("svg", "png", "pdf"),
+	"benchctl plot --server-metric":   nothing,
 	"benchctl report --output":        completeDirs,
 	"benchctl compare --format":       words("text", "markdown"),
 	"benchctl sql --format":           words(report.Formats...),
 	"benchctl export --format":        words(exportFormats()...),
-	"benchctl export --of":            words("summaries", "seconds", "samples"),
+	"benchctl export --of":            words("summaries", "seconds", "samples", "server-phases", "server-seconds"),
 	"benchctl export --output":        files(),
 	"benchctl import --format":        words("benchfmt", "csv"),
 	"benchctl import --published":     words(published.Names()...),

@@ -78,7 +78,7 @@ docs/format/export.md lists the columns and units.`,
 	}
 	metricFlag(cmd, &metrics, "with --format benchfmt, also write")
 	cmd.Flags().StringVar(&as, "format", "", "output `FORMAT`: "+strings.Join(exportFormats(), ", ")+" (default: from the extension of FILE)")
-	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries), "the `DATA` to export: summaries, seconds or samples")
+	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries), "the `DATA` to export: summaries, seconds, samples, server-phases or server-seconds")
 	cmd.Flags().BoolVar(&warmups, "warmup", false, "include warm-up phases in csv and jsonl summaries")
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write to `FILE`, or for parquet to a directory")
 	return cmd

@@ -23,7 +23,7 @@ func (a *app) plotCommand() *cobra.Command {
 	var output, from, format string
 	var look look
 	var options kinds.Options
-	var metrics []string
+	var metrics, serverMetrics []string
 	cmd := &cobra.Command{
 		Use:   "plot KIND|all [SELECT] -o FILE|DIR",
 		Short: "Draw a chart: " + strings.Join(kinds.Names(), ", "),
@@ -90,6 +90,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 				return err
 			}
 			options.Metric = strings.Join(names, ",")
+			options.ServerMetric = strings.Join(serverMetrics, ",")
 			theme, err := look.chosen()
 			if err != nil {
 				return err
@@ -140,6 +141,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().StringVar(&options.Versus, "vs", "", "for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
 	marginFlag(cmd, &options.Margin)
 	metricFlag(cmd, &metrics, "draw")
+	cmd.Flags().StringSliceVar(&serverMetrics, "server-metric", nil, "for timeline, draw the server metrics with these `NAMES`, such as backend_commits, instead of resource usage")
 	cmd.Flags().BoolVar(&options.Published, "published", false, "add published results for the same workload")
 	cmd.Flags().BoolVar(&options.Floor, "floor", false, "add the fsync time, and show medians as multiples of it")
 	look.flags(cmd.Flags())
@@ -153,6 +155,9 @@ func figureOf(ctx context.Context, from *archive.Archive, kind kinds.Kind, load 
 		return chart.Figure{}, &usageError{err}
 	}
 	if err := kind.Read(ctx, from, load); err != nil {
+		return chart.Figure{}, err
+	}
+	if err := options.Read(ctx, from, load); err != nil {
 		return chart.Figure{}, err
 	}
 	figure, err := kind.Make(load, options)

@@ -125,6 +125,9 @@ func (r *run) values(values []value, of Of) []value {
 
 // columnsOf returns the columns of an export.
 func columnsOf(of Of) []described {
+	if of.fromServers() {
+		return serverColumnsOf(of)
+	}
 	all := runColumns.describe(nil)
 	switch of {
 	case Summaries:

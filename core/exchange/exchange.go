@@ -51,9 +51,9 @@ var Formats = []struct {
 	Of   []Of
 }{
 	{Benchfmt, []Of{Summaries}},
-	{CSV, []Of{Summaries, Seconds, Samples}},
-	{JSONLines, []Of{Summaries, Seconds, Samples}},
-	{Parquet, []Of{Summaries, Seconds, Samples}},
+	{CSV, []Of{Summaries, Seconds, Samples, ServerPhases, ServerSeconds}},
+	{JSONLines, []Of{Summaries, Seconds, Samples, ServerPhases, ServerSeconds}},
+	{Parquet, []Of{Summaries, Seconds, Samples, ServerPhases, ServerSeconds}},
 	{OpenMetrics, []Of{Summaries, Seconds}},
 	{HDRLog, []Of{Summaries, Seconds}},
 	{Perfdash, []Of{Summaries}},
@@ -82,8 +82,8 @@ func (f Format) Check(of Of) error {
 		if slices.Contains(known.Of, of) {
 			return nil
 		}
-		if !slices.Contains([]Of{Summaries, Seconds, Samples}, of) {
-			return errkind.Errorf(ErrFormat, "cannot export %q: choose summaries, seconds or samples", of)
+		if !slices.Contains([]Of{Summaries, Seconds, Samples, ServerPhases, ServerSeconds}, of) {
+			return errkind.Errorf(ErrFormat, "cannot export %q: choose summaries, seconds, samples, server-phases or server-seconds", of)
 		}
 		var has []string
 		for _, can := range known.Of {
@@ -181,6 +181,9 @@ const batch = 256
 // writeRows writes the requested rows of each run. It skips warm-up summaries unless
 // warmups is set.
 func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, warmups bool, to writer, m *meter) error {
+	if of.fromServers() {
+		return writeServerRows(ctx, from, ids, of, to, m)
+	}
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
 		beside := r.values(nil, of)

@@ -104,6 +104,9 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	}
 	form := choosing{Action: "/charts/" + kind.Name, Select: text, Button: "Draw", Command: s.Commands.Plot(kind.Name, text, made)}
 	for _, name := range kind.Flags {
+		if name == "server-metric" {
+			continue // the run page has tables of server metrics instead
+		}
 		f := field{Name: name, Label: labels[name], Value: r.FormValue(name)}
 		if name == "published" || name == "floor" {
 			f.Values = []string{"", "yes"}

@@ -35,7 +35,11 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 		}
 		return timeOf(account.StartedAt) + template.HTML(template.HTMLEscapeString(took))
 	}
-	page.Sections = append(page.Sections, s.again(r, account))
+	servers, err := s.serverSections(r.Context(), account)
+	if err != nil {
+		return err
+	}
+	page.Sections = slices.Concat(page.Sections, servers, []report.Section{s.again(r, account)})
 	if err := s.begin(w, frame{Title: page.Title, Lead: page.Lead, Here: "Runs"}); err != nil {
 		return err
 	}

@@ -103,11 +103,16 @@ type Options struct {
 	// addition to the default metrics. In other charts they replace the workload's
 	// `answers`. The comparison must have been read with the same list in Needs.Metrics.
 	Metric string
+	// ServerMetric is a comma-separated list of server metrics, which replace the resource
+	// usage in a timeline.
+	ServerMetric string
+
+	servers *servers // set by Read
 }
 
 // given returns the options that are set, by name.
 func (o Options) given() map[string]string {
-	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric}
+	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric, "server-metric": o.ServerMetric}
 	if o.Published {
 		given["published"] = "true"
 	}
@@ -121,7 +126,7 @@ func (o Options) given() map[string]string {
 // OptionsOf returns the options recorded in a provenance.
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
-	return Options{Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
+	return Options{Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
 }
 
 // All lists the kinds, sorted by name.
@@ -149,7 +154,7 @@ var All = []Kind{
 	{Name: "threads", Help: "throughput per thread and in total against the number of threads", make: threads},
 	{Name: "throughput", Help: "throughput per thread, as bars with confidence intervals", Flags: []string{"published"}, make: throughput},
 	{Name: "timeline", Help: "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
-		Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},
+		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},
 	{Name: "tradeoff", Help: "latency against throughput, with one point per load level", Flags: []string{"over"}, Needs: []Input{Latency}, make: tradeoff},
 	{Name: "verdict", Help: "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
 		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, says: "horizontal lines show confidence intervals", make: verdict},

@@ -31,8 +31,8 @@ func oneRun(l *comparison.Workload) error {
 }
 
 // timeline shows one run over time. The upper panels show the load, and the lower panels
-// show the processes' resource usage.
-func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
+// show the processes' resource usage, or the requested server metrics.
+func timeline(l *comparison.Workload, o Options) (chart.Figure, error) {
 	run, c := l.Runs[0], l.Details.Courses[l.Series[0]]
 	width := "second"
 	if c.Width != time.Second {
@@ -41,6 +41,14 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure(fmt.Sprintf("What happened during run %d?", run.ID), fmt.Sprintf("run %d has one point every %s; latency is %s", run.ID, width, measuredFrom(l, l.Parts)), l)
 	f.XLabel = "time since the load started"
 	t := timed{runTimeline: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
+	var serverMetrics []measured.ServerMetric
+	if o.ServerMetric != "" {
+		var err error
+		if serverMetrics, err = o.servers.named(o.ServerMetric, run.ID); err != nil {
+			return f, err
+		}
+		t.nodes = o.servers.nodes()
+	}
 	for i, op := range t.ops {
 		f.Series = append(f.Series, chart.Series{Words: []string{op}, Hue: i + 1})
 	}
@@ -72,20 +80,24 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if hidden > 0 {
 		f.Notes = append(f.Notes, "p99 is omitted for fewer than 100 operations; the slowest of them took "+format.Duration(hidden))
 	}
-	perSecond := func(of func(measured.NodeSecond) float64) chart.Curves {
-		return t.used(func(n measured.NodeSecond) float64 { return of(n) / n.Seconds })
-	}
 	spans, bands := t.phases(), t.faultBands()
 	events, happened, more := t.events()
-	for _, p := range []chart.Panel{
+	panels := []chart.Panel{
 		{YLabel: "successful ops/s", Marks: []chart.Mark{throughput}},
 		{YLabel: "latency, p50 and p99", Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p50, p99}},
 		{YLabel: "failed ops/s", Marks: []chart.Mark{failed}},
-		{YLabel: "CPU cores used", Marks: []chart.Mark{perSecond(func(n measured.NodeSecond) float64 { return n.CPUSeconds })}},
-		{YLabel: "memory, MiB", Marks: []chart.Mark{t.used(func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })}},
-		{YLabel: "disk writes, MiB/s", Marks: []chart.Mark{perSecond(written)}},
-	} {
+	}
+	for _, m := range serverMetrics {
+		panels = append(panels, o.servers.panel(m, len(t.ops), end))
+	}
+	if len(serverMetrics) == 0 {
+		panels = append(panels, t.usagePanels()...)
+	}
+	for i, p := range panels {
 		if !measuredIn(p.Marks) {
+			if i >= len(panels)-len(serverMetrics) {
+				f.Missing = append(f.Missing, "no value was measured for "+p.YLabel)
+			}
 			continue
 		}
 		p.X = axis
@@ -97,7 +109,7 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels = append(f.Panels, p)
 		spans, events = unnamed(spans, events)
 	}
-	f.Columns = (len(f.Panels) + 1) / 2
+	f.Columns = min((len(f.Panels)+1)/2, 3)
 	f.Tables = t.tables()
 	if len(bands) > 0 {
 		f.Notes = slices.Insert(f.Notes, 0, "shaded: fault active; lighter: until the nodes were ready again")
@@ -112,6 +124,18 @@ func timeline(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Notes = append(f.Notes, fmt.Sprintf("%s not marked", format.Count(more, "event")))
 	}
 	return f, nil
+}
+
+// usagePanels returns the panels of the processes' resource usage.
+func (t timed) usagePanels() []chart.Panel {
+	perSecond := func(of func(measured.NodeSecond) float64) chart.Curves {
+		return t.used(func(n measured.NodeSecond) float64 { return of(n) / n.Seconds })
+	}
+	return []chart.Panel{
+		{YLabel: "CPU cores used", Marks: []chart.Mark{perSecond(func(n measured.NodeSecond) float64 { return n.CPUSeconds })}},
+		{YLabel: "memory, MiB", Marks: []chart.Mark{t.used(func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })}},
+		{YLabel: "disk writes, MiB/s", Marks: []chart.Mark{perSecond(written)}},
+	}
 }
 
 // measuredIn reports whether curves have any value.

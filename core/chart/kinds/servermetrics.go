@@ -1,0 +1,161 @@
+package kinds
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/spelling"
+)
+
+// ServerMetricsReader gives access to the archive's server metrics.
+type ServerMetricsReader interface {
+	ServerMetrics(ctx context.Context, ids ...int64) ([]measured.ServerMetric, error)
+	ServerPhases(ctx context.Context, ids ...int64) ([]measured.ServerPhase, error)
+	ServerSeconds(ctx context.Context, ids ...int64) ([]measured.ServerSecond, error)
+}
+
+// Read reads the data that the options add to a chart of the workload. Call it before
+// Kind.Make if ServerMetric is set.
+func (o *Options) Read(ctx context.Context, from ServerMetricsReader, l *comparison.Workload) (err error) {
+	if o.ServerMetric == "" {
+		return nil
+	}
+	s := &servers{}
+	id := l.Runs[0].ID
+	if s.metrics, err = from.ServerMetrics(ctx, id); err != nil {
+		return err
+	}
+	if s.phases, err = from.ServerPhases(ctx, id); err != nil {
+		return err
+	}
+	s.seconds, err = from.ServerSeconds(ctx, id)
+	o.servers = s
+	return err
+}
+
+// servers holds the curated server metrics of one run.
+type servers struct {
+	metrics []measured.ServerMetric
+	phases  []measured.ServerPhase
+	seconds []measured.ServerSecond // in time order
+}
+
+// nodes returns the nodes that were scraped.
+func (s *servers) nodes() []string {
+	var nodes []string
+	for _, second := range s.seconds {
+		if !slices.Contains(nodes, second.Node) {
+			nodes = append(nodes, second.Node)
+		}
+	}
+	slices.Sort(nodes)
+	return nodes
+}
+
+// published reports whether a node has a metric. A counter that never changed has a row only
+// in the phases.
+func (s *servers) published(node, metric string) bool {
+	return slices.ContainsFunc(s.phases, func(p measured.ServerPhase) bool { return p.Node == node && p.Metric == metric }) ||
+		slices.ContainsFunc(s.seconds, func(p measured.ServerSecond) bool { return p.Node == node && p.Metric == metric })
+}
+
+// named returns the metrics in a comma-separated list, among those that a node published.
+func (s *servers) named(list string, run int64) ([]measured.ServerMetric, error) {
+	if s == nil || len(s.seconds) == 0 {
+		return nil, fmt.Errorf("run %d has no server metrics: collection was off, the driver has none, or `benchctl show %d` gives the reason", run, run)
+	}
+	nodes := s.nodes()
+	var known, chosen []measured.ServerMetric
+	var names []string
+	for _, m := range s.metrics {
+		if slices.ContainsFunc(nodes, func(node string) bool { return s.published(node, m.Name) }) {
+			known, names = append(known, m), append(names, m.Name)
+		}
+	}
+	for _, name := range strings.Split(list, ",") {
+		i := slices.Index(names, name)
+		if i < 0 {
+			return nil, fmt.Errorf("run %d has no server metric %q%s; choose from %s", run, name, spelling.Meant(name, names), strings.Join(names, ", "))
+		}
+		if !slices.Contains(chosen, known[i]) {
+			chosen = append(chosen, known[i])
+		}
+	}
+	return chosen, nil
+}
+
+// panel draws a metric with a line for each node, up to the time `end`. The nodes' series
+// follow the `before` other series of the figure.
+func (s *servers) panel(m measured.ServerMetric, before int, end float64) chart.Panel {
+	p, scale := chart.Panel{YLabel: m.Label}, 1.0
+	switch m.Kind {
+	case measured.Counter:
+		p.YLabel += " per second"
+	case measured.Histogram:
+		p.YLabel = "mean " + p.YLabel
+	case measured.Gauge:
+	}
+	switch m.Unit {
+	case "seconds":
+		p.Y.Unit, scale = chart.Time, float64(time.Second)
+	case "bytes":
+		p.YLabel, scale = p.YLabel+", MiB", 1.0/mebi
+	}
+	curves := chart.Curves{Series: make([][]chart.Point, before)}
+	for _, node := range s.nodes() {
+		curves.Series = append(curves.Series, s.line(node, m, scale, end))
+	}
+	p.Marks = []chart.Mark{curves}
+	return p
+}
+
+// line returns a point for each interval between two scrapes of a node.
+func (s *servers) line(node string, m measured.ServerMetric, scale, end float64) []chart.Point {
+	if !s.published(node, m.Name) {
+		return nil
+	}
+	unchanged := math.NaN() // the value of an interval that has rows only for other metrics
+	if m.Kind == measured.Counter {
+		unchanged = 0
+	}
+	var line []chart.Point
+	last := time.Duration(-1)
+	for _, second := range s.seconds {
+		to := float64(second.At)
+		from := max(to-second.Seconds*float64(time.Second), 0)
+		if second.Node != node || from >= end {
+			continue
+		}
+		if second.At != last {
+			x := min(to, end) // a gauge is read at the end of the interval
+			if m.Kind != measured.Gauge {
+				x = (from + x) / 2
+			}
+			line, last = append(line, chart.Point{X: x, Y: unchanged}), second.At
+		}
+		if second.Metric == m.Name {
+			line[len(line)-1].Y = scale * serverValue(m.Kind, second)
+		}
+	}
+	return line
+}
+
+// serverValue returns a counter's rate, a histogram's mean or a gauge's value.
+func serverValue(kind measured.MetricKind, s measured.ServerSecond) float64 {
+	switch {
+	case kind == measured.Counter:
+		return s.Value / s.Seconds
+	case kind == measured.Gauge:
+		return s.Value
+	case s.Count == 0:
+		return math.NaN()
+	}
+	return s.Value / s.Count
+}

@@ -1,0 +1,56 @@
+package kinds
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/chart"
+	measured "github.com/benchctl/benchctl/core/record"
+)
+
+func TestServerMetricPanels(t *testing.T) {
+	at := func(seconds int, node, metric string, value, count float64) measured.ServerSecond {
+		return measured.ServerSecond{Node: node, Metric: metric, At: time.Duration(seconds) * time.Second, Seconds: 2, Reading: measured.Reading{Value: value, Count: count}}
+	}
+	s := &servers{
+		metrics: []measured.ServerMetric{
+			{Name: "commits", Kind: measured.Counter, Label: "commits"},
+			{Name: "fsync", Kind: measured.Histogram, Unit: "seconds", Label: "fsync time"},
+			{Name: "heap", Kind: measured.Gauge, Unit: "bytes", Label: "heap"},
+			{Name: "idle", Kind: measured.Counter, Label: "elections"},
+			{Name: "lacking", Kind: measured.Counter},
+		},
+		phases: []measured.ServerPhase{{Node: "a", Metric: "idle"}},
+		seconds: []measured.ServerSecond{
+			at(2, "a", "commits", 10, 0), at(2, "a", "fsync", 1, 4), at(2, "a", "heap", mebi, 0), at(2, "b", "heap", 3*mebi, 0),
+			at(4, "a", "heap", 2*mebi, 0), at(6, "a", "commits", 8, 0),
+		},
+	}
+	for name, want := range map[string]string{
+		"commits": "commits per second: |1s=5 3s=0 |",
+		"fsync":   "mean fsync time: |1s=2.5e+08 3s=NaN |",
+		"heap":    "heap, MiB: |2s=1 4s=2 |2s=3 ",
+		"idle":    "elections per second: |1s=0 3s=0 |",
+	} {
+		metrics, err := s.named(name+","+name, 1)
+		if err != nil || len(metrics) != 1 {
+			t.Fatalf("%s: %v, %v", name, metrics, err)
+		}
+		p := s.panel(metrics[0], 0, float64(4*time.Second))
+		got := p.YLabel + ": "
+		for _, line := range p.Marks[0].(chart.Curves).Series {
+			got += "|"
+			for _, point := range line {
+				got += fmt.Sprintf("%v=%v ", time.Duration(point.X), point.Y)
+			}
+		}
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	if _, err := s.named("lacking", 1); err == nil || !strings.HasSuffix(err.Error(), "choose from commits, fsync, heap, idle") {
+		t.Errorf("a metric that no node published: %v", err)
+	}
+}
