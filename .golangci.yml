@@ -112,7 +112,7 @@ linters:
           files: ["**/core/driver/drivertest/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/conformance$, github.com/benchctl/benchctl/core/disk$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/testenv$]
+          allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/conformance$, github.com/benchctl/benchctl/core/disk$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/internal/scrape$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/testenv$]
         plugins:
           list-mode: lax
           files: ["**/plugins/**/*.go", "!$test"]

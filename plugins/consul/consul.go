@@ -173,6 +173,7 @@ func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver
 			"disable_host_node_id": true,
 			"disable_update_check": true,
 			"enable_debug":         len(setup.Profile) > 0,
+			"telemetry":            telemetry(setup),
 			"log_level":            "warn",
 		}, "", "  ")
 		if err != nil {

@@ -157,6 +157,14 @@ func TestManySessions(t *testing.T) {
 	}
 }
 
+func TestServerMetrics(t *testing.T) {
+	t.Parallel()
+	drivertest.Needs(t, Driver())
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: shortSession})
+	drivertest.Run(t, Driver(), deployed.Setup, "create", "get", "put", "compare-and-set", "ephemeral-vanishes", "await") // some series appear on first use
+	drivertest.CheckMetrics(t, Driver(), deployed, "snapshot_save", "snapshots", "sessions_expired")
+}
+
 func TestGuarantees(t *testing.T) {
 	drivertest.Needs(t, Driver())
 	for _, p := range []struct {

@@ -128,7 +128,10 @@ const (
 )
 
 func (kine) Ports(_ context.Context, setup driver.Setup) (int, error) {
-	ports := 1 + min(1, len(setup.Profile)) // profiles are served on the last port
+	ports := 1
+	if servesMetrics(setup) {
+		ports++
+	}
 	if setup.Option(optionBackend) == backendPostgres {
 		ports++
 	}
@@ -151,16 +154,19 @@ func (kine) Provision(ctx context.Context, setup driver.Setup, places []driver.P
 		return nil, err
 	}
 	address := places[0].Address(portClient)
+	metrics := "0" // turns the port off
+	if servesMetrics(setup) {
+		metrics = metricsAddress(places[0])
+	}
 	node := driver.Node{
 		Name:     driver.NodeName(0),
 		Endpoint: address,
-		Command:  []string{binary, "--listen-address", address, "--metrics-bind-address", "0"},
+		Command:  []string{binary, "--listen-address", address, "--metrics-bind-address", metrics},
 		Ready:    driver.Probe{Address: "grpc://" + address},
 	}
 	if len(setup.Profile) > 0 {
-		debug := places[0].Loopback(len(places[0].Ports) - 1)
-		node.Command = append(node.Command, "--metrics-bind-address", debug, "--metrics-enable-profiling") // the last address wins
-		node.Profile.Pprof = "http://" + debug + "/debug/pprof"
+		node.Command = append(node.Command, "--metrics-enable-profiling")
+		node.Profile.Pprof = "http://" + metrics + "/debug/pprof"
 	}
 	switch {
 	case setup.Option(optionBackend) == backendPostgres:

@@ -54,7 +54,9 @@ func TestConformanceOnPostgres(t *testing.T) {
 func TestExistingServer(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{}).Setup
+	cluster := drivertest.Deploy(t, Driver(), driver.Setup{})
+	drivertest.CheckMetrics(t, Driver(), cluster)
+	deployed := cluster.Setup
 	external := deployed
 	external.External, external.Endpoints = true, []string{"http://" + deployed.Endpoints[0]}
 	for want, setup := range map[string]driver.Setup{" on SQLite": deployed, "kine, emulating etcd 3.": external} {
@@ -153,13 +155,13 @@ func TestMissingServerHasInstallHint(t *testing.T) {
 func TestListensOnlyAtItsPlace(t *testing.T) {
 	needPostgres(t)
 	setup := driver.Setup{Nodes: 1, Secret: "secret", Options: fill(t, map[string]string{optionBackend: backendPostgres})}
-	nodes, err := kine{}.Provision(t.Context(), setup, []driver.Place{{Ports: []int{20001, 20002}}})
+	nodes, err := kine{}.Provision(t.Context(), setup, []driver.Place{{Ports: []int{20001, 20002, 20003}}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for want, command := range map[string][]string{
-		"--listen-address 127.0.0.1:20001 --metrics-bind-address 0 ": nodes[0].Command,
-		"-h 127.0.0.1 -p 20002 -c unix_socket_directories= ":         nodes[0].Helpers[0].Command,
+		"--listen-address 127.0.0.1:20001 --metrics-bind-address 127.0.0.1:20003 ": nodes[0].Command,
+		"-h 127.0.0.1 -p 20002 -c unix_socket_directories= ":                       nodes[0].Helpers[0].Command,
 	} {
 		if got := strings.Join(command, " "); !strings.Contains(got, want) {
 			t.Errorf("command %q lacks %q", got, want)

@@ -48,6 +48,7 @@ func runNode(ctx context.Context, args []string) error {
 	dir := flags.String("dir", "", "directory for the log and snapshots")
 	members := flags.String("peers", "", "all nodes: name=raft-address/client-address,…")
 	role := flags.String("role", "", "listen address on which this node reports whether it is the leader; empty: disabled")
+	metrics := flags.String("metrics", "", "listen address for Prometheus metrics at /metrics; empty: disabled")
 	sync := flags.Bool("sync", true, "fsync the log before a write is acknowledged")
 	heartbeat := flags.Duration("heartbeat", 500*time.Millisecond, "how long a follower waits for the leader before it starts an election")
 	election := flags.Duration("election", 500*time.Millisecond, "how long a candidate waits before it starts another election")
@@ -71,7 +72,7 @@ func runNode(ctx context.Context, args []string) error {
 		return err
 	}
 	return raftstore.Serve(ctx, raftstore.Config{
-		Peer: peers[i], Peers: peers, Dir: *dir, Role: *role, Sync: *sync,
+		Peer: peers[i], Peers: peers, Dir: *dir, Role: *role, Metrics: *metrics, Sync: *sync,
 		Heartbeat: *heartbeat, Election: *election, SnapshotThreshold: *threshold,
 	})
 }

@@ -100,6 +100,9 @@ func separate(setup driver.Setup) bool {
 }
 
 func (*raftembed) Ports(_ context.Context, setup driver.Setup) (int, error) {
+	if servesMetrics(setup) {
+		return portMetrics + 1 + pprofserver.Ports(setup), nil
+	}
 	if separate(setup) {
 		return 3 + pprofserver.Ports(setup), nil
 	}
@@ -115,8 +118,12 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 		}
 		peers = append(peers, p)
 	}
-	// A node reports its role on its last port, apart from the port for profiles.
-	role := func(place driver.Place) string { return place.Address(len(place.Ports) - 1 - pprofserver.Ports(setup)) }
+	role := func(place driver.Place) string {
+		if separate(setup) {
+			return place.Address(2) // after the client port
+		}
+		return place.Address(1)
+	}
 	leads := func(place driver.Place) driver.Probe {
 		return driver.Probe{Address: role(place), Expect: raftstore.Leads}
 	}
@@ -143,6 +150,9 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 			binary, "node", "-name", p.Name, "-dir", "data", "-peers", formatPeers(peers), "-role", role(places[i]),
 			"-sync=" + setup.Option("sync"), "-heartbeat", setup.Option("heartbeat"), "-election", setup.Option("election"),
 			"-snapshot-threshold", setup.Option("snapshot-threshold"), "-with-parent",
+		}
+		if servesMetrics(setup) {
+			command = append(command, "-metrics", places[i].Address(portMetrics))
 		}
 		nodes = append(nodes, driver.Node{Name: p.Name, Endpoint: p.Client, Command: command, Ready: driver.Probe{Address: p.Client}, Leads: leads(places[i]), Data: "data"})
 		pprofserver.Enable(&nodes[i], setup, places[i])

@@ -65,6 +65,10 @@ func TestTLSAndPassword(t *testing.T) {
 	if err := s.Create(t.Context(), []byte("/a"), nil); err != nil {
 		t.Error(err)
 	}
+	if _, err := s.Get(t.Context(), []byte("/a")); err != nil {
+		t.Error(err)
+	}
+	drivertest.CheckMetrics(t, Driver(), &drivertest.Deployment{Cluster: deployed.Cluster, Setup: setup})
 	if _, err := s.Watch(t.Context(), []byte("/a/")); err == nil || !strings.Contains(err.Error(), "set its notify-keyspace-events to K$gxen") {
 		t.Errorf("watch without keyspace notifications: %v", err)
 	}

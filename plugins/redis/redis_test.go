@@ -164,6 +164,7 @@ func TestReplicasServeStaleReads(t *testing.T) {
 	if s.reader.address != deployed.Endpoints()[0] || other.(*session).reader.address != deployed.Endpoints()[1] {
 		t.Error("sessions should read from the nodes in turn")
 	}
+	drivertest.CheckMetrics(t, Driver(), deployed)
 }
 
 func TestGuarantees(t *testing.T) {

@@ -57,4 +57,5 @@ func TestDeployWithTLSAndConfig(t *testing.T) {
 	if conf, err := s.ask(ctx, deployed.Endpoints()[0], "conf"); s.tls == nil || fields(conf)["maxClientCnxns"] != "77" {
 		t.Errorf("conf over TLS: %q, %v", conf, err)
 	}
+	drivertest.CheckMetrics(t, Driver(), deployed)
 }

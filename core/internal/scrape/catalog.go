@@ -3,6 +3,7 @@ package scrape
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -142,4 +143,17 @@ func (c *catalog) records() []record.ServerMetric {
 		all = append(all, record.ServerMetric{Name: m.Name, Kind: record.MetricKind(m.Kind), Unit: m.Unit, Topic: m.Topic, Label: m.Label})
 	}
 	return all
+}
+
+// Found validates curated metrics, and returns the names of those that a node's response has.
+func Found(curated []driver.ServerMetric, format driver.MetricsFormat, response []byte) ([]string, error) {
+	c, err := newCatalog(curated)
+	if err != nil {
+		return nil, err
+	}
+	p, err := c.parse(format, response, true)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Sorted(maps.Keys(c.curate(p))), nil
 }

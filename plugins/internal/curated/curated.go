@@ -16,6 +16,7 @@ var (
 	Seconds      = Unit{"seconds", 1}
 	Milliseconds = Unit{"seconds", 1e-3}
 	Microseconds = Unit{"seconds", 1e-6}
+	Nanoseconds  = Unit{"seconds", 1e-9}
 )
 
 // Topic is a group of related metrics.

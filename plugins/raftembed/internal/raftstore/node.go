@@ -36,6 +36,7 @@ type Config struct {
 	Peers             []Peer // all members including this one; they form the cluster at the first start
 	Dir               string // directory for the log and snapshots
 	Role              string // address that reports whether the node is the leader; empty to disable
+	Metrics           string // address that serves Prometheus metrics; empty to disable
 	Sync              bool   // fsync the log before a write is acknowledged
 	Heartbeat         time.Duration
 	Election          time.Duration
@@ -51,6 +52,7 @@ type node struct {
 	logs      *segmentlog.Log
 	transport *transport
 	role      net.Listener // nil if Config.Role is empty
+	metrics   *metrics     // nil if Config.Metrics is empty
 	log       hclog.Logger
 	logFile   *os.File
 
@@ -101,7 +103,13 @@ func (n *node) open() error {
 		to = n.logFile
 	}
 	n.log = hclog.New(&hclog.LoggerOptions{Name: n.Name, Level: hclog.Info, Output: to})
-	if n.logs, err = segmentlog.Open(filepath.Join(n.Dir, "log"), segmentlog.Options{NoSync: !n.Sync}); err != nil {
+	if n.Metrics != "" {
+		n.metrics = newMetrics()
+		if err := n.serveMetrics(); err != nil {
+			return err
+		}
+	}
+	if n.logs, err = segmentlog.Open(filepath.Join(n.Dir, "log"), segmentlog.Options{NoSync: !n.Sync, OnSync: n.metrics.synced}); err != nil {
 		return err
 	}
 	snapshots, err := raft.NewFileSnapshotStoreWithLogger(n.Dir, snapshotsKept, n.log)
@@ -179,7 +187,7 @@ func (n *node) end() error {
 }
 
 func (n *node) closeFiles() error {
-	var errs []error
+	errs := []error{n.metrics.close()}
 	if n.transport != nil {
 		errs = append(errs, n.transport.Close())
 	}

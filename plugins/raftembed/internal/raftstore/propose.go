@@ -3,6 +3,7 @@ package raftstore
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -25,6 +26,7 @@ type proposal struct {
 type batch struct {
 	proposals []*proposal
 	future    raft.ApplyFuture
+	proposed  time.Time
 }
 
 // propose packs waiting commands into log entries. Commands accumulate while earlier
@@ -53,6 +55,7 @@ func (n *node) propose() {
 				break gather
 			}
 		}
+		b.proposed = time.Now()
 		b.future = n.raft.Apply(append([]byte(nil), packed...), 0)
 		select {
 		case n.waiting <- b:
@@ -80,7 +83,9 @@ func (n *node) rejectQueued() {
 // respond delivers the results of applied entries to their proposers.
 func (n *node) respond() {
 	for b := range n.waiting {
-		b.finish(b.future.Error())
+		err := b.future.Error()
+		n.metrics.finished(b, err)
+		b.finish(err)
 	}
 }
 

@@ -169,7 +169,7 @@ func (l *Log) commit() error {
 }
 
 func (l *Log) flush() error {
-	if err := syncData(l.active().file); err != nil {
+	if err := l.syncSegment(l.active().file); err != nil {
 		return l.fail(err)
 	}
 	l.settle(l.mark())

@@ -2,8 +2,10 @@ package segmentlog
 
 import (
 	"errors"
+	"os"
 	"sync"
 	"sync/atomic"
+	"time"
 )
 
 // mark is a position in the log.
@@ -52,7 +54,7 @@ func (l *Log) flushWanted() {
 		l.busy.Lock()
 		l.writing.Unlock()
 		if l.durable().position < to.position && l.failed() == nil {
-			if err := syncData(file); err != nil {
+			if err := l.syncSegment(file); err != nil {
 				_ = l.fail(err)
 			} else {
 				l.settle(to)
@@ -60,6 +62,16 @@ func (l *Log) flushWanted() {
 		}
 		l.busy.Unlock()
 	}
+}
+
+// syncSegment makes a segment's records durable, and reports how long that took.
+func (l *Log) syncSegment(file *os.File) error {
+	began := time.Now()
+	err := syncData(file)
+	if l.options.OnSync != nil {
+		l.options.OnSync(time.Since(began))
+	}
+	return err
 }
 
 // settle records that everything before a mark is durable.

@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -28,6 +29,8 @@ var (
 type Options struct {
 	SegmentBytes int64 // size of a segment; 8 MiB if 0
 	NoSync       bool  // do not fsync appends
+	// OnSync, if set, receives the duration of each fsync of appended entries.
+	OnSync func(time.Duration)
 }
 
 // Log is an open log.

@@ -1,0 +1,32 @@
+package kine
+
+import (
+	"context"
+
+	"github.com/benchctl/benchctl/core/driver"
+	c "github.com/benchctl/benchctl/plugins/internal/curated"
+)
+
+// servesMetrics reports whether the node has a metrics port, which also serves profiles.
+func servesMetrics(setup driver.Setup) bool { return !setup.NoServerMetrics || len(setup.Profile) > 0 }
+
+// metricsAddress returns the address of the metrics port, which is the node's last port.
+func metricsAddress(place driver.Place) string { return place.Loopback(len(place.Ports) - 1) }
+
+// ServerMetrics names the /metrics page of a deployed node. The metrics port of an existing
+// server is not known.
+func (kine) ServerMetrics(_ context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error) {
+	if setup.External || !servesMetrics(setup) {
+		return driver.ServerMetrics{}, nil
+	}
+	sources := c.Sources(setup, driver.MetricsPrometheus, func(node int) driver.Probe {
+		return driver.Probe{Address: "http://" + metricsAddress(places[node]) + "/metrics"}
+	})
+	return driver.ServerMetrics{Sources: sources, Curated: append([]driver.ServerMetric{
+		c.Requests.Histogram("sql", "SQL statement time", c.Seconds, "kine_sql_time_seconds"),
+		c.Requests.Histogram("sql_insert", "SQL insert time", c.Seconds, `kine_sql_time_seconds{name="Insert"}`),
+		c.Requests.Counter("sql_statements", "SQL statements", c.Count, "kine_sql_total"),
+		c.Requests.Gauge("sql_connections", "database connections in use", c.Count, "go_sql_in_use_connections"),
+		c.Requests.Counter("sql_connection_wait", "database connection wait time", c.Seconds, "go_sql_wait_duration_seconds_total"),
+	}, c.Go()...)}, nil
+}
