@@ -141,6 +141,9 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 		line, long = word, more
 		for long > width && len(line) > 1 && len(lines) < most { // a word that is longer than a line
 			head := fitting(style, line, width)
+			if slash := strings.LastIndexByte(head, '/'); slash > 0 {
+				head = head[:slash+1] // as in group/operation
+			}
 			lines, line = append(lines, head), line[len(head):]
 			long = style.Width(line)
 		}
