@@ -10,6 +10,8 @@ import (
 // wanted holds the advice for a wrong number of arguments, by command path.
 var wanted = map[string]string{
 	"benchctl run":             "name one workload or one file, as in `benchctl run read-write`; use flags for everything else",
+	"benchctl suite run":       "name a suite, as in `benchctl suite run choose-a-store`; `benchctl suite list` lists them",
+	"benchctl suite show":      "name one suite, as in `benchctl suite show etcd-release`; `benchctl suite list` lists them",
 	"benchctl show":            "give a run number or \"last\", as in `benchctl show last`",
 	"benchctl explain":         "give one warning code, as in `benchctl explain cpu-steal`",
 	"benchctl plot":            "name the kind of chart first, as in `benchctl plot throughput -o a.svg`",

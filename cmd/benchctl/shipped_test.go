@@ -157,8 +157,13 @@ func TestDocumentedWorkloadsRun(t *testing.T) {
 			if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", file, "--store", "raftembed", "--nodes", "1", "--threads", "3",
-				"--option", "raftembed.session-timeout=1s")
+			args := []string{"run", file, "--store", "raftembed", "--option", "raftembed.session-timeout=1s"}
+			if strings.Contains(text, "groups:") { // groups set their own threads, and may need followers
+				args = append(args, "--nodes", "3")
+			} else {
+				args = append(args, "--nodes", "1", "--threads", "3")
+			}
+			s := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 			if code := s.wait(); code != exitDone {
 				t.Errorf("exit code %d:\n%s\n%s", code, s.stderr.String(), text)
 			}

@@ -287,9 +287,9 @@ func (f foreign) unusableEndpoints(t *testing.T) {
 	other := enginetest.Listen(t, func(c net.Conn) { _, _ = io.WriteString(c, "SSH-2.0-test\r\n") })
 	server := f.setup.Endpoints[0]
 	for want, endpoints := range map[string][]string{
-		"another protocol":    {server, other},
-		"are the same server": {server, "nats://" + server},
-		"nats.tls-ca":         {"tls://" + server},
+		"does not speak the NATS protocol": {server, other},
+		"are the same server":              {server, "nats://" + server},
+		"nats.tls-ca":                      {"tls://" + server},
 	} {
 		setup := f.as(t, "admin")
 		setup.Endpoints, setup.Nodes = endpoints, len(endpoints)

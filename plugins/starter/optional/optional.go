@@ -91,6 +91,11 @@ func (s *session) CreateLeased(ctx context.Context, key, value []byte, ttl time.
 	return 0, errors.ErrUnsupported
 }
 
+// LeasedUpdater: update a key and give it a new lifetime. Import "time" for it.
+func (s *session) UpdateLeased(ctx context.Context, key, value []byte, version int64, ttl time.Duration) (current int64, err error) {
+	return 0, errors.ErrUnsupported
+}
+
 // MultiWriter: create, set, delete and check several keys atomically.
 func (s *session) Multi(ctx context.Context, steps []driver.Step) error {
 	return errors.ErrUnsupported
@@ -139,6 +144,21 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 
 // EndpointChecker: check a node that cannot be opened alone, such as a read-only replica.
 func (mystore) CheckEndpoint(ctx context.Context, setup driver.Setup, endpoint string) error {
+	return errors.ErrUnsupported
+}
+
+// LeaderFinder: find the leader of an existing cluster, so that a client group can be aimed at it.
+func (mystore) Leader(ctx context.Context, setup driver.Setup) (int, error) {
+	return 0, errors.ErrUnsupported
+}
+
+// MetricsProvider: say where the nodes publish their metrics, which are then archived.
+func (mystore) ServerMetrics(ctx context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error) {
+	return driver.ServerMetrics{}, errors.ErrUnsupported
+}
+
+// Profiler: check that the nodes can produce the profiles in setup.Profile.
+func (mystore) CheckProfile(setup driver.Setup) error {
 	return errors.ErrUnsupported
 }
 

@@ -19,6 +19,9 @@ var (
 		driver.Compactor
 		driver.Defragmenter
 		driver.Snapshotter
+		driver.LeaderFinder
+		driver.MetricsProvider
+		driver.Profiler
 	} = mystore{}
 	_ interface {
 		driver.Versioner
@@ -39,6 +42,7 @@ var (
 		driver.RangeReader
 		driver.VersionedWriter
 		driver.LeasedCreator
+		driver.LeasedUpdater
 		driver.MultiWriter
 		driver.HistoryCompactor
 		driver.Sharer
