@@ -352,7 +352,7 @@ func TestCleanupOnManyHosts(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			links, servers := machines(t, 0)
-			s := onMachines(t, servers, "run", creating(t), "--store", "etcd", "--threads", "4", "--timeout", "1s", "--duration", "30s", "--hosts", "ssh:n4,ssh:n5")
+			s := onMachines(t, servers, "run", creating(t), "--store", "etcd", "--threads", "4", "--timeout", "1s", "--duration", "30s", "--hosts", "ssh:n4,ssh:n5", "--notes")
 			s.measuring()
 			began, faultTarget := time.Now(), servers[c.on]
 			c.inject(t, links, s, faultTarget)

@@ -21,7 +21,7 @@ func onNetwork(t *testing.T, args ...string) *started {
 func TestNodesAndLoadOnANetwork(t *testing.T) {
 	t.Parallel()
 	s := onNetwork(t, "run", "distance", "--store", "raftembed", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2",
-		"--distance", "10ms", "--duration", "1200ms", "--warmup", "100ms", "--param", "keys=10")
+		"--distance", "10ms", "--duration", "1200ms", "--warmup", "100ms", "--param", "keys=10", "--notes")
 	if code := s.wait(); code != exitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}

@@ -10,7 +10,7 @@ import (
 func TestReusedClusterIsReplacedAfterNodeLoss(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--reuse-clusters", "--option", "raftembed.placement=processes", "--nodes", "3",
-		"--threads", "3", "--duration", "1s", "--warmup", "100ms", "--repeat", "3")
+		"--threads", "3", "--duration", "1s", "--warmup", "100ms", "--repeat", "3", "--notes")
 	s.measuring()
 	if err := syscall.Kill(s.pidOf("benchctl-plugin-raftembed node"), syscall.SIGKILL); err != nil {
 		t.Fatal(err)

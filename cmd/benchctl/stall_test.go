@@ -25,7 +25,7 @@ func TestStallsAreReported(t *testing.T) {
 				t.Fatal(err)
 			}
 			s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", load, "--option", "raftembed.placement="+c.placement,
-				"--nodes", "1", "--threads", "2", "--timeout", "20s")
+				"--nodes", "1", "--threads", "2", "--timeout", "20s", "--notes")
 			s.measuring()
 			time.Sleep(time.Second) // wait until the measured phase is in progress
 			pid := s.pidOf(c.process)

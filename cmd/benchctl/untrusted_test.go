@@ -75,7 +75,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	const short = " --nodes 1 --threads 1 --duration 20ms --warmup 20ms"
 	for _, line := range []string{
 		"benchctl run --verbose --store steering" + short + ` --label "host=$X"`,
-		"benchctl run --store steering" + short + ` --label "host=b$X"`,
+		"benchctl run --notes --store steering" + short + ` --label "host=b$X"`,
 		"benchctl run --store steering" + short + ` --label "$X=1"`,
 		"benchctl run --store steering --option steering.o=refused" + short,
 		"benchctl run --store steering --option steering.o=broken" + short,
@@ -85,7 +85,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 		`benchctl --archive "$X.db" runs`, `benchctl plot throughput -o "$X"`,
 		"benchctl plugin list", "benchctl plugin describe steering", "benchctl plugin describe steering --json",
 		"benchctl runs", "benchctl runs --json", "benchctl show 1", "benchctl show 1 --json", "benchctl show 3",
-		"benchctl report", "benchctl archive info", `benchctl sql "select * from runs"`, `benchctl sql --format json "select * from runs"`,
+		"benchctl report", "benchctl report --notes", "benchctl archive info", `benchctl sql "select * from runs"`, `benchctl sql --format json "select * from runs"`,
 		`benchctl sql --format markdown "select * from runs"`, "benchctl report state:complete -o page", "benchctl plot throughput -o a.svg",
 	} {
 		stdout, stderr, _, err := s.run(line)
