@@ -47,7 +47,7 @@ func (n note) text(nameWorkload bool) string {
 		if nameWorkload && worst.Workload == "" {
 			where = " in all workloads"
 		}
-		text += " in the worst run; " + format.Count(worst.Runs, "run") + " were affected" + where
+		text += " (in the worst run; " + format.Count(worst.Runs, "run") + " were affected" + where + ")"
 	} else if worst.Runs > 0 {
 		text += ", in " + format.Count(worst.Runs, "run")
 	}

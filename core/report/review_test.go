@@ -93,7 +93,7 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
 			[]string{"On 1 node with 10 threads, b is 1.99× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| 1.99× slower | 1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
-			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) in the worst run; 20 runs were affected. Stop the other processes", "| set | 1 | b | "}},
+			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) (in the worst run; 20 runs were affected). Stop the other processes", "| set | 1 | b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"too few runs (3 each) to decide; as measured, b is ", "6 repeats in total", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "slower, inconclusive |"}},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
