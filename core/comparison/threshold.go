@@ -103,11 +103,11 @@ func (c Checked) Blind() bool {
 func (c Checked) Hidden() string {
 	switch {
 	case c.Threshold.points:
-		return fmt.Sprintf("these repeats detect a difference of %s pp or more in 80 %% of comparisons", format.Number(100*c.Detectable))
+		return fmt.Sprintf("this many repeats have an 80 %% chance of detecting a true difference of %s pp", format.Number(100*c.Detectable))
 	case math.IsInf(c.Detectable, 1):
 		return "the baseline is zero, and only an increase in nearly every repeat is detected"
 	}
-	return fmt.Sprintf("these repeats detect a difference of %s or more in 80 %% of comparisons", format.Share(c.Detectable))
+	return fmt.Sprintf("this many repeats have an 80 %% chance of detecting a true difference of %s", format.Share(c.Detectable))
 }
 
 // Check judges the differences to which the thresholds apply. Only these differences count

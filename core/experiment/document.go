@@ -55,7 +55,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		return nil, errkind.Errorf(ErrPlan, "read the plan: the runs or the timeout are missing")
 	}
 	if plan.UntilDecided != 0 && !isMargin(plan.UntilDecided) {
-		return nil, errkind.Errorf(ErrPlan, "read the plan: invalid margin %v for running until decided", plan.UntilDecided)
+		return nil, errkind.Errorf(ErrPlan, "read the plan: until_decided has the invalid margin %v", plan.UntilDecided)
 	}
 	for _, kind := range plan.Profile {
 		if !slices.Contains(profileKinds, string(kind)) {

@@ -68,7 +68,7 @@ func TestPlansThatCannotBeResumed(t *testing.T) {
 		"newer":        {`"version":1`, `"version":2`, "unsupported version 2 (this benchctl supports version 1): upgrade benchctl"},
 		"no runs":      {`"runs":[`, `"runs":[],"more":[`, "the runs or the timeout are missing"},
 		"no timeout":   {`"timeout_ns":5000000000`, `"timeout_ns":0`, "the runs or the timeout are missing"},
-		"no margin":    {`"timeout_ns"`, `"until_decided":1.5,"timeout_ns"`, "invalid margin 1.5 for running until decided"},
+		"no margin":    {`"timeout_ns"`, `"until_decided":1.5,"timeout_ns"`, "until_decided has the invalid margin 1.5"},
 		"other order":  {`"position":1,`, `"position":7,`, "run at position 1: unexpected position number 7"},
 		"no threads":   {`"threads":1,`, `"threads":0,`, "invalid number of nodes, threads or repeats"},
 		"other reads":  {`"reads":"linearizable"`, `"reads":"late"`, `run at position 0: invalid read consistency "late"`},

@@ -196,7 +196,7 @@ func lead(l *comparison.Workload) string {
 		of = append(of, "successful operations per second, "+together)
 	}
 	if a.Has(workload.FigurePerThread) {
-		of = append(of, "successful operations per second and thread")
+		of = append(of, "successful operations per second per thread")
 	}
 	if slices.ContainsFunc(a.Figures, workload.Figure.OfLatency) {
 		of = append(of, "latency of successful operations")

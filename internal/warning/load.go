@@ -152,7 +152,7 @@ var (
 	EventsTruncated = define(Kind{
 		Code: "events-truncated", Scope: run, Severity: note, Rank: "events",
 		Template: "only the first {kept} of {events} session events were archived",
-		Meaning:  "The run had more session events than are archived individually.",
+		Meaning:  "The run had too many session events to archive each one.",
 		Effect:   "The results are not affected. The counts in other warnings include all events.",
 		Remedy:   "See the run's other warnings for the cause.",
 	})

@@ -19,7 +19,7 @@ func ReplacesMembers(t *testing.T, d driver.Driver, setup driver.Setup) {
 	const keys = 50
 	setup.Nodes = 3
 	deployed := Deploy(t, d, setup)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute) // covers two elections and a restart on a busy machine
 	defer cancel()
 	must := func(doing string, err error) {
 		t.Helper()

@@ -18,7 +18,7 @@ var registry = []Metric{
 	{Name: "throughput", Label: "ops/s in total", Heading: "all/s", Help: "successful operations per second, all threads together",
 		Group: Throughput, Unit: PerSecond, Better: Higher, Scope: Operation, Additive: true, Default: true, Benchfmt: "ops/s", Exported: true,
 		Columns: []string{"throughput"}, Value: func(in Input) (float64, bool) { return in.Throughput, true }},
-	{Name: "throughput-per-thread", Label: "ops/s per thread", Short: "throughput", Heading: "per thread/s", Help: "successful operations per second and thread",
+	{Name: "throughput-per-thread", Label: "ops/s per thread", Short: "throughput", Heading: "per thread/s", Help: "successful operations per second per thread",
 		Group: PerThread, Unit: PerSecond, Better: Higher, Scope: Operation, AnswerOnly: true,
 		Columns: []string{"throughput"}, Value: func(in Input) (float64, bool) { return in.Throughput / float64(max(in.Run.Threads, 1)), true }},
 
