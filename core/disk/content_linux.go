@@ -67,7 +67,7 @@ func (c *content) change() (length int64, err error) {
 	return length, err
 }
 
-// keep saves the durable data of a range that is about to change.
+// keep saves, as undo data, the durable content of a byte range that is about to change.
 func (c *content) keep(from, to int64) error {
 	to = min(to, c.size)
 	for at := from - from%page; at < to; at += page {

@@ -32,7 +32,7 @@ import (
 // Request is a kind of I/O request that a fault can target.
 type Request string
 
-// The requests that support faults.
+// The kinds of request that a fault can target.
 const (
 	Fsync Request = "fsync" // also fdatasync, and writes to files opened with O_SYNC or O_DSYNC
 	Write Request = "write"

@@ -19,8 +19,8 @@ type journal struct {
 	links   tally           // links in removedDir
 }
 
-// mark locates the changes that involve an inode. Each field is a change's sequence number
-// plus one.
+// mark holds the journal positions of changes that involve an inode. Each field is a
+// change's sequence number plus one.
 type mark struct {
 	made uint64 // the change that created the inode
 	last uint64

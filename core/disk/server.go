@@ -131,8 +131,9 @@ func (s *Server) Inside(directory string, command ...string) []string {
 }
 
 // enterAsUser is a script that enters the server's user namespace as well as its mount
-// namespace. From inside, links to another process's open files cannot be followed, such
-// as the link to a plugin's binary. The script therefore opens the program first.
+// namespace. Inside that user namespace, links to another process's open files, such as
+// the link to a plugin's binary, cannot be followed. The script therefore opens the
+// program before it enters.
 const enterAsUser = `directory=$0 server=$1 program=$2
 shift 2
 case $(readlink -- "$program") in /proc/*) exec 9<"$program"; program=/proc/self/fd/9;; esac

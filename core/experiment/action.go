@@ -51,9 +51,9 @@ type faultHandler struct {
 	// the capability with the action's name. Maintenance operations also work on external
 	// clusters, unless takesDown is set.
 	operator bool
-	// lacks returns why the fault cannot be injected into a node and how to fix that, or
-	// "" if it can. If this field is set, nodes that run inside the plugin are always
-	// rejected. If it is nil, all nodes are accepted.
+	// lacks returns why the fault cannot be injected into a node and how to fix that. It
+	// returns "" if the fault can be injected. A handler with this check always rejects
+	// nodes that run inside the plugin. A handler without it accepts all nodes.
 	lacks func(n driver.Node) string
 }
 

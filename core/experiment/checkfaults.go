@@ -117,8 +117,8 @@ func lacking(f load.Fault, n driver.Node, nodes int, plugin protocol.Description
 	return ""
 }
 
-// LackingFaults returns those of a load's fault actions that the plugin cannot support on
-// any setup, without duplicates.
+// LackingFaults returns the fault actions that a load uses and that the plugin cannot
+// support on any setup. Each action is listed once.
 func LackingFaults(l *load.Load, plugin protocol.Description) (lacks []string) {
 	for _, phase := range l.Phases {
 		for _, f := range phase.Faults {

@@ -21,8 +21,7 @@ const MostBlocks = 40
 
 // Decider performs the interim analyses of an experiment that runs until decided.
 type Decider interface {
-	// Undecided returns the plan's pairs that the archived runs are not yet enough to
-	// decide.
+	// Undecided returns the plan's pairs that need more runs before they can be decided.
 	Undecided(ctx context.Context, experiment int64) ([]Pair, error)
 }
 
@@ -177,9 +176,9 @@ func (p planned) nameAmong(keys, values []string) string {
 	return "default"
 }
 
-// Needed returns only the runs that at least one of the pairs needs. A paired round keeps
-// all its sides, so that all rounds of a comparison are measured under the same
-// conditions.
+// Needed filters runs down to those that at least one of the pairs needs. If one side of a
+// paired round is needed, all its sides are kept, so that all rounds of a comparison are
+// measured under the same conditions.
 func (p *Plan) Needed(runs []Run, pairs []Pair) []Run {
 	wanted := map[string]bool{}
 	for _, pair := range pairs {

@@ -163,7 +163,8 @@ func (k *deployments) release(d *deployment, r Run, failed bool) error {
 	return d.close(k.terms.KeepData)
 }
 
-// keepFor closes the kept deployments that none of the given runs will use.
+// keepFor closes each deployment that was kept for reuse, unless one of the given runs
+// will use it.
 func (k *deployments) keepFor(runs []Run) error {
 	used := map[string]bool{}
 	for _, run := range runs {

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Typical costs on a machine with two cores.
+// Typical durations and rates on a machine with two cores.
 const (
 	typicalPerNode   = 1200 * time.Millisecond // deployment, verification and cleanup
 	typicalRecovery  = 2 * time.Second         // for a killed node to become ready again

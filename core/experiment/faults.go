@@ -293,7 +293,7 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 	return nodes, ""
 }
 
-// release marks nodes as free of faults, except those that did not come back.
+// release marks nodes as free of faults, except for nodes that did not recover.
 func (f *faults) release(nodes []string, takesDown bool) {
 	f.mu.Lock()
 	for _, name := range nodes {

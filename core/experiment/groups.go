@@ -14,8 +14,9 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// checkGroups rejects a target that a cluster is too small for, and a thread count that
-// would have no effect because groups fix the threads of every run.
+// checkGroups rejects a client group whose target needs more nodes than the cluster has.
+// It also rejects a thread count that would have no effect because the groups of every run
+// set their own thread counts.
 func (s Spec) checkGroups(runs []Run) error {
 	for _, r := range runs {
 		for _, g := range r.load.Groups {
@@ -36,8 +37,8 @@ func (s Spec) checkGroups(runs []Run) error {
 	return nil
 }
 
-// refuseTarget rejects the first group that is aimed at some of several nodes. It returns
-// nil if there is no such group.
+// refuseTarget returns an error for the first client group that targets only part of a
+// multi-node cluster. It returns nil if there is no such group.
 func (r Run) refuseTarget(why string) error {
 	i := slices.IndexFunc(r.load.Groups, load.Group.Aimed)
 	if i < 0 || r.Nodes < 2 {
@@ -47,8 +48,8 @@ func (r Run) refuseTarget(why string) error {
 	return &Refused{fmt.Sprintf("group %s of workload %s has `target: %s`, but %s %s: use `target: any`", g.Name, r.Workload, g.Target, r.where(), why)}
 }
 
-// checkLeader rejects an aimed group if the leader cannot be identified. It does not start
-// any node.
+// checkLeader rejects a client group that targets specific nodes if the cluster's leader
+// cannot be identified. It does not start any node.
 func (r Run) checkLeader(ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	refusal := r.refuseTarget("cannot identify its leader")
 	if refusal == nil {
@@ -70,8 +71,8 @@ func (r Run) checkLeader(ctx context.Context, plugin protocol.Description, nodes
 	return refusal
 }
 
-// aimedLoad returns the run's load. If a group is aimed and benchctl has deployed the
-// cluster, the result names the current leader.
+// aimedLoad returns the run's load. If a client group targets specific nodes and benchctl
+// has deployed the cluster, the returned load names the current leader.
 func (r *running) aimedLoad(ctx context.Context, setup driver.Setup) (*load.Load, error) {
 	l, cluster := *r.run.load, r.deployment.cluster
 	i := slices.IndexFunc(l.Groups, load.Group.Aimed)

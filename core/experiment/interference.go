@@ -17,8 +17,8 @@ const (
 	throttledMost  = 0.01 // fraction of time throttled by the cgroup CPU quota
 )
 
-// A phase has overrun if it exceeds its planned duration by both this fraction and this
-// absolute time.
+// A phase has overrun if it exceeds its planned duration by both margins below: a fraction
+// of that duration, and a fixed time.
 const (
 	longerShare = 0.25
 	longerLeast = time.Second

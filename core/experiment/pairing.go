@@ -21,8 +21,8 @@ func (r Run) comparison() string {
 // IsPaired reports whether a run of the plan is measured in slices.
 func (p *Plan) IsPaired(run Run) bool { return p.Paired || run.Paired }
 
-// settlePairing reports whether the whole experiment is paired. If it is, the runs lose
-// their own mark, because the plan records that once.
+// settlePairing reports whether the whole experiment is paired. If so, it clears the
+// Paired field of each run, because the plan records the pairing once for all runs.
 func (s Spec) settlePairing(combinations []Run) (all bool) {
 	sides := map[string]int{}
 	for _, run := range combinations {
@@ -41,7 +41,8 @@ func (s Spec) settlePairing(combinations []Run) (all bool) {
 	return all
 }
 
-// gather moves the sides of each paired comparison next to each other, and keeps their order.
+// gather reorders runs so that the sides of each paired comparison are adjacent. The sides
+// keep their relative order.
 func (p *Plan) gather(block []Run) []Run {
 	at := map[string]int{}
 	var groups [][]Run

@@ -56,8 +56,8 @@ type Terms struct {
 	// executed.
 	UntilDecided float64 `json:"until_decided,omitempty"`
 	// Paired deploys the sides of each comparison together. The sides then take turns
-	// running their measured phases in short time slices.
-	// In a Plan it is set only if that is true of every run: see [Plan.IsPaired].
+	// running their measured phases in short time slices. In a Plan, this field is set
+	// only if every run is paired: see [Plan.IsPaired].
 	Paired bool `json:"paired,omitempty"`
 	// Require lists absolute targets, such as p99<50ms, in addition to those of the workloads.
 	Require []string `json:"require,omitempty"`
@@ -84,8 +84,9 @@ type Spec struct {
 	Threads   []int
 	Repeat    int
 	Exclude   []*selection.Expression
-	// SkipUnsupported asks the caller to fill Skipped with the combinations that cannot run,
-	// instead of failing. A paired workload that is left with one side runs unpaired.
+	// SkipUnsupported asks the caller to list the combinations that cannot run in Skipped,
+	// instead of failing. If only one side of a paired workload remains, that side runs
+	// unpaired.
 	SkipUnsupported bool
 }
 
@@ -111,7 +112,8 @@ type Workload struct {
 	Definition *workload.Definition
 	Params     map[string][]string
 
-	// These fields replace the settings of the Spec and its setups, unless they are zero.
+	// Each of these fields, if it is not zero, overrides the corresponding setting of the
+	// Spec and its setups.
 	Threads []int
 	Nodes   []int
 	Repeat  int
@@ -288,8 +290,8 @@ func (s Spec) size() (runs float64) {
 
 // combinations returns one run for each distinct combination, even if lists overlap.
 func (s Spec) combinations() ([]Run, error) {
-	// Workloads with the same settings are expanded together, so that a seed gives an
-	// experiment without per-workload settings the order that it has always had.
+	// Workloads with the same settings are expanded together. If no workload has its own
+	// settings, a seed therefore gives the same run order as in earlier versions.
 	var batches []batch
 	for _, w := range s.Workloads {
 		bound, err := w.bind()

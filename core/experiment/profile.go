@@ -22,8 +22,9 @@ import (
 
 var profileKinds = []string{string(driver.ProfileCPU), string(driver.ProfileHeap), string(driver.ProfileMutex), string(driver.ProfileBlock)}
 
-// ParseProfile parses the names of kinds of profile. The result has each kind once, in a
-// fixed order, so that equal requests give equal setups. The name "none" alone means no kind.
+// ParseProfile parses a list of profile kinds. The result has each kind once, in a fixed
+// order, so that equal requests give equal setups. A list that contains only "none"
+// selects no profiles.
 func ParseProfile(names []string) (kinds []driver.ProfileKind, err error) {
 	if slices.Equal(names, []string{"none"}) {
 		return nil, nil
@@ -41,8 +42,8 @@ func ParseProfile(names []string) (kinds []driver.ProfileKind, err error) {
 	return kinds, nil
 }
 
-// checkProfile rejects a profiled run that no driver could serve. The driver makes its own
-// check when it prepares the setup.
+// checkProfile rejects a run that asks for profiles if no driver could provide them. The
+// driver makes its own check when it prepares the setup.
 func checkProfile(plugin protocol.Description, setup driver.Setup) error {
 	switch {
 	case len(setup.Profile) == 0:
@@ -102,7 +103,8 @@ func (r *running) profiling(ctx context.Context, setup driver.Setup) *profiling 
 	return p
 }
 
-// begin starts the captures of a phase, each as soon as that of the previous phase is over.
+// begin starts the captures of a phase. Each capture starts as soon as the previous
+// phase's capture of the same node and kind has finished.
 func (p *profiling) begin(stage load.Stage) {
 	if p == nil || stage.Warmup {
 		return

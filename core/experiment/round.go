@@ -19,8 +19,8 @@ import (
 )
 
 // round is one repeat of a paired comparison: its sides are deployed together and take
-// turns. Either all runs of a round are complete or none is, so every complete run has
-// complete counterparts.
+// turns. The runs of a round either all complete or all count as incomplete, so a complete
+// run can always be compared with the other sides.
 type round struct {
 	execution *execution
 	sides     []*side

@@ -254,7 +254,7 @@ func (r *running) hide(text string) string {
 	return strings.ReplaceAll(text, r.deployment.cluster.Secret(), "(secret)")
 }
 
-// lingering returns a context that is canceled a given time after ctx is canceled.
+// lingering returns a context that outlives ctx by the given duration.
 func lingering(ctx context.Context, while time.Duration) (context.Context, context.CancelFunc) {
 	longer, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {

@@ -16,9 +16,9 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// Shorter slices cancel out more of a machine's noise. However, fewer operations are in
-// flight at the start and end of a slice, for about the latency of one operation. A slice
-// must therefore be many times longer than that latency.
+// Limits on the length of a slice. Shorter slices cancel out more of a machine's noise.
+// However, concurrency is reduced at the start and end of each slice, for about the
+// latency of one operation. A slice must therefore be many times longer than that latency.
 const (
 	shortestSlice    = 50 * time.Millisecond
 	longestSlice     = time.Second
@@ -73,7 +73,7 @@ func (c *schedule) run(ctx context.Context) error {
 	return c.step(ctx, "closing sessions")
 }
 
-// step gives every side one turn that is not a slice.
+// step gives every side one turn for work that is not divided into slices.
 func (c *schedule) step(ctx context.Context, what string) error {
 	for _, i := range c.order.Perm(len(c.sides)) {
 		c.execution.executor.Observer.Doing(what + " (" + c.sides[i].name + ")")
@@ -114,8 +114,8 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	for slices.ContainsFunc(tallies, func(t *tally) bool { return !t.over }) {
 		turn = nextSlice(slowest(tallies), turn.Slice, phase.For, granted)
 		if phase.For > 0 && slices.ContainsFunc(tallies, over) {
-			// A side has run out of keys. Further slices of the other sides would have no
-			// counterpart.
+			// One side has run out of keys. Stop here, because further slices of the other
+			// sides could not be compared with that side.
 			turn = protocol.Turn{Last: true}
 		}
 		granted += turn.Slice
@@ -178,7 +178,7 @@ func (t *tally) slice(ctx context.Context, turn protocol.Turn) error {
 	return nil
 }
 
-// pause notes the CPU time of a side when another side takes over. t may be nil.
+// pause records a side's CPU time when another side's turn begins. t may be nil.
 func (t *tally) pause(ctx context.Context) {
 	if t == nil || t.over {
 		return
@@ -188,7 +188,8 @@ func (t *tally) pause(ctx context.Context) {
 	}
 }
 
-// resume adds the CPU time that the side has used since the call to [tally.pause].
+// resume adds to the tally the CPU time that the side has used since the call to
+// [tally.pause].
 func (t *tally) resume(ctx context.Context) {
 	paused := t.paused
 	if paused.IsZero() {

@@ -32,7 +32,8 @@ type serverMetrics struct {
 	zero      atomic.Pointer[time.Time] // nil until the run has started
 }
 
-// collectMetrics returns nil if the run has no server metrics. It never fails the run.
+// collectMetrics sets up the collection of a run's server metrics, or returns nil if the
+// run has none. It never fails the run.
 func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics {
 	locator, locates := r.deployment.plugin.Setups.(metricsLocator)
 	writer, writes := r.writer.(scrape.Writer)
@@ -111,8 +112,9 @@ func (m *serverMetrics) started(zero time.Time) {
 	}
 }
 
-// duringTurn scrapes a side of a paired round until the returned function is called, so
-// that no scrape takes CPU time from another side.
+// duringTurn scrapes the servers of one side of a paired round until the returned function
+// is called. Scraping only during the side's own turn takes no CPU time from the other
+// sides.
 func (m *serverMetrics) duringTurn() (end func()) {
 	if m == nil || m.zero.Load() == nil {
 		return func() {}
@@ -121,8 +123,9 @@ func (m *serverMetrics) duringTurn() (end func()) {
 	return m.collector.Pause
 }
 
-// boundary scrapes at the start or end of a measured phase. `held` says whether the load is
-// waiting. Of the two calls for each boundary, only the one that fits the run counts.
+// boundary scrapes at the start or end of a measured phase. It is called twice for each
+// boundary, and `held` is true in the call during which the load waits. A run whose load
+// waits at boundaries scrapes in that call. Other runs scrape in the other call.
 func (m *serverMetrics) boundary(stage load.Stage, end, held bool) {
 	switch {
 	case m == nil || held != m.held || stage.Warmup || stage.Try > 0:

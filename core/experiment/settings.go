@@ -37,7 +37,8 @@ type Suite struct {
 	Overridden []string `json:"overridden,omitempty"` // the settings that the user changed
 }
 
-// workloadSettings reads the fields with which a workload replaces the experiment's settings.
+// workloadSettings reads the fields of a workload entry that override the experiment's
+// settings.
 func (p *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry) {
 	if e, ok := fields["threads"]; ok {
 		w.Threads = list(p, e, p.upTo(limits.Threads))
@@ -70,7 +71,7 @@ func (w Workload) hasSettings() bool {
 	return len(w.Threads) > 0 || len(w.Nodes) > 0 || w.Repeat != 0 || w.Paired != nil
 }
 
-// of returns the spec with the settings of one of its workloads applied.
+// of returns the spec with the overrides of one of its workloads applied.
 func (s Spec) of(w Workload) Spec {
 	if len(w.Threads) > 0 {
 		s.Threads = w.Threads
@@ -97,7 +98,7 @@ func (s Spec) mostRepeats() (most int) {
 	return most
 }
 
-// checkWorkloads validates the settings that workloads replace.
+// checkWorkloads validates the settings that individual workloads override.
 func (s Spec) checkWorkloads() error {
 	for _, w := range s.Workloads {
 		if !w.hasSettings() {

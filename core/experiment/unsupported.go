@@ -49,8 +49,8 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 	return lacks
 }
 
-// tooLarge calls `add` for each operation of a load without groups that exceeds the store's
-// size limits.
+// tooLarge calls the function `add` for each operation that exceeds the store's size
+// limits. The load must have no client groups.
 func tooLarge(l *load.Load, g driver.Guarantees, add func(op sample.Op, more, but string)) {
 	value := l.Values.Largest()
 	large := func(bytes int) bool { return g.LargestValue > 0 && bytes > g.LargestValue }

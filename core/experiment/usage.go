@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// These are fractions of the available cores. Above them, the CPU rather than the store
-// may be limiting throughput.
+// CPU usage thresholds, as fractions of the available cores. If usage exceeds a threshold,
+// the CPU rather than the store may be limiting throughput.
 const (
 	clientBusy  = 0.9  // used by the load generator alone
 	machineBusy = 0.95 // used by all processes of the run

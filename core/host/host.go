@@ -44,8 +44,9 @@ type About struct {
 	Name    string // display name; empty for the local machine
 	Address string // IP address at which the cluster's other hosts reach this host
 	Here    bool   // the host shares the local CPUs and files, but may have its own network
-	// Made describes the kind of a temporary host created for this process, such as a pod,
-	// whose name and address will not be reused. It is empty for a permanent host.
+	// Made is the kind of host, such as a pod, if the host was created for this process.
+	// The name and address of such a temporary host will not be reused. Made is empty for
+	// a permanent host.
 	Made string
 }
 

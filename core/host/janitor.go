@@ -37,8 +37,8 @@ exec "$@"`
 // may still be writing files.
 const removal = `for try in 1 2 3 4 5 6 7 8 9 10; do rm -rf -- "$@"; sleep 0.1; done`
 
-// hire starts a new janitor for a command. If `waits` is not nil, the janitor `waits`
-// delays its own cleanup until the new janitor has exited.
+// hire starts a new janitor for a command. The argument `waits` is an existing janitor or
+// nil. That janitor delays its own cleanup until the new janitor has exited.
 func hire(dir string, env, command []string, waits *janitor) (*janitor, error) {
 	stdin, input, err := os.Pipe()
 	if err != nil {

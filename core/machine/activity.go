@@ -49,8 +49,9 @@ func Watch(groups ...string) func() *record.Surroundings {
 	return func() *record.Surroundings { return before.Until(Look(groups...)) }
 }
 
-// Until returns the host interference between snapshots a and b: background load, CPU
-// steal, throttling and pressure. It returns nil if the system does not provide the data.
+// Until returns the host interference between the snapshots `a` and `b`: background load,
+// CPU steal, throttling and pressure. It returns nil if the system does not provide the
+// data.
 func (a Activity) Until(b Activity) *record.Surroundings {
 	whole := (b.At - a.At).Seconds() * float64(a.Processors)
 	// Sandboxes that fake /proc/stat do not advance its counters.

@@ -178,13 +178,13 @@ func (s *shaper) next() ([]unix.PollFd, time.Duration) {
 	return s.polled, max(0, wait)
 }
 
-// await waits until a file is readable or atMost has passed.
+// await waits until a file is readable or the duration atMost has passed.
 //
-// It uses a raw system call. Otherwise the Go scheduler would check the thread every 20 µs
-// and hand off its P, which accounts for a quarter of the cost per frame. The scheduler
-// can still preempt the thread with a signal. If GODEBUG disables such preemption, the
-// wait is capped at the duration `moment`. While no link is shaped, await uses an ordinary
-// system call.
+// It uses a raw system call. With an ordinary call, the Go scheduler would check the
+// thread every 20 µs and hand off the thread's P, and that work would be a quarter of the
+// cost per frame. The scheduler can still preempt the thread with a signal. If GODEBUG
+// disables such preemption, the wait is capped at the duration `moment`. While no link is
+// shaped, await uses an ordinary system call.
 func await(files []unix.PollFd, atMost time.Duration) syscall.Errno {
 	if atMost == forever && len(files) == 1 {
 		_, _ = unix.Ppoll(files, nil, nil) // fails only with EINTR

@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// Fetcher repeats one request to a node and returns the whole response. It keeps its HTTP
-// connection open, bypasses proxies and follows no redirects. It is not safe for
-// concurrent use.
+// Fetcher sends the same request to a node on each call and returns the whole response. It
+// keeps its HTTP connection open, bypasses proxies and follows no redirects. It is not
+// safe for concurrent use.
 type Fetcher struct {
 	asker
 	request   driver.Probe
@@ -57,8 +57,9 @@ func (c *Cluster) Places() []driver.Place {
 	return places
 }
 
-// Fetch returns the response, which may have at most limit bytes. Over TCP, the response
-// ends when the node closes the connection. Only ctx limits the time.
+// Fetch sends the request and returns the response, which may have at most `limit` bytes.
+// Over plain TCP, the response ends when the node closes the connection. There is no
+// timeout other than that of ctx.
 func (f *Fetcher) Fetch(ctx context.Context, limit int64) (_ []byte, err error) {
 	scheme, address, found := strings.Cut(f.request.Address, "://")
 	if !found {
@@ -70,7 +71,7 @@ func (f *Fetcher) Fetch(ctx context.Context, limit int64) (_ []byte, err error) 
 				return nil, err
 			}
 		}
-		// Compression would cost the node more than the larger response does.
+		// Compressing the response would cost the node more than sending it uncompressed.
 		f.transport = &http.Transport{DialContext: f.host.Dial, TLSClientConfig: f.secure, DisableCompression: true}
 	}
 	switch scheme {

@@ -12,7 +12,8 @@ import (
 // recordingFile is the file in the node's directory that holds the latest flight recording.
 const recordingFile = "phase.jfr"
 
-// recordFlight makes a flight recording of a JVM. A restart loses the recording.
+// recordFlight profiles a JVM with Java Flight Recorder. The recording is lost if the JVM
+// restarts.
 func (m *member) recordFlight(ctx context.Context, end <-chan struct{}) (Capture, error) {
 	jvm := m.main()
 	if jvm == nil {
@@ -50,8 +51,8 @@ func (m *member) recordFlight(ctx context.Context, end <-chan struct{}) (Capture
 // attachSocket returns the socket on which a HotSpot JVM accepts commands from its own user.
 func attachSocket(jvm *process) string { return fmt.Sprintf("/tmp/.java_pid%d", jvm.ID()) }
 
-// jcmd runs a diagnostic command and checks its output. It speaks version 1 of the attach
-// protocol, because a Java runtime does not include the program jcmd.
+// jcmd runs a JVM diagnostic command and checks its output. It uses version 1 of the
+// attach protocol directly, because a Java runtime does not include the jcmd tool.
 func (m *member) jcmd(ctx context.Context, jvm *process, command, expect string) error {
 	conn, err := m.host.Dial(ctx, "unix", attachSocket(jvm))
 	if err != nil {

@@ -18,9 +18,10 @@ import (
 const (
 	profileMost = 64 << 20 // maximum bytes of a profile
 
-	// A CPU profile is fetched in parts, because Go's handler needs a duration in advance.
-	// The profiler is off for 0.1 to 0.2 s between two parts, and a killed node loses the
-	// current part. Long parts need a connection on which the last part can be cut short.
+	// A CPU profile is fetched in parts, because Go's pprof handler needs the duration in
+	// advance. The profiler is off for 0.1 to 0.2 s between two parts, and the current
+	// part is lost if the node is killed. Long parts are used only if the connection
+	// allows ending the last part early.
 	longPart  = 20 * time.Second
 	shortPart = time.Second
 
@@ -33,15 +34,16 @@ type Capture struct {
 	Before []byte   // a pprof profile to subtract, or nil
 }
 
-// FlightRecorded reports whether a node gives a flight recording instead of pprof profiles.
+// FlightRecorded reports whether a node is profiled with Java Flight Recorder instead of
+// pprof.
 func (c *Cluster) FlightRecorded(name string) bool {
 	m, err := c.member(name)
 	return err == nil && m.Profile.FlightRecorder
 }
 
-// Profile profiles a node from now until `end` is closed. If it returns an error, the
-// capture may still cover part of that period. A node can serve only one call per kind at a
-// time.
+// Profile profiles a node from now until the channel `end` is closed. If it returns an
+// error, the capture may still cover part of that period. Calls for the same node and
+// profile kind must not overlap.
 func (c *Cluster) Profile(ctx context.Context, name string, kind driver.ProfileKind, end <-chan struct{}) (Capture, error) {
 	m, err := c.member(name)
 	switch {
@@ -84,7 +86,8 @@ var (
 	errRestarted = errors.New("the node was restarted")
 )
 
-// profileCPU fetches consecutive CPU profiles. It resumes when a stopped node is back.
+// profileCPU fetches consecutive CPU profiles. If the node stops, profiling resumes once
+// the node is running again.
 func (m *member) profileCPU(ctx context.Context, end <-chan struct{}) (c Capture, first error) {
 	for {
 		asked := time.Now()

@@ -24,9 +24,9 @@ type usage struct {
 // (which may be nil) and the client processes on a host, including their descendants.
 // `zero` is the run start.
 //
-// The final partial second is reported too. Each report states how much time it covers.
-// That is less than a second if a process or the run started or ended during that second,
-// and more if the machine was too busy to sample on time.
+// The final partial second is reported too. Each report states the length of the period
+// that it covers. The period is shorter than a second if a process or the run started or
+// ended during that second. It is longer if the machine was too busy to sample on time.
 func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	// Read the wall clock only once, because it may be set during the run.
 	late, began := time.Since(zero), time.Now()
@@ -188,9 +188,9 @@ func (s started) usage(used host.Usage) (u usage, lives bool) {
 	return u, true
 }
 
-// since returns a counter's increase, or nil if it is unknown. The result is never
-// negative, although the counter drops when an exited process is not reaped by another
-// process in the same tree.
+// since returns a counter's increase, or nil if the increase is unknown. The result is
+// never negative, even if the counter has dropped. A counter drops when a process exits
+// and no other process in the same tree reaps it.
 func since(now, before *int64) *int64 {
 	if now == nil || before == nil {
 		return nil

@@ -19,13 +19,13 @@ func telemetry(setup driver.Setup) map[string]any {
 	return map[string]any{"prometheus_retention_time": "8760h", "disable_hostname": true}
 }
 
-// ServerMetrics names the Prometheus telemetry of each endpoint.
+// ServerMetrics returns where each endpoint publishes its Prometheus telemetry.
 func (consul) ServerMetrics(_ context.Context, setup driver.Setup, _ []driver.Place) (driver.ServerMetrics, error) {
 	s, err := newStore(setup)
 	if err != nil {
 		return driver.ServerMetrics{}, err
 	}
-	if s.token != "" { // a request has no headers, and a token in its URL could be logged
+	if s.token != "" { // a metrics request cannot carry headers, and a token in the URL could be logged
 		return driver.ServerMetrics{}, errors.New("metrics are not collected from Consul agents that need an ACL token")
 	}
 	sources := c.Sources(setup, driver.MetricsPrometheus, func(node int) driver.Probe {

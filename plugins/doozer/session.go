@@ -142,8 +142,8 @@ func (s *session) Sync(ctx context.Context) error {
 	return s.do(ctx, nil, (*connection).catchUp)
 }
 
-// write sets a file unless the file's revision is later than the revision `condition`. It
-// returns the new revision.
+// write sets a file and returns its new revision. The write fails if the file's current
+// revision is later than the argument `condition`.
 func write(l *connection, path, value []byte, condition int64) (int64, error) {
 	if err := fits(path, value); err != nil {
 		return 0, err

@@ -63,8 +63,9 @@ func (c *connection) leave() {
 }
 
 // move switches to the next endpoint after a request has timed out. The caller passes the
-// value of moves from before the request, so that sessions which share the connection and
-// time out together move it only once. Leases and watches resume on the new connection.
+// value that the field `moves` had before the request. If several sessions on this
+// connection time out together, the endpoint therefore changes only once. Leases and
+// watches resume on the new connection.
 func (c *connection) move(moves int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -144,7 +145,8 @@ func (p *dialer) take() map[string]net.Conn {
 	return sockets
 }
 
-// is reports whether the last address is that of an endpoint URL.
+// is reports whether the server that last responded has the given endpoint
+// URL.
 func (p *dialer) is(endpoint string) bool {
 	_, address, _ := strings.Cut(strings.TrimRight(endpoint, "/"), "://")
 	return address == strings.TrimPrefix(strings.TrimPrefix(p.String(), "unix:"), "//")

@@ -82,8 +82,8 @@ func probeDurability(ctx context.Context, setup driver.Setup) (durability driver
 
 // syncs reports whether a member fsyncs its WAL. Even with fsync disabled, etcd counts one
 // or two fsyncs when it creates the WAL, and one for each segment. This method therefore
-// sends writes until the fsync count exceeds that baseline. It gives up after enough
-// writes to have exceeded the baseline on a member that does fsync.
+// sends writes until the fsync count exceeds that baseline. It gives up once it has sent
+// so many writes that a member with fsync enabled would have exceeded the baseline.
 func (s *store) syncs(ctx context.Context, endpoint string, write func() error) (metrics, bool, error) {
 	m, err := s.metrics(ctx, endpoint)
 	for wrote := 0; err == nil; {

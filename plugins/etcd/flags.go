@@ -41,7 +41,8 @@ func extraFlags(setup driver.Setup) (args []string) {
 	return args
 }
 
-// checkFlags rejects flags that benchctl owns, and flags that the server cannot parse.
+// checkFlags rejects flags that are reserved for benchctl, and flags that the server
+// cannot parse.
 func checkFlags(ctx context.Context, setup driver.Setup) error {
 	flags := slices.Sorted(maps.Keys(setup.Family(optionFlags)))
 	if len(flags) == 0 {
@@ -61,8 +62,9 @@ func checkFlags(ctx context.Context, setup driver.Setup) error {
 	if err != nil {
 		return err
 	}
-	// etcd parses all flags before it acts on --version. Its complaint is the first line of
-	// the output, and the usage text that follows would push it out of a node's log excerpt.
+	// etcd parses all flags before it acts on --version. A parse error is the first line
+	// of the output. In an excerpt of a node's log, only the usage text that follows the
+	// error would be visible.
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
 	output, err := exec.CommandContext(ctx, command[0], slices.Concat(command[1:], extraFlags(setup), []string{"--version"})...).CombinedOutput()

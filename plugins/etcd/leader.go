@@ -17,7 +17,8 @@ func (etcd) Leader(ctx context.Context, setup driver.Setup) (int, error) {
 	return 0, errors.New("no endpoint reports that it is the leader")
 }
 
-// leads reports whether the server at endpoint is the leader. A server that is down is not.
+// leads reports whether the server at endpoint is the leader. It returns false if the
+// server is down.
 func leads(ctx context.Context, setup driver.Setup, endpoint string) bool {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()

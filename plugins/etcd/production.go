@@ -9,11 +9,12 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 )
 
-// UseKubernetesRequests makes Get and Watch send the requests of kube-apiserver.
+// UseKubernetesRequests makes Get and Watch send the same requests as kube-apiserver.
 func (s *session) UseKubernetesRequests() { s.kubernetes = true }
 
-// CompactHistory compacts as kube-apiserver does. An existing cluster may serve a real
-// kube-apiserver, so there the sessions agree through a key of the run, which Clean removes.
+// CompactHistory compacts as kube-apiserver does. An external cluster may serve a real
+// kube-apiserver. On such a cluster the sessions therefore coordinate through a key that
+// belongs to the run, and Clean removes that key.
 func (s *session) CompactHistory(ctx context.Context, prefix []byte) (bool, error) {
 	key := kubeshape.CompactKey
 	if s.store.setup.External {
@@ -30,8 +31,9 @@ func (s *session) Share() (driver.Session, error) {
 	return handle, nil
 }
 
-// Multi sends one transaction that compares each key's create revision. Its else branch
-// counts the keys to be created, which tells the two kinds of failure apart.
+// Multi sends one transaction that compares each key's create revision. The else branch
+// counts how many of the keys to be created already exist. That count shows whether the
+// transaction failed on an existing key or on a missing key.
 func (s *session) Multi(ctx context.Context, steps []driver.Step) error {
 	request := &pb.TxnRequest{Compare: make([]*pb.Compare, len(steps))}
 	for i, step := range steps {

@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
-// CheckProfile accepts everything for the bundled server. Another binary serves profiles
-// only on its client port, and never turns on the block profiler.
+// CheckProfile accepts all profile kinds for the bundled server. Any other etcd binary
+// serves profiles only on its client port, and never turns on the block profiler.
 func (etcd) CheckProfile(setup driver.Setup) error {
 	if setup.Option("binary") == "" {
 		return nil

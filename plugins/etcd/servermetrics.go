@@ -9,7 +9,8 @@ import (
 	c "github.com/benchctl/benchctl/plugins/internal/curated"
 )
 
-// ServerMetrics names the /metrics page of each client endpoint, except for Unix sockets.
+// ServerMetrics returns the location of the /metrics page of each client endpoint. It
+// skips Unix sockets.
 func (etcd) ServerMetrics(_ context.Context, setup driver.Setup, _ []driver.Place) (driver.ServerMetrics, error) {
 	s, err := newStore(setup)
 	if err != nil {
@@ -24,8 +25,8 @@ func (etcd) ServerMetrics(_ context.Context, setup driver.Setup, _ []driver.Plac
 	return driver.ServerMetrics{Sources: sources, Curated: curatedMetrics()}, nil
 }
 
-// curatedMetrics covers etcd 3.4 to 3.7. A version that lacks a metric archives no rows
-// for it.
+// curatedMetrics covers etcd 3.4 to 3.7. If the server's version lacks a metric, no rows
+// are archived for that metric.
 func curatedMetrics() []driver.ServerMetric {
 	const (
 		disk, server, network = "etcd_disk_", "etcd_server_", "etcd_network_"

@@ -44,7 +44,7 @@ type session struct {
 	monitoring sync.WaitGroup
 }
 
-// newHandle returns the part of a session that each request in flight needs for itself.
+// newHandle returns a session value with the state that concurrent requests cannot share.
 func newHandle(s *store, l *connection) *session {
 	opened := &session{
 		store: s, connection: l, client: l.client, at: l.at, kv: pb.NewKVClient(l.client.ActiveConnection()),

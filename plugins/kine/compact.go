@@ -12,16 +12,16 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 )
 
-// compactKey returns the key through which a run's sessions agree on who compacts. No
-// workload key contains a tilde.
+// compactKey returns the key that a run's sessions use to decide which of them compacts.
+// It cannot collide with workload keys, because they contain no tilde.
 func (s *store) compactKey(prefix []byte) []byte {
 	return []byte(s.setup.Root() + "/~compaction" + strings.TrimPrefix(string(prefix), s.setup.Root()) + "tick")
 }
 
-// CompactHistory compacts as kube-apiserver does. kine accepts that transaction only for
-// kube-apiserver's own key, which a run must not write on an existing server. There the
-// sessions update a key of the run instead, and the winner compacts up to the key's
-// previous revision.
+// CompactHistory compacts as kube-apiserver does. kine accepts the compaction transaction
+// only for kube-apiserver's own key, which a run must not write on an external server. On
+// such a server the sessions instead race to update a key that belongs to the run, and the
+// winner compacts up to that key's previous revision.
 func (s *session) CompactHistory(ctx context.Context, prefix []byte) (bool, error) {
 	if !s.store.setup.External {
 		return s.CompactOn(ctx, []byte(kubeshape.CompactKey))

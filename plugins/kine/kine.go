@@ -25,7 +25,7 @@ const (
 	backendSQLite   = "sqlite"
 	backendPostgres = "postgres"
 
-	// largestValue is kine's limit of 2 MiB per request, less room for the other fields.
+	// largestValue is kine's limit of 2 MiB per request, minus space for the other fields.
 	largestValue = 2<<20 - 2<<10
 
 	// sqliteEndpoint has kine's default parameters, except for the synchronous mode.

@@ -21,7 +21,8 @@ import (
 const (
 	commandPostgres = "postgres"
 	commandRelease  = "release-postgres"
-	// debianPostgres has a directory for each installed major version, which is not on PATH.
+	// debianPostgres is where Debian installs PostgreSQL, with one directory for each
+	// major version. These directories are not on PATH.
 	debianPostgres = "/usr/lib/postgresql"
 	// postgresData is the data directory, relative to the node's directory.
 	postgresData = "postgres"
@@ -127,9 +128,10 @@ func initDatabase(ctx context.Context, initdb, data string) error {
 	return os.WriteFile(filepath.Join(data, "pg_hba.conf"), []byte("host all all samehost scram-sha-256\n"), 0o600)
 }
 
-// dropRoot gives a directory to the user postgres, or else nobody, and makes that user the
-// owner of this process. The directory's parents stay private to root, so dropRoot returns
-// a path that reaches the directory through an inherited file descriptor.
+// dropRoot makes the user postgres the owner of a directory, and switches this process to
+// that user. If there is no such user, it uses the user `nobody`. Only root can enter the
+// directory's parents, so dropRoot returns a path that reaches the directory through an
+// inherited file descriptor.
 func dropRoot(dir string) (path string, err error) {
 	account, err := user.Lookup("postgres")
 	if err != nil {

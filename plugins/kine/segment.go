@@ -16,9 +16,10 @@ import (
 // detachWithin is how long the children of a killed PostgreSQL server get to exit.
 const detachWithin = 2 * time.Second
 
-// releaseSegment removes the System V shared memory segment that a killed PostgreSQL server
-// leaves behind, because a machine has only a few thousand. A segment that is still in use
-// stays: it keeps a second server away from the data.
+// releaseSegment removes the System V shared memory segment that a killed PostgreSQL
+// server leaves behind, because a machine allows only a few thousand segments. A segment
+// that is still in use is not removed, because it prevents a second server from opening
+// the same data.
 func releaseSegment(ctx context.Context, _ []string) error {
 	content, err := os.ReadFile(filepath.Join(postgresData, "postmaster.pid"))
 	if errors.Is(err, fs.ErrNotExist) { // the server has shut down gracefully

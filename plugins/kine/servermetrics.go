@@ -13,8 +13,8 @@ func servesMetrics(setup driver.Setup) bool { return !setup.NoServerMetrics || l
 // metricsAddress returns the address of the metrics port, which is the node's last port.
 func metricsAddress(place driver.Place) string { return place.Loopback(len(place.Ports) - 1) }
 
-// ServerMetrics names the /metrics page of a deployed node. The metrics port of an existing
-// server is not known.
+// ServerMetrics returns the location of a deployed node's /metrics page. The metrics port
+// of an external server is not known.
 func (kine) ServerMetrics(_ context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error) {
 	if setup.External || !servesMetrics(setup) {
 		return driver.ServerMetrics{}, nil

@@ -131,8 +131,8 @@ func (s *session) Delete(ctx context.Context, key []byte) error {
 }
 
 // atCurrentVersion reads a key's version and makes a conditional write, as kube-apiserver
-// does. A write that loses a race has no effect, and is repeated with the version that it
-// returned until the timeout has passed.
+// does. A write that loses a race has no effect and returns the key's new version. The
+// write is then retried with that version, until it succeeds or the timeout has passed.
 func (s *session) atCurrentVersion(ctx context.Context, key []byte, write func(version int64) (int64, error)) error {
 	deadline := time.Now().Add(s.store.setup.Timeout)
 	_, version, err := s.Current(ctx, key)

@@ -168,7 +168,7 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 			break
 		}
 		for _, kv := range found {
-			// The next list returns a key that has changed meanwhile.
+			// If a key has changed meanwhile, the next list returns it again.
 			_, err := cleaner.DeleteVersion(ctx, kv.Key, kv.ModRevision)
 			if err != nil && !errors.Is(err, driver.ErrNotFound) && !errors.Is(err, driver.ErrConflict) {
 				return err

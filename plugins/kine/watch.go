@@ -15,7 +15,8 @@ import (
 // watchBuffer is the capacity of a watch's event channel.
 const watchBuffer = 1024
 
-// Watch opens kube-apiserver's watch, after the revision that the database has now.
+// Watch opens the same kind of watch as kube-apiserver, starting after the database's
+// current revision.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	now, err := s.kv.Range(s.guard.Begin(ctx), s.store.probe())
 	if err := s.end(err); err != nil {
@@ -53,8 +54,8 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 }
 
 // forward sends events to the channel until ctx ends. kine cancels a watch that falls
-// behind, so forward reopens it after the last revision seen, and counts revisions that
-// were compacted meanwhile as missed.
+// behind, so forward reopens the watch after the last revision seen. Revisions that were
+// compacted meanwhile are counted as missed.
 func (s *session) forward(ctx context.Context, prefix string, seen int64, responses clientv3.WatchChan, events chan<- driver.WatchEvent) {
 	missed := 0
 	for {

@@ -73,7 +73,7 @@ func (e entry) match(version int64) (current int64, err error) {
 	return version, nil
 }
 
-// Range holds all locks while it reads, so it needs no pages.
+// Range holds the locks of all shards while it reads, so it does not paginate.
 func (s *session) Range(_ context.Context, prefix []byte, limit, _ int, visit func(key, value []byte)) (int, error) {
 	s.store.each((*shard).readLock)
 	defer s.store.each((*shard).readUnlock)

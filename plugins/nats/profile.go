@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
-// CheckProfile accepts everything for the bundled server. Another binary serves profiles
-// only on its client address.
+// CheckProfile accepts all profile kinds for the bundled server. Any other nats-server
+// binary serves profiles only on its client address.
 func (natsDriver) CheckProfile(setup driver.Setup) error {
 	if setup.Option("binary") == "" {
 		return nil

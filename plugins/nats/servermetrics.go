@@ -7,8 +7,8 @@ import (
 	c "github.com/benchctl/benchctl/plugins/internal/curated"
 )
 
-// ServerMetrics names /varz on the monitoring port of each deployed node. The monitoring
-// ports of an existing cluster are not known.
+// ServerMetrics returns the location of /varz on the monitoring port of each deployed
+// node. The monitoring ports of an external cluster are not known.
 func (natsDriver) ServerMetrics(_ context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error) {
 	if setup.External {
 		return driver.ServerMetrics{}, nil

@@ -56,9 +56,9 @@ func (s *session) Delete(ctx context.Context, key []byte) error {
 	})
 }
 
-// change writes a key only if it exists or, when `present` is false, only if it does not
-// exist. NATS can make a write conditional only on a revision, so this method reads the
-// key first, and retries if another client wrote the key in between.
+// change writes a key only if the key's existence matches the argument `present`. NATS can
+// make a write conditional only on a revision, so this method reads the key first, and
+// retries if another client wrote the key in between.
 func (s *session) change(ctx context.Context, present bool, message *nats.Msg) error {
 	for {
 		found, err := s.current(ctx, message.Subject)

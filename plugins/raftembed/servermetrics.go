@@ -7,7 +7,8 @@ import (
 	c "github.com/benchctl/benchctl/plugins/internal/curated"
 )
 
-// portMetrics is the index of the metrics port in the place of a node that has one.
+// portMetrics is the index of the metrics port among a node's ports, if the node has a
+// metrics port.
 const portMetrics = 3
 
 // servesMetrics reports whether the nodes have a metrics port. Embedded nodes have none,
@@ -16,7 +17,8 @@ func servesMetrics(setup driver.Setup) bool {
 	return !setup.External && separate(setup) && !setup.NoServerMetrics
 }
 
-// ServerMetrics names the /metrics page of each node that runs as a deployed process.
+// ServerMetrics returns the location of the /metrics page of each node that benchctl
+// deploys as a separate process.
 func (*raftembed) ServerMetrics(_ context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error) {
 	if !servesMetrics(setup) {
 		return driver.ServerMetrics{}, nil

@@ -9,8 +9,8 @@ import (
 	c "github.com/benchctl/benchctl/plugins/internal/curated"
 )
 
-// ServerMetrics names the INFO command of each endpoint. It avoids INFO ALL, which computes
-// latency percentiles on the server's only command thread.
+// ServerMetrics returns an INFO request for each endpoint. It avoids INFO ALL, which
+// computes latency percentiles on the server's only command thread.
 func (redis) ServerMetrics(_ context.Context, setup driver.Setup, _ []driver.Place) (driver.ServerMetrics, error) {
 	s, err := newStore(setup)
 	if err != nil {

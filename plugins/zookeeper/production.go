@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// Share returns a handle with the session's connection. The client library sends the
-// requests of all handles without waiting for responses.
+// Share returns a handle that uses the session's connection. The client library pipelines
+// the requests of all handles.
 func (s *session) Share() (driver.Session, error) { return s.newHandle(), nil }
 
 func (s *session) newHandle() *session {
@@ -82,8 +82,8 @@ func (s *session) conflict(znode string) (int64, error) {
 	return int64(stat.Version) + firstVersion, driver.ErrConflict
 }
 
-// Multi sends one multi request. If a create lacks its parent, it creates the parents and
-// sends the request again, as Create does.
+// Multi sends one multi request. If the parent of a znode to be created is missing, Multi
+// creates the parents and sends the request again, as Create does.
 func (s *session) Multi(ctx context.Context, steps []driver.Step) error {
 	if err := s.begin(ctx); err != nil {
 		return err

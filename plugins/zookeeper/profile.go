@@ -20,8 +20,9 @@ func (zookeeper) CheckProfile(setup driver.Setup) error {
 	return nil
 }
 
-// profileFlags prepare a JVM for flight recordings. The short recording loads the recorder
-// at startup, which would otherwise take about a second of the first measured phase.
+// profileFlags prepare a JVM for flight recordings. They start a short recording, so that
+// the JVM loads the recorder at startup. Loading it later would take about a second of the
+// first measured phase.
 var profileFlags = []string{
 	"-XX:+StartAttachListener",
 	"-XX:FlightRecorderOptions=repository=jfr",

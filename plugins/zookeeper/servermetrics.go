@@ -8,7 +8,7 @@ import (
 	c "github.com/benchctl/benchctl/plugins/internal/curated"
 )
 
-// ServerMetrics names the mntr command of each endpoint.
+// ServerMetrics returns an mntr request for each endpoint.
 func (zookeeper) ServerMetrics(_ context.Context, setup driver.Setup, _ []driver.Place) (driver.ServerMetrics, error) {
 	external, err := setup.TLS()
 	if err != nil {

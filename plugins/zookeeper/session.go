@@ -17,7 +17,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session executes one operation at a time on a link, which it shares with its handles.
+// session executes one operation at a time on a [link]. The handles that Share returns use
+// the same link.
 type session struct {
 	*link
 	handle bool // the session comes from Share, and does not own the link

@@ -29,7 +29,8 @@ var ownedKeys = []struct {
 	{regexp.MustCompile(`^zookeeper\.`), "ZooKeeper adds the prefix `zookeeper.` to the keys of zoo.cfg, so omit it"},
 }
 
-// checkConfig rejects configuration lines that benchctl owns or that would mislead.
+// checkConfig rejects configuration lines that are reserved for benchctl, or that would
+// not have the effect that the user expects.
 func checkConfig(setup driver.Setup) error {
 	config := setup.Family(optionConfig)
 	for _, key := range slices.Sorted(maps.Keys(config)) {

@@ -13,9 +13,10 @@ import (
 // znodeOverhead is an estimate of the heap that a znode takes beyond its path and data.
 const znodeOverhead = 300
 
-// Space estimates how much of the smallest server heap the data occupies. ZooKeeper keeps
-// all data in memory and has no quota, so a server crashes when its heap is full. The
-// limit is unknown if the servers do not publish their heap and data size.
+// Space estimates the heap usage of the data, and compares it with the smallest heap among
+// the servers. ZooKeeper keeps all data in memory and has no quota, so a server crashes
+// when its heap is full. The limit is unknown if the servers do not publish their heap and
+// data size.
 func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	heap, endpoint := s.smallestHeap(ctx)
 	if heap == 0 {

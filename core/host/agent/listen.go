@@ -20,7 +20,8 @@ const (
 const Listening = "benchctl-agent listens, with the key "
 
 // await listens on an address until the controller with the given key hash connects, and
-// rejects all other clients. It writes the [Listening] line to the writer `tell`.
+// rejects all other clients. Once it is listening, it prints the line that starts with
+// [Listening] to the writer `tell`.
 func await(ctx context.Context, address, controller string, tell io.Writer) (net.Conn, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, comeWithin, fmt.Errorf("no controller with key %s connected within %v", controller, comeWithin))
 	defer cancel()

@@ -182,9 +182,9 @@ var silence = Silence // tests shorten it
 
 const window = 4 << 20 // maximum bytes in flight per stream
 
-// settings returns the yamux configuration. It sends a keepalive after a quarter of the
-// silence timeout and allows the remainder for the response. Writes have the same
-// deadline.
+// settings returns the yamux configuration. The keepalive interval is a quarter of the
+// silence timeout. The timeout for a keepalive's response, and for any write, is three
+// quarters of the silence timeout.
 func settings() *yamux.Config {
 	c := yamux.DefaultConfig()
 	c.KeepAliveInterval, c.ConnectionWriteTimeout, c.MaxStreamWindowSize = silence/4, silence*3/4, window

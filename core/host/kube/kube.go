@@ -33,8 +33,8 @@ type Options struct {
 	// Patch is an optional file of changes to the Job, such as limits, tolerations or
 	// volumes, in the format of `kubectl patch`.
 	Patch string
-	// Patience is the timeout for scheduling the pods and pulling their image. 0 means the
-	// default, the constant [Patience].
+	// Patience is the timeout for scheduling the pods and pulling their image. If it is 0,
+	// the package constant of the same name applies.
 	Patience time.Duration
 }
 

@@ -40,8 +40,8 @@ func Parse(text string) (Target, error) {
 // uname.
 type Agents func(system, machine string) (*host.Program, error)
 
-// begin is a script that reports the host's platform and reads which agent to run. It then
-// receives that agent, unless the agent is cached, and executes it.
+// begin is a script that reports the host's platform and reads which agent to run. The
+// script then receives the agent's binary, unless it is cached, and executes the binary.
 const begin = `need uname sha256sum head mkdir chmod mv rm; say platform "$(uname -s)" "$(uname -m)"; ` +
 	`read -r name sum size || exit; agent="$cache/$sum/$name"; part="$agent.$$"; ` +
 	`is() { [ "$(sha256sum <"$1")" = "$sum  -" ]; }; ` +

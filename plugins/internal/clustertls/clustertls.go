@@ -72,9 +72,10 @@ func Client(setup driver.Setup) (*tls.Config, error) {
 	return config, nil
 }
 
-// Files returns the contents of CA and Pair, or nil if the setup does not use TLS. All
-// nodes share one certificate that names every host. Servers check a peer's source address
-// against its certificate, and that address may belong to another node on the same machine.
+// Files returns the contents of the files [CA] and [Pair], or nil if the setup does not
+// use TLS. All nodes share one certificate that names every host. This is needed because
+// servers check a peer's source address against the peer's certificate, and that address
+// may belong to another node on the same machine.
 func Files(setup driver.Setup, places []driver.Place) (map[string]string, error) {
 	if !Enabled(setup) {
 		return nil, nil

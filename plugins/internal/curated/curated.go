@@ -71,8 +71,8 @@ func Go() []driver.ServerMetric {
 	}
 }
 
-// Sources returns the source of each node of a setup. `request` receives the node's index.
-// It may return the zero Probe to omit a node.
+// Sources returns the metrics source of each node of a setup. The function `request`
+// receives a node's index, and may return the zero Probe to omit that node.
 func Sources(setup driver.Setup, format driver.MetricsFormat, request func(node int) driver.Probe) (sources []driver.MetricsSource) {
 	for i, name := range setup.Endpoints {
 		if !setup.External {

@@ -9,11 +9,11 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 )
 
-// CompactKey is the key with which kube-apiservers agree on who compacts.
+// CompactKey is the key that kube-apiservers use to decide which of them compacts.
 const CompactKey = "compact_rev_key"
 
-// CompactOn executes one tick of the compaction schedule. The session that advances the
-// key's version compacts up to the revision that it saw at its previous tick.
+// CompactOn executes one tick of the compaction schedule. Sessions race to advance the
+// key's version. The winner compacts up to the revision that it saw at its previous tick.
 func (r *Requests) CompactOn(ctx context.Context, key []byte) (compacted bool, err error) {
 	revision := r.compactRevision
 	resp, err := r.config.KV.Txn(r.config.Begin(ctx), &pb.TxnRequest{

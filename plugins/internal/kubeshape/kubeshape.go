@@ -1,6 +1,7 @@
-// Package kubeshape sends the requests of kube-apiserver to a server with etcd's API. The
-// shapes are those of go.etcd.io/etcd/client/v3/kubernetes, and must stay exactly so,
-// because kine recognises transactions by shape. The package does not link an etcd server.
+// Package kubeshape sends the same requests as kube-apiserver to a server with etcd's API.
+// The requests must have exactly the same structure as in
+// go.etcd.io/etcd/client/v3/kubernetes, because kine recognises transactions by their
+// structure. The package does not link an etcd server.
 package kubeshape
 
 import (
@@ -71,8 +72,8 @@ func (r *Requests) Current(ctx context.Context, key []byte) ([]byte, int64, erro
 	return resp.Kvs[0].Value, resp.Kvs[0].ModRevision, nil
 }
 
-// Range reads all pages at the revision of the first. It fails if that revision is
-// compacted meanwhile.
+// Range reads a range page by page, all at the revision of the first page. It fails if
+// that revision is compacted meanwhile.
 func (r *Requests) Range(ctx context.Context, prefix []byte, limit, pageSize int, visit func(key, value []byte)) (count int, err error) {
 	request := &pb.RangeRequest{
 		Key: prefix, RangeEnd: []byte(clientv3.GetPrefixRangeEnd(string(prefix))), Serializable: r.config.Serializable,

@@ -28,7 +28,8 @@ type lease struct {
 	keys  int
 }
 
-// take returns a lease for one more key, or 0 if a new lease is needed.
+// take returns an existing lease that can hold one more key, or 0 if a new lease is
+// needed.
 func (l *Leases) take(ttl time.Duration, now time.Time) int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -50,9 +51,10 @@ func (l *Leases) add(ttl time.Duration, id int64, until time.Time) {
 	l.current[ttl] = &lease{id: id, until: until, keys: 1}
 }
 
-// CreateLeased creates a key on the current lease, and requests a new lease first if that
-// one is full or too old. Sessions that need a new lease at the same moment each request
-// one, so that a session never waits for the unresponsive node of another.
+// CreateLeased creates a key that is attached to the current lease. It first requests a
+// new lease if the current lease is full or too old. If several sessions need a new lease
+// at the same time, each requests its own, so that no session waits for another session's
+// unresponsive node.
 func (r *Requests) CreateLeased(ctx context.Context, key, value []byte, ttl time.Duration) (int64, error) {
 	id, err := r.lease(ctx, ttl)
 	if err != nil {

@@ -8,11 +8,12 @@ import (
 )
 
 // progressInterval is the time between a watch's progress requests. kube-apiserver sends
-// them only while a read waits for its cache, so their real rate depends on its clients.
+// such requests only while a read waits for its watch cache, so the rate in a real cluster
+// depends on kube-apiserver's clients.
 const progressInterval = time.Second
 
-// WatchOptions returns the options of a prefix watch that starts at a revision. Its context
-// must come from clientv3.WithRequireLeader.
+// WatchOptions returns the options of a prefix watch that starts at a revision. The
+// watch's context must come from clientv3.WithRequireLeader.
 func WatchOptions(revision int64) []clientv3.OpOption {
 	return []clientv3.OpOption{clientv3.WithPrefix(), clientv3.WithRev(revision), clientv3.WithPrevKV(), clientv3.WithProgressNotify()}
 }

@@ -16,7 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// variable holds the listen address and the kinds of profile, separated by spaces.
+// variable is the name of the environment variable that holds the listen address and the
+// kinds of profile, separated by spaces.
 const variable = "BENCHCTL_PPROF"
 
 const (
@@ -27,8 +28,8 @@ const (
 // Ports returns the number of extra ports that each node of a setup needs.
 func Ports(setup driver.Setup) int { return min(1, len(setup.Profile)) }
 
-// Enable makes a node serve the setup's profiles, if any, on the last port of its place.
-// The node's command must call Start.
+// Enable makes a node serve the setup's profiles, if any, on the last port allocated to
+// the node. The node's command must call Start.
 func Enable(node *driver.Node, setup driver.Setup, place driver.Place) {
 	if len(setup.Profile) == 0 {
 		return

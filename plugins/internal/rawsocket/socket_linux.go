@@ -8,10 +8,10 @@ import (
 	"unsafe"
 )
 
-// rawSocket reads and writes without telling the Go scheduler about the system call.
-// That is safe because the socket never blocks. An ordinary call wakes the runtime's
-// monitor thread whenever the process was idle, which a load generator is between any
-// two responses. Waiting and deadlines still go through the network poller.
+// rawSocket reads and writes without telling the Go scheduler about the system call. That
+// is safe because the socket never blocks. An ordinary system call wakes the runtime's
+// monitor thread if the process was idle, and a load generator is idle between any two
+// responses. Waiting and deadlines still go through the network poller.
 type rawSocket struct {
 	net.Conn
 	raw syscall.RawConn
@@ -55,7 +55,8 @@ func (s *rawSocket) Write(b []byte) (n int, err error) {
 	return n, s.failure("write", err, errno)
 }
 
-// failure returns the poller's error, or else the system call's as package net wraps it.
+// failure returns the poller's error if there is one. Otherwise it returns the system
+// call's error, wrapped as package net would wrap it.
 func (s *rawSocket) failure(op string, err error, errno syscall.Errno) error {
 	if err != nil || errno == 0 {
 		return err

@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// local marks a local read. A get or list can set its version field to this constant plus
-// a revision. The session's own node then serves the read, once that node has reached the
-// revision.
+// local marks a read that the session's own node serves. To request such a
+// read, a get or list command sets its version field to this constant plus a revision. The
+// node serves the read once it has reached that revision.
 const local = 1
 
 // Session is one client of a cluster. It is not safe for concurrent use. Except for waits

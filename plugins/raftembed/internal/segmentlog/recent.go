@@ -43,7 +43,7 @@ func (r *recent) forget(index uint64) {
 	*slot = raft.Log{}
 }
 
-// keep evicts the entries outside first <= index < next.
+// keep evicts all entries except those with first <= index < next.
 func (r *recent) keep(first, next uint64) {
 	for r.first < r.next && r.first < first {
 		r.forget(r.first)
