@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// wired is a network without agents on its hosts.
+// wired is an emulated network whose hosts run no agents.
 type wired struct{ *network.Network }
 
 func (w wired) Hosts() []host.Host { return make([]host.Host, len(w.Network.Hosts)) }

@@ -73,7 +73,8 @@ func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.Turn
 	return result, nil
 }
 
-// steps returns the turns that were taken, without their stores, and the stores' order.
+// steps returns the turns that were taken, with the store names removed, and the order in
+// which the stores took them.
 func (w *pairedWorld) steps() (steps []string, order string) {
 	for _, call := range w.calls {
 		if fields := strings.SplitN(call, " ", 3); fields[0] == "turn" {

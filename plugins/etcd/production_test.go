@@ -12,8 +12,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 )
 
-// A watch with kube-apiserver's options survives scheduled compaction, which discards only
-// the revisions before the previous tick, and leaves an existing cluster's key alone.
+// A watch with kube-apiserver's options survives scheduled compaction. The compaction
+// discards only the revisions before the previous tick, and does not modify
+// kube-apiserver's compaction key on an external cluster.
 func TestKubernetesWatchAndCompaction(t *testing.T) {
 	t.Parallel()
 	must := func(err error) {

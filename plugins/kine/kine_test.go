@@ -73,7 +73,8 @@ func TestExistingServer(t *testing.T) {
 	}
 }
 
-// On an existing server, compaction must not touch kube-apiserver's key or leave a key.
+// On an external server, compaction must not modify kube-apiserver's key or leave any key
+// behind.
 func TestCompactionOnExistingServer(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())

@@ -67,7 +67,7 @@ func TestLeastPrivilegedUserLeavesNoTrace(t *testing.T) {
 		}
 		for _, workload := range workloads {
 			o := run(t, setup, workload)
-			// Whether changes coalesce or the machine stalls depends on timing alone.
+			// Coalesced changes and machine stalls depend only on timing.
 			warnings := slices.DeleteFunc(o.Warnings, func(w string) bool {
 				return strings.Contains(w, "watchers missed") || strings.Contains(w, "load generator") || strings.Contains(w, "to be encoded")
 			})

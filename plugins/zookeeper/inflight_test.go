@@ -12,8 +12,9 @@ import (
 )
 
 // BenchmarkInFlight compares the driver with a bare go-zookeeper loop, each with 100
-// requests of 1 KiB in flight on one session. The two take turns, so that drift affects
-// both alike. The metric driver/bare is the ratio of their throughputs.
+// requests of 1 KiB in flight on one session. The driver and the loop take turns, so that
+// performance drift affects both equally. The metric driver/bare is the ratio of their
+// throughputs.
 func BenchmarkInFlight(b *testing.B) {
 	const inFlight, perTurn = 100, 50
 	deployed := deploy(b, Driver(), driver.Setup{Nodes: 1, Reads: driver.Sequential, Options: quick("session-timeout", "10s")})

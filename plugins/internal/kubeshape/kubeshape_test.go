@@ -13,7 +13,7 @@ import (
 	"google.golang.org/grpc"
 )
 
-// recorder notes requests, and answers that they succeeded.
+// recorder records each request and returns a successful response.
 type recorder struct {
 	pb.KVClient
 	pb.LeaseClient
