@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// readable reads the run list and the summaries. Reading them reports any corrupt runs,
-// and prevents an unreadable archive from replacing a good backup.
+// readable checks that the run list and the summaries can be read. The check reports any
+// corrupt runs, and prevents an unreadable archive from replacing a good backup.
 func readable(ctx context.Context, from *archive.Archive) error {
 	if _, err := from.Lines(ctx); err != nil {
 		return err

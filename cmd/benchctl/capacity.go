@@ -71,8 +71,8 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 }
 
 // checkData rejects a run whose values do not fit on this machine, if the store is local.
-// A store that does not guarantee durability may or may not write to disk. For such a
-// store, data that fits on disk but not in memory causes only a warning.
+// A store that does not guarantee durability might still write to disk, so checkData only
+// warns if that store's data fits on disk but not in memory.
 func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarantees) (warning string, err error) {
 	embedded := g.Connections == 0 && g.SharedConnections == 0 && g.Durability == driver.DurableMemory
 	if len(run.Endpoints) > 0 || !run.Here() || !deployed && !embedded {
@@ -93,8 +93,8 @@ func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarante
 }
 
 // storedBytes returns a lower bound on the incompressible bytes that a store holds at the
-// end of its fullest phase. The number of keys that a timed phase creates is not known in
-// advance.
+// end of the phase with the most data. The result is only a bound because the number of
+// keys that a timed phase creates is not known in advance.
 func storedBytes(l *load.Load, threads int) (bytes float64) {
 	shared := map[string]float64{} // by owner, because several groups may fill the same keys
 	for _, m := range l.Members(threads) {

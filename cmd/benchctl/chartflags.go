@@ -14,7 +14,8 @@ import (
 
 var themes = map[string]chart.Theme{"slide": chart.Slide, "page": chart.Page}
 
-// presets are themes for a destination. A preset takes precedence over a theme.
+// presets holds the themes that are designed for a particular medium, such as slides. A
+// preset takes precedence over --theme.
 var presets = map[string]chart.Theme{"slide": chart.SlidePreset, "column": chart.ColumnPreset}
 
 // presetFlag adds the flag that selects a preset.

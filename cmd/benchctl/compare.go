@@ -255,7 +255,7 @@ func (a *app) printDifferences(all []*comparison.Differences, c *comparison.Comp
 }
 
 // sayThresholds warns about thresholds with an inconclusive result, and returns an error
-// if any was significantly exceeded.
+// if any threshold was significantly exceeded.
 func (a *app) sayThresholds(checked []comparison.Checked) error {
 	var exceeded []string
 	isExceeded := func(c comparison.Checked) bool { return len(c.Exceeded) > 0 }
@@ -266,7 +266,7 @@ func (a *app) sayThresholds(checked []comparison.Checked) error {
 		for _, what := range c.Exceeded {
 			exceeded = append(exceeded, fmt.Sprintf("%s (%s)", what, c.Threshold))
 		}
-		if c.Unjudged != "" && slices.ContainsFunc(checked, isExceeded) { // if no threshold is exceeded, this is reported as the command's error
+		if c.Unjudged != "" && slices.ContainsFunc(checked, isExceeded) { // otherwise the command's error reports the unjudged threshold
 			report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s cannot be judged: %s", c.Threshold, c.Unjudged)})
 		}
 		if c.Blind() {

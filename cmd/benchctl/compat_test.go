@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// compatDir has a directory for each release, with files that the release produced.
-// Its README.md describes them.
+// compatDir has a directory for each release, with files that the release produced. The
+// README.md in compatDir describes the files.
 const compatDir = "testdata/compat"
 
 // releaseFile reads a file of a release.

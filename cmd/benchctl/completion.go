@@ -116,7 +116,8 @@ func begunAlready(cmd *cobra.Command, flag, name string) bool {
 	return slices.ContainsFunc(given, func(word string) bool { return strings.HasPrefix(word, name) })
 }
 
-// others completes an argument, skipping values that earlier arguments already have.
+// others completes an argument, skipping values that were already given as earlier
+// arguments.
 func others(complete completion) completion {
 	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 		found, directive := complete(cmd, args, begun)
@@ -124,7 +125,7 @@ func others(complete completion) completion {
 	}
 }
 
-// first completes the first argument, and nothing after it.
+// first offers completions for the first argument only.
 func first(complete completion) completion {
 	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {
@@ -274,14 +275,14 @@ func (a *app) options(cmd *cobra.Command, args []string, begun string) ([]string
 	if store, _, dotted := strings.Cut(begun, "."); dotted {
 		names = []string{store}
 	}
-	names = slices.Compact(slices.Sorted(slices.Values(names))) // cobra reads flags twice
+	names = slices.Compact(slices.Sorted(slices.Values(names))) // cobra parses the flags twice, which duplicates their values
 	ctx, cancel := context.WithTimeout(cmd.Context(), describeWithin)
 	defer cancel()
 	var found []string
 	for _, d := range a.describeAll(ctx, names) {
 		for _, o := range d.Options {
 			name := d.Name + "." + o.Name + "="
-			if strings.HasSuffix(o.Name, ".*") { // the user completes the name
+			if strings.HasSuffix(o.Name, ".*") { // the user types the rest of the option's name
 				name = strings.TrimSuffix(name, "*=")
 			}
 			values := o.Allowed

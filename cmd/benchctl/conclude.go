@@ -34,7 +34,8 @@ func (a *app) checkReport(plan *experiment.Plan, f *runFlags) error {
 	return checkWritable("--report", f.report)
 }
 
-// reportFlag returns the flag that makes a resumed experiment write the same file.
+// reportFlag returns the flag that makes a resumed experiment write its report to the same
+// file.
 func (f *runFlags) reportFlag() string {
 	if f.report == "" {
 		return ""
@@ -109,7 +110,8 @@ func (a *app) printOnePager(ctx context.Context, from *archive.Archive, plan *ex
 	return c.Targets, report.PrintTargets(a.stdout, c.Targets)
 }
 
-// onePagerOf starts the report with the facts about the experiment and its runs.
+// onePagerOf creates a one-page report and fills in the facts about the experiment and its
+// runs.
 func onePagerOf(ctx context.Context, from *archive.Archive, plan *experiment.Plan, id int64) (report.OnePager, error) {
 	page := report.OnePager{Title: plan.Title(), Notes: skipNotes(plan.Skipped)}
 	if s := plan.Suite; s != nil {
@@ -147,7 +149,8 @@ func onePagerOf(ctx context.Context, from *archive.Archive, plan *experiment.Pla
 
 // score adds the scorecard to the report.
 func (a *app) score(ctx context.Context, from *archive.Archive, plan *experiment.Plan, id int64, page *report.OnePager) (verdict, err error) {
-	// A selection includes a failed attempt even if it was repeated, so no data loss is hidden.
+	// The selection includes a failed run even if that run was later repeated, so that the
+	// scorecard hides no data loss.
 	expression, err := selection.Parse(fmt.Sprintf("experiment:%d", id))
 	if err != nil {
 		return nil, err
@@ -210,7 +213,7 @@ func (a *app) gate(ctx context.Context, from *archive.Archive, plan *experiment.
 // evidenceShown limits the lines of evidence for one workload, to keep the report short.
 const evidenceShown = 3
 
-// evidenceFor explains the workloads that have regressed.
+// evidenceFor returns the evidence that may explain each workload's regression.
 func evidenceFor(ctx context.Context, from *archive.Archive, gate *comparison.Gate) (lines []string, err error) {
 	var regressed []*comparison.Differences
 	for _, r := range gate.With(comparison.GateRegressed) {

@@ -169,7 +169,7 @@ func apart(p load.Phase) bool {
 	return moments[0] >= recovery.Before
 }
 
-// repeatsOf returns how often each combination in a plan is run.
+// repeatsOf returns the number of times that a plan runs each combination of settings.
 func repeatsOf(plan *experiment.Plan) int {
 	repeats := 0
 	for _, run := range plan.Runs {
@@ -179,7 +179,7 @@ func repeatsOf(plan *experiment.Plan) int {
 }
 
 // foresee estimates the plan's minimum detectable effect from similar archived runs. It
-// returns false if there are none or the archive cannot be read.
+// returns false if there are no similar runs or the archive cannot be read.
 func (a *app) foresee(ctx context.Context, plan *experiment.Plan, repeats int) (comparison.Foresight, bool) {
 	if repeats < stats.FewestEach {
 		return comparison.Foresight{}, false

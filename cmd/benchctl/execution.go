@@ -167,7 +167,8 @@ func asUsage(err error) error {
 	return err
 }
 
-// nodeLimitError means that the default cluster sizes exceed what a store deploys.
+// nodeLimitError means that a default cluster size exceeds the number of nodes that a
+// store can deploy.
 type nodeLimitError struct {
 	store string
 	most  int
@@ -180,7 +181,7 @@ func (e *nodeLimitError) Error() string {
 // checkRuns checks, before any run starts, that the plugins support the runs and that the
 // hosts are reachable.
 func (e *execution) checkRuns(ctx context.Context, runs []experiment.Run, earlier experiment.Earlier) error {
-	byProcess := map[string][]experiment.Run{} // runs that one plugin process can serve
+	byProcess := map[string][]experiment.Run{} // runs, grouped so that one plugin process can serve each group
 	for _, run := range runs {
 		process := fmt.Sprintf("%q %q", run.Store, run.Env)
 		byProcess[process] = append(byProcess[process], run)

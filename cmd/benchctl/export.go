@@ -171,8 +171,8 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 	})
 }
 
-// compared exports the same runs that tables and charts compare. These formats cannot hold
-// warnings, so they go to standard error.
+// compared exports the same runs that tables and charts compare. The formats that it
+// writes cannot hold warnings, so it prints the warnings to standard error.
 func (e *export) compared(ctx context.Context, from *archive.Archive, expression *selection.Expression) error {
 	c, err := comparison.Select(ctx, from, expression, comparison.Criteria{Metrics: e.metrics}.Needs())
 	if err != nil {

@@ -119,8 +119,8 @@ func (w *witness) close() {
 	}
 }
 
-// ended reports whether the processes from before the fault have exited. New ones may be
-// running by then.
+// ended reports whether the processes from before the fault have exited. The node may
+// already be running again in new processes.
 func (w *witness) ended() bool {
 	return !slices.ContainsFunc(w.pids, func(pid int) bool { return strings.Trim(state(pid), "ZX") != "" })
 }

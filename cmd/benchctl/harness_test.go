@@ -22,8 +22,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// installed returns the directory with benchctl and the plugins. Most are links to the
-// test binary, so they need no build.
+// installed returns the directory with benchctl and the plugins. Most of these programs
+// are links to the test binary, so they need not be built.
 func installed(t testing.TB) string {
 	t.Helper()
 	found, err := exec.LookPath("benchctl")
@@ -310,7 +310,7 @@ func (s *started) verify() {
 	}
 }
 
-// expectSums compares the three places in which operations are counted.
+// expectSums checks that the three places in which the archive counts operations agree.
 func (s *started) expectSums() {
 	s.t.Helper()
 	wrong := s.ask(`

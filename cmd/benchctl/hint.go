@@ -49,8 +49,8 @@ var remedies = [hint.Count]string{
 	hint.LargerChart:     "enlarge it with --size, or select fewer runs",
 }
 
-// hinted returns an error's message followed by its hints. After a message of several lines,
-// such as one that quotes a log, each hint gets a line of its own.
+// hinted returns an error's message followed by its hints. If the message has several
+// lines, for example because it quotes a log, each hint is put on a separate line.
 func hinted(err error) string {
 	text, separator := err.Error(), "; "
 	if strings.Contains(text, "\n") {

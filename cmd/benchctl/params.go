@@ -78,8 +78,8 @@ func (f *runFlags) checkParams(d *workload.Definition) error {
 	return nil
 }
 
-// blamed attributes a workload error to the flag that caused it, if there is one.
-// Otherwise the error would point to a correct line in the workload definition.
+// blamed attributes a workload error to the flag that caused it, if a flag did. Without
+// this step, the error would point to a line of the workload definition that is correct.
 func (f *runFlags) blamed(spec experiment.Spec, err error) error {
 	var mistake, same *workload.Error
 	if !errors.As(err, &mistake) {

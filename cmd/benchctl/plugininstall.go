@@ -82,7 +82,8 @@ func (a *app) install(ctx context.Context, what, sum string) (pluginDocument, er
 	return staged, os.Rename(binary, staged.Path)
 }
 
-// stage copies a file or builds a package into a directory, and returns the binary's path.
+// stage puts a plugin binary in a directory, by copying a file or building a Go package,
+// and returns the binary's path.
 func (a *app) stage(ctx context.Context, what, directory string) (string, error) {
 	info, err := os.Stat(what)
 	if err == nil && info.Mode().IsRegular() {

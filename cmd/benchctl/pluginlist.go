@@ -26,7 +26,7 @@ type pluginDocument struct {
 	Protocol     int                 `json:"protocol,omitempty"`
 	Capabilities []driver.Capability `json:"capabilities"`
 	SHA256       string              `json:"sha256,omitempty"`
-	Locked       bool                `json:"locked"` // the lock file has this SHA-256
+	Locked       bool                `json:"locked"` // the lock file pins the plugin to this SHA-256
 }
 
 func (a *app) pluginListCommand() *cobra.Command {

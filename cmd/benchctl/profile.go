@@ -73,11 +73,11 @@ recordings are written unmerged, one for each run, phase and node.`,
 	return cmd
 }
 
-// profileFiles writes profiles below a directory.
+// profileFiles writes profiles to a directory tree.
 type profileFiles struct {
 	out   io.Writer
 	dir   string
-	taken map[string]bool // the paths of the series' directories and of the files
+	taken map[string]bool // the directory and file paths that are already in use
 }
 
 // workload writes the profiles of each series of a workload.
@@ -141,7 +141,8 @@ func shortName(l *comparison.Workload, s *comparison.Series) string {
 	return name
 }
 
-// recordings writes flight recordings uncompressed, which Java's tools require.
+// recordings writes Java Flight Recorder files. It decompresses them, because Java's tools
+// cannot read compressed recordings.
 func (w profileFiles) recordings(dir string, group []record.Profile) error {
 	for _, p := range group {
 		path := w.path(dir, fmt.Sprintf("%s.run-%d.%s", p.Phase, p.RunID, p.Node), ".jfr")

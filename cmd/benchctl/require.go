@@ -20,7 +20,8 @@ func requireFlag(flags *pflag.FlagSet, targets *[]string) {
 	flags.StringArrayVar(targets, "require", nil, "exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/metrics.md)")
 }
 
-// judgeTargets judges the selected runs by their workloads' targets and the given ones.
+// judgeTargets checks the selected runs against the given targets and the targets that
+// their workloads define.
 func judgeTargets(ctx context.Context, from *archive.Archive, c *comparison.Comparison, require []string) error {
 	err := c.JudgeTargets(ctx, from, require)
 	if errors.Is(err, comparison.ErrTarget) {

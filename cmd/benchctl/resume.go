@@ -162,8 +162,8 @@ func (a *app) resumePlan(ctx context.Context, from *archive.Archive, plan *exper
 	if err := into.ResumeExperiment(ctx, f.resume); err != nil {
 		return err
 	}
-	// Another process may have completed runs since the checks. From here on, no other
-	// process can.
+	// Another process may have completed runs since the checks. This process now owns the
+	// experiment, so that cannot happen again.
 	if earlier, err = earlierRuns(ctx, into, f); err != nil {
 		return err
 	}

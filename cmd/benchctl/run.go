@@ -233,7 +233,8 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec) error 
 	e.defaultNodes = f.defaultNodes
 	err = e.checkRuns(ctx, plan.Runs, experiment.Earlier{})
 	if limit, ok := errors.AsType[*nodeLimitError](err); ok {
-		// All stores lose the larger sizes, so that every run has a counterpart.
+		// Omit the larger cluster sizes for all stores, so that the stores are compared at
+		// the same sizes.
 		report.Notes(e.console, "!", []string{limit.Error() + ", so larger clusters are omitted"})
 		spec.Setups[0].Nodes = slices.DeleteFunc(slices.Clone(spec.Setups[0].Nodes), func(n int) bool { return n > limit.most })
 		return a.run(ctx, f, spec)

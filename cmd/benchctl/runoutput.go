@@ -15,7 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// printExperiment prints an experiment's results, and returns those of its targets.
+// printExperiment prints an experiment's results, and returns the result of checking each
+// target.
 func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *experiment.Plan, id int64, asJSON bool) ([]comparison.TargetResult, error) {
 	decisions, err := decisionsOf(ctx, plan, from, id)
 	if err != nil {
@@ -48,8 +49,8 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, plan *
 	return c.Targets, report.PrintTargets(a.stdout, c.Targets)
 }
 
-// summarize sets the summaries of a comparison, with the commands that would settle its
-// inconclusive results.
+// summarize sets the summaries of a comparison. For inconclusive results, it includes the
+// commands that would collect enough runs to decide.
 func summarize(ctx context.Context, from *archive.Archive, c *comparison.Comparison, judged []*comparison.Differences) error {
 	experiments, err := from.Experiments(ctx, c.Experiments()...)
 	if err != nil {

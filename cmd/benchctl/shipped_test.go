@@ -58,7 +58,7 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 		}
 		supported := false
 		for i, store := range stores {
-			// Only some stores have the requests of production clients.
+			// Only some stores support the requests that imitate production clients.
 			if err == nil && len(l.Features()) > 0 && len(experiment.Lacking(l, protocol.Describe(store.Driver), driver.Guarantees{})) > 0 {
 				continue
 			}

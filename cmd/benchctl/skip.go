@@ -14,14 +14,14 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// withoutUnsupported plans an experiment again, without the stores that are not installed
-// and the workloads that a store does not support. It starts no server.
+// withoutUnsupported plans an experiment again, omitting stores that are not installed and
+// workloads that a store does not support. It starts no server.
 func (a *app) withoutUnsupported(ctx context.Context, f *runFlags, spec experiment.Spec, full *experiment.Plan) (*experiment.Plan, error) {
 	probe, err := a.newExecution(full, f.locked)
 	if err != nil {
 		return nil, err
 	}
-	probe.console = newConsole(newText(io.Discard)) // the check of the final plan prints the warnings
+	probe.console = newConsole(newText(io.Discard)) // warnings are printed later, when the final plan is checked
 	absent := 0
 	for _, store := range spec.Stores {
 		skips, cause, err := probe.unsupported(ctx, store)
@@ -47,13 +47,15 @@ func (a *app) withoutUnsupported(ctx context.Context, f *runFlags, spec experime
 	return plan, nil
 }
 
-// names reports whether the command line asks for a store, which must then not be skipped.
+// names reports whether the command line names the store explicitly. Such a store must not
+// be skipped.
 func (f *runFlags) names(store string) bool {
 	return f.storesGiven || slices.ContainsFunc(f.options, func(option string) bool { return strings.HasPrefix(option, store+".") })
 }
 
-// unsupported returns the workloads that a store refuses. If it can run none, `cause` says
-// why. Any other failure is an error, so that a broken plugin is not skipped.
+// unsupported returns the workloads that a store does not support. If the store can run no
+// workload at all, `cause` gives the reason. Any other failure is returned as `err`, so
+// that a broken plugin is not silently skipped.
 func (e *execution) unsupported(ctx context.Context, store string) (skips []experiment.Skip, cause, err error) {
 	if !slices.Contains(e.plugins.search.Names(), store) {
 		_, cause = e.plugins.search.Find(store)
@@ -82,7 +84,7 @@ func (e *execution) unsupported(ctx context.Context, store string) (skips []expe
 		_, byPlan := errors.AsType[*experiment.Refused](err)
 		switch {
 		case byPlugin || byPlan:
-			reason, _, _ := strings.Cut(hint.Without(err).Error(), "; it supports ") // the list would fill the report
+			reason, _, _ := strings.Cut(hint.Without(err).Error(), "; it supports ") // the list of supported features is too long for the report
 			skips, cause = append(skips, experiment.Skip{Store: store, Workload: p.workload, Reason: reason}), err
 		case err != nil:
 			return nil, nil, err

@@ -27,8 +27,8 @@ func isLocalFile(directory, ref string) bool {
 	return err != nil
 }
 
-// parseWorkload parses a workload file in YAML or as YCSB properties. Only the latter has
-// a thread count; otherwise `threads` is 0.
+// parseWorkload parses a workload file that holds YAML or YCSB properties. Only YCSB
+// properties have a thread count, so `threads` is 0 for YAML.
 func parseWorkload(path string, source []byte) (definition *workload.Definition, threads int, err error) {
 	if !ycsbfile.IsFile(path, source) {
 		definition, err = workload.Parse(path, source)

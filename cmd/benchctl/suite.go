@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
-// The flags of `run` that `suite run` accepts. The report names those that change what the
-// suite measures.
+// These lists hold the flags of `run` that `suite run` accepts. The flags in
+// suiteOverrides change what the suite measures, so the report mentions their use.
 var (
 	suiteOverrides = []string{"repeat", "nodes", "threads", "duration", "warmup", "paired", "option", "env"}
 	suiteFlags     = []string{"store", "seed", "label", "node-hosts", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json"}

@@ -91,7 +91,7 @@ func (a *app) verified(ctx context.Context, progress func(done, total int64)) (a
 			continue // imported from another tool, so there is no definition
 		}
 		// Runs execute the canonical definition, but users read the source text, so the
-		// two must match.
+		// definition and the text must match.
 		if d, err := workload.Parse(w.Name, []byte(w.Source)); err != nil || d.SHA256() != w.SHA256 {
 			found.Notes = append(found.Notes, fmt.Sprintf("the source of workload %s@%d does not match the definition that was executed", w.Name, w.Version))
 		}

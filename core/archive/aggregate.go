@@ -24,8 +24,9 @@ const (
 const second = int64(time.Second)
 
 // aggregate computes summaries and thread-seconds from chunks, both during a run and when
-// the chunks are read back. It keeps each thread's latencies for the current second, and
-// one histogram per phase and operation, and per client group if the phase has groups.
+// the chunks are read back. It keeps each thread's latencies for the current second. It
+// also keeps one histogram for each phase and operation and, if the phase has client
+// groups, one for each group and operation.
 type aggregate struct {
 	runID   int64
 	threads int
@@ -91,7 +92,8 @@ func (s spread) clone() *spread {
 	return &s
 }
 
-// take adds durations and returns their sum.
+// take records each duration in the distribution, and returns the sum of the given
+// durations.
 func (s *spread) take(durations []int64) int64 {
 	var sum, largest int64
 	for _, d := range durations {
@@ -263,7 +265,7 @@ func (a *aggregate) endSecond(phase *phaseTotals, thread *threadTotals, number i
 	}
 }
 
-// take adds a cell and returns the sum of its latencies.
+// take merges a cell into the totals, and returns the sum of the cell's latencies.
 func (o *opTotals) take(c *cell) int64 {
 	if len(c.services) > 0 && o.service == nil {
 		o.service = o.latency.clone()

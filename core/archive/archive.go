@@ -188,11 +188,11 @@ func beside(path, suffix string) bool {
 func (a *Archive) Changes() Changes { return a.changes }
 
 // Lost describes the committed transactions that were lost because the write-ahead log is
-// corrupt. The result is normally empty. The loss cannot be detected again once the
-// archive has been opened for writing.
+// corrupt. The result is normally empty. Opening the archive for writing destroys the
+// evidence, so later opens cannot detect the loss.
 func (a *Archive) Lost() string { return a.lost }
 
-// Path returns the path that the archive was opened under.
+// Path returns the path that was used to open the archive.
 func (a *Archive) Path() string { return a.path }
 
 // Close closes the archive. Runs that are still being written are archived as

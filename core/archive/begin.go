@@ -63,8 +63,8 @@ func (a *Archive) CheckWorkloads(ctx context.Context, workloads ...record.Worklo
 	return nil
 }
 
-// hasWorkload reports whether w is archived. It fails if the archive has w's name and
-// version, but only with different content.
+// hasWorkload reports whether w is archived. It fails if every archived workload with w's
+// name and version has different content. It is not an error if there is no such workload.
 func (a *Archive) hasWorkload(ctx context.Context, from queryer, w record.Workload) (bool, error) {
 	archived, err := readTexts(ctx, from, "select sha256 from workloads where name = ? and version = ?", w.Name, w.Version)
 	present := slices.Contains(archived, w.SHA256)

@@ -37,8 +37,8 @@ func connect(path, settings string, connections int) (*sql.DB, error) {
 	return connectWith(&sqlite3.SQLiteDriver{ConnectHook: distrust}, path, settings, connections)
 }
 
-// connectReaders opens a pool of read-only connections. They make an older schema look
-// like the current schema.
+// connectReaders opens a pool of read-only connections. The connections make an older
+// schema look like the current schema.
 func connectReaders(path, settings string) (*sql.DB, error) {
 	lite := &sqlite3.SQLiteDriver{ConnectHook: func(c *sqlite3.SQLiteConn) error {
 		for _, step := range []func(*sqlite3.SQLiteConn) error{distrust, showCurrent, addFunctions, confine} {
@@ -80,8 +80,9 @@ func connectWith(lite *sqlite3.SQLiteDriver, path, settings string, connections 
 	return db, nil
 }
 
-// addition describes the changes in one schema version: new columns, as expressions over
-// the older columns, and statements that create empty stand-ins for new tables.
+// addition describes the changes in one schema version. It defines each new column as an
+// expression that uses the older columns, and each new table as a statement that creates
+// an empty stand-in.
 type addition struct {
 	schema  int64
 	columns map[string][]string

@@ -76,7 +76,7 @@ var ofRun = []struct {
 	{serverScrapeTable, "phase, node"}, {profileTable, "phase, node, kind"},
 }
 
-// theirs is an error in the source archive of a merge.
+// theirs marks an error as coming from the source archive of a merge.
 type theirs struct{ explained, cause error }
 
 func (t *theirs) Error() string { return t.explained.Error() }
@@ -175,7 +175,8 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	case other != nil:
 		return 0, m.theirs(unreadablef("its rows in table %s were modified after the run ended", other.table))
 	}
-	// Older releases imported and sealed summaries that readers reject.
+	// Older releases could import and seal summaries with impossible values, which readers
+	// reject.
 	err = summaryTable.without("hdr").each(ctx, tx, "where run_id = ?", []any{run}, plausible)
 	if errors.As(err, &bad) {
 		return 0, m.theirs(err)

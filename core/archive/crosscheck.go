@@ -24,8 +24,8 @@ func (a *Archive) disagree(doing, format string, args ...any) error {
 // countRuns counts runs through an index, without reading the table.
 const countRuns = "select count(*) from main.runs indexed by runs_experiment"
 
-// runsFound checks the number of runs that a read found against the number of existing
-// runs with the given ids. An empty list of ids means all runs.
+// runsFound checks that a read found as many runs as the archive has with the given ids.
+// An empty list of ids means all runs.
 func (a *Archive) runsFound(ctx context.Context, doing string, ids []int64, found int) error {
 	want, query := len(ids), countRuns
 	if len(ids) > 0 && found == want {
@@ -37,15 +37,15 @@ func (a *Archive) runsFound(ctx context.Context, doing string, ids []int64, foun
 	if err := a.reader.QueryRowContext(ctx, query, values(ids)...).Scan(&want); err != nil {
 		return explain(a.path, doing, err)
 	}
-	// When all runs are counted, new ones may have started since the read.
+	// If all runs are counted, the count may include runs that started after the read.
 	if found > want || len(ids) > 0 && found < want {
 		return a.disagree(doing, "only %d of %d runs are readable", found, want)
 	}
 	return nil
 }
 
-// runsBefore counts the runs before a read. The returned `check` function fails if the
-// read found fewer runs.
+// runsBefore counts the runs, and is called before a read. The returned `check` function
+// fails if the read found fewer runs than that count.
 func (a *Archive) runsBefore(ctx context.Context, doing string, ids []int64) (before int, check func(found int) error, err error) {
 	if len(ids) > 0 {
 		return len(ids), func(found int) error { return a.runsFound(ctx, doing, ids, found) }, nil

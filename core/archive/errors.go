@@ -33,8 +33,8 @@ var (
 	ErrBusy       = errors.New("archive busy")
 )
 
-// ErrWorkloadChanged is returned for a workload whose content differs from the
-// one that is archived under the same name and version.
+// ErrWorkloadChanged is returned for a workload if the archive has different content under
+// the same name and version.
 var ErrWorkloadChanged = errors.New("workload changed")
 
 // ErrNoRun is returned for a run that is not in the archive.

@@ -18,7 +18,7 @@ import (
 type External struct {
 	record.Account
 	Load   record.Workload
-	Copied string // UID of the original run, if another benchctl measured these summaries
+	Copied string // UID of the original run, if benchctl measured it and it was exported from an archive
 }
 
 // Import atomically stores external runs as one experiment and returns their ids. It skips

@@ -55,10 +55,11 @@ func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]r
 	return found.all(), explain(a.path, "read node-seconds", err)
 }
 
-// Glimpse calls `take` with the samples of each of a run's chunks whose id is greater than
-// `after`. If these chunks hold more than `most` samples, Glimpse picks evenly spaced
-// chunks that hold about `most` in total. It returns the last chunk id, which the caller
-// passes as `after` in the next call.
+// Glimpse calls `take` with the samples of a run's chunks, one chunk at a time. It
+// considers only chunks with an id greater than `after`. If these chunks hold more than
+// `most` samples, Glimpse picks evenly spaced chunks that hold about `most` samples in
+// total. It returns the last chunk id, which the caller passes as `after` in the next
+// call.
 func (a *Archive) Glimpse(ctx context.Context, run, after, most int64, take func([]sample.Sample)) (last int64, err error) {
 	const doing = "read the samples of a run"
 	// A unary + stops SQLite from using a column's index. The first call searches by run,

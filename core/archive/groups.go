@@ -40,8 +40,9 @@ func insertGroups(ctx context.Context, tx *sql.Tx, run int64, p record.Phase) er
 	return nil
 }
 
-// Groups returns the client groups of the given runs, or of all runs, by run id and phase name,
-// in the order of their threads. A run without groups has no entry.
+// Groups returns the client groups of the given runs, or of all runs, keyed by run id and
+// phase name. The groups of a phase are ordered by thread number. A run without groups has
+// no entry.
 func (a *Archive) Groups(ctx context.Context, ids ...int64) (map[int64]map[string][]record.Group, error) {
 	found := map[int64]map[string][]record.Group{}
 	err := groupTable.each(ctx, a.reader, among("run_id", ids)+" order by run_id, first_thread", values(ids), func(g *archivedGroup) error {
@@ -62,7 +63,8 @@ func (a *Archive) GroupSummaries(ctx context.Context, ids ...int64) ([]record.Su
 
 func (a *Archive) wholeGroupSummaries(ctx context.Context, ids ...int64) ([]record.Summary, error) {
 	const doing = "read group summaries"
-	// The counts are read first, so that a run that ends in between is not taken for corrupt.
+	// Read the counts before the summaries, so that a run that ends between the two reads
+	// is not reported as corrupt.
 	said, err := a.groupedSamples(ctx, ids)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
@@ -87,7 +89,8 @@ func (a *Archive) wholeGroupSummaries(ctx context.Context, ids ...int64) ([]reco
 
 type runSamples struct{ run, samples int64 }
 
-// groupedSamples counts the samples of the phases with groups, for each finished run that has any.
+// groupedSamples returns each finished run's number of samples in phases that have client
+// groups. It omits runs without such phases.
 func (a *Archive) groupedSamples(ctx context.Context, ids []int64) ([]runSamples, error) {
 	rows, err := a.reader.QueryContext(ctx, "select run_id, sum(samples) from phases where (run_id, name) in (select run_id, phase from client_groups"+
 		among("run_id", ids)+") group by run_id having sum(samples) > 0", values(ids)...)

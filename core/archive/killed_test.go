@@ -39,8 +39,8 @@ func killed(t *testing.T, task, path, says string, after time.Duration) {
 	c.Wait()
 }
 
-// TestKilledAtAnyTime kills one process while it records runs and another while it
-// migrates an archive. The archive must pass Verify and remain usable.
+// TestKilledAtAnyTime kills one process while it records runs, and a second process while
+// it migrates an archive. The archive must pass Verify and remain usable.
 func TestKilledAtAnyTime(t *testing.T) {
 	testenv.WithoutRace(t)
 	rng := rand.New(rand.NewPCG(9, 10))

@@ -177,8 +177,8 @@ func recordUntilTold(ctx context.Context, path string) error {
 	}
 }
 
-// TestAllAtOnce has two recording processes, merges, three readers and a backup use one
-// archive concurrently.
+// TestAllAtOnce uses one archive concurrently from two recording processes, merges, three
+// readers and a backup.
 func TestAllAtOnce(t *testing.T) {
 	path, theirs := filepath.Join(t.TempDir(), "a.db"), filepath.Join(t.TempDir(), "theirs.db")
 	a, other := openAt(t, path), openAt(t, theirs)

@@ -44,11 +44,11 @@ func (m Merged) Err() error {
 	return faultf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `benchctl archive verify` for details", m.From, n)
 }
 
-// Merge copies runs from another archive if this archive does not have them, along with
-// all rows that the runs refer to. The source is not modified. Runs and experiments are
-// matched by UID, and workloads by SHA-256. Each run is copied atomically, so repeating an
-// interrupted merge resumes it. The progress callback receives the number of runs copied
-// and the total.
+// Merge copies the runs that this archive lacks from another archive, along with all rows
+// that the runs refer to. The source is not modified. Runs and experiments are matched by
+// UID, and workloads by SHA-256. Each run is copied atomically, so an interrupted merge
+// can be resumed by calling Merge again. The progress callback receives the number of runs
+// copied and the total.
 func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, total int)) (Merged, error) {
 	m := newMerger(from)
 	err := a.commitDurably(ctx, "merge "+from.path, func(tx *sql.Tx) error {

@@ -14,8 +14,8 @@ import (
 )
 
 // watchedFile identifies an open archive's files. SQLite does not notice when the files
-// are removed or replaced. It keeps writing to the old files, which vanish when they are
-// closed.
+// are removed or replaced. It keeps writing to the old files, and that data is lost when
+// the files are closed.
 type watchedFile struct {
 	path string // with symbolic links resolved, because SQLite names the side files after this path
 	file fs.FileInfo
@@ -26,9 +26,9 @@ type watchedFile struct {
 }
 
 // WatchFile calls `notify` once if the archive's file is removed, renamed or replaced
-// before ctx ends. After that, runs in progress can be finished and Backup still copies
-// everything, but no run can begin. Call WatchFile on an archive returned by Open, before
-// any concurrent use.
+// before ctx ends. After such a change, runs in progress can be finished and Backup still
+// copies everything, but no new run can begin. Call WatchFile on an archive returned by
+// Open, before any concurrent use.
 func (a *Archive) WatchFile(ctx context.Context, notify func(error)) error {
 	// A connection cannot be opened once the file is gone, so open all connections now.
 	if err := errors.Join(openAll(ctx, a.writer), openAll(ctx, a.reader)); err != nil {
@@ -53,7 +53,7 @@ func (a *Archive) WatchFile(ctx context.Context, notify func(error)) error {
 		hook := lite.ConnectHook
 		lite.ConnectHook = func(c *sqlite3.SQLiteConn) error {
 			if err := a.CheckFile(); err != nil {
-				return err // the connection would be to another archive
+				return err // the path no longer refers to this archive's file
 			}
 			return hook(c)
 		}

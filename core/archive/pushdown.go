@@ -17,8 +17,8 @@ var (
 	call        = regexp.MustCompile(`\b\w+\s*\(`)
 	word        = regexp.MustCompile(`\b[a-zA-Z_]\w*`)
 	strange     = regexp.MustCompile(`[^\w\s*/+<>=!.,()?\x{E000}-\x{E0FF}-]|--|/\*`)
-	// String literals and subqueries of other tables are replaced by placeholders while
-	// the query is analyzed.
+	// While the query is analyzed, placeholders replace its string literals and any
+	// subqueries that read other tables.
 	aside = []*regexp.Regexp{
 		regexp.MustCompile(`'[^']*'`),
 		regexp.MustCompile(`(?i)\(\s*select\b[^()]*(?:\([^()]*\)[^()]*)*\)`),

@@ -8,10 +8,11 @@ import (
 	"strings"
 )
 
-// When a schema version adds a column, the column's name becomes ambiguous in joins with
-// another table that has a column of the same name. No table definition avoids the
-// ambiguity. This file therefore rewrites SQL that was written for the older schema, and
-// prefixes such columns with their table's name.
+// When a schema version adds a column to a table, an existing join can become ambiguous,
+// because the other table in the join may have a column of the same name. The ambiguity
+// cannot be avoided by defining the tables differently. This file therefore rewrites SQL
+// that was written for the older schema, and prefixes each ambiguous column with its
+// table's name.
 
 // tableColumns holds the column names of tables and views, all in lower case.
 type tableColumns map[string][]string

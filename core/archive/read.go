@@ -14,8 +14,8 @@ import (
 )
 
 // Newest returns the ids of the most recently started run and of the most recent
-// experiment that is not an import. An id is 0 if there is none. After a merge, these need
-// not be the highest ids.
+// experiment that is not an import. An id is 0 if there is no such run or experiment.
+// After a merge, the newest entries need not have the highest ids.
 func (a *Archive) Newest(ctx context.Context) (run, experiment int64, err error) {
 	err = a.reader.QueryRowContext(ctx, `select
 		coalesce((select id from runs order by started_at desc, id desc limit 1), 0),
@@ -25,7 +25,8 @@ func (a *Archive) Newest(ctx context.Context) (run, experiment int64, err error)
 
 // Runs returns the runs with the given ids, or all runs, ordered by id. A run whose
 // process has died is returned as interrupted even if the file still marks it as running.
-// Runs share equal JSON documents, so the caller must not modify them.
+// Equal JSON documents share memory between runs, so the caller must not modify the
+// documents.
 func (a *Archive) Runs(ctx context.Context, ids ...int64) ([]record.Run, error) {
 	return readSound(ctx, a, ids, a.wholeRuns)
 }
@@ -185,8 +186,8 @@ func (a *Archive) Phases(ctx context.Context, ids ...int64) ([]record.Phase, err
 // summaryOrder sorts by run and then in insertion order, which is by phase and operation.
 const summaryOrder = " order by run_id, rowid"
 
-// Summaries returns the summaries of the given runs, or of all, by run, phase
-// and operation, without their histograms.
+// Summaries returns the summaries of the given runs, or of all runs, ordered by run, phase
+// and operation. It omits the histograms.
 func (a *Archive) Summaries(ctx context.Context, ids ...int64) ([]record.Summary, error) {
 	return readSound(ctx, a, ids, a.wholeSummaries)
 }
@@ -303,8 +304,8 @@ func (a *Archive) Events(ctx context.Context, id int64) ([]record.Event, error) 
 	return found, a.soundIfSmall(ctx, doing, "events")
 }
 
-// Faults returns the faults that were injected into the stores of the given runs, or of all,
-// by run and number.
+// Faults returns the injected faults of the given runs, or of all runs, ordered by run and
+// fault number.
 func (a *Archive) Faults(ctx context.Context, ids ...int64) ([]record.Fault, error) {
 	const doing = "read faults"
 	found, err := read(ctx, a, doing, faultTable, among("run_id", ids)+" order by run_id, fault", ids)

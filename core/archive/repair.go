@@ -163,7 +163,8 @@ func (a *Archive) version(ctx context.Context) (version int64, err error) {
 	return version, explain(a.path, "repair", err)
 }
 
-// copySound copies the runs that have no problems, or have problems only in shared rows.
+// copySound copies the runs that are intact, and the runs whose only problems are in
+// shared rows.
 func (done *Repaired) copySound(ctx context.Context, from *Archive, made string, problems []Problem) (err error) {
 	if _, err := prepare(ctx, made); err != nil {
 		return err

@@ -60,7 +60,8 @@ var parts = []part{
 	{table: "profiles", rows: "run_id = ?1", but: []string{"run_id"}, pruned: true},
 }
 
-// firstParts is the number of parts in a seal of schema 7.
+// firstParts is the number of parts that a seal had in schema 7, the first schema with
+// seals.
 const firstParts = 12
 
 // digits is the number of hex digits per part in a seal.
@@ -102,8 +103,8 @@ func changed(ctx context.Context, tx *sql.Tx, run int64, sealed string, pruned b
 	return nil, nil
 }
 
-// digestsOf parses a seal into one digest per part. Tables that are newer than the seal
-// get 0, the digest of no rows.
+// digestsOf parses a seal into one digest per part. A table that was added to the schema
+// after the run was sealed gets 0, which is the digest of an empty set of rows.
 func digestsOf(seal string) (digests []uint64, ok bool) {
 	if len(seal) < digits*firstParts || len(seal) > digits*len(parts) || len(seal)%digits != 0 {
 		return nil, false
@@ -196,8 +197,8 @@ func (f *rowForm) digest(row []any) uint64 {
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-// tally holds running digests, by table name, for the tables that grow during a run.
-// Summing them as rows are written avoids rereading a long run when it ends.
+// tally holds running digests, by table name, for the tables that grow during a run. The
+// digests are updated as rows are written, so a long run need not be reread when it ends.
 type tally map[string]*counter
 
 type counter struct {

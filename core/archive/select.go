@@ -180,7 +180,8 @@ func (a *Archive) settled(ctx context.Context, run int64, owner string, state *r
 }
 
 // Compared returns the given runs, or all runs, ordered by id, with only the fields that
-// comparisons need. Runs share equal JSON documents, so the caller must not modify them.
+// comparisons need. Equal JSON documents share memory between runs, so the caller must not
+// modify the documents.
 func (a *Archive) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
 	return readSound(ctx, a, ids, a.wholeCompared)
 }

@@ -12,7 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// three archives a complete run, a failed run and a run without samples.
+// three stores three runs in an archive: a complete run, a failed run and a run without
+// samples.
 func three(t *testing.T) (*Archive, []int64) {
 	t.Helper()
 	a := open(t)

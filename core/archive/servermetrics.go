@@ -76,7 +76,7 @@ func (c compressed[T]) Scan(value any) error {
 
 // gunzip decompresses text. It is also the SQL function of that name.
 func gunzip(data []byte) (string, error) {
-	const most = 64 << 20 // the file may come from anywhere
+	const most = 64 << 20 // limits the output, because the archive may be untrusted
 	r, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return "", fmt.Errorf("gunzip: %w", err)
@@ -91,7 +91,7 @@ func gunzip(data []byte) (string, error) {
 	return string(text), nil
 }
 
-// putRows enqueues a copy of rows, after setting their run.
+// putRows copies the rows, sets the run id in each copy, and enqueues the copies.
 func putRows[T any](w *RunWriter, rows []T, run func(*T) *int64, insert func(context.Context, *sql.Tx, []T) error) error {
 	rows = slices.Clone(rows)
 	for i := range rows {
@@ -105,24 +105,26 @@ func (w *RunWriter) ServerMetrics(metrics []record.ServerMetric) error {
 	return putRows(w, metrics, func(m *record.ServerMetric) *int64 { return &m.RunID }, serverMetricTable.insertAll)
 }
 
-// ServerSeconds records curated metrics between two scrapes.
+// ServerSeconds records the values of the curated metrics for intervals between
+// consecutive scrapes.
 func (w *RunWriter) ServerSeconds(seconds []record.ServerSecond) error {
 	return putRows(w, seconds, func(s *record.ServerSecond) *int64 { return &s.RunID }, func(ctx context.Context, tx *sql.Tx, rows []record.ServerSecond) error {
 		return insertSealed(ctx, tx, serverSecondTable, rows, w.totals.sealed)
 	})
 }
 
-// ServerPhases records curated metrics over a phase.
+// ServerPhases records the values of the curated metrics for a whole phase.
 func (w *RunWriter) ServerPhases(phases []record.ServerPhase) error {
 	return putRows(w, phases, func(p *record.ServerPhase) *int64 { return &p.RunID }, serverPhaseTable.insertAll)
 }
 
-// ServerScrape records all series of a node over a phase.
+// ServerScrape records every metric series that a node exposed during a phase.
 func (w *RunWriter) ServerScrape(scrape record.ServerScrape) error {
 	return putRows(w, []record.ServerScrape{scrape}, func(s *record.ServerScrape) *int64 { return &s.RunID }, serverScrapeTable.insertAll)
 }
 
-// readOf reads the rows of the given runs, or of all runs, ordered by run and then `order`.
+// readOf reads the rows of the given runs, or of all runs, ordered by run and then by the
+// columns in `order`.
 func readOf[T any](ctx context.Context, a *Archive, doing string, from table[T], order string, ids []int64) ([]T, error) {
 	found, err := read(ctx, a, doing, from, among("run_id", ids)+" order by run_id, "+order, ids)
 	if err != nil {
@@ -139,8 +141,8 @@ func (a *Archive) ServerMetrics(ctx context.Context, ids ...int64) ([]record.Ser
 	return readOf(ctx, a, readingServerMetrics, serverMetricTable, "metric", ids)
 }
 
-// ServerSeconds returns the curated metrics over time of the given runs, or of all runs,
-// ordered by run, time, node and metric.
+// ServerSeconds returns the per-second values of the curated metrics for the given runs,
+// or for all runs, ordered by run, time, node and metric.
 func (a *Archive) ServerSeconds(ctx context.Context, ids ...int64) ([]record.ServerSecond, error) {
 	return readOf(ctx, a, readingServerMetrics, serverSecondTable, "at_ns, node, metric", ids)
 }
@@ -151,8 +153,8 @@ func (a *Archive) ServerPhases(ctx context.Context, ids ...int64) ([]record.Serv
 	return readOf(ctx, a, readingServerMetrics, serverPhaseTable, "phase, node, metric", ids)
 }
 
-// ServerScrapes returns all series of each measured phase of the given runs, or of all
-// runs, ordered by run, phase name and node.
+// ServerScrapes returns every metric series that the nodes exposed in each measured phase.
+// It covers the given runs, or all runs, and is ordered by run, phase name and node.
 func (a *Archive) ServerScrapes(ctx context.Context, ids ...int64) ([]record.ServerScrape, error) {
 	return readOf(ctx, a, readingServerMetrics, serverScrapeTable, "phase, node", ids)
 }

@@ -87,8 +87,9 @@ func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...in
 	return ids, true
 }
 
-// faulty finds the corrupt runs by bisection, since there is usually only one. It gives up
-// when *tries is used up, or when `read` fails for a reason other than corruption.
+// faulty finds the corrupt runs by bisection, since usually only one run is corrupt. It
+// gives up when the attempts in *tries are used up, or when `read` fails for a reason
+// other than corruption.
 func faulty(ids []int64, read func(ids ...int64) error, tries *int) (damaged []Problem, ok bool) {
 	if *tries--; *tries < 0 {
 		return nil, false

@@ -24,8 +24,10 @@ import (
 
 // ofSchema returns the path of an archive with an older schema. The archives for schemas 3
 // to 10 were written by real builds. Each has complete runs of two stores, an interrupted
-// run, and a run that failed or lost its node. A real build upgraded 10 to 11, and 12 is 11
-// with migration 12 applied. The archive for schema 3 also has a run whose process was killed.
+// run, and a run that failed or lost its node. The archive for schema 11 is the schema 10
+// archive after a real build upgraded it. The archive for schema 12 is the schema 11
+// archive with migration 12 applied. The archive for schema 3 also has a run whose process
+// was killed.
 func ofSchema(t *testing.T, version int64) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "old.db")

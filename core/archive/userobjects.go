@@ -22,11 +22,11 @@ type userObjects struct {
 type userObject struct {
 	definition
 	table  string
-	probes []string // statements that use the object and compiled before the upgrade
+	probes []string // statements that use the object; each compiled successfully before the upgrade
 }
 
-// saveUserObjects notes the user's objects in an archive of the given schema. It drops the
-// triggers, which must not fire for rows that a migration rewrites.
+// saveUserObjects records the user's objects in an archive with the given schema version.
+// It drops the triggers, which must not fire for rows that a migration rewrites.
 func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userObjects, err error) {
 	if schema == 0 {
 		return saved, nil
@@ -70,7 +70,7 @@ func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
 	if err != nil {
 		return err
 	}
-	now := maps.Clone(u.columns) // keep the old columns of views that cannot be compiled until they are restored
+	now := maps.Clone(u.columns) // Start from the old columns, because some views cannot be compiled until they are restored.
 	maps.Copy(now, upgraded)
 	// Views come before triggers, as dropping a view drops its triggers.
 	for _, o := range slices.Concat(u.ofKind("index"), u.ofKind("view"), u.ofKind("trigger")) {
@@ -83,7 +83,7 @@ func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
 			return err
 		}
 	}
-	for _, o := range u.ofKind("view") { // check views last, because a view may use another that was created later
+	for _, o := range u.ofKind("view") { // Check views last, because a view may use another view that was created later.
 		if err := o.check(ctx, tx); err != nil {
 			return err
 		}

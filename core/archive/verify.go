@@ -143,8 +143,8 @@ func (v *verifier) references(ctx context.Context) error {
 	return err
 }
 
-// states finds runs whose state contradicts their other columns. Sealed values are left to
-// the seal check.
+// states finds runs whose state contradicts their other columns. It does not check values
+// that the seal covers, because the seal check does that.
 func (v *verifier) states(ctx context.Context) error {
 	rows, err := v.archive.reader.QueryContext(ctx, `
 		select id, wrong from (select id, case

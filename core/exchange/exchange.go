@@ -257,8 +257,8 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 	return nil
 }
 
-// summariesOf returns the summaries by run. A run with client groups has only those of its
-// groups, so that no operation is counted twice.
+// summariesOf returns the summaries, keyed by run. For a run with client groups it returns
+// only the per-group summaries, so that no operation is counted twice.
 func summariesOf(ctx context.Context, from *archive.Archive, ids []int64, groups map[int64]map[string][]record.Group) (map[int64][]record.Summary, error) {
 	pooled, err := from.Summaries(ctx, ids...)
 	if err != nil {

@@ -22,8 +22,8 @@ type cells map[string]string
 // dateLabel is the cell for a benchfmt "date" line, which other tools write in any form.
 const dateLabel = "date"
 
-// The ranges of imported values. Within them, integers are exact as floats, and no sum,
-// ratio or variance overflows.
+// These constants limit imported values. Within the limits, a float64 represents every
+// integer exactly, and no sum, ratio or variance overflows.
 const (
 	maxInteger          = 1e15
 	minFloat, maxFloat  = 1e-9, 1e18
@@ -177,7 +177,8 @@ func (r *cellReader) pairs(column string) map[string]string {
 
 const lookAlikes = "look-alike names"
 
-// checkLookAlike warns if a name looks like a different one in this import or the archive.
+// checkLookAlike warns if a name closely resembles another name in this import or in the
+// archive.
 func (c *collector) checkLookAlike(kind, name string) {
 	other, found := c.namesOf(kind).Add(name)
 	if !found {

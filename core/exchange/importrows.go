@@ -148,7 +148,8 @@ func (c *collector) groupOf(r *importedRun) (*repeats, error) {
 	return c.groups[key], nil
 }
 
-// checkNames warns of names that probably split one series in two.
+// checkNames warns about names that are probably misspelled and would split one series
+// into two.
 func (c *collector) checkNames(r *importedRun, s record.Summary) {
 	c.checkLookAlike("store", r.Store)
 	c.checkLookAlike("store_version", r.StoreVersion)
@@ -252,8 +253,8 @@ func (in *cellReader) deployment(r *importedRun) {
 	in.fail("guarantees", err)
 }
 
-// workload finds the row's workload. An unknown workload gets version 0, which no
-// definition has.
+// workload finds the row's workload. An unknown workload gets version 0, which no real
+// workload definition uses.
 func (in *cellReader) workload(r *importedRun) {
 	ref := cmp.Or(in.name("workload"), "external")
 	if in.row["workload_version"] != "" && !strings.Contains(ref, "@") {

@@ -35,8 +35,8 @@ var (
 	majorVersion = regexp.MustCompile(`[/.]v\d+$`)
 )
 
-// repeatedConfigSize returns the total size in bytes of the configuration that applies to
-// each result after the first. It stops counting once the total exceeds the import size
+// repeatedConfigSize sums, for every result except the first, the size in bytes of the
+// configuration that applies to that result. It stops once the sum exceeds the import size
 // limit.
 func repeatedConfigSize(text []byte) (size int64) {
 	first := true

@@ -144,7 +144,7 @@ func findHeader(text []byte) (best csvHeader) {
 // csvColumn describes how to read one column of the file.
 type csvColumn struct {
 	described        // the name is empty if the column is ignored
-	key       string // KEY in a title label.KEY or param.KEY; the name is then "labels" or "params"
+	key       string // KEY, if the title is label.KEY or param.KEY; the column's name is then "labels" or "params"
 	title     string // as written in the header
 }
 

@@ -15,7 +15,8 @@ const (
 
 func (of Of) fromServers() bool { return of == ServerPhases || of == ServerSeconds }
 
-// serverMetricColumns describe a row's metric, so that an export needs no second table.
+// serverMetricColumns describe the metric in each row, so that an export does not need a
+// separate table of metrics.
 var serverMetricColumns = table[record.ServerMetric]{
 	{described{"metric", text}, func(m *record.ServerMetric) value { return textOf(m.Name) }},
 	{described{"kind", text}, func(m *record.ServerMetric) value { return textOf(m.Kind) }},

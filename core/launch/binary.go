@@ -15,8 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
-// binary is a plugin's executable. It is held open from before hashing until the
-// handshake, so the hashed bytes are the ones that run even if the path is replaced.
+// binary is a plugin's executable. The file stays open from before it is hashed until the
+// handshake. The hashed bytes are therefore the bytes that run, even if the file at the
+// path is replaced.
 type binary struct {
 	path   string
 	file   *os.File

@@ -11,8 +11,9 @@ import (
 // byDescriptor is true if an open file can be executed through its descriptor.
 var byDescriptor = true // tests turn it off
 
-// ownDescriptor is the child's path to the first of cmd.ExtraFiles. A binary executed this
-// way still sees its real path in /proc/PID/exe and os.Executable.
+// ownDescriptor is the path at which the child process finds cmd.ExtraFiles[0]. A binary
+// that is executed through this path still sees its real path in /proc/PID/exe and
+// os.Executable.
 const ownDescriptor = "/proc/self/fd/3"
 
 // written is how long to wait for a newly written file to be closed for writing. A forked

@@ -27,13 +27,14 @@ type trace struct {
 	mu    sync.Mutex
 	text  []byte
 	cause string
-	// causeFollows is set within a Python traceback, which ends with its cause.
+	// causeFollows is set while a Python traceback is being read, because Python prints
+	// the cause of the crash last.
 	causeFollows bool
 	saved        string // message text that says where the trace was saved
 }
 
-// take keeps a line if it belongs to a trace. The lines that were logged before the trace
-// are kept with it.
+// take stores a line of output if it is part of a stack trace. It also stores the lines
+// that were logged before the trace began.
 func (t *trace) take(line string, before *tail) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -54,8 +55,8 @@ func (t *trace) take(line string, before *tail) {
 	}
 }
 
-// summary saves the trace in a file, and returns one line with the cause and the file's
-// path. It is empty if the plugin printed no trace.
+// summary saves the trace in a file, and returns one line with the cause of the crash and
+// the file's path. It returns "" if the plugin printed no trace.
 func (t *trace) summary(store string) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()

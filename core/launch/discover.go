@@ -1,5 +1,5 @@
 // Package launch finds, verifies, starts and stops plugins, connects to them and routes
-// their logs. It leaves no process behind, whichever side dies first.
+// their logs. It leaves no process behind, whether benchctl or the plugin dies first.
 package launch
 
 import (

@@ -12,8 +12,8 @@ import (
 // engineBinary is the program that runs loads for plugins without a built-in engine.
 const engineBinary = "benchctl-engine"
 
-// withEngine starts an engine process for a plugin that has none. The engine stands in for
-// the plugin and forwards requests to it.
+// withEngine starts an engine process for a plugin that has no built-in engine. The engine
+// process stands in for the plugin and forwards requests to the plugin.
 func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, error) {
 	program := NewSearch(os.Getenv).Program(engineBinary)
 	if program == "" {

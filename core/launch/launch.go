@@ -373,8 +373,8 @@ func (p *Plugin) crashed(when string) error {
 	if ended == nil {
 		return nil
 	}
-	// A crash with many stack traces can exceed the log rate limit. Report the crash in
-	// that case.
+	// A crash that prints many stack traces can exceed the log rate limit. In that case,
+	// report the crash rather than the exceeded limit.
 	if fault, killed := ended.fault.Load().(string); killed && ended.trace.summary(p.name) == "" {
 		return client.Failf(nil, "plugin %s was killed %s: %s", p.name, when, fault)
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // quiet demotes go-plugin's log messages to debug level. go-plugin logs internal details
-// as warnings and errors, and returns the important ones as errors anyway.
+// as warnings and errors, and it also returns every important failure as a Go error.
 type quiet struct{ hclog.Logger }
 
 func (q quiet) Info(text string, args ...any)  { q.Debug(text, args...) }

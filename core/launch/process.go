@@ -12,7 +12,8 @@ import (
 	"time"
 )
 
-// lastWords is how long a plugin's children may keep its output open after it exits.
+// lastWords is how long a plugin's child processes may keep the plugin's output open after
+// the plugin exits.
 const lastWords = time.Second
 
 // process implements go-plugin's runner.Runner for a plugin process. When the process

@@ -23,8 +23,8 @@ const (
 )
 
 // socket is the directory for a plugin's socket. benchctl connects only to sockets in this
-// directory, so a plugin cannot make it touch other files. The directory is removed
-// however this process exits.
+// directory, so a plugin cannot make benchctl touch other files. The directory is removed
+// no matter how this process exits.
 type socket struct{ directory string }
 
 func newSocket(ctx context.Context) (s socket, err error) {

@@ -11,7 +11,8 @@ type Group struct {
 	OfferedRate  float64 `json:"offered_rate,omitempty"` // mean arrivals per second; 0 in a closed loop
 }
 
-// Has reports whether the samples with a thread number belong to the group.
+// Has reports whether the given thread number, as recorded in samples, belongs to the
+// group.
 func (g Group) Has(thread int) bool {
 	return thread >= g.FirstThread && thread-g.FirstThread < g.Threads || thread >= g.FirstWatcher && thread-g.FirstWatcher < g.Watchers
 }

@@ -22,7 +22,7 @@ type ServerMetric struct {
 	Label string     `json:"label"`          // in plain words, such as "WAL fsync time"
 }
 
-// Reading is a metric's value over an interval.
+// Reading is a metric's value during an interval.
 type Reading struct {
 	// Value is the increase of a counter, the sum of a histogram's new observations, or
 	// the value of a gauge.
@@ -30,14 +30,15 @@ type Reading struct {
 	Count float64 `json:"count,omitempty"` // the number of a histogram's new observations
 }
 
-// Bucket counts the observations that are at most Le and above the next lower bound.
+// Bucket counts the observations that are greater than the previous bucket's upper bound
+// and at most Le.
 type Bucket struct {
 	Le    float64 `json:"le"`
 	Count float64 `json:"count"`
 }
 
-// ServerPhase is a curated metric of one node over one measured phase. The value of a
-// gauge is its mean.
+// ServerPhase is the reading of a curated metric on one node during one measured phase.
+// For a gauge, Value is the mean during the phase.
 type ServerPhase struct {
 	RunID  int64
 	Phase  string
@@ -45,13 +46,13 @@ type ServerPhase struct {
 	Metric string
 	Reading
 	Peak float64 // the highest value of a gauge
-	// Buckets holds a histogram's buckets that are not empty, in ascending order. They add
-	// up to less than Count if observations exceeded the highest bound.
+	// Buckets holds a histogram's non-empty buckets, in ascending order. Their counts sum
+	// to less than Count if some observations exceeded the highest bound.
 	Buckets []Bucket
 }
 
-// ServerSecond is a curated metric of one node between two scrapes, which are about a
-// second apart. Counters and histograms that did not change are omitted.
+// ServerSecond is the reading of a curated metric on one node between two scrapes, which
+// are about a second apart. Counters and histograms that did not change are omitted.
 type ServerSecond struct {
 	RunID   int64
 	Node    string
@@ -61,17 +62,17 @@ type ServerSecond struct {
 	Reading
 }
 
-// ServerScrape holds all series of one node over one measured phase.
+// ServerScrape holds every metric series that one node exposed during one measured phase.
 type ServerScrape struct {
 	RunID  int64
 	Phase  string
 	Node   string
-	Resets int            // how often the node's counters were seen to restart from zero
-	Series []ServerSeries // without those whose reading is zero
+	Resets int            // number of times that the node's counters were seen to restart from zero
+	Series []ServerSeries // omits series whose reading is zero
 }
 
-// ServerSeries is a series as the server names it. The value of a gauge is its value at
-// the end of the phase.
+// ServerSeries is a metric series under the name that the server gives it. For a gauge,
+// Value is the value at the end of the phase.
 type ServerSeries struct {
 	Name string     `json:"name"` // with its labels, such as requests_total{type="put"}
 	Kind MetricKind `json:"kind"`
@@ -79,7 +80,7 @@ type ServerSeries struct {
 	Buckets []Bucket `json:"buckets,omitempty"`
 }
 
-// Profile is a profile of one node over one measured phase.
+// Profile is a profile of one node, captured during one measured phase.
 type Profile struct {
 	RunID  int64
 	Phase  string

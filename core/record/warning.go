@@ -22,8 +22,8 @@ const (
 )
 
 // Warning is a measurement warning in structured form. docs/warnings.md lists the codes
-// and the values of each code. Codes and the names of values are stable; the wording is
-// not.
+// and the named values that each code carries. The codes and the value names are stable,
+// but the wording of messages may change.
 type Warning struct {
 	Code      string             `json:"code"`
 	Severity  Severity           `json:"severity"`

@@ -37,8 +37,8 @@ type spanOf struct {
 	span span
 }
 
-// A range condition is evaluated as a synthetic key. That key has the value [within] if the
-// run is in the range.
+// A range condition is evaluated through a synthetic key. If a run is in the range, the
+// key is set to this value.
 const within = "within"
 
 // Parse reads an expression.

@@ -146,8 +146,8 @@ func KeysOf[R Row](rows []R) []string {
 
 // Series returns the keys that distinguish the series among the rows: store, nodes and
 // threads, plus any other key that varies and does not have the role [Single]. A key with
-// the role [Decides] is included only if a series would otherwise contain several values
-// of that key.
+// the role [Decides] is included only if omitting it would put rows with different values
+// of that key in the same series.
 func Series[R Row](rows []R) []string {
 	var keys []string
 	var stores []Group[R]

@@ -36,7 +36,7 @@ const (
 	Always   Role = iota // part of every series name
 	Choice               // separates series whenever it varies
 	Property             // store-specific: separates series only if it varies within one store
-	Decides              // execution condition: separates series only if a series would otherwise contain several of its values
+	Decides              // execution condition: separates series only if rows that differ in this key would otherwise share a series
 	Single               // per run, per operation or derived: never separates series
 )
 

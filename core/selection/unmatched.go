@@ -13,7 +13,7 @@ import (
 // that value.
 type choice struct {
 	text   string // such as store:etcd
-	keys   []int  // indexes of the expression's keys; their values, joined, must equal the `value` field
+	keys   []int  // indexes into the expression's keys; an item matches if its values for these keys, joined, equal `value`
 	value  string
 	listed bool // already validated against ValuesOfKey, so it cannot be a typo
 	exact  bool // a literal, not a range or regular expression

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/mod/module"
 )
 
-// The linker sets these with the flags that .ci/ldflags prints.
+// The linker sets these variables, using the flags that .ci/ldflags prints.
 var (
 	linkedVersion string
 	linkedCommit  string // ends in "+dirty" if the checkout had uncommitted changes
@@ -37,13 +37,13 @@ func Read() Build {
 	case linkedCommit != "":
 		b.Commit, b.Modified = strings.CutSuffix(linkedCommit, "+dirty")
 	case !strings.HasPrefix(archivedCommit, "$"):
-		// This comes before Go's own record, which describes the wrong repository
-		// if the archive was unpacked inside another checkout.
+		// Prefer this commit to the revision that Go recorded. Go records the wrong
+		// repository if the source archive was unpacked inside another checkout.
 		b.Commit = archivedCommit
 	case settings["vcs.revision"] != "":
 		b.Commit, b.Modified = settings["vcs.revision"], settings["vcs.modified"] == "true"
 	default:
-		b.Commit, _ = module.PseudoVersionRev(b.Version) // empty for any other version
+		b.Commit, _ = module.PseudoVersionRev(b.Version) // empty unless the version is a pseudo-version
 	}
 	return b
 }

@@ -1,5 +1,6 @@
-// Package suites holds the experiments that benchctl ships. Each version of a suite has one
-// experiment file per form, NAME@VERSION.FORM.yaml, which never changes once it is released.
+// Package suites holds the experiments that benchctl ships. Each version of a suite has
+// one experiment file per form, named NAME@VERSION.FORM.yaml. A released file never
+// changes.
 package suites
 
 import (
@@ -28,7 +29,8 @@ const (
 type Suite struct {
 	Name    string
 	Version int
-	// Binaries names the arguments. Each is the server binary of one setup, in order.
+	// Binaries names the suite's command-line arguments. Each argument is the server
+	// binary of one setup, in the order of the setups.
 	Binaries []string
 }
 

@@ -8,8 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 )
 
-// TestReleasedSuitesAreUnchanged pins every suite's file, and checks that the file pins its
-// workloads, whose hashes are pinned in turn.
+// TestReleasedSuitesAreUnchanged checks that no suite's file has changed, and that each
+// file names exact workload versions. The hashes of those workloads are checked
+// separately.
 func TestReleasedSuitesAreUnchanged(t *testing.T) {
 	released := map[string]string{
 		"choose-a-store@1.quick":    "2e297e71b849fccd700ac8beb0cacdaa2924602ee44d84d191d3d68a78e9797f",

@@ -15,7 +15,7 @@ import (
 // reader reads typed properties and collects every problem.
 type reader struct {
 	properties map[string]property
-	known      []string          // the names that were asked for
+	known      []string          // the names of the properties that were looked up
 	problems   map[string]string // the first problem of each property
 }
 
@@ -61,7 +61,8 @@ func (r *reader) boolean(name string, fallback bool) bool {
 	return text == "true"
 }
 
-// choice reads a property that must have one of the given values. The first is the default.
+// choice reads a property that must have one of the given values. The first value is the
+// default.
 func (r *reader) choice(name string, values ...string) string {
 	text := r.text(name, values[0])
 	if !slices.Contains(values, text) {
@@ -74,8 +75,8 @@ func (r *reader) choice(name string, values ...string) string {
 // reporting matches the properties that configure only YCSB's output.
 var reporting = regexp.MustCompile(`^(measurementtype|exporter|exportfile|reportlatencyforeacherror|latencytrackederrors|(measurement|hdrhistogram|histogram|timeseries|status)\..+)$`)
 
-// err refuses the properties that were never asked for, and returns all problems in the
-// order of their lines.
+// err returns all problems, ordered by line. A property that was never looked up also
+// counts as a problem.
 func (r *reader) err(file string) error {
 	for name := range r.properties {
 		if !slices.Contains(r.known, name) && !reporting.MatchString(name) {

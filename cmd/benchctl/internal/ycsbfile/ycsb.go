@@ -64,8 +64,8 @@ phases:
 	if err := r.err(path); err != nil {
 		return nil, 0, err
 	}
-	// A property file has no version, and an archive rejects a changed definition under an old
-	// one. So the version is a checksum.
+	// A property file has no version, and an archive rejects a changed definition that
+	// reuses a version number. The version is therefore derived from a checksum.
 	version := 1 + crc32.ChecksumIEEE([]byte(body))%1_000_000
 	head := fmt.Sprintf("name: %q\nversion: %d\nsummary: A YCSB core workload\nsource: a YCSB property file\ndescription: |\n  %s\n", nameOf(path), version, description)
 	definition, err = workload.Parse(path+" (translated)", []byte(head+body))
@@ -83,7 +83,8 @@ func nameOf(path string) string {
 	return strings.TrimRight(name[:min(len(name), 60)], "-")
 }
 
-// length returns the parameter and the field that end the measured phase.
+// length returns the YAML for the length of the measured phase, which is a duration or an
+// operation count: a workload parameter, and the phase field that uses the parameter.
 func (r *reader) length(threads int64) (param, field string) {
 	ops, seconds := r.integer("operationcount", 0, 0, math.MaxInt32), r.integer("maxexecutiontime", 0, 0, math.MaxInt32)
 	switch {
@@ -106,7 +107,7 @@ func (r *reader) rate() string {
 
 func (r *reader) distribution() string {
 	percent := func(name string, fallback float64) string {
-		return strconv.FormatFloat(100*r.number(name, fallback, 0.00001, 1), 'f', -1, 32) // 32 bits hide the product's rounding error
+		return strconv.FormatFloat(100*r.number(name, fallback, 0.00001, 1), 'f', -1, 32) // formatting as float32 hides the multiplication's rounding error
 	}
 	choose := r.choice("requestdistribution", "uniform", "zipfian", "latest", "hotspot", "sequential")
 	switch choose {
@@ -173,7 +174,8 @@ func (r *reader) checkRest(records int64) {
 	if r.text("db", "") != "" {
 		r.refuse("db", "choose the store with --store")
 	}
-	// These only name things, or apply only together with a setting that is read elsewhere.
+	// These properties only set names, or take effect only together with a setting that is
+	// read elsewhere.
 	r.known = append(r.known, "table", "fieldnameprefix", "minscanlength", "maxscanlength", "scanlengthdistribution",
 		"hotspotdatafraction", "hotspotopnfraction", "minfieldlength", "fieldlengthhistogram", "exponential.percentile", "exponential.frac",
 		"core_workload_insertion_retry_interval")

@@ -57,7 +57,7 @@ type stage struct {
 	ops    []sample.Op // executed round-robin
 }
 
-// original is a run that copies are made of.
+// original is a run that serves as the template for copies.
 type original struct {
 	id   int64
 	load int // index into loads

@@ -1,16 +1,17 @@
-// Package samplestable exposes the samples in an archive's chunks as the SQLite virtual
-// table
+// Package samplestable exposes the samples in an archive's chunks as an SQLite virtual
+// table:
 //
 //	samples(run_id, phase, thread, seq, op, status, intended_ns, start_ns, latency_ns)
 //
-// on every connection that this process opens after Register. The table is read-only and
-// is backed by the chunks and phases tables of the connection's database. Equality
-// conditions on run_id, phase and thread use their indexes. Other conditions are evaluated
-// for every sample.
+// The table exists on every connection that this process opens after calling [Register].
+// It is read-only, and reads its data from the `chunks` and `phases` tables of the
+// connection's database. Equality conditions on run_id, phase and thread use the indexes
+// of those two tables. Other conditions are evaluated for every sample.
 //
-// A query that uses the hidden columns gets one row per chunk. They are chunk_count, and
-// chunk_min, chunk_max and chunk_sum of latency_ns, and can be combined with run_id, phase
-// and thread.
+// The table also has four hidden columns that summarize a chunk. chunk_count is the number
+// of samples, and chunk_min, chunk_max and chunk_sum are the minimum, maximum and sum of
+// latency_ns. A query that uses a hidden column gets one row per chunk instead of one row
+// per sample. Such a query can also use run_id, phase and thread.
 package samplestable
 
 // #cgo CFLAGS: -std=gnu11 -O2 -DMAX_COUNT=65536
