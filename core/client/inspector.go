@@ -19,7 +19,7 @@ const (
 	mostWarnings  = 5000
 	mostVerdicts  = 16     // per phase
 	mostIncidents = 1000   // session incidents
-	mostNotes     = 10_000 // base limit for non-sample events; each phase and each second adds to it
+	mostNotes     = 10_000 // base limit on the number of non-sample events; the limit grows with each phase and each second
 	notesOfPhase  = 10
 	notesASecond  = 1000
 	mostCores     = 1_000_000 // highest plausible CPU usage of a plugin

@@ -27,8 +27,8 @@ func (c *Client) ServerMetrics(ctx context.Context, setup driver.Setup, places [
 	return metrics, err
 }
 
-// holds validates the Held events of a run, which must advance through the boundaries of
-// its phases.
+// holds validates the Held events of a run. Each event must refer to a later phase start
+// or phase end than the previous event.
 type holds struct {
 	boundaries int // 0 if the run did not ask for holds
 	next       int

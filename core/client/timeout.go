@@ -19,7 +19,7 @@ var checking = 30 * time.Second // tests shorten it
 const (
 	// requests is the time allowed for an operation that is not a recipe, as a multiple of
 	// the request timeout. The slowest such operation is read-modify-write, which retries
-	// for one timeout and may then make two more requests.
+	// until one timeout has elapsed and may then make two more requests.
 	requests = 3
 	// gaps is the longest expected gap between two arrivals, as a multiple of the mean.
 	gaps = 30

@@ -37,7 +37,8 @@ func (c *Client) runClock(r protocol.RunRequest) func() time.Duration {
 	return func() time.Duration { return time.Since(began) }
 }
 
-// watchdog is a timer on a clock that may stop, but is never faster than real time.
+// watchdog is a timer that uses a pausable clock. That clock never runs faster than real
+// time.
 type watchdog struct {
 	clock  func() time.Duration
 	expire func()

@@ -15,8 +15,9 @@ import (
 const (
 	failoverTimeout = time.Second      // operation timeout in this case
 	failoverWithin  = 30 * time.Second // time allowed for a session to recover
-	// failoverTimeouts is the number of timeouts tolerated during a failover. It is one
-	// more than the reconnect policy allows, in case the machine is slow.
+	// failoverTimeouts is the number of timeouts tolerated during a failover. The
+	// reconnect policy allows one timeout, and a second is tolerated in case the machine
+	// is slow.
 	failoverTimeouts = 2
 	// failoverValue is the size of the written values. It is large enough for a proxy to
 	// tell writes from keepalives.

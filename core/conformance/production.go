@@ -52,8 +52,9 @@ func readsRange(t *trial) (string, string) {
 	return provenRange, ""
 }
 
-// rangeSnapshot reads while a writer counts up in all keys, in ascending order. In a
-// snapshot, a key is therefore never ahead of the key before it.
+// rangeSnapshot reads ranges while a writer repeatedly writes an increasing counter to all
+// keys, in ascending key order. In a consistent snapshot, no key has a higher counter than
+// the key before it.
 func rangeSnapshot(t *trial) (string, string) {
 	const ranges = 20
 	all := t.sessions(2)

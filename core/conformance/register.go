@@ -113,10 +113,10 @@ func decide(operations []client.Operation, within time.Duration) *failure {
 }
 
 // shortest reduces a non-linearizable history to a small counterexample. First it cuts the
-// history off after the first result that no order of operations explains. Then it moves
-// the beginning as late as it can while the history stays non-linearizable for every
-// initial value. Finally it drops unneeded operations. It also returns the possible
-// initial values.
+// history off after the first result that no order of operations explains. Then it removes
+// as many early operations as possible, provided that the history stays non-linearizable
+// for every initial value. Finally it drops other unneeded operations. It also returns the
+// key's possible initial values.
 func shortest(accesses []access) (part []access, starts []any) {
 	slices.SortFunc(accesses, func(a, b access) int { return a.From.Compare(b.From) })
 	starts = []any{""}

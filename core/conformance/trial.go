@@ -34,8 +34,8 @@ type failure struct {
 	starts []any    // possible initial values of the key
 }
 
-// notOffered is the panic value that ends a case when the case does not apply to the
-// driver. It holds the reason.
+// notOffered is the panic value that ends a case that does not apply to the driver. The
+// value is the reason why the case does not apply.
 type notOffered string
 
 // failf fails the case, and shows the recent operations on the most recently used key.

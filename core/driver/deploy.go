@@ -100,7 +100,8 @@ type Node struct {
 
 	// Data is the subdirectory of the node's directory that holds all of the node's state.
 	// Joins holds the arguments that are appended to Command when the node starts after
-	// losing that state: see [MemberReplacer]. Files are then written again.
+	// losing that state: see [MemberReplacer]. [Node.Files] is written again before such a
+	// start.
 	Data  string   `json:"data,omitempty"`
 	Joins []string `json:"joins,omitempty"`
 

@@ -238,8 +238,8 @@ type Cleaner interface {
 
 // A Notifier is a store that reports session incidents, such as lost connections.
 type Notifier interface {
-	// Notify is called once, before any session is opened. Until the store is closed, it
-	// reports each incident by calling `tell`, from any goroutine.
+	// Notify is called once, before any session is opened. Until the store is closed, the
+	// store reports each incident by calling `tell`, from any goroutine.
 	Notify(tell func(Incident))
 }
 

@@ -46,9 +46,9 @@ type Guarantees struct {
 	// most that a workload can use.
 	LargestTransaction int `json:"largest_transaction,omitempty"`
 
-	// FailureDetection is the setting that decides how soon the nodes replace a silent
-	// leader, such as "election timeout 1s". It is shown next to outages. It is empty
-	// where it is unknown, or where the store has no failover.
+	// FailureDetection is the setting that determines how soon the nodes replace an
+	// unresponsive leader, such as "election timeout 1s". It is shown next to outage
+	// times. It is empty if the setting is unknown or the store has no failover.
 	FailureDetection string `json:"failure_detection,omitempty"`
 
 	// Notes are one-line remarks that are shown with every comparison.

@@ -16,7 +16,7 @@ func AsLeftBehind(err error) (description string, ok bool) {
 	if !errors.Is(err, ErrExists) {
 		return "", false
 	}
-	// Each process that passes the error on adds the class to the front of its text.
+	// Each process that forwards the error prefixes the error's text with the class.
 	for description, ok = err.Error(), true; ok; {
 		description, ok = strings.CutPrefix(description, Exists.String()+": ")
 	}

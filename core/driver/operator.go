@@ -39,8 +39,9 @@ type Snapshotter interface {
 // place.
 type MemberReplacer interface {
 	// ReplaceMember prepares the other nodes for a new node at endpoint. It returns once
-	// no write that the lost node acknowledged depends on the lost node's copy any more.
-	// Otherwise the new node could vote for a candidate that is missing such a write.
+	// the other nodes safely hold every write that the lost node acknowledged. If it
+	// returned earlier, the new node could vote for a candidate that is missing such a
+	// write.
 	ReplaceMember(ctx context.Context, setup Setup, endpoint string) error
 }
 

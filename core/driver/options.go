@@ -136,7 +136,7 @@ func (o Option) check(value string) error {
 	case Int:
 		_, err = strconv.Atoi(value)
 	case Bool:
-		if value != "" || o.Default != "" { // a switch without a default is off until it is given
+		if value != "" || o.Default != "" { // a boolean option without a default is off unless the user sets it
 			_, err = strconv.ParseBool(value)
 		}
 	case Duration:

@@ -5,28 +5,30 @@ import (
 	"time"
 )
 
-// The optional interfaces of sessions for the requests that production clients send, such
-// as kube-apiserver and ClickHouse. The rules of Session apply to them too.
+// This file defines optional session interfaces for the requests that production clients,
+// such as kube-apiserver and ClickHouse, send. The rules of [Session] apply to these
+// interfaces too.
 
 // RangeReader is a session that can read keys with their values from one snapshot. A store
 // that cannot read all pages from one snapshot must not implement it.
 type RangeReader interface {
 	// Range reads the first `limit` keys that begin with prefix, in ascending order, and
-	// returns their number. Each request reads at most pageSize keys, and has its own
-	// Setup.Timeout. For both arguments, 0 means no bound.
+	// returns how many keys it read. Each request reads at most pageSize keys, and
+	// Setup.Timeout applies to each request separately. For `limit` and pageSize, 0 means
+	// no bound.
 	//
-	// Unless `visit` is nil, Range calls it for each key. Its arguments are read-only and
-	// valid only during the call. It must not use the session.
+	// Unless `visit` is nil, Range calls it for each key. The arguments of `visit` are
+	// read-only and valid only during the call. `visit` must not use the session.
 	Range(ctx context.Context, prefix []byte, limit, pageSize int, visit func(key, value []byte)) (count int, err error)
 }
 
-// VersionedWriter is a session that can write on the condition of a remembered version,
-// without reading first.
+// VersionedWriter is a session that can make a write conditional on a version that the
+// caller has cached, without reading the key first.
 //
 // Versions are positive, mean the same in all sessions, and change with every write of the
-// key, including Set. They need not equal those of CompareAndSetter, and may start again
-// when a deleted key is created. A caller that knows no version passes 0, which never
-// matches.
+// key, including Set. They need not equal the versions of CompareAndSetter, and may
+// restart when a deleted key is created again. A caller that knows no version passes 0,
+// which never matches.
 type VersionedWriter interface {
 	// CreateVersioned is like Create, but returns the key's version.
 	CreateVersioned(ctx context.Context, key, value []byte) (version int64, err error)
@@ -50,8 +52,9 @@ type LeasedCreator interface {
 	CreateLeased(ctx context.Context, key, value []byte, ttl time.Duration) (version int64, err error)
 }
 
-// LeasedUpdater is a LeasedCreator whose keys can be updated and still expire, as Kubernetes
-// events are. It is not a capability: without it, the engine calls Update.
+// LeasedUpdater is a LeasedCreator whose keys still expire after an update, as Kubernetes
+// events do. It is not a capability: if a session does not implement it, the engine calls
+// Update instead.
 type LeasedUpdater interface {
 	// UpdateLeased is like Update, but gives the key a new lifetime, as CreateLeased does.
 	UpdateLeased(ctx context.Context, key, value []byte, version int64, ttl time.Duration) (current int64, err error)
@@ -59,9 +62,9 @@ type LeasedUpdater interface {
 
 // MultiWriter is a session that can execute different operations atomically.
 type MultiWriter interface {
-	// Multi executes 1 to 100 steps on distinct keys, all or none. If steps cannot be
-	// executed, it fails with the error of one of them. Guarantees.LargestTransaction may
-	// lower the number of steps.
+	// Multi executes 1 to 100 steps on distinct keys atomically. If any steps fail, no
+	// step takes effect, and Multi returns the error of one failed step.
+	// Guarantees.LargestTransaction may lower the maximum number of steps.
 	Multi(ctx context.Context, steps []Step) error
 }
 
@@ -86,30 +89,34 @@ const (
 
 // HistoryCompactor is a session that can discard old revisions on a schedule.
 type HistoryCompactor interface {
-	// CompactHistory is called at each tick of the schedule. It discards the revisions that
-	// were already outdated at the previous tick, and reports whether it did. The first
-	// tick only notes the revision. If several sessions tick, one of them compacts.
+	// CompactHistory is called at each tick of the schedule. It discards the revisions
+	// that were already outdated at the previous tick, and reports whether it compacted.
+	// The first tick only records the current revision. If several sessions call
+	// CompactHistory, only one of them compacts.
 	//
 	// Like Compactor, it affects all keys of the cluster. The argument `prefix` is the
-	// run's prefix: Cleaner removes with it what the sessions write to coordinate.
+	// run's key prefix. Any keys that the sessions write to coordinate compaction must be
+	// removed when Cleaner cleans that prefix.
 	CompactHistory(ctx context.Context, prefix []byte) (compacted bool, err error)
 }
 
 // Sharer is a session that can have several requests in flight.
 type Sharer interface {
-	// Share returns a handle that uses the session's connection, and its session on the
-	// server. It sends no request. The handle has the session's capabilities, and another
-	// goroutine may use it at the same time. Closing a handle leaves the session and its
-	// ephemeral keys intact. Close the handles before the session, and call Share, Abandon
-	// and the methods of Locker and Elector only on the session itself.
+	// Share returns a handle that uses the same connection and the same server-side
+	// session as this session. Share sends no request. The handle has the session's
+	// capabilities, and another goroutine may use the handle concurrently with the
+	// session. Closing a handle leaves the session and its ephemeral keys intact. Close
+	// the handles before the session. Call Share, Abandon and the methods of Locker and
+	// Elector only on the session itself.
 	Share() (Session, error)
 }
 
 // KubernetesClient is a session of a store that Kubernetes can use. It is not a capability,
 // because it changes only the form of requests.
 type KubernetesClient interface {
-	// UseKubernetesRequests makes Get and Watch send the requests that kube-apiserver sends.
-	// It is called before the session's first operation if the workload has versioned
-	// writes. Later handles from Sharer inherit the setting.
+	// UseKubernetesRequests makes Get and Watch send the requests that kube-apiserver
+	// sends. It is called before the session's first operation if the workload has
+	// versioned writes. Handles that [Sharer.Share] returns afterwards inherit the
+	// setting.
 	UseKubernetesRequests()
 }

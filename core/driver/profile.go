@@ -37,7 +37,8 @@ type ProfileSource struct {
 	Pprof string `json:"pprof,omitempty"`
 	TLS   Files  `json:"tls,omitzero"`
 	// FlightRecorder means that [Node.Command] is a HotSpot JVM on Linux, started with
-	// -XX:+StartAttachListener. One flight recording then stands in for all kinds.
+	// -XX:+StartAttachListener. benchctl then captures one flight recording, whichever
+	// kinds of profile were requested.
 	FlightRecorder bool `json:"flight_recorder,omitempty"`
 }
 

@@ -5,18 +5,20 @@ import "context"
 // A MetricsProvider is a driver whose servers publish metrics. benchctl scrapes them during
 // a run and archives them. An error does not fail the run.
 type MetricsProvider interface {
-	// ServerMetrics says where the nodes publish their metrics, and which metrics matter
-	// most. It is called for each run, once the nodes are ready, with the endpoints in
-	// setup and the places that were passed to Provision. For an existing cluster, places
-	// is empty, and the sources must be among the endpoints that the user gave.
+	// ServerMetrics returns where the nodes publish their metrics, and which metrics
+	// matter most. It is called for each run, once the nodes are ready. `setup` holds the
+	// endpoints, and `places` holds the places that were passed to Provision. For an
+	// existing cluster, `places` is empty, and each source must be one of the endpoints
+	// that the user gave.
 	ServerMetrics(ctx context.Context, setup Setup, places []Place) (ServerMetrics, error)
 }
 
 // ServerMetrics describes the metrics of a cluster.
 type ServerMetrics struct {
 	Sources []MetricsSource `json:"sources"` // at most one for each node
-	// Curated lists the metrics that are kept every second and that explain differences
-	// between runs. All other series are kept only once for each measured phase.
+	// Curated lists the metrics that help to explain differences between runs. These
+	// metrics are archived every second. All other series are archived only once per
+	// measured phase.
 	Curated []ServerMetric `json:"curated"`
 }
 
@@ -24,14 +26,16 @@ type ServerMetrics struct {
 type MetricsSource struct {
 	Node   string        `json:"node"` // Node.Name, or the endpoint in an existing cluster
 	Format MetricsFormat `json:"format"`
-	// Request is sent from the node's own host, or from benchctl's host to an existing
-	// cluster. Only Address, Send and TLS are used. Over TCP, the response ends when the
-	// server closes the connection. The request is never archived.
+	// Request fetches the metrics. For a deployed node, it is sent from the node's own
+	// host. For an existing cluster, it is sent from benchctl's host. Only the fields
+	// Address, Send and TLS are used. Over TCP, the response ends when the server closes
+	// the connection. The request is never archived.
 	Request Probe `json:"request"`
 }
 
-// MetricsFormat is the format of a node's metrics. A series without a type is a gauge. A
-// gauge counts as a counter if a curated metric reads it as one.
+// MetricsFormat is the format of a node's metrics. A series without a declared type is
+// treated as a gauge. A gauge is treated as a counter if a curated metric of the kind
+// "counter" reads it.
 type MetricsFormat string
 
 // The formats.
@@ -56,15 +60,15 @@ type ServerMetric struct {
 	Unit  string `json:"unit,omitempty"` // seconds, bytes, or empty for a count
 	Topic string `json:"topic"`          // such as disk: docs/server-metrics.md lists the topics
 	Label string `json:"label"`          // in plain words, such as "WAL fsync time"
-	// From lists the server's names for the metric; the first that the server has is used.
-	// Series that differ in their labels are added up, and a name such as a{b="c"} selects
-	// those with one label value. For a counter, X_count and X_sum name the parts of the
-	// histogram X.
+	// From lists the names that the server may use for the metric. benchctl uses the first
+	// name that the server publishes, and sums all series with that name. A name such as
+	// a{b="c"} selects only the series with that label value. A counter may read the count
+	// or the sum of a histogram X, as X_count or X_sum.
 	From []string `json:"from"`
 	// Scale converts the server's values to Unit, such as 0.001 for milliseconds. 0 means 1.
 	Scale float64 `json:"scale,omitempty"`
-	// Begun applies to a histogram that times background work when the work ends. It names
-	// a curated histogram that has an observation when the work begins. After a phase,
-	// benchctl waits briefly for the two counts to be equal.
+	// Begun is for a histogram that records each background task when the task ends. Begun
+	// names another curated histogram, which records each task when the task begins. After
+	// a phase, benchctl waits briefly until both histograms have the same count.
 	Begun string `json:"begun,omitempty"`
 }

@@ -88,9 +88,9 @@ func (l *Lead) End(stage int) error {
 }
 
 // Acknowledged exchanges the acknowledgement times of writes during a stage that has
-// watchers. It takes the times from the other load generators, and returns this
-// generator's new times. The first call comes when all generators are ready for the stage,
-// and returns once the watches are established.
+// watchers. It receives the times from the other load generators, and returns this
+// generator's new times. benchctl first calls it when all generators are ready for the
+// stage. That first call returns once the watches are established.
 func (l *Lead) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([]byte, error) {
 	s, err := l.stage(a.Phase)
 	if err != nil {

@@ -41,7 +41,7 @@ func (e *encoder) add(r *ring, number int) {
 }
 
 // run encodes the samples of a phase until the channel `done` is closed, and then drains
-// the rings. It returns the number of samples in the phase.
+// the threads' ring buffers. It returns the number of samples in the phase.
 func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 	e.phase = phase
 	clear(e.sent)

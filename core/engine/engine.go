@@ -48,10 +48,10 @@ type engine struct {
 	relay       *relay        // shares acknowledgement times between load generators; nil if the run has only one generator
 	guarantees  driver.Guarantees
 	watchers    []*watcher
-	leader      int            // index of the leader's endpoint at the run start, if a group is aimed
+	leader      int            // index of the leader's endpoint at the run start; set if a group targets the leader or the followers
 	version     string         // the version that the servers report
 	compactor   driver.Session // compacts on a schedule; nil if this load generator does not
-	opened      time.Time      // before the first write; unlike `zero`, it never moves
+	opened      time.Time      // a time before the first write; unlike `zero`, it is never adjusted
 	shortestTTL time.Duration  // of leased keys; 0 if there are none
 	zero        time.Time
 	busy        time.Duration           // CPU time used before the run start

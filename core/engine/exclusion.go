@@ -22,7 +22,7 @@ type exclusion struct {
 	locks     map[string]holder
 	checked   int64
 	violation string // the first violation
-	failed    bool   // a request failed, and may have released a lock later
+	failed    bool   // a request failed, but may still have released a lock later
 }
 
 // holder is the thread that acquired a lock last.

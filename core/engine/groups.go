@@ -10,7 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 )
 
-// findLeader sets e.leader, if a group's sessions are aimed at the leader or the followers.
+// findLeader sets e.leader if a group's sessions must connect to the leader or to the
+// followers.
 func (e *engine) findLeader(ctx context.Context) (err error) {
 	i := slices.IndexFunc(e.Load.Groups, load.Group.Aimed)
 	if i < 0 {
@@ -52,7 +53,7 @@ type audience struct {
 	load.Members
 	keyPrefix []byte
 	writers   []bool // by thread, whether the thread uses the watched keys
-	stamped   bool   // the values of all writers identify their write
+	stamped   bool   // every written value identifies the write that produced it
 
 	// skipsDeletions is set if some of the keys are leased. Deletions are then not counted,
 	// because a watcher cannot tell them from expiry.

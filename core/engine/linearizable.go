@@ -23,8 +23,9 @@ const (
 var historyWithin = 10 * time.Second
 
 // recordsHistories reports whether operations are recorded with their results. A read that
-// may be stale proves nothing. With such reads, histories are recorded only if the
-// workload has conditional writes, because those reveal the value that they overwrote.
+// may be stale proves nothing. If reads may be stale, histories are therefore recorded
+// only for a workload with conditional writes, because a conditional write reveals the
+// value that it overwrote.
 func (e *engine) recordsHistories() bool {
 	return e.Verify == load.VerifyLinearizable && (!e.readsLate() || slices.ContainsFunc(e.Load.Ops(), sample.Op.Conditional))
 }
@@ -50,7 +51,8 @@ func (w *worker) noteAnswer(op sample.Op, status sample.Status, start, end time.
 		values := w.operations.Values()
 		for i, key := range w.operations.Keys() {
 			if op == sample.OpMulti {
-				// A failure does not say which step caused it, and a check returns no value.
+				// A failed operation does not report which step failed, and a step that
+				// only checks a key returns no value.
 				if o.Op = w.operations.Step(op, i); !o.Op.Writes() || status != sample.OK && !uncertain(status) {
 					continue
 				}

@@ -171,8 +171,8 @@ func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed)
 }
 
 // dues holds the intended start times, relative to the run start, of operations that have
-// not been executed yet. In a closed loop the sequence is endless, and all its entries are
-// 0.
+// not been executed yet. A closed loop has no schedule, so it behaves like an endless list
+// of zeros.
 type dues struct {
 	loop    *phaseLoop
 	waiting []time.Duration // used only in an open loop

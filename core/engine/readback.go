@@ -22,13 +22,13 @@ const (
 	readersMost = 256 // sessions that read back concurrently
 	readBatch   = 64  // keys per batch handed to a reader
 
-	// If a run has at most rereadMost keys, all of them are read after every phase. With
-	// more keys, a read-back skips the keys that its phase has not changed. All keys are
-	// still read after the last phase, and in runs that inject faults.
+	// If a run has at most [rereadMost] keys, all keys are read back after every phase.
+	// With more keys, only those that the phase changed are read back. However, all keys
+	// are read after the last phase, and after every phase of a run that injects faults.
 	rereadMost = 10_000
 
-	// listedMost is the maximum number of keys in a directory for which the read-back
-	// lists the directory, in order to find keys that nobody has written. List has no
+	// listedMost is the size, in keys, of the largest directory that the read-back lists.
+	// Listing finds keys that no thread has written. The limit exists because List has no
 	// paging, and stores limit the size of a reply.
 	listedMost = 50_000
 )

@@ -50,8 +50,8 @@ func (e *engine) verifyExclusion(index int) error {
 // lastRoundDone records that a thread has finished a barrier round, counted from 1, and
 // reports whether that was the last round. The argument `over` is true if the phase's
 // deadline has passed. Even then the thread cannot stop immediately, because other threads
-// may already be waiting for it in the next round. No thread can be further ahead than
-// that, so the next round becomes the last.
+// may already be waiting for it in the next round. No thread can be more than one round
+// ahead, so the next round becomes the last.
 func (m *meeting) lastRoundDone(round int64, over bool) bool {
 	if over || m.ending.Load() {
 		m.lastRound.CompareAndSwap(0, round+1)

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	searchClose   = 1.05 // the search ends when the rates that met and missed the target differ by at most this factor
+	searchClose   = 1.05 // the search ends when a rate that met the target and a rate that missed it differ by at most this factor
 	searchFailing = 0.01 // a rate misses the target if more than this fraction of arrivals fail or never start
 )
 

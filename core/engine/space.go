@@ -22,7 +22,7 @@ const (
 	// polls.
 	spacePollShortest = 25 * time.Millisecond
 	spacePollLongest  = time.Second
-	spacePollStep     = 2e9 // the interval between polls is one second per this many bytes of free space
+	spacePollStep     = 2e9 // the polling interval is the free space divided by this many bytes, in seconds
 )
 
 // spaceGuard keeps a run from filling an external cluster. A poll that fails is ignored:
@@ -38,10 +38,10 @@ type spaceReading struct {
 	at time.Time
 }
 
-// guardSpace rejects a run on a nearly full external cluster, and otherwise cancels the
-// run when usage approaches the limit. The returned function ends the polling and reports
-// the space that the run left in use. If there are several load generators, only the first
-// polls.
+// guardSpace rejects a run if the external cluster is nearly full. Otherwise it polls the
+// cluster's space usage, and cancels the run when usage approaches the limit. The returned
+// function ends the polling and reports how much space remains in use after the run. If
+// there are several load generators, only the first generator polls.
 func (e *engine) guardSpace(ctx context.Context, store driver.Store) (end func(), err error) {
 	reporter, ok := store.(driver.SpaceReporter)
 	if !ok || !e.Setup.External || e.own.First != 0 {
@@ -110,9 +110,9 @@ func (g *spaceGuard) interval() time.Duration {
 	return max(time.Duration(seconds*float64(time.Second)), spacePollShortest)
 }
 
-// add records a reading and reports whether the run must stop. It reserves enough space
-// for the current growth to continue for spaceHorizon. It also reserves space for two more
-// increases as large as the last increase, because a store that rarely updates its
+// add records a reading and reports whether the run must stop. The run needs enough free
+// space to keep growing at its current rate for [spaceHorizon]. It also needs space for
+// two more increases the size of the last one, because a store that rarely updates its
 // reported usage appears to grow in large steps.
 func (g *spaceGuard) add(space driver.Space, now time.Time) (stop bool) {
 	if len(g.readings) > 0 && g.readings[0].Limit != space.Limit {

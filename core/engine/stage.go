@@ -90,7 +90,7 @@ func (e *engine) hold(ctx context.Context, index int, stage load.Stage, end bool
 	if err := e.outbox.Put(protocol.Held(index, end)); err != nil {
 		return err
 	}
-	e.recovered(ctx) // both wait for Proceed
+	e.recovered(ctx) // holding and recovering both wait for a value on e.Proceed
 	return nil
 }
 

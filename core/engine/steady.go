@@ -6,8 +6,8 @@ import (
 )
 
 // The steady-state test fits a line to the speeds of the latest windows. It is an
-// equivalence test: the slope must be shown to be small. Accepting any slope that is not
-// significant would let noise hide a slow climb.
+// equivalence test: the data must show that the slope is small. If the test accepted every
+// slope that is not statistically significant, noise could hide a slow increase.
 const (
 	steadyGain   = 0.03 // the most that the line may rise, as a fraction of the mean
 	steadyBound  = 0.10 // the limit for the rise plus one standard error

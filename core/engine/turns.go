@@ -54,8 +54,8 @@ func (t *Turns) stopwatch() *protocol.Stopwatch {
 	return &t.clock
 }
 
-// now reads the run's clock. Any goroutine may call it between two slices, whereas reading
-// e.zero is not safe then.
+// now reads the run's clock. Between two slices, any goroutine may call this method, but
+// reading e.zero directly is not safe.
 func (e *engine) now() time.Duration {
 	if e.Turns != nil {
 		return e.Turns.clock.Elapsed()
@@ -100,8 +100,9 @@ func (e *engine) yield(ctx context.Context, moreSlices bool) bool {
 	}
 }
 
-// slicer executes a measured phase of a paired run in slices. A slice ends when the last
-// operation that was started in it has ended. A nil *slicer executes a phase in one piece.
+// slicer executes a measured phase of a paired run in time slices. A slice ends when all
+// operations started during that slice have ended. A nil *slicer executes a phase in one
+// piece.
 type slicer struct {
 	*engine
 	begin []chan time.Duration // by thread, the deadline of the next slice

@@ -30,8 +30,8 @@ type verifier struct {
 	others          []*memory // verification state of the other load generators' threads
 	expiredRemotely bool      // a session of another load generator has expired
 
-	// The last successful read-back covered the stages before index passedUntil. Those
-	// stages had passedKeys keys.
+	// The last successful read-back covered the stages before index `passedUntil`. The
+	// field `passedKeys` is the number of keys in those stages.
 	passedUntil int
 	passedKeys  int64
 

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Size limits of the ledgers. A ledger holds a sample of keys, and watchers must receive
-// the last change of each of those keys.
+// Size limits of the ledgers. A ledger tracks the writes to a sample of keys. Verification
+// checks that watchers received the last change of each sampled key.
 const (
 	ledgerRoom      = 8 << 10 // keys across all threads
 	ledgerRoomLeast = 64      // smallest capacity per thread

@@ -14,20 +14,22 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Sizes of the version caches, in keys. Beyond them keys share an entry, which costs a
-// conflict but is still correct.
+// Sizes of the version caches, in keys. If there are more keys, several keys share an
+// entry. That causes extra write conflicts, but no incorrect results.
 const (
 	sharedVersionsMost = 1 << 22 // per set of shared keys
 	ownVersionsMost    = 1 << 21 // across all threads
 	ownVersionsLeast   = 1 << 8  // per thread
 )
 
-// versionConflicts is the kind of the incident that counts the repeated writes of a phase.
+// versionConflicts is the incident kind that reports how many writes in a phase were
+// retried after a version conflict.
 const versionConflicts driver.IncidentKind = "version-conflicts"
 
-// versions caches the last known version of each key, as kube-apiserver's watch cache does.
-// The threads of a load generator share the versions of their shared keys, so a write
-// conflicts only if it overlaps another, or follows one that returned no version.
+// versions caches the last known version of each key, as kube-apiserver's watch cache
+// does. All threads of a load generator use the same cache for their shared keys. A write
+// therefore conflicts only if it overlaps another write, or if the previous write returned
+// no version.
 type versions struct{ shared, own []atomic.Int64 }
 
 // cacheVersions gives every thread its version cache.
@@ -50,7 +52,8 @@ func (v *versions) of(g *load.Generator) *atomic.Int64 {
 	return &v.own[index%int64(len(v.own))]
 }
 
-// created remembers the version that a create has returned, and passes on its error.
+// created caches the version that a create operation returned, and returns that
+// operation's error.
 func (w *worker) created(version int64, err error) error {
 	if err == nil {
 		w.versions.of(w.operations).Store(version)
@@ -58,9 +61,9 @@ func (w *worker) created(version int64, err error) error {
 	return err
 }
 
-// writeVersioned updates or deletes a key on the condition of its remembered version. Like
-// kube-apiserver, it repeats a write that conflicts with the version that the store has
-// returned. It gives up after the operation timeout.
+// writeVersioned updates or deletes a key, provided that the key still has its cached
+// version. After a conflict it retries with the version that the store returned, as
+// kube-apiserver does. It gives up after the operation timeout.
 func (w *worker) writeVersioned(ctx context.Context, op sample.Op, key []byte) (err error) {
 	entry, giveUp := w.versions.of(w.operations), time.Since(w.zero)+w.setup.Timeout
 	for version := entry.Load(); ; w.conflicts++ {

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// observedWithin is the longest delay between the end of an operation and the encoder's
-// observer seeing it.
+// observedWithin is the longest delay from the end of an operation until the encoder's
+// observer receives its sample.
 const observedWithin = chunkAge + 2*aheadLasts
 
 // warmUp decides when an automatic warm-up ends. It sees the samples in the encoder's
@@ -111,8 +111,9 @@ func (w *warmUp) advance(until time.Duration) {
 	}
 }
 
-// sustained reports whether an open loop has achieved its rate: few operations have failed,
-// and the latest ones are, on average, late by only a small part of the warm-up.
+// sustained reports whether an open loop has achieved its rate. That requires few failed
+// operations, and a mean start delay of the latest operations that is small compared with
+// the warm-up's duration.
 func (w *warmUp) sustained() bool {
 	var ops, delay int64
 	for _, recent := range w.windows[min(max(len(w.speeds)-steadyPoints, 0), len(w.windows)):] {

@@ -155,8 +155,8 @@ func (w *watcher) settle(all bool) {
 	}
 }
 
-// record adds a watch sample. It lasts from the write's acknowledgement until the watcher
-// received the event or was known to have missed it.
+// record adds a watch sample. The sample starts when the write was acknowledged. It ends
+// when the watcher received the event, or when the event was found to be missing.
 func (w *watcher) record(acknowledged, known time.Duration, status sample.Status) {
 	known = max(known, w.engine.began)
 	start := min(acknowledged, known)

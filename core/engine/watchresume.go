@@ -15,9 +15,9 @@ import (
 // watchAgainAfter is the pause between attempts to re-establish a watch.
 const watchAgainAfter = 20 * time.Millisecond
 
-// watchResume is a watcher's extra state in a phase with fault injection. The watch may end
-// together with its node, and is then re-established. Each event that the watcher misses
-// is recorded as a failed watch operation.
+// watchResume is a watcher's extra state in a phase with fault injection. If a watch ends
+// because its node fails, the watcher re-establishes the watch. Each event that the
+// watcher misses is recorded as a failed watch operation.
 type watchResume struct {
 	renew func() (<-chan driver.WatchEvent, error)
 	ended <-chan struct{} // closed when the watch is cancelled
@@ -95,9 +95,9 @@ func (w *watcher) watchAgain() {
 	}
 }
 
-// missBefore is called when event t arrives. It records the same thread's earlier unseen
-// writes as missed. Their events cannot arrive later, because events are delivered in
-// order.
+// missBefore is called when event t arrives. If the watcher has no event for an earlier
+// write of the same thread, that write is recorded as missed. Its event cannot arrive
+// later, because events are delivered in order.
 func (w *watcher) missBefore(t told) {
 	if w.watchResume == nil || w.watchResume.next == nil {
 		return
@@ -158,7 +158,7 @@ func (on *watching) missRest(ended time.Duration) {
 }
 
 // toldSince reports whether the watcher has received the event for the given write, or for
-// a possibly later write to the same key.
+// another write to the same key that may have happened later.
 func (w *watcher) toldSince(key string, write ledger.Write) bool {
 	seen, ok := w.last[key]
 	if !ok || seen == (stamp{write.Thread, write.Number}) {

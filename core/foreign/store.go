@@ -127,7 +127,8 @@ const (
 func (s *store) measure(ctx context.Context) error {
 	epoch := time.Now()
 	var took []time.Duration
-	// These bound the offset that converts the process's clock to the time since `epoch`.
+	// These variables bound the offset that converts the process's clock to the time since
+	// `epoch`.
 	earliest, latest := time.Duration(-1<<63), time.Duration(1<<63-1)
 	for len(took) < hopsMeasured && (len(took) == 0 || time.Since(epoch) < hopsWithin) {
 		sent := time.Since(epoch)

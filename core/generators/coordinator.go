@@ -17,8 +17,8 @@ const (
 	probes     = 8           // probes per clock between phases
 	probeEvery = time.Second // probe interval during a phase, so that drift does not widen the bounds
 
-	// A phase's start is scheduled far enough ahead for every member to receive the
-	// request and wake its threads.
+	// The coordinator schedules a phase's start far enough ahead for every member to
+	// receive the request and wake its threads.
 	startsIn        = 50 * time.Millisecond
 	startsInTrips   = 4 // round trips
 	startsInThreads = 5 * time.Microsecond

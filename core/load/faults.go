@@ -42,7 +42,8 @@ const (
 	Loss      Action = "loss"
 	Bandwidth Action = "bandwidth"
 
-	// Maintenance operations. Each is named after the driver capability that it needs.
+	// Maintenance operations. Each action is named after the driver capability that it
+	// needs.
 	MoveLeader Action = "move-leader"
 	Compact    Action = "compact"
 	Defragment Action = "defragment"

@@ -16,8 +16,9 @@ const (
 	FeatureKeyLength    Feature = "keys.length"
 	FeatureInFlight     Feature = "in-flight"
 	FeatureCompactEvery Feature = "compact-every"
-	// FeatureProductionOps covers five operations, which a plugin can list for its driver
-	// even if its engine does not execute them.
+	// FeatureProductionOps covers five operations. It is a feature because a plugin may
+	// report that its driver supports these operations although the plugin's engine cannot
+	// execute them.
 	FeatureProductionOps Feature = "production-operations"
 )
 

@@ -14,8 +14,8 @@ import (
 // not allocate. A Generator is not safe for concurrent use.
 type Generator struct {
 	whole   *Load
-	load    *Load  // the part of the whole load that the thread's group executes
-	owner   string // suffix of the directories of the group's shared keys and locks
+	load    *Load  // the load as the thread's group executes it
+	owner   string // suffix of the directory names that hold the group's shared keys and locks
 	seed    uint64
 	thread  int64
 	threads int64
@@ -34,7 +34,7 @@ type Generator struct {
 	keys           *keySpace
 	warmup, steady keySpace
 	key            []byte
-	number         int64 // of the key
+	number         int64 // number of the current key
 	adds           bool
 	deletion       sample.Op // the operation that keeps a warm-up from accumulating keys
 
@@ -264,8 +264,9 @@ func (g *Generator) pickPrefix() bool {
 // and open-session it is empty. The result is valid until the next call of Next.
 func (g *Generator) Key() []byte { return g.key }
 
-// KeyIndex identifies the key of an operation on one key. It returns the key's number if the
-// key is shared, and otherwise its position among the keys that the thread has created.
+// KeyIndex identifies the key of a single-key operation. For a shared key, it returns the
+// key's number. For any other key, it returns the key's position among the keys that the
+// thread has created.
 func (g *Generator) KeyIndex() (index int64, shared bool) {
 	if n := g.keys.shared; n > 0 && g.number >= n {
 		return (g.number - n) / g.threads, false
@@ -273,8 +274,8 @@ func (g *Generator) KeyIndex() (index int64, shared bool) {
 	return g.number, g.keys.shared > 0
 }
 
-// Leases reports whether the operation that Next chose attaches its key to a lease. In a mix
-// with create-leased, an update of the thread's own key does so too.
+// Leases reports whether the operation that Next chose attaches its key to a lease. If the
+// mix contains create-leased, updating one of the thread's own keys also attaches a lease.
 func (g *Generator) Leases(op sample.Op) bool {
 	if op != sample.OpUpdate || !slices.Contains(g.ops, sample.OpCreateLeased) {
 		return op == sample.OpCreateLeased

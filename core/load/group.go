@@ -4,14 +4,16 @@ import (
 	"slices"
 )
 
-// Group is a range of a run's threads with its own keys and values. The groups of a load
-// take the thread numbers in order. [Phase.Groups] says what each group does in a phase.
+// Group is a range of a run's threads that has its own keys and values. Thread numbers are
+// assigned to the groups in order. [Phase.Groups] specifies what each group does in a
+// phase.
 type Group struct {
 	Name    string `json:"name"`
 	Threads int    `json:"threads"` // 0 turns the group off
 	Keys    Keys   `json:"keys"`
-	// Owner names the group that declares the keys, and is empty for the workload's own
-	// keys. Groups with the same owner use the same shared keys.
+	// Owner names the group that declares this group's keys. It is empty if the keys are
+	// declared at the top level of the workload. Groups with the same owner use the same
+	// shared keys.
 	Owner  string `json:"owner,omitempty"`
 	Values Values `json:"values"`
 	Target Aim    `json:"target,omitempty"` // empty means AimAny
@@ -36,7 +38,8 @@ func (g Group) Aimed() bool {
 }
 
 // Members is a group together with its thread and watcher numbers, which are the same in
-// every phase. In samples, watcher number n has the thread number n + the run's threads.
+// every phase. In samples, watcher n appears as thread n + T, where T is the number of
+// threads in the run.
 type Members struct {
 	Group
 	First                  int // number of the first thread
@@ -81,14 +84,15 @@ func (l *Load) Members(threads int) []Members {
 	return all
 }
 
-// GroupOf returns the element of [Load.Members] that has a thread.
+// GroupOf returns the element of [Load.Members] that contains the given thread.
 func (l *Load) GroupOf(thread, threads int) Members {
 	all := l.Members(threads)
 	return all[max(slices.IndexFunc(all, func(m Members) bool { return m.Has(thread) }), 0)]
 }
 
-// Of returns the phase as a group executes it, and whether the group takes part. The phase
-// of a group that takes no part has an empty mix. A phase without groups is returned as it is.
+// Of returns the phase as the named group executes it, and reports whether that group
+// takes part. If the group does not take part, the returned phase has an empty mix. A
+// phase without groups is returned unchanged.
 func (p Phase) Of(group string) (Phase, bool) {
 	if len(p.Groups) == 0 {
 		return p, true
@@ -104,8 +108,8 @@ func (p Phase) Of(group string) (Phase, bool) {
 	return own, i >= 0
 }
 
-// Each returns the phase as each of its groups executes it, or the phase itself if it has
-// no groups.
+// Each returns [Phase.Of] for each group in the phase. If the phase has no groups, Each
+// returns only the phase itself.
 func (p Phase) Each() []Phase {
 	if len(p.Groups) == 0 {
 		return []Phase{p}
@@ -117,8 +121,8 @@ func (p Phase) Each() []Phase {
 	return each
 }
 
-// WithGroups returns the phase with the given groups, and with the mix and the number of
-// watchers that sum them up.
+// WithGroups returns a copy of the phase that has the given groups. The copy's mix
+// combines the groups' mixes, and its watcher count is the total of all groups.
 func (p Phase) WithGroups(groups []Phase) Phase {
 	p.Groups, p.Mix, p.Watchers = groups, nil, 0
 	for _, g := range groups {
@@ -134,7 +138,7 @@ func (p Phase) WithGroups(groups []Phase) Phase {
 	return p
 }
 
-// Of returns the load without groups that the threads of one group execute.
+// Of returns the part of the load that group g executes. The result has no groups.
 func (l *Load) Of(g Group) *Load {
 	if len(l.Groups) == 0 {
 		return l

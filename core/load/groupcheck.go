@@ -85,8 +85,8 @@ func (p Phase) validateGroups(l *Load) *Breach {
 	)
 }
 
-// undividedGroups returns why several load generators cannot execute the groups of a phase,
-// or "".
+// undividedGroups returns why the groups of a phase cannot be divided among several load
+// generators, or "" if they can.
 func (l *Load) undividedGroups(p Phase) string {
 	switch {
 	case len(p.Groups) == 0:

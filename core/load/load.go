@@ -20,10 +20,12 @@ type Load struct {
 	Values  Values  `json:"values"`
 	Phases  []Phase `json:"phases"`
 
-	// Groups, if set, fix the run's threads. Their keys and values replace the load's.
+	// Groups, if set, determines the number of threads in the run. Each group's keys and
+	// values replace those of the load.
 	Groups []Group `json:"groups,omitempty"`
-	// Leader is the number, from 1, of the endpoint that is the leader at the run start.
-	// benchctl sets it for a cluster that it has deployed, if a group is aimed.
+	// Leader is the 1-based number of the endpoint that is the leader at the run start.
+	// benchctl sets it if it deployed the cluster and a group targets the leader or the
+	// followers.
 	Leader int `json:"leader,omitempty"`
 }
 

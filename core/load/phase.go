@@ -41,7 +41,7 @@ type Phase struct {
 	TTL      time.Duration `json:"ttl_ns,omitempty"`    // lifetime of leased keys; 0 means DefaultTTL
 
 	// InFlight is the number of threads that share a session. Sessions last for the whole
-	// run, so read it with [Load.InFlight].
+	// run, so use [Load.InFlight] instead of reading this field.
 	InFlight int `json:"in_flight,omitempty"`
 
 	// CompactEvery is the interval at which the store's history is compacted; 0 means never.
@@ -56,10 +56,10 @@ type Phase struct {
 	Faults []Fault `json:"-"`
 	Faulty bool    `json:"faulty,omitempty"`
 
-	// Groups has the mix, pace and watchers of each group that takes part, under the group's
-	// name. Read them with [Phase.Of] or [Phase.Each], which add the fields that all groups
-	// have in common. The phase's own Mix then lists the operations of all groups, and
-	// Watchers is their total.
+	// Groups holds the mix, pace and watchers of each group that takes part. Each entry is
+	// named after its group. Read the entries with [Phase.Of] or [Phase.Each], which fill
+	// in the fields that all groups have in common. If Groups is set, the phase's own Mix
+	// lists the operations of all groups, and Watchers is the total of all groups.
 	Groups []Phase `json:"groups,omitempty"`
 }
 

@@ -8,7 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// DefaultTTL is the default lifetime of leased keys, and that of Kubernetes events.
+// DefaultTTL is the default lifetime of leased keys. Kubernetes uses the same lifetime for
+// its events.
 const DefaultTTL = time.Hour
 
 // minCompactEvery keeps scheduled compaction from becoming a busy loop.
@@ -23,7 +24,7 @@ func (l *Load) has(ops ...sample.Op) bool {
 	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.Has(ops...) })
 }
 
-// validateRequests checks the fields that shape the requests of a phase without groups.
+// validateRequests checks the request settings of a phase that has no groups.
 func (p Phase) validateRequests() *Breach {
 	ranges := p.Has(sample.OpRange)
 	return cmp.Or(
@@ -54,7 +55,8 @@ func (l *Load) SessionsBreach() *Breach {
 	return nil
 }
 
-// InFlight returns how many consecutive threads of a load without groups share a session.
+// InFlight returns how many consecutive threads share a session. The load must have no
+// groups.
 func (l *Load) InFlight() int {
 	n := 1
 	for _, p := range l.Phases {

@@ -58,9 +58,10 @@ func (t *transaction) pick(keys *keySpace, from int) bool {
 	return true
 }
 
-// pickMulti chooses the keys of a multi. Its first step alternates between creating a key and
-// deleting the thread's oldest. If one multi did both, a single failure would make all later
-// ones fail, because each would delete a key that its predecessor had not created.
+// pickMulti chooses the keys of a multi operation. The first step of successive multis
+// alternates between creating a key and deleting the thread's oldest key. If each multi
+// did both, one failure would make all later multis fail, because each would delete a key
+// that its predecessor had not created.
 func (g *Generator) pickMulti() bool {
 	t, keys := &g.transaction, g.keys
 	if t.first == sample.OpCreate && keys.head < keys.next && keys.population() >= int64(len(t.keys)) {
@@ -75,8 +76,8 @@ func (g *Generator) pickMulti() bool {
 	return true
 }
 
-// Step returns what the transaction or multi that Next chose does to its i-th key: create,
-// delete, set, or get for a check that the key exists.
+// Step returns the operation that the current transaction or multi applies to its i-th
+// key: create, delete, set or get. A get only checks that the key exists.
 func (g *Generator) Step(op sample.Op, i int) sample.Op {
 	switch {
 	case op != sample.OpMulti:

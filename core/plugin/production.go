@@ -10,7 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// doProduction executes the instructions for the requests of production clients.
+// doProduction executes an instruction for one of the requests that production clients
+// send, such as a range read.
 func doProduction(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome *driverpb.Outcome) error {
 	switch i.Verb {
 	case driverpb.Instruction_VERB_RANGE:
@@ -81,7 +82,8 @@ func stepsOf(i *driverpb.Instruction) ([]driver.Step, error) {
 	return steps, nil
 }
 
-// share opens a handle of a session, under the number in the instruction's field `target`.
+// share opens a handle on a session. The instruction's field `target` gives the handle's
+// session number.
 func (c *conversation) share(s driver.Session, i *driverpb.Instruction) error {
 	return with(s, func(s driver.Sharer) error {
 		handle, err := s.Share()

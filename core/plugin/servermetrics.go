@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// Locate says where the nodes publish their metrics.
+// Locate returns where the nodes publish their metrics.
 func (s *server) Locate(ctx context.Context, request *driverpb.LocateRequest) (*driverpb.LocateReply, error) {
 	p, ok := s.driver.(driver.MetricsProvider)
 	if !ok {

@@ -57,8 +57,8 @@ func (d Description) Can(op sample.Op) bool { return slices.Contains(d.Ops, op) 
 // Has reports whether the plugin has the capability.
 func (d Description) Has(c driver.Capability) bool { return slices.Contains(d.Capabilities, c) }
 
-// Of returns the description without the operations and capabilities that g.Lacks
-// excludes.
+// Of returns the description without the capabilities listed in g.Lacks, and without the
+// operations that need those capabilities.
 func (d Description) Of(g driver.Guarantees) Description {
 	lacks := func(c driver.Capability) bool { return slices.Contains(g.Lacks, c) }
 	d.Ops = slices.DeleteFunc(slices.Clone(d.Ops), func(op sample.Op) bool { return slices.ContainsFunc(op.Needs(), lacks) })

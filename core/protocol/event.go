@@ -24,9 +24,9 @@ type Sink interface {
 	Finished(f Finished) error
 }
 
-// HoldSink is a Sink that acts while the store is idle before and after each measured
-// phase. The run waits until Held returns. Held is called only if RunRequest.Hold is set,
-// and never by plugins of earlier releases.
+// HoldSink is a Sink that is called before and after each measured phase, while the store
+// is idle. The run waits until Held returns. Held is called only if RunRequest.Hold is
+// set. Plugins of earlier releases never trigger the call.
 type HoldSink interface {
 	Held(phase int, end bool)
 }
@@ -57,7 +57,8 @@ func PhaseStarted(phase int, at time.Duration) *driverpb.RunEvent {
 	}}}
 }
 
-// Held returns the event with which a run waits at the start or end of a phase.
+// Held returns the event that announces that a run is waiting at the start or end of a
+// phase: see [HoldSink].
 func Held(phase int, end bool) *driverpb.RunEvent {
 	return &driverpb.RunEvent{Event: &driverpb.RunEvent_Held{Held: &driverpb.Held{Phase: int32(phase), End: end}}}
 }

@@ -9,7 +9,8 @@ import (
 
 // Turn lets the load generator of a paired run take its next step. The steps are: open the
 // store; for each phase, execute it and then verify it; close the store. A measured phase
-// takes one turn for each slice. The fields of Turn apply only to those turns.
+// is divided into time slices, and each slice takes one turn. The fields of Turn apply
+// only to turns that execute a slice.
 type Turn struct {
 	Slice time.Duration // how long threads keep starting operations
 	Last  bool          // the phase ends after this slice, which may be empty

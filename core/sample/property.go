@@ -85,8 +85,8 @@ func (o Op) Writes() bool { return o.row().effect != EffectNone || o.row().passi
 // its keys.
 func (o Op) TakesValue() bool { return o.row().value }
 
-// Reads reports whether the operation reads the value of its key. If it also writes, it
-// does so only if the key still has that value.
+// Reads reports whether the operation reads the value of its key. An operation that also
+// writes does so only if the key still has the value that was read.
 func (o Op) Reads() bool { return o.row().reads }
 
 // Conditional reports whether the operation writes only if the key is unchanged since it

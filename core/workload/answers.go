@@ -76,8 +76,8 @@ func (a Answers) Of(phase, op string) bool {
 // Answers returns the primary metrics that the definition declares. If it declares none,
 // Answers uses the first entry of this list that applies to the workload: the rate found
 // by a search; watch latency; fault impact; the offered and achieved rate of an open loop;
-// session expiry time; throughput per thread. A workload with groups and without faults
-// answers with throughput and latency.
+// session expiry time; throughput per thread. For a workload that has groups and no
+// faults, the primary metrics are throughput and latency.
 func (d *Definition) Answers() Answers {
 	if len(d.answers.Figures) > 0 {
 		return d.answers

@@ -31,13 +31,13 @@ func (b *binder) load() *load.Load {
 	for _, p := range d.phases {
 		phase := b.phase(p, l)
 		if p.warmup && len(l.Groups) > 0 && len(phase.Groups) == 0 {
-			continue // all of its groups are off, so there is nothing to warm up
+			continue // all groups of the phase are turned off, so there is nothing to warm up
 		}
 		b.keepIn(p, nil, "phase "+p.name, phase.Breach(l))
 		l.Phases = append(l.Phases, phase)
 	}
 	if len(l.Groups) > 0 {
-		b.keep(d.groups[0].place, nil, l.GroupsBreach()) // again, now that the watchers are known
+		b.keep(d.groups[0].place, nil, l.GroupsBreach()) // validate again, now that the watchers are known
 	}
 	if b.err == nil {
 		b.keep(d.phases[0].place, nil, l.SessionsBreach())

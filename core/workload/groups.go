@@ -16,9 +16,9 @@ import (
 type groupDefinition struct {
 	place
 	name   string
-	fields fields // of groupFields
+	fields fields // the fields listed in groupFields
 	keys   fields // nil unless the group declares keys
-	keysOf field  // the group whose keys it uses
+	keysOf field  // the group whose keys this group uses
 	values valuesDefinition
 }
 
@@ -62,7 +62,7 @@ func (p *reading) readGroups(phase *phaseDefinition, entries map[string]yamlfile
 	}
 }
 
-// declareGroup merges the properties that one phase gives a group with those from the
+// declareGroup merges a group's properties from one phase with its properties from the
 // earlier phases.
 func (p *reading) declareGroup(own phaseDefinition, entries map[string]yamlfile.Entry) {
 	if p.group(own.name) == nil {
@@ -143,7 +143,7 @@ func (d *Definition) writes(group string) bool {
 	return false
 }
 
-// groups binds the groups of a load, whose own keys and values are already bound.
+// groups binds the groups of a load. The load's own keys and values must already be bound.
 func (b *binder) groups(l *load.Load) {
 	for _, g := range b.definition.groups {
 		bound := load.Group{
@@ -159,7 +159,7 @@ func (b *binder) groups(l *load.Load) {
 		if g.keysOf.given && bound.Keys.Space != load.SpaceShared {
 			b.fail(g.keysOf.place, "keys: the keys of group %s need `space: shared` before group %s can use them", owner.name, g.name)
 		}
-		if owner.values.fields != nil { // the owner's values are the default, so that a reader can fill the keys
+		if owner.values.fields != nil { // default to the values of the group that owns the keys, so that a read-only group can fill those keys
 			bound.Values = b.bindValues(owner.values, owner.place)
 		}
 		if g.values.fields != nil {
@@ -194,8 +194,9 @@ func (b *binder) groupedPhase(p phaseDefinition, phase load.Phase, l *load.Load)
 	return phase.WithGroups(present)
 }
 
-// fills reports whether a group takes part in a fill phase that names no groups. The owner
-// of shared keys fills them alone, so that they get its values, unless it has no threads.
+// fills reports whether a group takes part in a fill phase that names no groups. Normally
+// only the group that owns the shared keys fills them, so that the keys hold that group's
+// values. If the owner has no threads, the other groups that use the keys fill them.
 func fills(g load.Group, l *load.Load) bool {
 	return !slices.ContainsFunc(l.Groups, func(o load.Group) bool { return o.Name == g.Owner && o.Name != g.Name && o.Threads > 0 })
 }

@@ -11,10 +11,11 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// reference matches a parameter inside a target.
+// reference matches a parameter reference in a target, such as $limit.
 var reference = regexp.MustCompile(`\$[a-z][a-z0-9-]*(\.[a-z][a-z0-9-]*)?`)
 
-// readRequire reads the workload's absolute targets. They are parsed when the parameters are bound.
+// readRequire reads the workload's absolute targets, such as "p99<50ms". The targets are
+// parsed when the parameters are bound.
 func (p *reading) readRequire(e yamlfile.Entry) {
 	items := []yamlfile.Entry{e}
 	if _, several := e.Value.(ast.ArrayNode); several {
@@ -64,7 +65,8 @@ func (b *binder) require() (targets []string) {
 	return targets
 }
 
-// clients lists all that a target can name, including what a parameter can turn off.
+// clients lists the phases, groups and operations that a target can refer to, including
+// those that a parameter can turn off.
 func (d *Definition) clients() (all []target.Clients) {
 	for _, phase := range d.phases {
 		if phase.warmup {
