@@ -63,7 +63,7 @@ func pointsOf(c *recorder.Canvas) []int {
 
 func TestMissingValueBreaksLine(t *testing.T) {
 	cases := map[string]struct {
-		known string // one character per position; x has a value
+		known string // one character per position; an "x" marks a position that has a value
 		want  []int
 	}{
 		"whole":         {"xxxxx", []int{5}},

@@ -75,9 +75,9 @@ func (d Differences) draw(a area) {
 	a.end()
 }
 
-// said draws a difference's label above its error bar, or under the error bar if `below`
-// is set. If there is no space underneath, the label is drawn over the error bar, next to
-// the marker.
+// said draws a difference's label above its error bar, or below the error bar if `below`
+// is set. If there is no room below, the label is drawn next to the marker and covers part
+// of the error bar.
 func (a area) said(style draw.TextStyle, e stats.Estimate, x, radius vg.Length, below bool) {
 	marker, text := a.height(e.Value), a.unit.brief(e.Value)
 	top, bottom := marker+radius, marker-radius

@@ -13,7 +13,8 @@ import (
 // Series are named next to their marks where there is room: below bars and boxes, or at the
 // ends of lines. The legend then keeps only the words that all series share.
 
-// mostEnds is the fraction of a figure's width that names at the ends of lines may take.
+// mostEnds is the maximum fraction of a figure's width that is used for series names at
+// the ends of lines.
 const mostEnds = 0.22
 
 // direct returns the arrangement with directly labelled series, and reports whether the

@@ -29,9 +29,10 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Figure describes a chart: a title, panels that share a legend, and a footer.
-// The footer has at most two lines. It shows the first warning, and as much of Missing,
-// Notes and Caption as fits, in that order. The file's description has all of them.
+// Figure describes a chart: a title, panels that share a legend, and a footer. The footer
+// has at most two lines. It shows the first warning, and as much of Missing, Notes and
+// Caption as fits, in that order. The description embedded in the chart file has all these
+// texts in full.
 type Figure struct {
 	Title    string
 	Subtitle string

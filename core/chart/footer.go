@@ -13,7 +13,8 @@ import (
 // footerLines is the maximum number of lines in a footer.
 const footerLines = 2
 
-// warningCode matches the severity and code of a warning, which only the description keeps.
+// warningCode matches the severity and code of a warning. They appear in the chart's
+// description but not in the footer.
 var warningCode = regexp.MustCompile(` \[[a-z: 0-9-]+\]$`)
 
 // footer holds the lines at the bottom of a figure.
@@ -40,8 +41,8 @@ func (f Figure) footer(theme Theme, width vg.Length) footer {
 	if len(f.Caption) == 0 {
 		return lines
 	}
-	// The later entries of the caption describe one series each, so some of them alone
-	// would mislead.
+	// Each caption entry after the first describes one series, so showing only some of
+	// these entries would mislead.
 	for _, some := range [][]string{f.Caption, f.Caption[:1]} {
 		if longer, ok := lines.with(first, strings.Join(some, " · "), theme.Caption, width); ok {
 			return longer
@@ -73,7 +74,8 @@ func (f Figure) warning(full draw.TextStyle, width vg.Length) footer {
 }
 
 // with returns the footer with a text added, and reports whether the text fits. The text
-// joins a line from `first` on if there is room, and otherwise starts a new line.
+// is appended to an existing line, at index `first` or later, if there is room. Otherwise
+// it starts a new line.
 func (c footer) with(first int, text string, style draw.TextStyle, width vg.Length) (footer, bool) {
 	for i := first; i < len(c); i++ {
 		if joined := wrapped(style, c[i].text+" · "+text, width, 2); len(joined) == 1 {
@@ -95,9 +97,9 @@ func (c footer) and(style draw.TextStyle, lines ...string) footer {
 	return c
 }
 
-// clauses returns a text, followed by its beginnings that end with a sentence, at a
-// semicolon, or before a final code in brackets, the longest first. It does not split inside
-// parentheses.
+// clauses returns a text and then its shorter prefixes, the longest first. A prefix ends
+// at the end of a sentence, at a semicolon, or before a final code in brackets. It never
+// ends inside parentheses.
 func clauses(text string) []string {
 	const longest = 600 // no footer holds more bytes
 	var all []string

@@ -9,8 +9,8 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Grid is a heat map of one value over two categorical axes, [Panel.Groups] and [Panel.Rows].
-// Each cell shows its value if there is room. It belongs to no series.
+// Grid is a heat map of one value on two categorical axes, [Panel.Groups] and
+// [Panel.Rows]. Each cell shows its value if there is room. A Grid belongs to no series.
 type Grid struct {
 	Values [][]float64 // by column, then by row; NaN is labelled as not measured
 	Labels [][]string  // optional texts to show instead of the formatted values

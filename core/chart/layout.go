@@ -145,7 +145,8 @@ func (f Figure) shrunk(theme Theme) Theme {
 	for _, scale := range []vg.Length{1, 0.9, 0.8, 0.7, 0.6} {
 		theme = theme.restyled(full * scale)
 		a := f.arranged(draw.Canvas{Rectangle: vg.Rectangle{Max: vg.Point{X: theme.Width, Y: theme.Height}}}, theme)
-		// The first steps cost little legibility, so they are also taken for flat panels.
+		// The first reductions cost little legibility, so they are also applied to panels
+		// that are readable but flat.
 		if least, _ := a.lowest(); least >= 1.5*leastHeight*theme.scale || scale <= 0.8 && least >= leastHeight*theme.scale {
 			break
 		}

@@ -90,9 +90,9 @@ func (f Figure) legend(theme Theme, width vg.Length) legend {
 	return l
 }
 
-// longestShown returns an upper bound on the number of characters of a shortened name that
-// fit the width. The search starts at this bound, so its cost does not depend on the
-// length of the names.
+// longestShown returns an upper bound on how many characters of a shortened name fit the
+// width. The search for the best length starts at this bound, so its cost does not depend
+// on the length of the names.
 func longestShown(style draw.TextStyle, names []string, width vg.Length) int {
 	const narrowest = 0.15 // the width of the narrowest letter, as a fraction of the font size
 	longest := slices.MaxFunc(names, func(a, b string) int { return utf8.RuneCountInString(a) - utf8.RuneCountInString(b) })

@@ -175,7 +175,7 @@ func attributes(style []byte) []byte {
 	return bytes.TrimRight(b.Bytes(), " ")
 }
 
-// writeValues writes an invisible circle with a tooltip over each value.
+// writeValues writes an invisible circle with a tooltip at the position of each value.
 func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 	if len(c.values) == 0 {
 		return

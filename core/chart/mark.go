@@ -25,9 +25,9 @@ type Mark interface {
 type layer int
 
 const (
-	backdrop layer = iota // below the grid lines
-	standing              // above the grid lines and below the x axis
-	over                  // above the x axis; such marks get ticks at their x positions
+	backdrop layer = iota // drawn behind the grid lines
+	standing              // drawn in front of the grid lines and behind the x axis
+	over                  // drawn in front of the x axis; such marks get ticks at their x positions
 )
 
 // area is the plot area of a panel.

@@ -7,7 +7,8 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-// The numbers of series and legend lines above which a figure is split into small multiples.
+// A figure is split into small multiples if it exceeds these numbers of series and legend
+// lines.
 const (
 	mostSeries = 8
 	mostKeys   = 4 // including the line of common words

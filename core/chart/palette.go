@@ -78,8 +78,8 @@ func rgb(hex uint32) color.RGBA {
 // named maps further stores to a fixed index in palette.others.
 var named = map[string]int{"nats": 0, "consul": 1, "redis": 2, "kine": 2}
 
-// yieldsTo maps a store to the store whose hue it shares. In a chart with both, the first
-// is treated as unknown.
+// yieldsTo maps a store to the store whose hue it shares. If a chart has both stores, the
+// map's key is treated as an unknown store.
 var yieldsTo = map[string]string{"kine": "redis"}
 
 // hues returns each series' hue. A known store has the same hue in every chart. An unknown

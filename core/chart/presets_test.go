@@ -12,7 +12,8 @@ import (
 
 var presetsOfTests = map[string]Theme{"slide": SlidePreset, "column": ColumnPreset}
 
-// drawnTexts draws a figure, checks that no text overlaps or leaves it, and returns the texts.
+// drawnTexts draws a figure and returns its texts. It checks that the texts do not overlap
+// and stay inside the figure.
 func drawnTexts(t *testing.T, name string, f Figure, theme Theme) []box {
 	t.Helper()
 	theme = f.grown(theme)

@@ -56,8 +56,8 @@ func (t Theme) lines(c draw.Canvas, y vg.Length, style draw.TextStyle, lines []s
 	return y
 }
 
-// narrowed returns the style with a font that is small enough for the text to fit a width,
-// but at least 70 % of its size.
+// narrowed returns the style with its font reduced until the text fits a width, but to no
+// less than 70 % of the original size.
 func narrowed(style draw.TextStyle, text string, width vg.Length) draw.TextStyle {
 	if needs := style.Width(written(style, text)); needs > width {
 		return sized(style, max(0.99*width/needs, 0.7))
@@ -71,8 +71,8 @@ var fits = []struct {
 	lines int
 }{{1, 1}, {0.92, 1}, {0.84, 1}, {0.92, 2}, {0.84, 2}, {0.75, 2}}
 
-// mostLines bounds the lines of a title or label, so that a text of any length leaves room
-// for the data. No text that a chart kind writes comes close to it.
+// mostLines limits the number of lines in a title or label, so that a text of any length
+// leaves room for the data. The texts that the chart kinds generate need far fewer lines.
 const mostLines = 8
 
 // fitted shrinks and wraps a title to a width.

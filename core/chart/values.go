@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Values is a panel's data as a table, for pages that show it with the chart.
+// Values is a panel's data as a table, for pages that show the table with the chart.
 type Values struct {
 	Title   string
 	Words   int // the number of text columns after the first

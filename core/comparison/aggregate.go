@@ -28,7 +28,7 @@ type Measured struct {
 	Costs        map[int64]map[string]record.Cost // by run and phase, if requested
 	Latency      bool                             // the summaries have percentiles
 	Metrics      []string                         // compared in addition to the default ones
-	Keep         func(*Row) bool                  // filters operations; nil keeps all
+	Keep         func(*Row) bool                  // a filter for operations; nil keeps all
 	Lost         bool                             // also compare runs that lost nodes
 	Whatever     bool                             // compare runs in any state
 	Alike        bool                             // merge workloads that differ only in their faults

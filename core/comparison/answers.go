@@ -79,7 +79,8 @@ func partsOf(rows []*Row, phases []string) []Part {
 	return withPhases(parts)
 }
 
-// withPhases adds the phase to the name of each operation that occurs in several phases.
+// withPhases prefixes an operation's name with its phase if the operation occurs in
+// several phases.
 func withPhases(parts []Part) []Part {
 	in := map[string]int{} // number of phases, by operation
 	for _, p := range parts {

@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// DifferentTransports is the result of Cell.Incomparable for an in-process store that is compared
-// with one reached over sockets, and for connections with TLS that are compared with plain ones.
+// DifferentTransports is the result of Cell.Incomparable in two cases: one side is called
+// in-process and the other over sockets, or only one side uses TLS.
 const DifferentTransports = "different transports"
 
 // usage is the set of guarantees that operations depend on.
@@ -46,8 +46,8 @@ func (u usages) of(op string) usage {
 	return u[op]
 }
 
-// usedGuarantees describes those guarantees of a run that the run's workload depends on,
-// and reports whether all of them are known.
+// usedGuarantees describes the run's guarantees, limited to the ones that its workload
+// depends on. It also reports whether all of these guarantees are known.
 func (r *Run) usedGuarantees(used usage) (words string, known bool) {
 	g := *r.Guarantees
 	g.Reads = r.reads()
@@ -92,8 +92,8 @@ func (r *Run) encrypted() bool {
 		r.Setup.External && slices.ContainsFunc(r.Setup.Endpoints, func(e string) bool { return strings.HasPrefix(e, "https://") })
 }
 
-// conditions holds, for a set of runs, the guarantees that their workload depends on and
-// their transports.
+// conditions holds the transports of a set of runs, and the guarantees that their workload
+// depends on.
 type conditions struct {
 	promises                []string // sorted
 	unknown, unsettled      bool

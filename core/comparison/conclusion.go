@@ -129,8 +129,8 @@ func (s *Summary) conclude(l *Workload) {
 	}
 }
 
-// capital capitalizes a clause that starts with one of the writer's own words. The names
-// of stores and setups keep their case.
+// capital capitalizes a clause if it starts with an ordinary word such as "in" or "the".
+// The names of stores and setups keep their case.
 func capital(clause string) string {
 	if word, _, _ := strings.Cut(clause, " "); slices.Contains([]string{"in", "on", "for", "with", "the", "too", "others"}, word) {
 		return strings.ToUpper(clause[:1]) + clause[1:]
@@ -248,7 +248,7 @@ func (w writer) brief(f finding) string {
 		}
 		return fmt.Sprintf("%s %s %s", w.name(leader), w.words.verb, w.than(next, "the runner-up"))
 	case Equivalent:
-		if len(f.contenders()) > 2 { // each was compared only with the best
+		if len(f.contenders()) > 2 { // each contender was compared only with the best side
 			return fmt.Sprintf("the leaders are tied, within %s %% of the best %s", format.Exact(100*w.Margin), w.Metric.noun())
 		}
 		return fmt.Sprintf("%s are within %s %% of each other in %s", w.names(f.contenders()), format.Exact(100*w.Margin), w.Metric.noun())
@@ -275,8 +275,8 @@ func (f finding) obstacle() string {
 	return fmt.Sprintf("too few runs (%s%d each)", nameIf(least < most, fmt.Sprintf("%d to ", least)), most)
 }
 
-// others states the remaining findings in one clause each. If several more sides lead in
-// some cases, it only counts those cases.
+// others states the remaining findings in one clause each. If several of these findings
+// have a leader, they share the single clause "others lead".
 func (w writer) others(findings []finding) string {
 	var clauses []string
 	var led []Ranking
@@ -297,8 +297,9 @@ func (w writer) others(findings []finding) string {
 	return strings.Join(append(clauses, w.gaps()...), "; ")
 }
 
-// gaps returns a clause on the results of the primary metric that were not compared, if
-// there are any. An outage that never ended is not one of them: see [Summary.lead].
+// gaps returns a clause that names the primary metric's results that could not be
+// compared, if there are any. Outages that never ended are reported by [Summary.lead]
+// instead.
 func (w writer) gaps() []string {
 	gaps := slices.DeleteFunc(slices.Clone(w.Differences.Gaps), func(g Gap) bool { return g.Metric != w.Metric.Name })
 	if len(gaps) == 0 || w.Metric.fault {
@@ -308,7 +309,8 @@ func (w writer) gaps() []string {
 	return []string{fmt.Sprintf("the comparison omits %s (%s)%s", gaps[0].Name, gaps[0].Reason, more)}
 }
 
-// ahead compares a side with its rivals. Of more than two rivals it names only the closest.
+// ahead compares a side with its rivals. If there are more than two rivals, it names only
+// the closest.
 func (w writer) ahead(side int, rivals []standing) string {
 	if !known(pooled(rivals)) { // a side measured zero
 		return w.name(side) + " " + w.words.leads
@@ -327,8 +329,8 @@ func (w writer) ahead(side int, rivals []standing) string {
 	return text
 }
 
-// trailing returns a clause on the sides that are behind in every case of an undecided or
-// tied finding, or "".
+// trailing returns a clause that names the sides that are behind in every case of the
+// finding, or "". The finding is undecided or tied.
 func (w writer) trailing(f finding) string {
 	contenders := f.contenders()
 	behind := slices.DeleteFunc(f.standings(Ratio.Behind), func(s standing) bool { return slices.Contains(contenders, s.side) })
@@ -350,7 +352,7 @@ func (w writer) than(ratios []Ratio, other string) string {
 
 // factors formats the range of some ratios.
 func factors(ratios []Ratio) string {
-	first := slices.MinFunc(ratios, byValue) // it sets the precision of both ends
+	first := slices.MinFunc(ratios, byValue) // this ratio sets the precision of both ends of the range
 	least, most := first.Factor(), first.format(slices.MaxFunc(ratios, byValue).Value)+"×"
 	if least == most {
 		return least

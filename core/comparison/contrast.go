@@ -76,8 +76,8 @@ func (c *Comparison) BetweenSetups() []*Differences {
 
 // Contrasts splits each workload into sides by its [Workload.Contrast] key. It judges the
 // difference of each side from the side named `base`. If `base` is empty, the baseline is
-// the leading store, or the first value of any other key. It skips workloads in which
-// nothing varies.
+// the leading store when the key is the store, and otherwise the key's first value.
+// Contrasts skips workloads in which nothing varies.
 func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 	var all []*Differences
 	var names []string

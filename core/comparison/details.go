@@ -42,7 +42,7 @@ type Wanted struct {
 type Details struct {
 	Quantiles map[*Row][]int64       // latencies at Percentiles
 	Courses   map[*Series]*Course    // timelines, each merged from all runs of a series
-	Threads   map[*Row][]ThreadTotal // indexed by thread, from the first of the row's client group
+	Threads   map[*Row][]ThreadTotal // indexed by thread, counted from the first thread of the row's client group
 }
 
 // Course is a timeline of one or more runs, in equally wide time columns measured from each

@@ -25,7 +25,7 @@ type ServerSource interface {
 // one side. It is evidence of a cause, not proof.
 type Explanation struct {
 	Side     string     `json:"side"`
-	Compared int        `json:"compared"`       // the number of values that were compared; 0 if Note says why none was
+	Compared int        `json:"compared"`       // the number of values that were compared; if 0, Note gives the reason
 	Evidence []Evidence `json:"evidence"`       // one per topic, the strongest first; then functions
 	Note     string     `json:"note,omitempty"` // why there is no evidence, or what limits it
 }
@@ -65,8 +65,8 @@ func (e Evidence) String() string {
 // mostExplained bounds the runs that are read for one side of one configuration.
 const mostExplained = 40
 
-// Explain sets the Explanations of each of the differences. `baseline` is the baseline
-// archive if they come from [Against], and otherwise nil.
+// Explain sets the Explanations field of each element of `all`. If the differences come
+// from [Against], `baseline` is the baseline archive. Otherwise it is nil.
 func Explain(ctx context.Context, all []*Differences, from, baseline ServerSource) error {
 	for _, d := range all {
 		d.Explanations = nil

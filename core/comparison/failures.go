@@ -75,7 +75,7 @@ func (r reasons) mostFrequent(rows []*Row) (reason string, count int64) {
 	most := ""
 	for _, row := range rows {
 		if row.Group != "" && r.total(row) != row.Errors {
-			return "", 0 // errors are not archived by client group, and another group has some too
+			return "", 0 // errors are not archived by client group, and this operation also failed in another group
 		}
 		for _, f := range r[failing{row.RunID, row.Phase, row.Op}] {
 			said := f.Said()

@@ -29,8 +29,8 @@ type GateStatus string
 // The statuses of a result.
 const (
 	GateRegressed    GateStatus = "regression"   // entirely beyond the threshold
-	GateInconclusive GateStatus = "inconclusive" // on both sides of it
-	GatePassed       GateStatus = "pass"         // entirely within it
+	GateInconclusive GateStatus = "inconclusive" // on both sides of the threshold
+	GatePassed       GateStatus = "pass"         // entirely within the threshold
 )
 
 // Name names the workload, the metric and the operation or phase of a result.
@@ -44,15 +44,15 @@ func (r GateResult) String() string {
 	return fmt.Sprintf("%s %s %s", r.Name(), effect, interval)
 }
 
-// With returns the results that have a status.
+// With returns the results that have the given status.
 func (g *Gate) With(status GateStatus) []GateResult {
 	return slices.DeleteFunc(slices.Clone(g.Results), func(r GateResult) bool { return r.Status != status })
 }
 
-// CheckGate checks thresholds, which are given by workload (name@version). [Check] controls
-// the false discovery rate of each workload. A gate fails on any one result, so CheckGate
-// controls the familywise error rate instead: each of m one-sided tests has the level
-// Significance/m (Bonferroni). It leaves the tables unchanged.
+// CheckGate checks thresholds, which are keyed by workload (name@version). Whereas [Check]
+// controls the false discovery rate of each workload, CheckGate controls the familywise
+// error rate, because a single result can fail a gate. Each of the m one-sided tests has
+// the level Significance/m (Bonferroni). CheckGate leaves the tables unchanged.
 func CheckGate(all []*Differences, thresholds map[string][]Threshold) *Gate {
 	type test struct {
 		ref       string

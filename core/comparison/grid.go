@@ -95,8 +95,8 @@ func (g *grid) counter() *counter {
 	return c
 }
 
-// take counts a chunk. A thread's samples are ordered by end time, so the column is
-// recomputed only when a sample ends after the current column.
+// take adds a chunk's samples to the tallies. A thread's samples are ordered by end time,
+// so the column is recomputed only when a sample ends after the current column.
 func (c *counter) take(h sample.Header, samples []sample.Sample) {
 	at := c.slotOf(h)
 	if at < 0 || c.width == 0 && h.Thread >= c.columns {

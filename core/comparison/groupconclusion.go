@@ -19,8 +19,8 @@ func (s *Summary) MetricOf(r Ranking) Metric {
 	return s.Metric
 }
 
-// addGroupRankings adds the cases whose primary metric is not the summary's, and puts all
-// cases in the order of the groups.
+// addGroupRankings adds the cases whose primary metric differs from the summary's metric.
+// It then sorts all cases by client group.
 func (s *Summary) addGroupRankings(l *Workload) {
 	if !l.Grouped() || s.Metric.fault || s.Metric.phase {
 		return
@@ -100,8 +100,8 @@ func (s *Summary) primaryGaps(l *Workload) (gaps []Gap) {
 	return gaps
 }
 
-// metricOfAll returns the metric of some cases. If they are ranked by different
-// percentiles, its noun names all of them.
+// metricOfAll returns the metric by which the given cases are ranked. If the cases use
+// different percentiles, the metric's noun lists all these percentiles.
 func (s *Summary) metricOfAll(cases []Ranking) Metric {
 	var names []string
 	for _, r := range cases {
@@ -116,8 +116,9 @@ func (s *Summary) metricOfAll(cases []Ranking) Metric {
 	return m
 }
 
-// groupScope names some cases by their client groups. It names single operations if a group
-// has only one case, or has other cases too.
+// groupScope names the given cases by their client groups. It names the individual
+// operations instead if a group has only one case, or if only some of the group's cases
+// are given.
 func (w writer) groupScope(cases []Ranking) string {
 	count := func(among []Ranking, is func(Ranking) bool) (n int) {
 		for _, r := range among {

@@ -22,8 +22,8 @@ type GroupSource interface {
 	GroupSummaries(ctx context.Context, ids ...int64) ([]record.Summary, error)
 }
 
-// readGroups replaces the summaries of the runs that have client groups with those of
-// their groups.
+// readGroups replaces the summaries of each run that has client groups with per-group
+// summaries.
 func (m *Measured) readGroups(ctx context.Context, from Source, ids []int64) (err error) {
 	source, ok := from.(GroupSource)
 	if !ok {
@@ -37,8 +37,8 @@ func (m *Measured) readGroups(ctx context.Context, from Source, ids []int64) (er
 	return err
 }
 
-// noteGroup returns a summary of the run with its client group set. An imported run of a
-// known workload has the group in the name of the operation.
+// noteGroup returns the summary s with its client group set. In an imported run of a known
+// workload, the group is taken from the operation's name, which has the form GROUP/OP.
 func (r *Run) noteGroup(s *record.Summary) *record.Summary {
 	if r.Origin != nil && r.WorkloadVersion > 0 {
 		group, op, _ := strings.Cut(s.Op, "/")
@@ -131,9 +131,9 @@ func groupsOf(phase string, rows []*Row) (groups []Phase) {
 	return groups
 }
 
-// slack returns how far a client group's throughput can be below its offered rate by
-// chance, which is two standard deviations of random arrivals. A group may have only a few
-// dozen arrivals.
+// slack returns how far a client group's throughput can fall below its offered rate by
+// chance: two standard deviations of random arrivals. This matters because a group may
+// have only a few dozen arrivals.
 func slack(rate, seconds float64) float64 {
 	if seconds <= 0 {
 		return 0
@@ -179,8 +179,9 @@ func (l *Workload) ResultsOf(f workload.Figure) []Part {
 	return slices.CompactFunc(parts, func(a, b Part) bool { return a.Phase == b.Phase && a.Group == b.Group })
 }
 
-// withGroupTotals adds, after the operations of each client group that has several, a part
-// for their total throughput. It also adds the rows of those totals.
+// withGroupTotals adds a part for the total throughput of each client group that has
+// several operations. The new part follows the group's operations. The rows of the totals
+// are added too.
 func withGroupTotals(parts []Part, rows []sided) ([]Part, []sided) {
 	var all []Part
 	var sums []sided
@@ -204,7 +205,8 @@ func withGroupTotals(parts []Part, rows []sided) ([]Part, []sided) {
 	return all, slices.Concat(rows, sums)
 }
 
-// withOffered adds the offered rate to answers that show the throughput of an open-loop group.
+// withOffered adds the offered rate to the primary metrics if they show the throughput of
+// an open-loop group.
 func withOffered(answers workload.Answers, rows []*Row) workload.Answers {
 	open := func(r *Row) bool { return r.Group != "" && r.fixedRate(r.Phase, r.Group) > 0 }
 	if i := slices.Index(answers.Figures, workload.FigureThroughput); i >= 0 && !answers.Has(workload.FigureOffered) && slices.ContainsFunc(rows, open) {

@@ -33,7 +33,8 @@ phases:
       - {name: lists, threads: $listers, mix: {list: 1}}
 `
 
-// groupedSide is six runs of withGroups: the p99 of the open loops, and the lists per second.
+// groupedSide describes six runs of withGroups by the p99 of the open loops and the list
+// operations per second.
 type groupedSide struct {
 	store               string
 	listers             int

@@ -193,8 +193,9 @@ func (w writer) guarantees() string {
 	return "This is not like for like: " + reason + "."
 }
 
-// promises lists, in parentheses, which sides give which guarantees. It omits what all
-// have in common, and returns "" if there are too many kinds for a sentence.
+// promises lists, in parentheses, which sides give which guarantees. It omits the
+// guarantees that all sides share, and returns "" if there are too many combinations for a
+// sentence.
 func (w writer) promises(under map[int]conditions) string {
 	var kinds []string
 	sides := map[string][]int{}

@@ -19,8 +19,9 @@ type result struct {
 	stats.Estimate
 }
 
-// results returns the medians of a metric as the workload's result tables show them. If
-// the sides cut across series, for example by experiment, it returns those of the sides.
+// results returns the medians of a metric as the workload's result tables show them. If a
+// series has runs on several sides, as in a comparison by experiment, it returns the
+// medians of the sides instead.
 func (s *Summary) results(l *Workload, f workload.Figure) []result {
 	if len(s.Ranking) > 0 && s.splitsSeries() {
 		return s.resultsOfSides(f)
@@ -141,7 +142,8 @@ func unmeasured(results []result) (names []string) {
 	return names
 }
 
-// faultWords describes a fault such as kill:leader after the word "after".
+// faultWords describes a fault such as kill:leader in words that can follow "after" in a
+// sentence.
 func faultWords(fault string) string {
 	action, target, _ := strings.Cut(fault, ":")
 	verb := map[string]string{"kill": "killing", "stop": "stopping", "pause": "pausing", "partition": "partitioning"}[action]
@@ -168,8 +170,8 @@ func (s *Summary) lead(l *Workload) string {
 	return ""
 }
 
-// unrecovered returns a clause to append on the setups that have no rank because their
-// outage did not end, or "".
+// unrecovered returns a clause that names the setups whose outage did not end, or "". Such
+// setups have no rank.
 func (s *Summary) unrecovered(l *Workload) string {
 	if !s.Metric.fault {
 		return ""

@@ -11,7 +11,7 @@ import (
 type Foresight struct {
 	Runs   int     `json:"like_runs"`
 	Share  float64 `json:"shows"`  // the minimum detectable throughput difference at 80 % power, for the median spread
-	Worst  float64 `json:"worst"`  // the same for the operation with the largest spread
+	Worst  float64 `json:"worst"`  // like the Share field, but for the operation with the largest spread
 	Of     string  `json:"of"`     // the name of that operation
 	Double float64 `json:"double"` // the Share field, recomputed for twice as many repeats
 }

@@ -35,18 +35,19 @@ type Entry struct {
 	// Rank starts at 1 in each group. It is 0 if the side has no value or is alone in its group.
 	Rank      int            `json:"rank,omitempty"`
 	Tied      bool           `json:"tied,omitempty"`      // the rank is shared, because no difference was shown
-	Undecided bool           `json:"undecided,omitempty"` // it is tied with the entry before it, but not shown to be equivalent
+	Undecided bool           `json:"undecided,omitempty"` // tied with the previous entry, but not shown to be equivalent to it
 	Estimate  stats.Estimate `json:"estimate"`
 	PerThread stats.Estimate `json:"-"` // set if the workload reports throughput per thread at one thread count
-	// Ratio compares the side with Versus, which is the best of its group. The best of a
-	// later group is compared with the first entry, which itself has no ratio.
+	// Ratio compares the side with Versus, which is normally the best side of the same
+	// group. The best side of each later group is compared with the ranking's first entry.
+	// The first entry has no ratio.
 	Ratio  *Ratio `json:"ratio,omitempty"`
 	Versus string `json:"versus,omitempty"`
 
 	side int // index in Differences.Sides
 }
 
-// pairing is two sides of a row. The side is compared with versus.
+// pairing is two sides of a row: `side` is compared with `versus`.
 type pairing struct {
 	row          *Cells
 	versus, side int
@@ -112,8 +113,9 @@ func comparableGroups(row *Cells, m Metric) [][]int {
 	return groups
 }
 
-// bestFirst sorts the sides that have a value. It prefers their differences from the
-// baseline to their medians, because paired differences cancel the machine's drift.
+// bestFirst sorts the sides that have a value, the best first. Where possible it sorts by
+// the difference from the baseline rather than by the median, because paired differences
+// cancel the machine's drift.
 func bestFirst(row *Cells, m Metric) []int {
 	var sides []int
 	effects, paired := make([]float64, len(row.Cells)), true
@@ -138,8 +140,9 @@ func bestFirst(row *Cells, m Metric) []int {
 	return sides
 }
 
-// ratios compares pairs of sides. A pair that includes the baseline uses the table's own
-// cell, so that the two cannot disagree. The other pairs are judged as one more family.
+// ratios compares pairs of sides. A pair that includes the baseline reuses the table's
+// cell, so that the ranking and the table cannot disagree. The other pairs are judged as a
+// separate family of tests.
 func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]Ratio {
 	cells := map[pairing]*Cell{}
 	var family []Compared
@@ -186,8 +189,9 @@ func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
 	}
 }
 
-// rivals returns the entries that the conclusion compares with the first one: the rest of
-// its group or, if no two sides are comparable, all others that have a value.
+// rivals returns the entries that the conclusion compares with the first entry. These are
+// the other entries of its group or, if no two sides are comparable, all other entries
+// that have a value.
 func (r Ranking) rivals() []Entry {
 	alone := r.Entries[0].Rank == 0
 	return slices.DeleteFunc(slices.Clone(r.Entries), func(e Entry) bool { return e.Ratio == nil || !alone && e.Group > 0 })

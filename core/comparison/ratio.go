@@ -41,7 +41,8 @@ func (r Ratio) Inverse() Ratio {
 // Behind reports whether the side is significantly worse than the other.
 func (r Ratio) Behind() bool { return r.Outcome == Differs && r.Low > 1 }
 
-// undecided reports whether the side is shown to be neither behind the other nor level with it.
+// undecided reports whether the test shows neither that the side is behind the other side
+// nor that the two are equivalent.
 func (r Ratio) undecided() bool {
 	return !r.Behind() && r.Outcome != Equivalent && r.Outcome != NotTested
 }
@@ -64,8 +65,8 @@ func (r Ratio) Interval() string {
 	return r.format(r.Low) + " to " + r.format(r.High)
 }
 
-// format rounds the ratio or one of its bounds. It gives one decimal if the interval is too
-// wide to support two, unless that would hide most of the distance from 1.
+// format rounds the ratio or one of its bounds. It uses one decimal place if the interval
+// is too wide to justify two, unless that rounding would hide most of the distance from 1.
 func (r Ratio) format(x float64) string {
 	const wide = 1.1
 	if x >= 1.15 && x < 10 && (!r.Bounded() || r.High/r.Low >= wide) {
@@ -74,8 +75,8 @@ func (r Ratio) format(x float64) string {
 	return formatRatio(x, r.Outcome == Differs)
 }
 
-// lowerBound formats a bound above 1 that follows "at least". A bound with one decimal is
-// rounded down.
+// lowerBound formats a bound that is greater than 1, for use after the words "at least". A
+// bound with one decimal place is rounded down.
 func lowerBound(x float64) string {
 	if x < 1.1 || x >= 10 {
 		return formatRatio(x, true)

@@ -12,7 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// warned compares one run for each list of warnings. The runs differ in the option delay.
+// warned compares one run for each list of warnings. The runs differ in the option
+// `delay`.
 func warned(t *testing.T, lists ...[]record.Warning) *comparison.Comparison {
 	t.Helper()
 	var records []made

@@ -11,7 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// mostNamed is the length above which a sentence counts things instead of naming them.
+// mostNamed is the maximum number of items that a sentence names. For a longer list, the
+// sentence gives only the count.
 const mostNamed = 3
 
 func (w writer) names(sides []int) string {
@@ -33,7 +34,7 @@ func list(words []string) string {
 	return strings.Join(words, "")
 }
 
-// scoped puts the cases of a finding before a clause about them.
+// scoped prefixes a clause with the names of the finding's cases.
 func (w writer) scoped(f finding, clause string) string {
 	if scope := w.scope(f.cases); scope != "" {
 		return scope + ", " + clause
@@ -41,8 +42,8 @@ func (w writer) scoped(f finding, clause string) string {
 	return clause
 }
 
-// scope names some of the cases. It uses their labels or one setting if that describes
-// exactly these cases, and otherwise counts them.
+// scope describes a subset of the cases. It uses their labels, or the values of one
+// setting, if these match exactly that subset. Otherwise it gives the number of cases.
 func (w writer) scope(cases []Ranking) string {
 	if len(w.Ranking) == 1 && (len(w.Keys) == 0 || w.Metric.fault || w.Metric.phase) {
 		return ""
@@ -114,8 +115,8 @@ func withSize(scope string, l *Workload) string {
 }
 
 // statedCases returns the cases that the sentences describe. The operations of a mixed
-// phase share one throughput, so the most frequent one, whose ratio is the most precise,
-// stands for all of them.
+// phase share one throughput, so only the most frequent operation is described. Its ratio
+// is the most precise.
 func (s *Summary) statedCases(l *Workload) []Ranking {
 	if s.Metric.Name != string(workload.FigureThroughput) || !l.Mixed() {
 		return s.Ranking
@@ -138,8 +139,9 @@ func (s *Summary) statedCases(l *Workload) []Ranking {
 	return cases
 }
 
-// agrees reports whether two rankings have the same order and outcome, and ratios that
-// differ no more than a random mix explains. Operations of separate clients may not agree.
+// agrees reports whether two rankings have the same order and outcome, and whether their
+// ratios differ by no more than a random mix of operations would explain. The rankings can
+// disagree if separate clients run the operations.
 func (r Ranking) agrees(other Ranking) bool {
 	const apart = 1.15
 	return r.outcome() == other.outcome() && slices.EqualFunc(r.Entries, other.Entries, func(a, b Entry) bool {

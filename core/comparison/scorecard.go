@@ -17,8 +17,8 @@ type Scorecard struct {
 	Conditions string            `json:"conditions,omitempty"` // the settings that all results share
 	Swept      bool              `json:"swept,omitempty"`      // some rows show one of several measured settings
 	Rows       []ScorecardRow    `json:"rows"`
-	// Caveats holds the warnings that invalidate cells, and those about workloads that have
-	// no results because none of their runs can be compared.
+	// Caveats holds the warnings that invalidate cells. It also holds the warnings about
+	// workloads in which no run can be compared.
 	Caveats []Caveat `json:"caveats,omitempty"`
 }
 
@@ -56,9 +56,9 @@ type ScorecardCell struct {
 	State    ScorecardState `json:"state"`
 	Text     string         `json:"text"` // the value or the state, formatted
 	Estimate stats.Estimate `json:"estimate,omitzero"`
-	// Best is set if no comparable cell of the row is shown to be better. Tied is also set
-	// if that is true of several cells, and Inconclusive if those are not shown to be
-	// equivalent either.
+	// Best is set if no comparable cell of the row is shown to be better. If several cells
+	// are best, Tied is set too. If the tied cells are not shown to be equivalent,
+	// Inconclusive is set as well.
 	Best         bool `json:"best,omitempty"`
 	Tied         bool `json:"tied,omitempty"`
 	Inconclusive bool `json:"inconclusive,omitempty"`
@@ -198,9 +198,10 @@ func scoreSetupKeys(runs []*Run, stores []selection.Group[*Run], loads []*Worklo
 	return keys
 }
 
-// choose picks the setting at which a workload is shown. Among the settings that the most
-// columns share, it takes the middle value of each swept key, or the higher of two middle
-// values. The choice never depends on the results.
+// choose picks the setting at which a workload is shown. It considers the settings that
+// are shared by the largest number of columns. Among these, it takes the middle value of
+// each swept key, or the higher of two middle values. The choice never depends on the
+// results.
 func (b *scoring) choose(l *Workload) *scoredLoad {
 	keys := b.settingKeys(l)
 	columns := func(g selection.Group[*Run]) int {

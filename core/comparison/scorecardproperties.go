@@ -21,9 +21,9 @@ func (b *scoring) addProperty(row ScorecardRow, cell func(column int) ScorecardC
 	}
 }
 
-// addDataLoss adds a row for a workload that only writes and cuts the power, in which
-// verification fails if an acknowledged write is lost. The row covers all settings and
-// includes failed runs, so that no loss is hidden.
+// addDataLoss adds a row for a write-only workload that cuts the power. In such a
+// workload, verification fails if an acknowledged write is lost. The row covers all
+// settings and includes failed runs, so that no loss is hidden.
 func (b *scoring) addDataLoss(l *scoredLoad) {
 	if slices.ContainsFunc(l.Parts, func(p Part) bool { return usageOf(p.Op) != usesWrites || watched(p.Op) }) {
 		return
@@ -160,8 +160,9 @@ func (b *scoring) addCapabilities() {
 	}
 }
 
-// lacks returns a function that reports whether a column's setup declared that it lacks a
-// capability, or its plugin declared its capabilities without that one.
+// lacks returns a function that reports whether a column lacks a capability. This is the
+// case if the setup declared the capability as missing, or if the plugin's list of
+// capabilities omits it.
 func (b *scoring) lacks(column int) func(driver.Capability) bool {
 	return func(c driver.Capability) bool {
 		return slices.ContainsFunc(b.runs[column], func(r *Run) bool {

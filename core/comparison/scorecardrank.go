@@ -5,7 +5,7 @@ import "slices"
 // rank marks the best cells within each group of comparable columns. rows holds the rows of
 // each column.
 func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
-	var columns []int // those with a number
+	var columns []int // the columns that have a value
 	for i, cell := range r.Cells {
 		if cell.State == ScorecardMeasured {
 			columns = append(columns, i)
@@ -41,8 +41,9 @@ func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 	}
 }
 
-// summaryRanking returns the ranking from the workload's summary if that ranks exactly these
-// columns, so that the scorecard cannot contradict it. It also maps the sides to columns.
+// summaryRanking returns the ranking from the workload's summary if the summary ranks
+// exactly these columns, so that the scorecard cannot contradict the summary. It also maps
+// the sides to columns.
 func (l *scoredLoad) summaryRanking(m Metric, part Part, rows [][]*Row, columns []int) ([]Entry, map[int]int) {
 	s, run := l.summarized, rows[columns[0]][0].Run
 	values := make([]string, len(s.Keys))

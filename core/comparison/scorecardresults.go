@@ -245,7 +245,7 @@ func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Pa
 
 func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 	cell := ScorecardCell{State: ScorecardMeasured, Estimate: stats.Summarize(m.Values(rows)), Runs: scoreRunIDs(runsOf(rows))}
-	if m.fault || m.Name == string(workload.FigureRate) { // their medians include runs without a value
+	if m.fault || m.Name == string(workload.FigureRate) { // the medians of these metrics include runs without a value
 		cell.Estimate = s.Answer(workload.Figure(m.Name), part)
 	}
 	switch {

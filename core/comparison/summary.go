@@ -20,13 +20,14 @@ type Summary struct {
 	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
 	Sentences  []string `json:"sentences"`  // the conclusion, in one or two sentences, or one per finding about client groups
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
-	// RepeatsNeeded estimates the repeats that would settle the cases that the sentences
-	// call inconclusive. See stats.Difference.RepeatsToDecide.
+	// RepeatsNeeded estimates the number of repeats needed to decide the cases that are
+	// reported as inconclusive. See stats.Difference.RepeatsToDecide.
 	RepeatsNeeded int `json:"repeats_needed,omitempty"`
-	// Command runs that many repeats. It is empty unless one command measured all runs.
+	// Command is a command line that runs RepeatsNeeded repeats. It is empty unless a
+	// single command measured all runs.
 	Command string    `json:"command,omitempty"`
 	Invalid []Caveat  `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
-	Caveat  *Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about it
+	Caveat  *Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about the conclusion
 	Metric  Metric    `json:"metric"`            // the primary metric
 	Margin  float64   `json:"margin,omitempty"`  // for equivalence, as a fraction
 	Keys    []string  `json:"keys,omitempty"`    // the keys that distinguish the rankings
@@ -66,9 +67,9 @@ func (s *Summary) Advice() string {
 	return text + ":"
 }
 
-// Summarize sets the Summary of every workload. A workload that is among the judged
-// differences is summarized from those, and any other as by [Workload.Summarize]. The
-// experiments supply Summary.Command, and may be nil.
+// Summarize sets the Summary of every workload. If `judged` has the workload's
+// differences, the summary is computed from them. Otherwise it comes from
+// [Workload.Summarize]. `experiments` supplies Summary.Command and may be nil.
 func (c *Comparison) Summarize(judged []*Differences, experiments []record.Experiment) {
 	commands := map[int64]string{}
 	for _, e := range experiments {
@@ -127,7 +128,7 @@ func (l *Workload) Summarize() *Summary {
 }
 
 // judgePrimary compares sides in only the metrics that a summary needs. The primary metric
-// is a family of its own, so its verdicts are the same as in a full comparison.
+// is a separate family of tests, so its verdicts are the same as in a full comparison.
 func (l *Workload) judgePrimary(sides []*Side, by []string, margin float64) *Differences {
 	primaries := l.primaries()
 	d := differIn(l, slices.DeleteFunc(l.Metrics(), func(m Metric) bool {
@@ -144,7 +145,8 @@ func (d *Differences) Summarize() *Summary {
 	l := d.Workload
 	s := l.summary(d)
 	if setup := l.varying()[bySetup]; len(s.Ranking) == 0 && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
-		// The stores have no setup in common, for example because an option of one is swept.
+		// The stores have no setup in common, for example because one store's option is
+		// swept.
 		by := append([]string{"store"}, setup...)
 		var sides []*Side
 		for _, g := range selection.GroupBy(l.Runs, by...) {
@@ -186,8 +188,9 @@ func (l *Workload) summary(d *Differences) *Summary {
 	return s
 }
 
-// pickCaveats finds the warnings that bear on the primary metric. The main caveat is the
-// caution that affects the most results, apart from those that the sentences already state.
+// pickCaveats finds the warnings that affect the primary metric. The main caveat is the
+// caution that affects the most results. Cautions that the summary's sentences already
+// state are not candidates.
 func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 	parts := l.AnsweringOf(l.primaryFigure())
 	if !s.Metric.fault {
@@ -208,8 +211,8 @@ func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 	}
 }
 
-// reach counts the parts of a workload that a caveat affects with a severity, in any
-// series. A caveat about no particular result counts once.
+// reach counts the parts of a workload that the caveat affects at the given severity, in
+// any series. A caveat about no particular result counts once.
 func (c Caveat) reach(l *Workload, parts []Part, severity record.Severity) (n int) {
 	const enough = 16 // imported results can have thousands of parts
 	if len(c.Affects) == 0 {

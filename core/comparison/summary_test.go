@@ -25,7 +25,7 @@ type sweep struct {
 	ops             []string
 	noise           float64
 	speed           func(store, nodes int) float64
-	inMemory        int // the number of last stores with weaker durability
+	inMemory        int // the number of stores, counted from the last, that have weaker durability
 }
 
 func (s sweep) records(random *rand.Rand) []comparisontest.Record {

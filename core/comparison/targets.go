@@ -24,7 +24,7 @@ type TargetResult struct {
 	Unit     Unit     `json:"unit"`
 	Limit    float64  `json:"limit"`
 	Worst    *float64 `json:"worst,omitempty"` // the worst value in any run; nil if there is none
-	Where    string   `json:"where,omitempty"` // the phase, group and operation that had it
+	Where    string   `json:"where,omitempty"` // the phase, group and operation that had the worst value
 	Runs     int      `json:"runs"`
 	Met      int      `json:"met"`              // the number of runs that met the target
 	Reason   string   `json:"reason,omitempty"` // why a run has no value

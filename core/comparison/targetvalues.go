@@ -71,7 +71,8 @@ func (r *targetRun) invalid(phase, op string) string {
 	return ""
 }
 
-// rows returns a group's summaries in a phase, of one operation or, if op is empty, of all.
+// rows returns a group's summaries in a phase for the operation `op`, or for all
+// operations if `op` is empty.
 func (r *targetRun) rows(c target.Clients, op string) []record.Summary {
 	all, group := r.account.Summaries, ""
 	if len(r.members) > 1 {

@@ -102,9 +102,9 @@ func (m Measured) brief(l *Workload) []Caveat {
 	return caveat(warning.ShortPhase.New(warning.String("phases", noun+few(phases, ", "))), affects...)
 }
 
-// plannedDurations returns a function that gives the `for` of a row's phase in a complete
-// run, or 0. A row's own duration ends with the last operation, which in an open loop can be
-// well before the end of the phase.
+// plannedDurations returns a function that gives the configured duration (`for`) of a
+// row's phase in a complete run, or 0. A row's own duration ends with the last operation,
+// which in an open loop can be well before the end of the phase.
 func (m Measured) plannedDurations() func(*Row) time.Duration {
 	known := map[string]map[string]time.Duration{} // many runs share the same parameters
 	return func(r *Row) time.Duration {
@@ -114,7 +114,7 @@ func (m Measured) plannedDurations() func(*Row) time.Duration {
 		}
 		if known[id] == nil {
 			known[id] = map[string]time.Duration{}
-			if bound, _, err := d.Bind(r.Params); err == nil { // otherwise it is for another version of the workload language
+			if bound, _, err := d.Bind(r.Params); err == nil { // binding fails if the definition is for another version of the workload language
 				for _, p := range bound.Phases {
 					known[id][p.Name] = p.For
 				}

@@ -32,7 +32,7 @@ type Workload struct {
 	Verified    []string         `json:"verified,omitempty"`
 	Warnings    []string         `json:"warnings,omitempty"`     // computed from the results
 	RunWarnings []string         `json:"run_warnings,omitempty"` // recorded with the runs
-	Caveats     []Caveat         `json:"caveats,omitempty"`      // both lists in structured form, the most severe first
+	Caveats     []Caveat         `json:"caveats,omitempty"`      // Warnings and RunWarnings in structured form, the most severe first
 	FewRepeats  []string         `json:"-"`                      // the Warnings about too few repeats
 	Mixture     []string         `json:"-"`                      // the Warnings about pooled experiments
 	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs

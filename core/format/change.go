@@ -26,7 +26,8 @@ func Changes(low, high float64) string {
 // Points formats a difference of two fractions in percentage points: +0.25 pp.
 func Points(difference float64) string { return strings.TrimSuffix(Change(difference), "%") + "pp" }
 
-// PointsInterval formats the interval of such a difference, or returns "" if it is unbounded.
+// PointsInterval formats a confidence interval in percentage points, or returns "" if it
+// is unbounded.
 func PointsInterval(low, high float64) string {
 	if Changes(low, high) == "" {
 		return ""

@@ -224,7 +224,8 @@ func (f *follower) read(ctx context.Context) error {
 	return err
 }
 
-// take bins latencies by the operations' end times.
+// take adds the samples' latencies to the histograms, choosing the column by each
+// operation's end time.
 func (f *follower) take(samples []sample.Sample) {
 	for i := range samples {
 		s := &samples[i]

@@ -46,8 +46,8 @@ func newHub(ctx context.Context, from *archive.Archive) *hub {
 // errCrowded is returned when the viewer limit is reached.
 var errCrowded = errors.New("too many live viewers")
 
-// join returns a channel of views. If the viewer has not yet received a view, the next
-// view replaces it.
+// join returns a channel of views. A view that the viewer has not yet received is replaced
+// by the next view.
 func (h *hub) join() (chan []byte, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -9,12 +9,12 @@ import (
 // In an open loop the time between two acknowledgements includes the wait for the next
 // write to arrive. That wait says nothing about the store, so it is not an outage.
 
-// noneDue is the due time of a step if no write ended in that step or a later one.
+// noneDue is a step's due time if no write ended in that step or in any later step.
 const noneDue = math.MaxInt64
 
-// write accounts for a thread's next write in an open loop. An outage starts when a write
-// is due. It continues through failed writes, and ends with an acknowledgement; the idle
-// time before the successful write does not count.
+// write updates the thread's outage with its next write in an open loop. An outage starts
+// when a write is due, continues through failed writes, and ends with an acknowledgement.
+// The idle time before the successful write does not count.
 func (t *thread) write(s *sample.Sample, windows []*window) {
 	switch {
 	case !t.failing:

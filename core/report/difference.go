@@ -196,7 +196,8 @@ func heading(d *comparison.Differences) string {
 	return fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), d.Sides[0].Name)
 }
 
-// summaryOf returns the summary of judged differences, which their workload may already have.
+// summaryOf returns the summary of judged differences. It reuses the workload's summary if
+// possible.
 func summaryOf(d *comparison.Differences) *comparison.Summary {
 	if s := d.Workload.Summary; s != nil && s.Differences == d {
 		return s

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// note is the caveats of one kind, the most severe first.
+// note holds the caveats of one kind, the most severe first.
 type note struct{ caveats []comparison.Caveat }
 
 // merged groups caveats by kind. The most severe note comes first.
@@ -34,8 +34,8 @@ func merged(caveats []comparison.Caveat) []note {
 	return notes
 }
 
-// text describes the note's worst caveat briefly. It omits the lists of series that the
-// text of a run warning has.
+// text describes the note's worst caveat briefly. For a run warning, it omits the list of
+// affected series.
 func (n note) text(nameWorkload bool) string {
 	worst := n.caveats[0]
 	text := worst.Text
@@ -69,8 +69,8 @@ func (n note) text(nameWorkload bool) string {
 }
 
 const (
-	// mostNotes is the number of lines of notes in the terminal, including the line that
-	// counts the others.
+	// mostNotes is the maximum number of note lines in the terminal, including the line
+	// that counts the omitted notes.
 	mostNotes = 5
 	// longestNote is the number of characters after which a note loses its later clauses.
 	longestNote = 130
@@ -112,7 +112,8 @@ func newFootnotes(c *comparison.Comparison, caveats []comparison.Caveat, facts [
 				one.bySeries[a.Series] = part
 			}
 		}
-		// Marking every cell would say nothing, unless it is a warning not to use them.
+		// A mark on every cell would tell the reader nothing, unless the note invalidates
+		// the results.
 		if some, all := one.reach(c); some && (!all || n.caveats[0].Severity == record.SeverityInvalid) {
 			one.mark, marks = marks[0], marks[1:]
 		}
@@ -123,7 +124,8 @@ func newFootnotes(c *comparison.Comparison, caveats []comparison.Caveat, facts [
 	return f
 }
 
-// affects reports whether the note applies to a result at its own severity.
+// affects reports whether the note applies to a result with the severity of the note's
+// worst caveat.
 func (f footnote) affects(l *comparison.Workload, series string, part comparison.Part) bool {
 	if part.Op == comparison.AnyFault {
 		part.Op = ""
@@ -149,8 +151,8 @@ func (f footnote) reach(c *comparison.Comparison) (some, all bool) {
 	return some, all
 }
 
-// marked appends to the last of a result's cells the marks of the notes that affect it in
-// any of the series. A nil receiver marks nothing.
+// marked appends footnote marks to the last of a result's cells. It adds the mark of each
+// note that affects the result in any of the given series. A nil receiver marks nothing.
 func (f *footnotes) marked(cells []string, l *comparison.Workload, part comparison.Part, series ...string) []string {
 	if f == nil || cells[0] == "" || cells[0] == "–" {
 		return cells
@@ -166,7 +168,8 @@ func (f *footnotes) marked(cells []string, l *comparison.Workload, part comparis
 	return cells
 }
 
-// write prints the notes. The last line says that `more` shows all of them.
+// write prints the notes. The last line tells the reader to use the option `more` to see
+// all notes.
 func (f *footnotes) write(w io.Writer, more string) {
 	for _, n := range f.warnings {
 		worst := n.caveats[0].Warning

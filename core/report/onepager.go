@@ -25,7 +25,7 @@ type OnePager struct {
 	Details    string // a command that prints more
 }
 
-// headline returns the title, after the verdict if there is one.
+// headline returns the title, prefixed with the gate's verdict if there is a gate.
 func (p OnePager) headline() string {
 	switch g := p.Gate; {
 	case g == nil:

@@ -42,7 +42,8 @@ type Section struct {
 	scorecard *Scorecard // unexported, because the web UI caches sections with gob
 }
 
-// Scorecard returns the scorecard of a [SummarySection], or nil. Its Link may be set.
+// Scorecard returns the scorecard of a [SummarySection], or nil. The caller may set the
+// scorecard's Link field.
 func (s Section) Scorecard() *Scorecard { return s.scorecard }
 
 // File is a text with a caption.

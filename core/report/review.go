@@ -65,8 +65,9 @@ func NewPage(r Review) (Page, error) {
 	return page, nil
 }
 
-// evidenceOf identifies the section that shows a group of a workload's metrics. Without a
-// group it stands for the workload's conclusion, and without a workload for the guarantees.
+// evidenceOf identifies the section that shows a group of a workload's metrics. If `group`
+// is unset, it identifies the workload's conclusion. If `workload` is nil, it identifies
+// the section on guarantees.
 type evidenceOf struct {
 	workload *comparison.Workload
 	group    metric.Group
@@ -103,8 +104,9 @@ func FileSuffix(c *comparison.Comparison, l *comparison.Workload) string {
 	return "-" + l.FileName()
 }
 
-// results adds the evidence for a workload's conclusion, which must be the page's last
-// section. It notes the sections' addresses in `evidence`.
+// results adds the sections that support a workload's conclusion. The conclusion must be
+// the last section of the page so far. The addresses of the sections are recorded in
+// `evidence`.
 func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenceOf]string) error {
 	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
 	if err != nil {

@@ -39,7 +39,7 @@ type Alert struct {
 	Invalid bool // the warning invalidates the conclusion
 	Text    string
 
-	workloads []string // those that it invalidates, if the section is about several
+	workloads []string // the workloads that the warning invalidates, if the section covers several
 }
 
 // Label returns the words that introduce the alert.
@@ -53,9 +53,10 @@ func (a Alert) Label() string {
 	return "Main caveat"
 }
 
-// SummarySection returns a section with the conclusion about a comparison. For one workload
-// it has the ranking. For several it has a line for each, and the scorecard. Call it after
-// [comparison.Comparison.Summarize], and render it with the "sections" template.
+// SummarySection returns a section with the conclusion about a comparison. For one
+// workload, the section has the ranking. For several workloads, it has one line per
+// workload and the scorecard. Call SummarySection after [comparison.Comparison.Summarize],
+// and render the section with the "sections" template.
 func SummarySection(c *comparison.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
@@ -110,7 +111,8 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 	return c
 }
 
-// asInvalid calls a finding invalid before the reader gets to its numbers.
+// asInvalid prefixes a finding with a notice that it is invalid, so that the reader sees
+// the notice before the numbers.
 func asInvalid(finding string) string {
 	return "Invalid result (see the warning below). For reference only: " + finding
 }
@@ -154,7 +156,7 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 	return all
 }
 
-// remedy returns the next step after a note, preceded by a space, or "".
+// remedy returns the suggested remedy for the note's warning, preceded by a space, or "".
 func (n note) remedy() string {
 	if kind := warning.Lookup(n.caveats[0].Code); kind != nil && kind.Remedy != "" {
 		return " " + kind.Remedy

@@ -104,7 +104,7 @@ func printScorecard(w io.Writer, c *comparison.Comparison) error {
 	if card == nil {
 		return nil
 	}
-	card.Caveats = nil // the notes show them
+	card.Caveats = nil // the notes already show the caveats
 	if err := (Scorecard{Scorecard: card}).WriteText(w); err != nil {
 		return err
 	}
@@ -144,7 +144,8 @@ func printConclusion(w io.Writer, s *comparison.Summary) {
 	fmt.Fprintln(w)
 }
 
-// sideCaveats returns the warnings about the sides of a summary that the workload lacks.
+// sideCaveats returns the warnings about a summary's sides, except for run warnings and
+// the workload's own warnings.
 func sideCaveats(l *comparison.Workload, s *comparison.Summary) []comparison.Caveat {
 	if s.Differences == nil {
 		return nil
@@ -154,8 +155,9 @@ func sideCaveats(l *comparison.Workload, s *comparison.Summary) []comparison.Cav
 	})
 }
 
-// footnotes chooses the notes for a number of lines. It returns nil if all notes are to be
-// printed. `details` counts the caller's own notes that only the full output has.
+// footnotes chooses the notes that fit in the given number of lines. It returns nil if all
+// notes are to be printed. `details` is the number of the caller's own notes that appear
+// only in the full output.
 func (t Terminal) footnotes(c *comparison.Comparison, caveats []comparison.Caveat, details, lines int) *footnotes {
 	if t.More == "" {
 		return nil

@@ -148,7 +148,8 @@ func (m model) many(values, groups int, level, variance float64) model {
 
 // simulated fills in the model by simulation. A shift is detected if the lower bound of
 // its interval is above zero. The minimum detectable shift is therefore the 80th
-// percentile of the distance from that bound up to the true value, so no search is needed.
+// percentile of the distance between that bound and the true value, so no search is
+// needed.
 func (m model) simulated(a, b int, shifts func(groups [][]float64) ordered) model {
 	noise := rand.New(rand.NewPCG(uint64(a), uint64(b)))
 	groups, ends := [][]float64{make([]float64, a), make([]float64, b)}, make([]float64, simulations)

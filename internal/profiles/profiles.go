@@ -23,8 +23,9 @@ const (
 // allocated is the sample type of a heap profile that describes a phase best.
 const allocated = "alloc_space"
 
-// Join returns the sum of the profiles in parts, minus the profile `before` unless that is
-// nil. Memory in use is a level and not a total, so it is not subtracted.
+// Join returns the sum of the profiles in `parts`, minus the profile `before` if it is not
+// nil. Memory in use is not subtracted, because it is a current value rather than a
+// running total.
 func Join(before []byte, parts [][]byte) ([]byte, error) {
 	var all []*profile.Profile
 	for _, part := range parts {
@@ -93,8 +94,8 @@ type Table struct {
 // ErrNone means that there is no pprof profile to read.
 var ErrNone = errors.New("no pprof profile")
 
-// Functions sums the profiles of a run, phase and kind over the nodes. It ignores the other
-// profiles in `all`. Inlined functions count as functions of their own.
+// Functions sums the profiles of all nodes for one run, phase and kind. It ignores the
+// other profiles in `all`. Inlined functions count as separate functions.
 func Functions(all []record.Profile, run int64, phase, kind string) (Table, error) {
 	sum, err := merge(slices.DeleteFunc(slices.Clone(all), func(p record.Profile) bool {
 		return p.RunID != run || p.Phase != phase || p.Kind != kind || p.Format != Pprof

@@ -33,8 +33,9 @@ func WithRepeats(command string, n int) string {
 	return fmt.Sprintf("%s --repeat %d", strings.Join(kept, " "), n)
 }
 
-// WithoutShort removes the flags that set any of the parameters to a second or less, so that
-// the workload's defaults apply. Longer values stay, because they may exceed the defaults.
+// WithoutShort removes the flags that set any of the given parameters to one second or
+// less, so that the workload's defaults apply. Flags with longer durations are kept,
+// because those durations may exceed the defaults.
 func WithoutShort(command string, params ...string) string {
 	var kept []string
 	words := word.FindAllString(command, -1)

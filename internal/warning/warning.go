@@ -1,8 +1,9 @@
-// Package warning is the catalogue of measurement warnings. It creates and renders them,
-// decides their severity, and says how they are grouped and ranked. No code reads their text.
+// Package warning is the catalogue of measurement warnings. It creates and renders
+// warnings, decides their severity, and defines how they are grouped and ranked. No code
+// depends on the wording of a warning.
 //
-// To add a warning, define a Kind, call its New method, and regenerate docs/warnings.md with
-// `UPDATE=1 go test -run TestWarningsPage ./cmd/benchctl`.
+// To add a warning, define a Kind, call its New method, and regenerate docs/warnings.md
+// with `UPDATE=1 go test -run TestWarningsPage ./cmd/benchctl`.
 package warning
 
 import (

@@ -18,7 +18,7 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfLatency) {
 		f.Subtitle += "; latency is " + measuredFrom(l, l.Answering())
 	}
-	if o.Metric == "" { // a requested metric is not the primary one, whatever its place in the list
+	if o.Metric == "" { // a requested metric never counts as the primary metric, even if it is listed first
 		f.Title = headline(l, l.Answers.Figures...)
 	}
 	f.Series = legend(l)

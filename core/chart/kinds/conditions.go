@@ -29,8 +29,8 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 	}
 }
 
-// subtitle states the conditions, the plotted quantity and how runs were combined. It does not
-// rely on the title, which a report shows elsewhere.
+// subtitle states the conditions, the plotted quantity and how runs were combined. The
+// subtitle must make sense without the title, because a report shows the title elsewhere.
 func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	combined := k.says
 	switch {

@@ -11,8 +11,9 @@ import (
 // mostNotes is the number of notes that a footer has room for.
 const mostNotes = 2
 
-// footer orders a figure's warnings by severity, with those that invalidate its values first.
-// Notes that do not fit move to the caption, which the file's description has in full.
+// footer orders a figure's warnings by severity, starting with the warnings that
+// invalidate the plotted values. Notes that do not fit move to the caption. The chart
+// file's description has the full caption.
 func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 	var first []string
 	for _, c := range l.Caveats { // the most severe first

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// forest is a scatter plot whose y values are row numbers. It is a type of its own so that the
-// figure lists [forestTable] instead of the points' coordinates.
+// forest is a scatter plot whose y values are row numbers. It is a separate type so that
+// the figure's data table is [forestTable] instead of the points' coordinates.
 type forest struct{ chart.Points }
 
 // drawable reports whether a difference has a position on the axis.

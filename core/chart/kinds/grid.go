@@ -17,9 +17,10 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// grid shows one metric against two swept keys. The other keys that vary define the sides. Each
-// side has a panel, and each side but the baseline has another with its ratio to the baseline.
-// A metric of single operations has a row of such panels for each operation.
+// grid shows one metric against two swept keys. Any other keys that vary define the sides.
+// Each side has a panel of values. Each side except the baseline also has a panel of
+// ratios to the baseline. For a per-operation metric, each operation gets a row of these
+// panels.
 func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	x, y, err := gridAxes(l.Runs, o.Over)
 	if err != nil {
@@ -71,8 +72,8 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 // mostGrids is the maximum number of grids side by side.
 const mostGrids = 3
 
-// gridAxes returns the keys of the x and y axes. `over` names them as X,Y. If it is empty, exactly
-// two keys must vary, not counting the node count if two others do.
+// gridAxes returns the keys of the x and y axes. `over` names them as X,Y. If `over` is
+// empty, exactly two keys must vary. The node count is ignored if two other keys vary.
 func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 	var keys []string
 	if over != "" {

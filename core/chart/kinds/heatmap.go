@@ -95,7 +95,8 @@ func heatsOf(l *comparison.Workload) (all []heat) {
 // mostNamed is the number of panels above which phase labels no longer fit.
 const mostNamed = 6
 
-// toldApart returns the names of series without their common words, which the subtitle has.
+// toldApart returns the names of the series without their common words, because the
+// subtitle already shows those words.
 func toldApart(series []chart.Series) (names []string) {
 	var shared []string
 	for i, word := range series[0].Words {

@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// ErrHistory marks errors for a key that a history cannot be drawn over.
+// ErrHistory marks errors for a key that cannot be the x axis of a history.
 var ErrHistory = errors.New("history over")
 
 // history shows a workload's primary metrics over time, with change points. It draws one
@@ -165,7 +165,8 @@ func (c *coverage) lines() []string {
 	return c.gaps
 }
 
-// isTime reports whether a history over this key labels its points with their time.
+// isTime reports whether a history with this key on its x axis labels the points with
+// their times.
 func isTime(key string) bool {
 	return key == comparison.Occasion || key == "experiment" || key == "run"
 }

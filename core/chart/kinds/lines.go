@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// lines groups runs into series that are plotted over one key and distinguished by the other
-// keys.
+// lines groups runs into series for a line chart. One key is on the x axis, and the other
+// keys distinguish the series.
 type lines struct {
 	key    string
 	values []string // the key's values, in ascending order
@@ -60,8 +60,8 @@ func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T
 	return placed
 }
 
-// valueOf returns a series' value of a key. The thread count of client groups is the same in
-// all runs of a series, although it may not be one of the workload's keys.
+// valueOf returns a series' value of a key. With client groups, the thread count may not
+// be one of the workload's keys, but it is still the same in all runs of a series.
 func valueOf(l *comparison.Workload, s *comparison.Series, key string) string {
 	if i := slices.Index(l.Keys, key); i >= 0 {
 		return s.Values[i]

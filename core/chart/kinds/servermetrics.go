@@ -59,8 +59,8 @@ func (s *servers) nodes() []string {
 	return nodes
 }
 
-// published reports whether a node has a metric. A counter that never changed has a row only
-// in the phases.
+// published reports whether a node has a metric. A counter that never changed has
+// per-phase rows but no per-second rows.
 func (s *servers) published(node, metric string) bool {
 	return slices.ContainsFunc(s.phases, func(p measured.ServerPhase) bool { return p.Node == node && p.Metric == metric }) ||
 		slices.ContainsFunc(s.seconds, func(p measured.ServerSecond) bool { return p.Node == node && p.Metric == metric })
@@ -91,8 +91,8 @@ func (s *servers) named(list string, run int64) ([]measured.ServerMetric, error)
 	return chosen, nil
 }
 
-// panel draws a metric with a line for each node, up to the time `end`. The nodes' series
-// follow the `before` other series of the figure.
+// panel draws a metric with a line for each node, up to the time `end`. `before` is the
+// number of series that precede the nodes' series in the figure.
 func (s *servers) panel(m measured.ServerMetric, before int, end float64) chart.Panel {
 	p, scale := chart.Panel{YLabel: m.Label}, 1.0
 	switch m.Kind {

@@ -77,8 +77,8 @@ const (
 
 var kinds = [...]string{"phase", "group", "operation"}
 
-// wildcard stands for all operations or all groups, so that the name before it is not taken
-// for one.
+// wildcard stands for all operations or all groups. Writing it prevents the preceding name
+// from being read as an operation or a group.
 const wildcard = "*"
 
 func (c Clients) names(kind int) []string {
@@ -94,7 +94,7 @@ func (c Clients) names(kind int) []string {
 }
 
 // Resolve returns the part of a workload that the target applies to. It fails if there is
-// none, or if that part cannot have the target's metric.
+// no such part, or if that part cannot have the target's metric.
 func (t Target) Resolve(all []Clients) (Scope, error) {
 	s, err := t.resolve(slices.Clone(all))
 	if err != nil {
