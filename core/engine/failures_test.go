@@ -59,7 +59,7 @@ func (s unwillingSession) Get(ctx context.Context, key []byte) ([]byte, error) {
 	return s.Session.Get(ctx, key)
 }
 
-// Create may have taken effect although it fails.
+// Create may return an error even though it has taken effect.
 func (s unwillingSession) Create(ctx context.Context, key, value []byte) error {
 	if !s.store.creates {
 		return s.Session.Create(ctx, key, value)

@@ -18,8 +18,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// threeNodes is the memory store, posing as three nodes. It counts the sets that reach each
-// node, by key length and value size, and can drop those of one value size.
+// threeNodes is the memory store, posing as three nodes. It counts the set operations that
+// reach each node, by key length and value size. It can also drop all set operations that
+// have a given value size.
 type threeNodes struct {
 	driver.Driver
 	driver.Store

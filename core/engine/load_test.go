@@ -222,8 +222,8 @@ func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	if len(tried) == 0 || len(ended) != 1 || !strings.HasPrefix(tried[0], "50 arrivals per second: ") {
 		t.Fatalf("%q, %q", tried, ended)
 	}
-	// No machine meets the target at 600 a second, and a busy one may not meet it at any
-	// rate.
+	// No machine meets the target at 600 operations a second, and a busy machine may not
+	// meet it at any rate.
 	var kept, broken float64
 	if _, err := fmt.Sscanf(ended[0], "the target p90 < 30ms was met at %f arrivals per second, and missed at %f", &kept, &broken); kept >= 600 || err != nil && !strings.HasPrefix(ended[0], "the target p90 < 30ms was missed even at the lowest rate, 50 arrivals per second") {
 		t.Errorf("%q: %v", ended, err)

@@ -15,7 +15,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// quotaDriver is the memory store with a scripted usage for each poll, numbered from 0.
+// quotaDriver is the memory store, except that the test supplies the space usage that each
+// poll returns. Polls are numbered from 0.
 type quotaDriver struct {
 	driver.Driver
 	space func(poll int64) (driver.Space, error)

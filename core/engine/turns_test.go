@@ -48,7 +48,7 @@ func TestSlicesExecuteEveryOperationOnceAndCountOnlyTheirOwnTime(t *testing.T) {
 	}
 	timed(0) // opens the sessions
 	for phase := range 2 {
-		// In the shortest slice every thread executes one operation.
+		// Even in the shortest possible slice, every thread executes one operation.
 		for slice := 1; slice <= ops; slice++ {
 			if got := timed(1); got.Ops != threads || got.More != (slice < ops) {
 				t.Fatalf("phase %d, slice %d: %+v", phase, slice, got)

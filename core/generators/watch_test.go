@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-// remoteHost simulates a remote load generator whose clock offset is `ahead`. Its probe
-// requests take twice `off` longer than the responses, so the estimated offset is wrong by
+// remoteHost simulates a remote load generator whose clock offset is `ahead`. A probe's
+// request takes longer than its response by 2 × `off`, so the estimated offset is wrong by
 // `off`.
 type remoteHost struct {
 	generators.Generator

@@ -111,8 +111,8 @@ func TestChoices(t *testing.T) {
 	}
 }
 
-// TestLatestFollowsCreation mixes creates, deletes and reads. Each read must follow the
-// recency of the keys that exist at that time.
+// TestLatestFollowsCreation mixes creates, deletes and reads. Each read must favour the
+// newest of the keys that exist at that time.
 func TestLatestFollowsCreation(t *testing.T) {
 	w := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseLatest, Skew: 0.99}, Phases: []Phase{
 		mix(Share{sample.OpCreate, 0.3}, Share{sample.OpDelete, 0.2}, Share{sample.OpGet, 0.5}),

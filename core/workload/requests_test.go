@@ -34,7 +34,7 @@ func TestPresetsAndRequestFields(t *testing.T) {
 	if _, _, err := d.Bind(map[string]string{"cluster": "huge"}); err == nil || !strings.Contains(err.Error(), `"huge" is not one of large, small`) {
 		t.Errorf("an unknown preset: %v", err)
 	}
-	for _, c := range []struct{ from, to, problem string }{ // without a problem, the hash must change
+	for _, c := range []struct{ from, to, problem string }{ // if a case expects no error, its edit must change the hash
 		{"keys: 900", "keys: 901", ""},
 		{"limit: 7", "limit: 8", ""},
 		{"page-size: $cluster.page", "page-size: 1", ""},

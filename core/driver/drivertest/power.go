@@ -16,10 +16,10 @@ import (
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
-// SurvivesPowerLoss deploys a store on simulated disks and cuts the power to all of them,
+// SurvivesPowerLoss deploys a store on simulated disks and cuts the power to all disks,
 // several times, while keys are being created. The test fails if an acknowledged key is
 // missing after the nodes restart. The first power loss discards all unsynced data, and
-// later ones discard part of it: see disk.Loss.
+// each later power loss discards only some unsynced data: see disk.Loss.
 //
 // The disks are synced after deployment, as if the store had been running for a while.
 // SurvivesEarlyPowerLoss skips that step.

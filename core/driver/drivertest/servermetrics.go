@@ -9,8 +9,9 @@ import (
 )
 
 // CheckMetrics reads the metrics of each node of a deployment. It fails the test unless
-// the driver's curated metrics are valid and at least one node publishes each of them. The
-// metrics named in `optional` may be absent, such as those that appear after a rare event.
+// every curated metric of the driver is valid and is published by at least one node. The
+// metrics named in `optional` may be absent. Use `optional` for metrics that appear only
+// after a rare event.
 func CheckMetrics(t testing.TB, d driver.Driver, deployed *Deployment, optional ...string) {
 	t.Helper()
 	const limit = 16 << 20

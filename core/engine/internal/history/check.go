@@ -34,8 +34,8 @@ const (
 )
 
 // Check checks the histories of the keys that all recorders have chosen, one key at a
-// time, and stops at the first violation. It approaches the time limit only if many
-// operations on one key are concurrent or have an unknown outcome.
+// time, and stops at the first violation. The check comes close to its time limit only if
+// many operations on one key are concurrent or have an unknown outcome.
 func Check(ctx context.Context, recorders []*Recorder, within time.Duration) Verdict {
 	c := checker{ctx, time.Now().Add(within), searchBytes}
 	keys, share, ends := collected(recorders)
@@ -130,10 +130,10 @@ func (c checker) checkKey(h history) (left int, tangled bool, refused *history) 
 	return left, tangled, nil
 }
 
-// parts splits a history at operations that determine the key's value and overlap no other
-// operation. Each part except the last has at least `least` operations, and each part
-// begins with the last operation of the previous part. The history is linearizable if all
-// its parts are.
+// parts splits a history into parts. It splits only at an operation that determines the
+// key's value and overlaps no other operation. Each part except the last has at least
+// `least` operations, and each part begins with the last operation of the previous part.
+// The history is linearizable if all its parts are.
 func (h history) parts(least int) (parts []history) {
 	operations := narrowed(h)
 	slices.SortStableFunc(operations, earlier)

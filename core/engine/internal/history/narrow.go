@@ -8,11 +8,10 @@ import (
 )
 
 // narrowed returns an equivalent history that is cheaper to search: the result is
-// linearizable if and only if h is. Every write has a unique value, so a read shows which
-// write took effect, and the latest time at which it did. The function shrinks the
-// operations' intervals accordingly, and drops writes on which no result depends. Without
-// narrowing, histories with stalled or unanswered operations would take too long to
-// decide.
+// linearizable if and only if h is. Every write has a unique value, so a read proves that
+// one particular write took effect before the read ended. narrowed shrinks the operations'
+// intervals accordingly, and drops writes on which no result depends. Without narrowing,
+// histories with stalled or unanswered operations would take too long to check.
 func narrowed(h history) []operation {
 	operations := slices.Clone(h.operations)
 	writers := map[Value]*operation{}
@@ -42,9 +41,9 @@ func narrowed(h history) []operation {
 }
 
 // markIdle marks the writes on which no result depends. A write is idle if nobody read its
-// value, and the key is present whether or not the write took effect. If the write
-// certainly took effect, it must also be possible to order it just before another write
-// that overwrites it.
+// value, and the key is present whether or not the write took effect. A write that
+// certainly took effect is idle only if it can also be ordered just before another write
+// that overwrites its value.
 func markIdle(operations []operation) {
 	deletes := false
 	present := int64(forever) // the time from which the key is present, unless it is deleted

@@ -106,10 +106,10 @@ func (o *Operation) tells() bool {
 	return o.effect()
 }
 
-// Recorder records one thread's operations on its chosen keys. When it is full, it halves
-// the choice and drops the keys that are no longer chosen, so that the remaining histories
-// stay complete. If halving would drop everything, recording ends instead. It is not safe
-// for concurrent use.
+// Recorder records one thread's operations on a sample of keys. When the recorder is full,
+// it halves the sample and drops the operations on the excluded keys, so that the
+// remaining histories stay complete. If halving would drop every operation, recording ends
+// instead. A Recorder is not safe for concurrent use.
 type Recorder struct {
 	// WritesOnly omits reads and failed writes, whose results may be based on stale data.
 	WritesOnly bool

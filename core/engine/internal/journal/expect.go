@@ -18,13 +18,13 @@ type Key struct {
 	Stage int // stage of the last acknowledged change
 
 	// Values lists the values that the key may have. The last acknowledged writes come
-	// first, and the field Acknowledged counts them. There are several if they were
-	// concurrent, and none if the key was deleted. The remaining entries are uncertain
-	// writes.
+	// first, and the field Acknowledged counts them. Concurrent writes give several such
+	// entries, and a deleted key has none. The remaining entries are writes whose outcome
+	// is unknown.
 	Values       []Write
 	Acknowledged int
 	MayBeAbsent  bool
-	Leased       bool // it may also be absent once its lease is due
+	Leased       bool // the key may also be absent, once its lease has expired
 
 	// Inexact is set if a size limit was reached, so the expected state may allow more
 	// values than the store's responses justify. If Values is incomplete, AnyValue is set
@@ -36,7 +36,7 @@ type Key struct {
 type Directory struct {
 	Prefix      string
 	Least, Most int64
-	Leased      int64 // keys among Least that may expire
+	Leased      int64 // how many of the keys counted in Least may expire
 }
 
 // Totals describes the keys of a run as a whole.
@@ -73,7 +73,7 @@ func (r Run) Expect(journals []*Journal, visit func(Key), proceed func() bool) T
 		}
 		for i, thread := range threads {
 			own := space{threads: threads[i : i+1], stride: 1, end: endless}
-			if shared > 0 { // the threads' own keys follow the shared ones, interleaved
+			if shared > 0 { // the threads' own keys are numbered after the shared keys, interleaved by thread
 				own.first, own.stride = shared+int64(thread), int64(r.Threads)
 			}
 			if journals[thread].Adds {

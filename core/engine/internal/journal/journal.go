@@ -55,7 +55,8 @@ func (r Run) Of(g load.Group) Run {
 	return r
 }
 
-// Sharing returns the journals of each set of shared keys that several threads use.
+// Sharing groups the journals by the set of shared keys that their threads use. It omits
+// the sets that only one thread uses.
 func (r Run) Sharing(journals []*Journal) (sets [][]*Journal) {
 	for _, threads := range r.keySets(len(journals)) {
 		var set []*Journal
@@ -117,8 +118,8 @@ type Journal struct {
 	shared  int64  // number of shared keys
 }
 
-// New returns an empty journal for one thread of a run. If the load has groups, pass
-// [Run.Of] the thread's group.
+// New returns an empty journal for one thread of a run. If the load has groups, pass the
+// run that [Run.Of] returns for the thread's group.
 func New(r Run) *Journal {
 	const least = 64 // minimum size in bytes or entries, however many threads there are
 	share := func(limit int) int { return max(limit/r.Threads, least) }

@@ -32,7 +32,7 @@ const (
 	maybeDeleted       // a deletion is uncertain
 	put                // a put was sent, which may create the key at any time
 	leased             // the key was attached to a lease
-	unrecorded         // the outcome of a change was forgotten
+	unrecorded         // the outcome of a change was not recorded, because the journal was full
 	overflowed         // a possible value of the key did not fit into the page
 )
 
@@ -133,8 +133,8 @@ func (p *page) apply(at *cell, i, thread int, c change) {
 	}
 }
 
-// merge combines a thread's last change of a shared key with those of the earlier threads.
-// Shared keys are never deleted.
+// merge combines a thread's last change of a shared key with the changes of the threads
+// that were merged earlier. Shared keys are never deleted.
 func (p *page) merge(i int, c cell) {
 	at := reach(&p.cells, i)
 	all, rivals := at.flags|c.flags, p.rivals[i]

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Timings is a hash table of when a thread last overwrote each shared key. The times order
-// the writes of different threads. A full table still updates existing keys, but accepts
-// no new ones.
+// Timings is a hash table that records when a thread last overwrote each shared key. These
+// times determine the order of writes from different threads. A full table still updates
+// existing keys, but accepts no new keys.
 type Timings struct {
 	Slots []Timing
 	Free  int // remaining capacity, in keys

@@ -106,7 +106,7 @@ func (l *Ledger) key(i int) []byte {
 	return l.keys[begin : begin+l.slots[i].size]
 }
 
-// narrow halves the choice until a new key fits.
+// narrow halves the set of chosen keys until a new key fits.
 func (l *Ledger) narrow() {
 	for l.kept >= len(l.slots)/2 {
 		l.choice = l.choice.Half()
