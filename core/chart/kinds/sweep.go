@@ -188,8 +188,8 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 	return keys[i], nil
 }
 
-// isSwept reports whether runs were made to differ in a key. The thread count of a run with
-// client groups only follows from its parameters.
+// isSwept reports whether the runs were configured to differ in a key. With client groups,
+// the thread count never counts as swept, because it is derived from the parameters.
 func isSwept(runs []*comparison.Run, key string) bool {
 	return selection.Differs(runs, key) && (key != "threads" || !slices.ContainsFunc(runs, (*comparison.Run).Grouped))
 }

@@ -92,9 +92,9 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 	return f, nil
 }
 
-// shownCells returns the differences to draw, by metric: the primary metric, and then the
-// requested ones. If the primary metric has no differences, the first metric that has some takes
-// its place.
+// shownCells returns the differences to draw, grouped by metric: first the primary metric,
+// then the requested metrics. If the primary metric has no differences, the first metric
+// with differences replaces it.
 func shownCells(d *comparison.Differences, requested []string) (groups [][]comparison.Compared) {
 	all := d.Compared()
 	if len(all) == 0 {

@@ -1,8 +1,9 @@
 // Package explain finds the server metrics and functions that changed most between two
-// groups of runs. It is pure.
+// groups of runs. It has no side effects.
 //
-// Each run gives one value of each signal, such as a counter per operation. A signal is
-// evidence if its change is significant, large and of practical weight.
+// A signal is a quantity with one value per run, such as a counter's increase per
+// operation. A signal is evidence if its change is statistically significant and is large
+// in both relative and absolute terms.
 package explain
 
 import (
@@ -39,7 +40,8 @@ type Run struct {
 	Profiles map[string]profiles.Table // by kind
 }
 
-// Case holds the runs of one configuration and phase. Each must have completed operations.
+// Case holds the runs of one configuration and phase. Every run must have at least one
+// completed operation.
 type Case struct {
 	Sides [2][]Run // the baseline first
 }
@@ -66,7 +68,7 @@ type Finding struct {
 	Unit          string  // seconds, bytes, or empty for a count
 	Before, After float64 // medians over the repeats
 	P             float64 // corrected for the number of signals
-	Consequence   bool    // the change in throughput alone could cause it
+	Consequence   bool    // the change in throughput alone could explain this finding
 	Text          string
 	Related       []Finding // other metrics of the topic that changed in the same case
 
@@ -114,7 +116,7 @@ func changed(cases []Case, signals []signal) []Finding {
 		found = append(found, Finding{
 			Case: s.of, Name: s.name, Topic: s.topic, Function: s.kind == function, Unit: s.unit, Before: before, After: after,
 			P: adjusted, Consequence: consequence, Text: s.sentence(before, after),
-			score: math.Log1p(moved.least) * weight * discount, // beyond a large factor, weight matters more than size
+			score: math.Log1p(moved.least) * weight * discount, // the logarithm damps large ratios, so that the weight matters more
 		})
 	}
 	slices.SortStableFunc(found, func(a, b Finding) int { return cmp.Compare(b.score, a.score) })
@@ -146,8 +148,8 @@ func byTopic(ranked []Finding) []Finding {
 	return topics[:min(len(topics), mostTopics)]
 }
 
-// distinct drops the functions that changed by about the same amount as a stronger one.
-// They are usually its callers.
+// distinct drops each function that changed by about the same amount as a higher-ranked
+// function. The dropped functions are usually callers of that function.
 func distinct(ranked []Finding) []Finding {
 	var kept []Finding
 	for _, f := range ranked {

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// leastSpread bounds the standard deviation of logarithms from below, because a few
+// leastSpread is the minimum standard deviation assumed for logarithms, because a few
 // repeats can agree closely by chance.
 const leastSpread = 0.02
 
@@ -21,9 +21,11 @@ type shift struct {
 	p      float64
 }
 
-// test compares the sides of a signal. The tests of [stats.Compare] alone are too weak
-// here: with four repeats, they rarely survive a correction for dozens of signals. So test
-// also applies a two-sample t-test, takes the better result and doubles its p-value.
+// test compares a signal's values on the two sides. The tests of [stats.Compare] alone are
+// too weak here: with four repeats, their results are rarely significant after a
+// correction for dozens of signals. This function therefore also applies a two-sample
+// t-test. It takes the result with the smaller p-value, and doubles that p-value to
+// correct for running two tests.
 func test(c Case, s signal) shift {
 	var values [2][]stats.Value
 	for side, runs := range c.Sides {

@@ -21,29 +21,31 @@ const (
 	level                // the mean of a gauge on the worst node
 	mean                 // the mean of a histogram on the worst node
 	tail                 // the p99 of a histogram on the worst node
-	gap                  // the mean time between the pauses of a background job, in which requests can run
+	gap                  // the mean time between a background job's pauses; requests can run during the pauses
 	function             // a function's cumulative value in a profile, per operation
 )
 
-// The units, in addition to the empty one of counts.
+// The units. Counts have an empty unit.
 const (
 	seconds = "seconds"
 	bytes   = "bytes"
 )
 
-// signal is a number that every run of a case has.
+// signal is a quantity that has a value in every run of a case.
 type signal struct {
 	of                       int // index of the case
 	kind                     kind
 	name, topic, label, unit string
 	values                   [2][]float64 // by side and run
 	floor                    float64      // the resolution; added to the values so that zero has a logarithm
-	// share is, by side, the fraction of the phase that a histogram's observations cover,
-	// or a function's fraction of its profile.
+	// share holds a fraction for each side. For a histogram, it is the fraction of the
+	// phase that the observed durations cover. For a function, it is the function's
+	// fraction of the profile.
 	share [2]float64
 }
 
-// collect returns a value of each run. It fails if any is missing (NaN) or negative.
+// collect calls `value` for each run and returns the results by side. It fails if any
+// result is missing (NaN) or negative.
 func collect(c Case, value func(Run) float64) (values [2][]float64, ok bool) {
 	for side, runs := range c.Sides {
 		for _, r := range runs {
@@ -66,7 +68,8 @@ func medians(c Case, value func(Run) float64) [2]float64 {
 	return [2]float64{median(values[0]), median(values[1])}
 }
 
-// over combines a value of the nodes that have one. It returns NaN if none has.
+// over computes `value` from each node's reading of a metric, and merges the results with
+// `combine`. It skips nodes without a value, and returns NaN if no node has a value.
 func (r Run) over(metric string, combine func(a, b float64) float64, value func(record.ServerPhase) float64) float64 {
 	all := math.NaN()
 	for _, reading := range r.Readings {
@@ -159,8 +162,8 @@ func (r Run) gap(pause, job string) float64 {
 	return max(0, r.over(job, sum, total)-r.over(pause, sum, total)) / r.over(pause, sum, count)
 }
 
-// p99 estimates the 99th percentile of a histogram. Empty buckets are not archived, so it
-// assumes that a bucket starts at no less than half of its bound.
+// p99 estimates the 99th percentile of a histogram. Empty buckets are not archived, so p99
+// assumes that a bucket's lower bound is at least half of its upper bound.
 func p99(p record.ServerPhase) float64 {
 	if p.Count < 100 {
 		return math.NaN()

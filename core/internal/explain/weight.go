@@ -19,8 +19,8 @@ func loadOf(c Case) load {
 	return load{throughput: math.Log(rate[1] / rate[0]), slower: means[1] - means[0], rate: min(rate[0], rate[1]), mean: change(means), p99: change(tails)}
 }
 
-// weight estimates from 0 to 1 whether a change is large enough in absolute terms to matter
-// to clients.
+// weight returns a score from 0 to 1 for how much the absolute size of a change matters to
+// clients.
 func (s signal) weight(before, after float64, l load) float64 {
 	change := math.Abs(after - before)
 	half := func(at float64) float64 { return change / (change + at) } // 0.5 if the change is `at`
@@ -29,11 +29,12 @@ func (s signal) weight(before, after float64, l load) float64 {
 		return min(1, 2*math.Abs(s.share[1]-s.share[0]))
 	case s.kind == gap: // without gaps, even a short job starves requests and sets the tail latency
 		return min(1, 10*max(s.share[0], s.share[1])) * change / max(before, after)
-	case s.kind == tail: // below the mean, which is exact
+	case s.kind == tail: // weighted less than a histogram's mean, because the mean is exact and the p99 is an estimate
 		return min(1, change/l.p99) / 4
 	case s.kind == mean && s.unit == seconds:
-		// A request meets the activity about as often as it is in progress. It then waits for
-		// it, or for the queue that builds up behind it.
+		// The chance that a request coincides with the measured activity is about the
+		// fraction of time that the activity is in progress. The request then waits for
+		// the activity, or for the queue that builds up behind the activity.
 		return max(s.share[0], s.share[1]) * min(1, max(change/l.mean, change/max(before, after)))
 	case s.kind == perOp && s.unit == seconds:
 		return min(1, max(change/l.mean, change*l.rate))
@@ -65,7 +66,9 @@ func (s signal) discount(effect float64, l load) (factor float64, consequence bo
 		if effect*l.slower < 0 && math.Abs(l.slower) >= l.mean { // less work cannot explain a slower store
 			factor /= 4
 		}
-		// A timer's events are spread over fewer operations. CPU time, however, limits throughput.
+		// If throughput falls, periodic events are divided among fewer operations, so
+		// their count per operation rises. CPU time is excluded, because it limits
+		// throughput and is therefore a cause.
 		return factor, s.unit != seconds && within && effect*l.throughput < 0
 	case s.kind == level && s.unit != seconds:
 		return factor, within && effect*l.throughput > 0 // more operations leave more data

@@ -1,5 +1,5 @@
-// Package metric is the registry of metrics. Tables, thresholds, the `answers` of workloads,
-// charts, exports, shell completion and the web UI all read it.
+// Package metric is the registry of metrics. The registry is used by tables, thresholds,
+// the `answers` of workloads, charts, exports, shell completion and the web UI.
 //
 // To add a metric, add an entry to registry.go and a row to docs/metrics.md.
 package metric

@@ -26,8 +26,8 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9_]{0,59}$`)
 // catalog is a validated set of curated metrics.
 type catalog struct {
 	metrics  []driver.ServerMetric
-	families map[string]record.MetricKind // the families that the metrics read, and as which kind
-	lines    map[string]bool              // the names with which those families' lines begin
+	families map[string]record.MetricKind // the kind of each metric family that the curated metrics read
+	lines    map[string]bool              // the names that start those families' lines in a response
 }
 
 func newCatalog(metrics []driver.ServerMetric) (*catalog, error) {
@@ -87,7 +87,8 @@ func cutPart(name string) (whole, part string) {
 	return name, ""
 }
 
-// curate computes the curated metrics that a page has the series for, by name.
+// curate computes the curated metrics from a page, keyed by name. It omits metrics whose
+// series are not on the page.
 func (c *catalog) curate(p page) page {
 	byFamily := map[string][]string{}
 	for name, s := range p {

@@ -142,7 +142,8 @@ func TestChangeSinceEarlierState(t *testing.T) {
 	}
 }
 
-// Whatever a node sends, its series must be storable, and must not differ from themselves.
+// For any response from a node, every series must be storable, and comparing a series with
+// itself must show no change.
 func FuzzParse(f *testing.F) {
 	for _, test := range parseCases {
 		f.Add(test.text)

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// Writer archives a run's server metrics. The collector ignores its errors, which the
-// archive reports again when the run ends.
+// Writer archives a run's server metrics. The collector ignores write errors, because the
+// archive reports them again when the run ends.
 type Writer interface {
 	ServerMetrics(metrics []record.ServerMetric) error
 	ServerSeconds(seconds []record.ServerSecond) error
@@ -85,7 +85,8 @@ func (c *Collector) Resume() {
 	for _, t := range c.targets {
 		c.ticking.Go(func() {
 			for {
-				// The start of a phase can bring the next scrape forward to half an interval.
+				// Wake at least every half interval, because a new phase can make the next
+				// scrape due that soon.
 				wait := min(t.tick(c.ctx), interval/2)
 				select {
 				case <-pause:
@@ -132,14 +133,14 @@ func (c *Collector) each(f func(*target)) {
 // BeginPhase reads the state at the start of a measured phase.
 func (c *Collector) BeginPhase() { c.each(func(t *target) { t.beginPhase(c.ctx) }) }
 
-// EndPhase archives the changes since BeginPhase. Set `idle` if the load waits for the
-// call; the nodes then get some time to finish their background work.
+// EndPhase archives the changes since BeginPhase. Set `idle` if the load is paused until
+// EndPhase returns. The nodes then get some time to finish their background work.
 func (c *Collector) EndPhase(name string, idle bool) {
 	c.each(func(t *target) { t.endPhase(c.ctx, name, idle) })
 }
 
-// Restarted notes that a node's counters have restarted from zero. Without it, a restart
-// would go unnoticed for counters that have already passed their earlier values.
+// Restarted records that a node's counters have restarted from zero. Without this call, a
+// restart would go unnoticed for counters that have already exceeded their earlier values.
 func (c *Collector) Restarted(node string) {
 	if c == nil {
 		return

@@ -42,7 +42,7 @@ func (s *series) observe(le, n float64) {
 	s.buckets[le] += n
 }
 
-// add adds another series, whose values are multiplied by scale.
+// add multiplies the values of `other` by `scale` and sums them into s.
 func (s *series) add(other series, scale float64) {
 	s.value += other.value * scale
 	s.count += other.count
@@ -51,7 +51,7 @@ func (s *series) add(other series, scale float64) {
 	}
 }
 
-// extend appends the changes of the next interval.
+// extend merges the changes of the next interval into p.
 func (p page) extend(changes page) {
 	for name, change := range changes {
 		sum := p[name]

@@ -14,10 +14,10 @@ const (
 	timeout  = 2 * time.Second // for one scrape
 	maxBytes = 16 << 20        // of one response
 
-	// maxAttempts is how often a node that has never answered is tried.
+	// maxAttempts is the maximum number of scrapes of a node that has never answered.
 	maxAttempts = 3
 
-	// After a phase, background work may take settleTimeout to end.
+	// settleTimeout is how long to wait for background work to end after a phase.
 	settleTimeout = 2 * time.Second
 	settleEvery   = 100 * time.Millisecond
 )
@@ -34,8 +34,8 @@ type target struct {
 	failures int
 	failure  error // the latest
 
-	second   page          // changes that are not yet archived as a second
-	from, to time.Duration // the interval that they cover
+	second   page          // changes that are not yet archived as per-second rows
+	from, to time.Duration // the interval that `second` covers
 	phase    *phase        // nil outside measured phases, and if the phase's first scrape failed
 }
 
@@ -181,8 +181,9 @@ func (t *target) settle(ctx context.Context) {
 	}
 }
 
-// meanAndPeak summarizes a gauge. Queues are empty once the load has ended, so the value at
-// the end of the phase stands in for the mean only if there are no samples.
+// meanAndPeak summarizes a gauge. Queues are empty once the load has ended, so the value
+// at the end of the phase is a poor estimate of the mean. That value is used only if there
+// are no samples.
 func meanAndPeak(samples []float64, atEnd float64) (mean, peak float64) {
 	if len(samples) == 0 {
 		return atEnd, atEnd
