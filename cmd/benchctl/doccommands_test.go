@@ -251,6 +251,12 @@ func (s shell) try(t *testing.T, line string) {
 	case strings.Contains(line, "benchctl profile"):
 		s.must(t, "benchctl run --store etcd --nodes 1 --profile cpu,heap --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 50ms --warmup 20ms --archive profiled.db")
 		s.must(t, line+" --archive profiled.db")
+	case strings.Contains(line, "plot grid"): // needs a sweep over two parameters
+		if _, err := os.Stat(filepath.Join(s.dir, "grid.db")); err != nil {
+			s.must(t, "benchctl run read-write --store etcd,memory --nodes 1 --threads 1 --param reads=20,80 --param size=10,100 --param keys=10"+
+				" --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 100ms --warmup 20ms --archive grid.db")
+		}
+		s.must(t, line+" --archive grid.db")
 	case strings.Contains(line, "| benchstat"):
 		if out, err := exec.Command("go", "build", "-o", filepath.Join(s.dir, "benchstat"), "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)

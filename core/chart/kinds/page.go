@@ -37,7 +37,7 @@ func ForPage(l *comparison.Workload) []Chosen {
 		{fitting.Name, true, options},
 		{"recovery", slices.ContainsFunc(l.Series, distributed) && len(l.Series) <= mostOnPage, Options{}},
 		{"replication", varies("nodes") && options.Over != "nodes" && lines("nodes") <= mostOnPage, Options{}},
-		{"tradeoff", fitting.Name == "threads" && lines("threads") <= mostOnPage, Options{}},
+		{"tradeoff", fitting.Name == "threads" && lines("threads") <= mostOnPage, Options{Over: "threads"}},
 		{"cdf", len(l.Series) <= mostOnPage, Options{}},
 		{"cost", costly(l) > 1 && len(l.Series) <= mostOnPage, Options{}},
 		{"history", experiments >= stats.FewestForChanges && len(l.Series) <= mostOnPage && experiments*len(l.Series) <= mostPoints, Options{}},
