@@ -52,14 +52,34 @@ phases:
   - {name: healed, mix: {get: 1, set: 1, read-modify-write: 1}, think: 5ms, ops: 30}
 `
 
-// contend runs the workload [contending] on three nodes and returns the exit code and the
+// readingFromLeader has the faults of [contending], and a thread that only reads from the first
+// leader. That thread sees no failed write, so it never moves to another node.
+const readingFromLeader = `name: reading-from-leader
+version: 1
+summary: One thread reads from the first leader while other threads change the keys
+source: this test
+keys: {space: shared, count: 10}
+values: {size: 20}
+phases:
+  - {name: fill, warmup: true, mix: {create: 1}, fill: true}
+  - name: mix
+    for: 9s
+    groups:
+      - {name: writers, threads: 5, mix: {get: 80, set: 10, read-modify-write: 10}, think: 5ms}
+      - {name: readers, threads: 1, mix: {get: 1}, think: 5ms, keys: writers, target: leader}
+    faults:
+      - {do: partition, to: leader, from: nodes, at: 500ms, for: 5s}
+      - {do: partition, to: any, at: 7s, for: 1s}
+`
+
+// contend runs a workload such as [contending] on three nodes and returns the exit code and the
 // leader's log. The timeout must be long enough for the store to create its first keys.
-func contend(t *testing.T, store subject, timeout string, env ...string) (s *started, code int, deposed string) {
+func contend(t *testing.T, definition string, store subject, timeout string, env ...string) (s *started, code int, deposed string) {
 	t.Helper()
 	drivertest.Needs(t, store.driver)
 	dir := t.TempDir()
 	file := filepath.Join(dir, "contending.yaml")
-	if err := os.WriteFile(file, []byte(contending), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(definition), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	args := []string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "6", "--timeout", timeout, "--verify", "linearizable", "--data-dir", dir, "--keep-data"}
@@ -94,7 +114,7 @@ func TestLinearizabilityUnderPartition(t *testing.T) {
 	} {
 		t.Run(c.store.name(), func(t *testing.T) {
 			t.Parallel()
-			s, code, deposed := contend(t, c.store, c.timeout)
+			s, code, deposed := contend(t, contending, c.store, c.timeout)
 			if code != exitDone {
 				t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 			}
@@ -115,7 +135,7 @@ func TestDetectsStaleReadsOfDeposedLeader(t *testing.T) {
 	if err := os.Link(filepath.Join(installed(t), "benchctl"), filepath.Join(buggy, "benchctl-plugin-raftembed")); err != nil {
 		t.Fatal(err)
 	}
-	s, code, _ := contend(t, raftembedSubject, "1s", "BENCHCTL_PLUGIN_PATH="+buggy)
+	s, code, _ := contend(t, readingFromLeader, raftembedSubject, "1s", "BENCHCTL_PLUGIN_PATH="+buggy)
 	violated := regexp.MustCompile(`phase mix: linearizable violated: /benchctl/1/k/\d+: no linearization exists for the operations completed by t=.* s, when`)
 	if said := s.stderr.String(); code != exitViolated || !violated.MatchString(said) {
 		t.Errorf("exit code %d:\n%s", code, said)
