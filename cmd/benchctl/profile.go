@@ -177,11 +177,11 @@ func profilesOf(ctx context.Context, from *archive.Archive, s *comparison.Series
 	var ids []int64
 	var phases []string
 	for _, row := range s.Rows {
-		if len(row.Run.Setup.Profile) > 0 && !slices.Contains(ids, row.Run.ID) {
-			ids = append(ids, row.Run.ID)
+		if len(row.Setup.Profile) > 0 && !slices.Contains(ids, row.ID) {
+			ids = append(ids, row.ID)
 		}
-		if !slices.Contains(phases, row.Summary.Phase) {
-			phases = append(phases, row.Summary.Phase)
+		if !slices.Contains(phases, row.Phase) {
+			phases = append(phases, row.Phase)
 		}
 	}
 	if len(ids) == 0 {

@@ -55,10 +55,10 @@ func TestProfileEndsWithItsPhase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer d.Cluster.Close(false)
+	defer d.Close(false)
 	end := make(chan struct{})
 	close(end)
-	c, err := d.Cluster.Profile(t.Context(), "node-1", driver.ProfileCPU, end)
+	c, err := d.Profile(t.Context(), "node-1", driver.ProfileCPU, end)
 	if err != nil || len(c.Parts) != 1 {
 		t.Fatalf("got %d parts, %v", len(c.Parts), err)
 	}
@@ -66,11 +66,11 @@ func TestProfileEndsWithItsPhase(t *testing.T) {
 	if p, err := profile.ParseData(c.Parts[0]); err != nil || time.Duration(p.DurationNanos) >= requested {
 		t.Errorf("the profile was not cut short: %v, %v", p, err)
 	}
-	if err := d.Cluster.KillNode(t.Context(), "node-1"); err != nil {
+	if err := d.KillNode(t.Context(), "node-1"); err != nil {
 		t.Fatal(err)
 	}
 	for _, kind := range []driver.ProfileKind{driver.ProfileCPU, driver.ProfileHeap} {
-		if c, err := d.Cluster.Profile(t.Context(), "node-1", kind, end); len(c.Parts) > 0 || err == nil || err.Error() != "the node was down" {
+		if c, err := d.Profile(t.Context(), "node-1", kind, end); len(c.Parts) > 0 || err == nil || err.Error() != "the node was down" {
 			t.Errorf("a killed node gives %d parts of a %s profile, %v", len(c.Parts), kind, err)
 		}
 	}

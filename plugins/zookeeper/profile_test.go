@@ -21,11 +21,11 @@ func TestFlightRecordings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer d.Cluster.Close(false)
+	defer d.Close(false)
 	end := make(chan struct{})
 	close(end)
 	for phase := range 2 {
-		c, err := d.Cluster.Profile(t.Context(), "node-1", driver.ProfileCPU, end)
+		c, err := d.Profile(t.Context(), "node-1", driver.ProfileCPU, end)
 		if err != nil || len(c.Parts) != 1 || !bytes.HasPrefix(c.Parts[0], []byte("FLR\x00")) {
 			t.Fatalf("phase %d has %d parts and no flight recording: %v", phase, len(c.Parts), err)
 		}
