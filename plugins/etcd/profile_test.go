@@ -55,7 +55,7 @@ func TestProfileEndsWithItsPhase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer d.Close(false)
+	defer d.Cluster.Close(false)
 	end := make(chan struct{})
 	close(end)
 	c, err := d.Profile(t.Context(), "node-1", driver.ProfileCPU, end)

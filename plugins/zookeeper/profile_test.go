@@ -21,7 +21,7 @@ func TestFlightRecordings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer d.Close(false)
+	defer d.Cluster.Close(false)
 	end := make(chan struct{})
 	close(end)
 	for phase := range 2 {
