@@ -19,7 +19,6 @@ var Limits = struct {
 	KeysPerTransaction, Watchers Span[int64]
 	Rate                         Span[float64] // arrivals per second
 	Steps, Active                Span[int64]
-	InFlight                     Span[int64]
 }{
 	Count:    Span[int64]{1, 100_000_000}, // keeps a typo from exhausting memory
 	Depth:    Span[int64]{0, 16},
@@ -36,8 +35,11 @@ var Limits = struct {
 	Rate:               Span[float64]{0.001, 10_000_000},
 	Steps:              Span[int64]{2, 1000},
 	Active:             Span[int64]{1, 1_000_000},
-	InFlight:           Span[int64]{1, 10_000},
 }
+
+// InFlightLimit bounds the requests in flight per session. It is not a field of [Limits],
+// because the type of that variable is part of the released API.
+var InFlightLimit = Span[int64]{1, 10_000}
 
 // Maximum lengths of the lists in a load.
 const (

@@ -30,7 +30,7 @@ func (p Phase) validateRequests() *Breach {
 	return cmp.Or(
 		within("limit", p.Limit, Limits.Count),
 		within("page-size", p.PageSize, Limits.Count),
-		within("in-flight", p.InFlight, Limits.InFlight),
+		within("in-flight", p.InFlight, InFlightLimit),
 		rule(ranges || p.Limit == 0, "limit", "`limit` needs range in the mix: add the operation, or remove the field"),
 		rule(ranges || p.PageSize == 0, "page-size", "`page-size` needs range in the mix: add the operation, or remove the field"),
 		rule(p.TTL == 0 || p.Has(sample.OpCreateLeased), "ttl", "`ttl` needs create-leased in the mix: add the operation, or remove the field"),
