@@ -190,6 +190,7 @@ func updateLeased(t *trial) (string, string) {
 		t.failAt(string(key), "a leased update with an old version returned the version %d, want the current version %d", current, version)
 	}
 	t.reads(s, key, "2", "a leased update and a rejected one,")
+	t.current(s)
 	t.gone(s, key, renewed+vanishWithin, fmt.Sprintf("it was updated with a lifetime of %v", renewed))
 	if lived := time.Since(began); lived < renewed {
 		t.failAt(string(key), "a key that was updated with a lifetime of %v was gone after %v", renewed, lived)

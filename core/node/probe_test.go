@@ -80,6 +80,12 @@ func TestProbes(t *testing.T) {
 	grpcs := "grpcs://" + healthy(grpc.Creds(credentials.NewTLS(&tls.Config{ClientAuth: tls.RequireAnyClientCert, Certificates: overTLS.TLS.Certificates})))
 	grpc := "grpc://" + healthy()
 
+	// The first use of the system's certificates parses them all, which can outlast a probe's
+	// timeout under the race detector.
+	if _, err := x509.SystemCertPool(); err != nil {
+		t.Fatal(err)
+	}
+
 	const yes = ""
 	for _, test := range []struct {
 		probe driver.Probe
