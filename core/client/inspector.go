@@ -255,7 +255,7 @@ func (i *inspector) failure(e *driverpb.Failure) error {
 	case int32(kind.op) != e.Op || int32(kind.status) != e.Status || e.Count < 1 || i.phase.named[kind] > 0:
 		return violationf("%s has an invalid or duplicate entry: count %d, operation %d, status %d", of, e.Count, e.Op, e.Status)
 	case e.Count > i.phase.failed[kind]:
-		return violationf("%s counts %d %s operations as %s, but the samples have %d", of, e.Count, kind.op, kind.status, i.phase.failed[kind])
+		return violationf("%s reports %d %s operations with status %s, but the samples contain %d", of, e.Count, kind.op, kind.status, i.phase.failed[kind])
 	}
 	i.phase.named[kind] = e.Count
 	return i.checkTime(of, e.AtNs, i.phase.began)

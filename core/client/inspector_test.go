@@ -217,7 +217,7 @@ func TestReportsProtocolViolations(t *testing.T) {
 		"more arrivals than there can be": {12, instead, protocol.PhaseEnded(1, 40*time.Millisecond, 1, math.MaxInt64), "PhaseEnded of phase read counts 9223372036854775807 arrivals that were not started, but at most 1020 were scheduled"},
 		"arrivals in a closed loop":       {7, instead, protocol.PhaseEnded(0, 10*time.Millisecond, 5, 1), "PhaseEnded of phase write counts 1 arrivals that were not started, but at most 0 were scheduled"},
 		"failures that are kept quiet":    {6, instead, protocol.Progress(0, 0, 0, 0), "PhaseEnded of phase write arrived without a Failure for all 1 compare-and-set operations that ended as conflict"},
-		"failures that were not":          {6, instead, failure(int32(sample.OpCreate), int32(sample.Exists), 3), "Failure of phase write counts 3 create operations as exists, but the samples have 0"},
+		"failures that were not":          {6, instead, failure(int32(sample.OpCreate), int32(sample.Exists), 3), "Failure of phase write reports 3 create operations with status exists, but the samples contain 0"},
 		"failures of no operation":        {6, instead, failure(256+int32(sample.OpCompareAndSet), int32(sample.Conflict), 1), "Failure of phase write has an invalid or duplicate entry: count 1, operation 265, status 5"},
 		"the same failures twice":         {7, before, failure(int32(sample.OpCompareAndSet), int32(sample.Conflict), 1), "Failure of phase write has an invalid or duplicate entry: count 1, operation 9, status 5"},
 		"a rate that is NaN":              {9, instead, protocol.Offered(1, record.Offered{Rate: math.NaN()}), "Offered of phase read has the invalid rate NaN per second"},

@@ -36,9 +36,9 @@ type Comparison struct {
 	Verified    []string            `json:"verified,omitempty"`
 	Machines    []string            `json:"machines"`
 	RunWarnings []string            `json:"run_warnings,omitempty"` // deduplicated; from the compared runs, or from all selected runs if none is compared
-	// Caveats holds all warnings in structured form, the most severe first. It covers the
-	// Absent field, each workload's Warnings, and RunWarnings before truncation. Each
-	// [Differences] has additional caveats.
+	// Caveats holds all warnings in structured form, the most severe first. It includes the
+	// warnings in Absent, in each workload's Warnings, and in the untruncated RunWarnings.
+	// Caveats about a [Differences] value are stored in that value instead.
 	Caveats []Caveat `json:"caveats,omitempty"`
 	// Targets is set by [Comparison.JudgeTargets].
 	Targets []TargetResult `json:"targets,omitempty"`

@@ -19,9 +19,9 @@ type result struct {
 	stats.Estimate
 }
 
-// results returns the medians of a metric as the workload's result tables show them. If a
-// series has runs on several sides, as in a comparison by experiment, it returns the
-// medians of the sides instead.
+// results returns one median of a metric per series, as in the workload's result tables. If a
+// series spans several sides, as in a comparison by experiment, results returns one median
+// per side.
 func (s *Summary) results(l *Workload, f workload.Figure) []result {
 	if len(s.Ranking) > 0 && s.splitsSeries() {
 		return s.resultsOfSides(f)

@@ -109,7 +109,7 @@ func (g *allocation) leave(keep bool) error {
 	}
 	var errs []error
 	for _, f := range g.hostDirs {
-		// A lost host removes the directory itself.
+		// Ignore ErrLost: a host that loses its connection removes the directory on its own.
 		if err := f.on.RemoveFolder(context.Background(), f.path); err != nil && !errors.Is(err, host.ErrLost) {
 			errs = append(errs, fmt.Errorf("remove the nodes' directory: %w: remove it by hand", err))
 		}

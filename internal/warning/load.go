@@ -6,7 +6,7 @@ var (
 		Code: "generator-stalled", Scope: phase, Severity: caution, Grade: Grade{By: "fraction", Invalid: 0.25}, Rank: "duration_ns",
 		Template: "the load generator stalled for {duration_ns} at t={at_ns}[, the longest of {stalls} stalls] (suspended or starved of CPU)",
 		Meaning:  "For at least 1 s of a measured phase, no operation finished and the load generator's own timers did not fire. `fraction` is the part of the phase that all stalls took.",
-		Effect:   "Nothing was measured in that time. Throughput is too low, and the latency of the operations in flight includes the stall.",
+		Effect:   "Nothing was measured in that time. The measured throughput is too low, and the latency of the operations in flight includes the stall.",
 		Remedy:   "Find out why the process was suspended (swapping, a paused VM, a CPU limit), and repeat the run.",
 	})
 	StoreStalled = define(Kind{
@@ -20,7 +20,7 @@ var (
 		Code: "encoder-backlog", Scope: run, Severity: note, Grade: Grade{By: "fraction", Caution: 0.01, Invalid: 0.25}, Rank: "fraction",
 		Template: "threads waited {waited_ns} in total ({fraction} of their time) for samples to be encoded, so throughput is understated",
 		Meaning:  "The machine was too busy to encode samples as fast as they were produced, for over 0.1 % of the threads' time.",
-		Effect:   "Throughput is too low by about that fraction. No sample is lost.",
+		Effect:   "The measured throughput is too low by about that fraction. No sample is lost.",
 		Remedy:   "Give the load generator more CPU.",
 	})
 	PhaseOverrun = define(Kind{
@@ -118,7 +118,7 @@ var (
 		Code: "ipc-throughput", Scope: operation, Severity: caution,
 		Template: "throughput is understated: between operations, threads wait for IPC with the driver's process for more than {fraction} of the median latency of {ops}",
 		Meaning:  "The driver runs in a separate process, and threads wait for IPC between pipelined operations.",
-		Effect:   "Throughput is too low. Latency is not affected.",
+		Effect:   "The measured throughput is too low. Latency is not affected.",
 		Remedy:   "Add threads, or compare latency instead.",
 	})
 	WatchEventsMissed = define(Kind{

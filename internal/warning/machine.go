@@ -6,7 +6,7 @@ var (
 		Code: "background-load", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1, Invalid: 0.5}, Rank: "fraction",
 		Template: "other processes used {used} of {cores}[ on {host}] ({fraction})",
 		Meaning:  "Processes that are not part of the run used over 5 % of the cores, on average over a measured phase of at least 1 s.",
-		Effect:   "Throughput is too low and tail latency too high, by an amount that varies between runs.",
+		Effect:   "The measured throughput is too low and tail latency too high, by an amount that varies between runs.",
 		Remedy:   "Stop the other processes, or use a dedicated machine.",
 	})
 	BackgroundOrStoreLoad = define(Kind{
@@ -20,7 +20,7 @@ var (
 		Code: "cpu-steal", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1, Invalid: 0.5}, Rank: "fraction",
 		Template: "CPU steal averaged {stolen} of {cores}[ on {host}] ({fraction})",
 		Meaning:  "The hypervisor withheld over 5 % of the virtual machine's CPU time, on average over a measured phase of at least 1 s.",
-		Effect:   "Throughput is too low and tail latency too high, by an amount that varies between runs.",
+		Effect:   "The measured throughput is too low and tail latency too high, by an amount that varies between runs.",
 		Remedy:   "Use dedicated cores or bare metal. Alternatively, use paired runs, which expose all sides to nearly the same CPU steal.",
 	})
 	CPUThrottled = define(Kind{

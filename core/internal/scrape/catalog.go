@@ -72,7 +72,7 @@ func check(m driver.ServerMetric, earlier []driver.ServerMetric) string {
 	case m.Scale < 0 || !finite(m.Scale):
 		return "has an invalid scale"
 	case m.Begun != "" && !listed(m.Begun):
-		return "is begun by a metric that is not listed before it"
+		return "has a field `begun` that names a metric that is not listed before it"
 	}
 	return ""
 }

@@ -73,7 +73,7 @@ func (s *session) Range(ctx context.Context, prefix []byte, limit, pageSize int,
 	return 0, errors.ErrUnsupported
 }
 
-// VersionedWriter: write or delete a key only if it has a remembered version.
+// VersionedWriter: write or delete a key only if its version is the one that the caller passes.
 func (s *session) CreateVersioned(ctx context.Context, key, value []byte) (version int64, err error) {
 	return 0, errors.ErrUnsupported
 }
