@@ -18,7 +18,10 @@ const (
 	machineBusy = 0.95 // used by all processes of the run
 )
 
-// usage sums the CPU time used during measured phases.
+// manyReadBytes is more than nodes read from disk if their data is in the page cache.
+const manyReadBytes = 8 << 20
+
+// usage sums the CPU time and the disk reads of measured phases.
 type usage struct {
 	apart      bool               // the nodes run on other machines
 	remoteCPUs map[string]float64 // CPUs available to each remote load generator
@@ -27,6 +30,7 @@ type usage struct {
 	seconds    float64
 	client     float64
 	nodes      float64
+	readBytes  int64 // by the nodes
 }
 
 func (u *usage) phase(warmup bool) {
@@ -39,7 +43,13 @@ func (u *usage) phase(warmup bool) {
 }
 
 func (u *usage) add(s record.NodeSecond) {
-	if u.measuring.IsZero() || time.Since(u.measuring) < time.Second {
+	if u.measuring.IsZero() {
+		return
+	}
+	if !record.IsClient(s.Node) {
+		u.readBytes += s.ReadBytes
+	}
+	if time.Since(u.measuring) < time.Second {
 		return
 	}
 	if _, isRemote := u.remoteCPUs[s.Node]; isRemote {
@@ -61,8 +71,17 @@ func (u *usage) add(s record.NodeSecond) {
 	u.client += s.CPUSeconds
 }
 
-// warnings reports whether CPU may have limited the throughput.
+// warnings reports whether CPU or disk reads may have affected the results.
 func (u *usage) warnings(e record.Environment) []record.Warning {
+	warnings := u.saturation(e)
+	if u.readBytes > manyReadBytes {
+		warnings = append(warnings, warning.DiskReads.New(warning.Size("bytes", u.readBytes)))
+	}
+	return warnings
+}
+
+// saturation reports whether CPU may have limited the throughput.
+func (u *usage) saturation(e record.Environment) []record.Warning {
 	saturated := func(name string, used, cores float64) []record.Warning {
 		return []record.Warning{warning.GeneratorSaturated.New(warning.String("name", name), warning.Fraction(used/cores), warning.Cores(cores))}
 	}
@@ -115,7 +134,7 @@ func (s *sampling) phase(warmup bool) {
 	s.used.phase(warmup)
 }
 
-// end stops sampling and returns any CPU saturation warnings.
+// end stops sampling and returns any warnings about resource usage.
 func (s *sampling) end(e record.Environment) []record.Warning {
 	if s.stop == nil {
 		return nil

@@ -63,3 +63,26 @@ func TestWarnsAboutCPUSaturation(t *testing.T) {
 		t.Errorf("a warm-up is warned of: %v", got)
 	}
 }
+
+func TestNotesDiskReadsOfMeasuredNodes(t *testing.T) {
+	for name, c := range map[string]struct {
+		warmup bool
+		node   string
+		bytes  int64
+		want   string
+	}{
+		"measured":       {false, "node-1", 12 << 20, "the nodes read 24.0 MiB from disk"},
+		"few":            {false, "node-1", 1 << 20, ""},
+		"warm-up":        {true, "node-1", 12 << 20, ""},
+		"load generator": {false, record.ClientNode, 12 << 20, ""},
+	} {
+		var u usage
+		u.phase(c.warmup)
+		for second := range 2 {
+			u.add(record.NodeSecond{Node: c.node, Second: second, Seconds: 1, ReadBytes: c.bytes})
+		}
+		if got := strings.Join(warning.Texts(u.warnings(record.Environment{Cores: 2})), ""); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			t.Errorf("%s: %q", name, got)
+		}
+	}
+}

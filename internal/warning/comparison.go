@@ -20,7 +20,7 @@ var (
 		Code: "not-steady", Scope: run, Severity: caution,
 		Template: "not at steady state, so results and verdicts may change with a longer warm-up: {series}",
 		Meaning:  "Some runs of these series have the warning warmup-not-steady or throughput-rising.",
-		Effect:   "Those series look slower than they are at steady state.",
+		Effect:   "A store that is still warming up looks slower than it is at steady state.",
 		Remedy:   "Lengthen the warm-up.",
 	})
 	Drift = define(Kind{

@@ -51,6 +51,13 @@ var (
 		Effect:   "Durable writes are faster than on any disk, which favours stores that fsync often.",
 		Remedy:   "Put the data directory on the kind of disk that production uses.",
 	})
+	DiskReads = define(Kind{
+		Code: "disk-reads", Scope: run, Severity: note, Rank: "bytes",
+		Template: "the nodes read {bytes} from disk during the measurement, so some of their data was not in the page cache",
+		Meaning:  "The nodes read over 8 MiB from storage while they were measured. Memory was short, the kernel had reclaimed idle pages, or a node restarted.",
+		Effect:   "Requests that wait for these reads can dominate the tail latency of the run.",
+		Remedy:   "Unless production reads from disk too, use a machine with more memory and without proactive memory reclaim.",
+	})
 	EmulatedNetwork = define(Kind{
 		Code: "emulated-network", Scope: run, Severity: note, Rank: "overhead_ns",
 		Template: "the network is emulated: a round trip takes {base_ns} without delay, and emulation adds {overhead_ns} beyond the requested RTT",

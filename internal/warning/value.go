@@ -69,6 +69,9 @@ func Duration(name string, d time.Duration) Value {
 	return number(name, float64(d), format.Duration(d))
 }
 
+// Size is a number of bytes.
+func Size(name string, n int64) Value { return number(name, float64(n), format.Size(n)) }
+
 // String is a name or a setting. Warnings with different strings are not grouped.
 func String(name, s string) Value {
 	return Value{name, s, func(w *record.Warning) {
