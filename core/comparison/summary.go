@@ -24,7 +24,7 @@ type Summary struct {
 	// reported as inconclusive. See stats.Difference.RepeatsToDecide.
 	RepeatsNeeded int `json:"repeats_needed,omitempty"`
 	// Command is a command line that runs RepeatsNeeded repeats. It is empty unless a
-	// single command measured all runs.
+	// single command measured all runs, and the number is practical.
 	Command string    `json:"command,omitempty"`
 	Invalid []Caveat  `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
 	Caveat  *Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about the conclusion
@@ -51,14 +51,21 @@ func (s *Summary) LikeForLike() bool {
 	return !s.unlike
 }
 
+// practicalRepeats is the largest number of repeats that is advised. Beyond it, reducing the
+// noise is quicker.
+const practicalRepeats = 100
+
 // Advice returns a sentence on how to settle an inconclusive result, or "". If there is a
 // Command, the sentence ends with a colon and the caller shows the command after it.
 func (s *Summary) Advice() string {
+	const instead = ": use paired runs, a quieter machine or a wider margin."
 	switch {
 	case s.RepeatsNeeded == 0:
 		return ""
 	case s.RepeatsNeeded > stats.MostRepeats:
-		return "Settling it would take over " + format.Count(stats.MostRepeats, "repeat") + ": use paired runs, a quieter machine or a wider margin."
+		return "Settling it would take over " + format.Count(stats.MostRepeats, "repeat") + instead
+	case s.RepeatsNeeded > practicalRepeats:
+		return "Settling it would take about " + format.Count(s.RepeatsNeeded, "repeat") + instead
 	}
 	text := "A new experiment with about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it"
 	if s.Command == "" {
@@ -83,7 +90,7 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		}
 		command := commands[l.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
-		if n := l.Summary.RepeatsNeeded; n > 0 && n <= stats.MostRepeats && !slices.ContainsFunc(l.Runs, other) {
+		if n := l.Summary.RepeatsNeeded; n > 0 && n <= practicalRepeats && !slices.ContainsFunc(l.Runs, other) {
 			l.Summary.Command = rerun.WithRepeats(rerun.WithoutShort(command, l.tooShort()...), n)
 		}
 	}
