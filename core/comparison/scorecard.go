@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Scorecard compares stores or setups across workloads in one matrix. It has no overall
@@ -66,6 +67,7 @@ type ScorecardCell struct {
 	// against the largest group of comparable cells in its row.
 	Incomparable string  `json:"incomparable,omitempty"`
 	Invalid      bool    `json:"invalid,omitempty"` // a warning says not to use the number
+	Caution      string  `json:"caution,omitempty"` // the code of the first caution about this number in particular
 	Runs         []int64 `json:"runs,omitempty"`    // the evidence; empty for declared properties
 }
 
@@ -285,6 +287,25 @@ func (b *scoring) invalidates(l *Workload, s *Series, part Part) (invalid bool) 
 		}
 	}
 	return invalid
+}
+
+// scoreCaution returns the code of the first caution that names a series and affects one of
+// its results, or "". Faults are expected to cause failures and lost connections, so an
+// outage has a caution only if it measures the timeout.
+func scoreCaution(l *Workload, s *Series, m Metric, part Part) string {
+	if m.fault {
+		if slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.OutageIsTimeout && f.Phase == part.Phase && f.Fault == part.Op }) {
+			return warning.OutageIsTimeout.Code
+		}
+		return ""
+	}
+	for _, c := range l.Caveats {
+		named := slices.ContainsFunc(c.Affects, func(a Affected) bool { return a.Series == s.Name })
+		if named && c.SeverityFor(l.Ref(), s.Name, part) == record.SeverityCaution {
+			return c.Code
+		}
+	}
+	return ""
 }
 
 func scoreRunIDs(runs []*Run) []int64 {

@@ -116,6 +116,26 @@ func TestScorecardCells(t *testing.T) {
 	}
 }
 
+func TestScorecardCautionsOnlyTheAffectedCell(t *testing.T) {
+	var runs scoredRuns
+	for _, store := range []string{"a", "b"} {
+		runs.add("first", store, 50)
+	}
+	runs.add("w", "a", 100)
+	runs.add("w", "b", 200, func(r *comparisontest.Record) { r.Errors = 50 })
+	for _, row := range comparisontest.Compare(t, runs).Scorecard().Rows {
+		for column, cell := range row.Cells {
+			want := ""
+			if row.Ref == "w@1" && column == 1 {
+				want = "operations-failed"
+			}
+			if cell.Caution != want {
+				t.Errorf("%s of %s, column %d: caution %q, want %q", row.Name, row.Ref, column, cell.Caution, want)
+			}
+		}
+	}
+}
+
 func TestScorecardAgreesWithTheRanking(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 30 {

@@ -192,8 +192,11 @@ func (l *scoredLoad) phaseName(p Part) string {
 
 func scoreFaultName(m Metric, p Part) string {
 	action, target, _ := strings.Cut(p.Op, ":")
-	if m.Name == string(workload.FigureOutage) && target == "leader" && slices.Contains([]string{"kill", "stop", "pause", "partition"}, action) {
+	switch outage := m.Name == string(workload.FigureOutage); {
+	case outage && target == "leader" && slices.Contains([]string{"kill", "stop", "pause", "partition"}, action):
 		return "Failover outage"
+	case outage && action == "power":
+		return "Power-loss outage"
 	}
 	return scoreTitle(metric.Of(m.Name).Label)
 }
@@ -234,7 +237,9 @@ func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Pa
 		}
 		rows[i] = scoreRows(s, m, part)
 		cell := scoreCell(s, m, part, rows[i])
-		cell.Invalid = cell.State == ScorecardMeasured && b.invalidates(l.Workload, s, part)
+		if cell.State == ScorecardMeasured {
+			cell.Invalid, cell.Caution = b.invalidates(l.Workload, s, part), scoreCaution(l.Workload, s, m, part)
+		}
 		row.Cells[i] = cell
 	}
 	if slices.ContainsFunc(row.Cells, func(c ScorecardCell) bool { return c.State != ScorecardNotMeasured }) {

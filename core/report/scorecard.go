@@ -19,63 +19,26 @@ type Scorecard struct {
 	// Link returns the address of a cell's evidence. If Link is nil or returns "", the cell
 	// has no link.
 	Link func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string
-}
 
-// scoreMarks are the symbols that follow a cell's text. They carry the meaning in every
-// format, so that nothing depends on colour.
-var scoreMarks = []scoreMark{
-	{"★", "best", "significantly better than every comparable result",
-		func(c comparison.ScorecardCell) bool { return c.Best && !c.Tied }},
-	{"≈", "tied", "equivalent to the best",
-		func(c comparison.ScorecardCell) bool { return c.Tied && !c.Inconclusive }},
-	{"?", "inconclusive", "more repeats are needed to tell which is best",
-		func(c comparison.ScorecardCell) bool { return c.Inconclusive }},
-	{"†", "not comparable", "guarantees or transport differ, so it is ranked separately",
-		func(c comparison.ScorecardCell) bool { return c.Incomparable != "" }},
-	{"!", "invalid", "do not use this number",
-		func(c comparison.ScorecardCell) bool { return c.Invalid }},
-	{"✗", "failed", "the runs, their verification or the recovery failed",
-		func(c comparison.ScorecardCell) bool { return c.State == comparison.ScorecardFailed }},
-}
-
-type scoreMark struct {
-	Symbol, Name, Meaning string
-	applies               func(comparison.ScorecardCell) bool
-}
-
-func scoreMarksOf(c comparison.ScorecardCell) []scoreMark {
-	return slices.DeleteFunc(slices.Clone(scoreMarks), func(m scoreMark) bool { return !m.applies(c) })
-}
-
-// scoreSymbols returns a cell's marks, each after a space.
-func scoreSymbols(c comparison.ScorecardCell) (symbols string) {
-	for _, m := range scoreMarksOf(c) {
-		symbols += " " + m.Symbol
-	}
-	return symbols
+	cautions bool // mark the cells' cautions, because no workload's section follows
 }
 
 // lead states the conditions that all rows share.
 func (s Scorecard) lead() string {
 	lead := "Medians of the runs"
+	if s.singleRuns() {
+		lead = "One run each"
+	}
 	if s.Conditions != "" {
 		lead += ", with " + strings.Replace(s.Conditions, ", ", " and ", 1)
+	}
+	if s.singleRuns() {
+		lead += ", so small differences may be noise and no result is marked as best"
 	}
 	if s.Swept {
 		lead += ". Of swept settings, each row shows the middle one that the most columns share"
 	}
 	return lead + "."
-}
-
-// legend explains the marks that occur.
-func (s Scorecard) legend() (entries []string) {
-	for _, m := range scoreMarks {
-		used := slices.ContainsFunc(s.Rows, func(r comparison.ScorecardRow) bool { return slices.ContainsFunc(r.Cells, m.applies) })
-		if used {
-			entries = append(entries, fmt.Sprintf("%s %s: %s.", m.Symbol, m.Name, m.Meaning))
-		}
-	}
-	return entries
 }
 
 // warnings returns the caveats, except for those that the summaries above the scorecard show.
@@ -127,16 +90,33 @@ func (s Scorecard) WriteText(w io.Writer) error {
 		t.Columns = append(t.Columns, Column{Name: c.Name})
 	}
 	t.Columns = append(t.Columns, Column{Name: "workload"})
-	const width = 21 // of a cell, so that a long guarantee does not widen its column
+	// Cells wrap, so that a long guarantee does not widen its column. With many columns,
+	// they wrap sooner, and the workloads are listed below the table.
+	width, crowded := 21, len(s.Columns) > 3
+	if crowded {
+		width = 12
+	}
+	marks := s.marks()
+	var sources []string
 	for i, r := range s.Rows {
 		if i > 0 && s.starts(i) {
 			t.Rows = append(t.Rows, make([]string, len(t.Columns)))
 		}
 		row := []string{r.Name}
 		for _, c := range r.Cells {
-			row = append(row, scoreWrap(c.Text, width)+scoreSymbols(c))
+			row = append(row, scoreWrap(c.Text, width)+marks.of(c).symbols())
 		}
-		t.Rows = append(t.Rows, append(row, s.source(r)))
+		source := s.source(r)
+		if crowded && source != "" {
+			if !slices.Contains(sources, source) {
+				sources = append(sources, source)
+			}
+			source = fmt.Sprintf("[%d]", 1+slices.Index(sources, source))
+		}
+		t.Rows = append(t.Rows, append(row, source))
+	}
+	for i, source := range sources {
+		sources[i] = fmt.Sprintf("[%d] %s", i+1, source)
 	}
 	if _, err := fmt.Fprintf(w, "Scorecard. %s\n\n", plainCell(s.lead())); err != nil {
 		return err
@@ -144,7 +124,7 @@ func (s Scorecard) WriteText(w io.Writer) error {
 	if err := t.Write(w); err != nil {
 		return err
 	}
-	notes := slices.Concat(s.legend(), s.warnings())
+	notes := slices.Concat(marks.legend(), s.warnings(), sources)
 	if len(notes) == 0 {
 		return nil
 	}
@@ -171,6 +151,7 @@ func scoreWrap(text string, width int) string {
 // WriteMarkdown prints the scorecard as a table and its legend, without a heading.
 func (s Scorecard) WriteMarkdown(w io.Writer) error {
 	var b strings.Builder
+	marks := s.marks()
 	fmt.Fprintf(&b, "%s\n\n| |", escape.MarkdownBlock(s.lead()))
 	for _, c := range s.Columns {
 		fmt.Fprintf(&b, " %s |", escape.Markdown(c.Name))
@@ -182,11 +163,11 @@ func (s Scorecard) WriteMarkdown(w io.Writer) error {
 		}
 		fmt.Fprintf(&b, "| %s |", escape.Markdown(r.Name))
 		for _, c := range r.Cells {
-			fmt.Fprintf(&b, " %s%s |", s.markdownCell(r, c), scoreSymbols(c))
+			fmt.Fprintf(&b, " %s%s |", s.markdownCell(r, c), marks.of(c).symbols())
 		}
 		fmt.Fprintf(&b, " %s |\n", escape.Markdown(s.source(r)))
 	}
-	if legend := s.legend(); len(legend) > 0 {
+	if legend := marks.legend(); len(legend) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(legend, " "))
 	}
 	for _, warning := range s.warnings() {
@@ -243,22 +224,25 @@ const scoreSpread = "± and [low, high] both give the median's confidence interv
 // HTML returns the scorecard as a fragment of a page, without a heading.
 func (s Scorecard) HTML() (template.HTML, error) {
 	var groups []scoreGroupView
-	lead := s.lead()
+	lead, marks, intervals := s.lead(), s.marks(), false
 	for i, r := range s.Rows {
 		if s.starts(i) {
 			groups = append(groups, scoreGroupView{Name: r.Group})
 		}
 		row := scoreRowView{Name: r.Name, Source: s.source(r)}
 		for column, c := range r.Cells {
-			cell := scoreCellView{Column: s.Columns[column].Name, Text: c.Text, Address: s.address(r, c), Class: scoreClass(c), Marks: scoreMarksOf(c)}
+			cell := scoreCellView{Column: s.Columns[column].Name, Text: c.Text, Address: s.address(r, c), Class: scoreClass(c), Marks: marks.of(c)}
 			if c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 {
 				cell.Spread = spread(c.Estimate, metric.Unit(r.Unit).Format)
-				lead = s.lead() + " " + scoreSpread
+				intervals = true
 			}
 			row.Cells = append(row.Cells, cell)
 		}
 		group := &groups[len(groups)-1]
 		group.Rows = append(group.Rows, row)
+	}
+	if intervals {
+		lead += " " + scoreSpread
 	}
 	var b strings.Builder
 	err := scorecardTemplate.Execute(&b, struct {
@@ -267,7 +251,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		Span             int
 		Groups           []scoreGroupView
 		Legend, Warnings []string
-	}{lead, s.Columns, len(s.Columns) + 1, groups, s.legend(), s.warnings()})
+	}{lead, s.Columns, len(s.Columns) + 1, groups, marks.legend(), s.warnings()})
 	return template.HTML(b.String()), err
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 func TestScorecardForms(t *testing.T) {
@@ -46,6 +47,37 @@ func TestScorecardForms(t *testing.T) {
 		}
 		if strings.Contains(got, "†") {
 			t.Errorf("the legend explains a mark that no cell has:\n%s", got)
+		}
+	}
+}
+
+func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
+	card := &comparison.Scorecard{Rows: []comparison.ScorecardRow{
+		{Name: "Throughput", Workload: &comparison.Workload{Name: "w"}, Conditions: "reads=90"}, {Name: "Writes"},
+	}}
+	for _, store := range strings.Fields("a b c d e f") {
+		card.Columns = append(card.Columns, comparison.ScorecardColumn{Name: store, Store: store})
+		card.Rows[0].Cells = append(card.Rows[0].Cells, comparison.ScorecardCell{State: comparison.ScorecardMeasured, Text: "20/s",
+			Estimate: stats.Estimate{N: 1, Value: 20}, Best: true, Tied: true, Inconclusive: true})
+		card.Rows[1].Cells = append(card.Rows[1].Cells, comparison.ScorecardCell{State: comparison.ScorecardDeclared, Text: "after fsync on a majority"})
+	}
+	card.Rows[0].Cells[1].Caution, card.Columns[0].Version = "not-steady", "A 1.0"
+	var text strings.Builder
+	if err := (report.OnePager{Scorecard: card}).WriteText(&text); err != nil {
+		t.Fatal(err)
+	}
+	got := text.String()
+	for _, want := range []string{"One run each, so small", "20/s ¹", "¹ not-steady: a store that is still warming up", "[1]\n", "[1] w, reads=90\n", "versions: A 1.0, b"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing from:\n%s", want, got)
+		}
+	}
+	if strings.ContainsAny(got, "?★≈") || strings.Count(got, "¹") != 2 {
+		t.Errorf("unexpected marks in:\n%s", got)
+	}
+	for line := range strings.Lines(got) {
+		if len([]rune(line)) > 110 {
+			t.Errorf("too wide: %s", line)
 		}
 	}
 }

@@ -1,0 +1,98 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// scoreMarks are the symbols that follow a cell's text. They carry the meaning in every
+// format, so that nothing depends on colour.
+var scoreMarks = []scoreMark{
+	{"★", "best", "significantly better than every comparable result",
+		func(c comparison.ScorecardCell) bool { return c.Best && !c.Tied }},
+	{"≈", "tied", "equivalent to the best",
+		func(c comparison.ScorecardCell) bool { return c.Tied && !c.Inconclusive }},
+	{"?", "inconclusive", "more repeats are needed to tell which is best",
+		func(c comparison.ScorecardCell) bool { return c.Inconclusive }},
+	{"†", "not comparable", "guarantees or transport differ, so it is ranked separately",
+		func(c comparison.ScorecardCell) bool { return c.Incomparable != "" }},
+	{"!", "invalid", "do not use this number",
+		func(c comparison.ScorecardCell) bool { return c.Invalid }},
+	{"✗", "failed", "the runs, their verification or the recovery failed",
+		func(c comparison.ScorecardCell) bool { return c.State == comparison.ScorecardFailed }},
+}
+
+type scoreMark struct {
+	Symbol, Name, Meaning string
+	applies               func(comparison.ScorecardCell) bool
+}
+
+// cells returns the cells of all rows.
+func (s Scorecard) cells() (all []comparison.ScorecardCell) {
+	for _, r := range s.Rows {
+		all = append(all, r.Cells...)
+	}
+	return all
+}
+
+// singleRuns reports whether every number comes from one run, so that nothing can be ranked.
+func (s Scorecard) singleRuns() bool {
+	most := 0
+	for _, c := range s.cells() {
+		most = max(most, c.Estimate.N)
+	}
+	return most == 1
+}
+
+// marks returns the marks that occur in the scorecard.
+func (s Scorecard) marks() scoreMarkList {
+	cells, single := s.cells(), s.singleRuns()
+	marks := slices.DeleteFunc(slices.Clone(scoreMarks), func(m scoreMark) bool {
+		// With single runs, every number is inconclusive, and the lead says so once.
+		return !slices.ContainsFunc(cells, m.applies) || single && m.Name == "inconclusive"
+	})
+	if !s.cautions {
+		return marks
+	}
+	var codes []string
+	for _, c := range cells {
+		code := c.Caution
+		if kind := warning.Lookup(code); kind != nil && !slices.Contains(codes, code) {
+			codes = append(codes, code)
+			effect := strings.ToLower(kind.Effect[:1]) + strings.TrimSuffix(kind.Effect[1:], ".")
+			marks = append(marks, scoreMark{raised.Replace(strconv.Itoa(len(codes))), code, effect, func(c comparison.ScorecardCell) bool { return c.Caution == code }})
+		}
+	}
+	return marks
+}
+
+// raised turns digits into superscripts.
+var raised = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
+
+type scoreMarkList []scoreMark
+
+// of returns the marks of a cell.
+func (l scoreMarkList) of(c comparison.ScorecardCell) scoreMarkList {
+	return slices.DeleteFunc(slices.Clone(l), func(m scoreMark) bool { return !m.applies(c) })
+}
+
+// symbols returns the symbols, each after a space.
+func (l scoreMarkList) symbols() (symbols string) {
+	for _, m := range l {
+		symbols += " " + m.Symbol
+	}
+	return symbols
+}
+
+// legend explains the marks.
+func (l scoreMarkList) legend() (entries []string) {
+	for _, m := range l {
+		entries = append(entries, fmt.Sprintf("%s %s: %s.", m.Symbol, m.Name, m.Meaning))
+	}
+	return entries
+}
