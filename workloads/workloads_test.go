@@ -56,6 +56,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"compact-under-load@1": "66294bd58b9f2eb2bee6d445ed3c86434cf3e4577646ea161eaa76e2b0ed16b5",
 		"compaction@1":         "bf8e3b8be33454cfa976fc7735dee0671dbc41f33c6b6f94b0904ad1cb3136a1",
 		"compaction@2":         "68cf5fb34d35aa0c102bbaf341204101dde212ff161e9017d6dd44e68c5ef9be",
+		"conditional-writes@1": "f22d589ddc955c4204ff554eacae7eed101f3773d9921199685f85a9a39524e7",
 		"config-push@1":        "125e9fe19311e8456b2b7669c556e2ae796a52127eb00da803704848629d2cc4",
 		"config-push@2":        "14d6a8fd690cfc1cf33b72863dbe792daf249ffb49f42b7c2b9013c14ec094e6",
 		"create-latency@1":     "501a607cff3a1384238240397641bd6d63ed2ef66e4c8735980bd672b8767136",

@@ -148,7 +148,7 @@ func onePagerOf(ctx context.Context, from *archive.Archive, plan *experiment.Pla
 }
 
 // score adds the scorecard to the report.
-func (a *app) score(ctx context.Context, from *archive.Archive, plan *experiment.Plan, id int64, page *report.OnePager) (verdict, err error) {
+func (a *app) score(ctx context.Context, from *archive.Archive, _ *experiment.Plan, id int64, page *report.OnePager) (verdict, err error) {
 	// The selection includes a failed run even if that run was later repeated, so that the
 	// scorecard hides no data loss.
 	expression, err := selection.Parse(fmt.Sprintf("experiment:%d", id))
@@ -166,9 +166,6 @@ func (a *app) score(ctx context.Context, from *archive.Archive, plan *experiment
 		return nil, err
 	}
 	page.Scorecard, page.Comparison = c.Scorecard(), c
-	if repeatsOf(plan) == 1 {
-		page.Notes = append(page.Notes, "each number comes from one run, so small differences may be noise")
-	}
 	page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", id, a.archiveFlag())
 	return nil, nil
 }
@@ -213,11 +210,11 @@ func (a *app) gate(ctx context.Context, from *archive.Archive, plan *experiment.
 // evidenceShown limits the lines of evidence for one workload, to keep the report short.
 const evidenceShown = 3
 
-// evidenceFor returns the evidence that may explain each workload's regression.
+// evidenceFor returns the evidence for each workload that has a regression or a suspect result.
 func evidenceFor(ctx context.Context, from *archive.Archive, gate *comparison.Gate) (lines []string, err error) {
 	var regressed []*comparison.Differences
-	for _, r := range gate.With(comparison.GateRegressed) {
-		if !slices.Contains(regressed, r.Of) {
+	for _, r := range slices.Concat(gate.With(comparison.GateRegressed), gate.With(comparison.GateInconclusive)) {
+		if (r.Status == comparison.GateRegressed || r.Suspect()) && !slices.Contains(regressed, r.Of) {
 			regressed = append(regressed, r.Of)
 		}
 	}

@@ -35,13 +35,23 @@ const (
 
 // Name names the workload, the metric and the operation or phase of a result.
 func (r GateResult) Name() string {
-	return fmt.Sprintf("%s: %s of %s", r.Of.Workload.Name, r.Table.Name, r.Of.rowName(r.Row))
+	name := r.Of.Workload.Name + ": " + r.Table.noun()
+	if r.Table.phase && len(r.Table.Rows) == 1 {
+		return name
+	}
+	return name + " of " + r.Of.rowName(r.Row)
+}
+
+// Suspect reports whether an inconclusive result has changed significantly towards its
+// threshold, so that only the size of the change is in doubt.
+func (r GateResult) Suspect() bool {
+	return r.Status == GateInconclusive && r.Outcome == Differs && math.Signbit(r.Difference.Effect) == math.Signbit(r.Threshold.share)
 }
 
 // String names a result and gives its change.
 func (r GateResult) String() string {
 	effect, interval := r.Change()
-	return fmt.Sprintf("%s %s %s", r.Name(), effect, interval)
+	return fmt.Sprintf("%s changed by %s %s", r.Name(), effect, interval)
 }
 
 // With returns the results that have the given status.

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 )
@@ -45,6 +46,28 @@ func TestGateStatus(t *testing.T) {
 				t.Errorf("got %v, not judged %q; want one %s", g.Results, g.Unjudged, c.want)
 			}
 		})
+	}
+}
+
+func TestGateSuspectsOnlySignificantChangesTowardsTheThreshold(t *testing.T) {
+	for factor, want := range map[float64]bool{0.95: true, 0.8: false, 1: false, 1.05: false} {
+		if r := gateOf(t, blocks(6, factor), "throughput<-5%").Results[0]; r.Suspect() != want {
+			t.Errorf("%s: suspect is %v", r, !want)
+		}
+	}
+}
+
+// The values are p99 latencies in milliseconds, measured during compactions of two etcd
+// releases. In two of the eight baseline runs, the server had to read its data from disk.
+func TestGateFindsARegressionDespiteOutliers(t *testing.T) {
+	p99 := map[string][]time.Duration{"etcd": {20, 25, 23, 23, 328, 29, 336, 21}, "zookeeper": {107, 199, 427, 179, 199, 106, 453, 166}}
+	for repeats, want := range map[int]comparison.GateStatus{8: comparison.GateInconclusive, 16: comparison.GateRegressed} {
+		records := blocks(repeats, 1, func(r *made) {
+			r.P99 = p99[r.Store][r.Repeat%8]*time.Millisecond + time.Duration(r.Repeat)*time.Microsecond
+		})
+		if r := gateOf(t, records, "p99>+100%").Results[0]; r.Status != want {
+			t.Errorf("%d repeats: %s is %s, want %s", repeats, r, r.Status, want)
+		}
 	}
 }
 

@@ -42,13 +42,14 @@ func (s Spec) settlePairing(combinations []Run) (all bool) {
 }
 
 // gather reorders runs so that the sides of each paired comparison are adjacent. The sides
-// keep their relative order.
+// keep their relative order. In a gate, unpaired sides are adjacent too, which leaves the
+// machine less time to drift between them.
 func (p *Plan) gather(block []Run) []Run {
 	at := map[string]int{}
 	var groups [][]Run
 	for _, run := range block {
 		id := run.comparison()
-		if _, known := at[id]; !known || !p.IsPaired(run) {
+		if _, known := at[id]; !known || !p.IsPaired(run) && p.Gate == nil {
 			at[id], groups = len(groups), append(groups, nil)
 		}
 		groups[at[id]] = append(groups[at[id]], run)

@@ -65,6 +65,30 @@ func TestEachRepeatShufflesAllCombinations(t *testing.T) {
 	}
 }
 
+func TestGateRunsBothSidesInSuccession(t *testing.T) {
+	s := spec(t)
+	s.Stores, s.Repeat, s.Gate = []string{"a"}, 10, &Gate{Baseline: "old"}
+	s.Setups = []Setup{s.Setups[0], s.Setups[0]}
+	s.Setups[0].Name, s.Setups[1].Name = "old", "new"
+	plan, err := NewPlan(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	first := map[string]int{}
+	for pair := range slices.Chunk(plan.Runs, 2) {
+		if pair[0].comparison() != pair[1].comparison() || pair[0].Repeat != pair[1].Repeat {
+			t.Fatalf("%s is followed by %s", pair[0], pair[1])
+		}
+		first[pair[0].Setup]++
+	}
+	if first["old"] < 20 || first["new"] < 20 {
+		t.Errorf("the order of the sides is not random: %v", first)
+	}
+	if rounds := plan.Rounds(plan.Runs); len(rounds) != len(plan.Runs) {
+		t.Errorf("%d unpaired runs are executed in %d rounds", len(plan.Runs), len(rounds))
+	}
+}
+
 func TestRejectsInvalidSpecs(t *testing.T) {
 	cases := map[string]struct {
 		change func(*Spec)

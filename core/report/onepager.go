@@ -18,7 +18,7 @@ type OnePager struct {
 	Comparison *comparison.Comparison // nil if no run is complete
 	Scorecard  *comparison.Scorecard
 	Gate       *comparison.Gate
-	Evidence   []string // for the causes of the gate's regressions
+	Evidence   []string // for the causes of the gate's regressions and suspect results
 	Missing    int      // planned runs that have no result
 	Violated   int      // runs that failed verification
 	Notes      []string
@@ -58,6 +58,16 @@ func (p OnePager) verdict() (text string, regressions []string) {
 	return text + " The " + strings.Join(sides, ", and the ") + ".", regressions
 }
 
+// suspects describes the results that are worse, but not certainly beyond their threshold.
+func (p OnePager) suspects() (lines []string) {
+	for _, r := range p.Gate.Results {
+		if r.Suspect() {
+			lines = append(lines, r.String())
+		}
+	}
+	return lines
+}
+
 func (p OnePager) gateTable() Table {
 	sides := p.Gate.Results[0].Of.Sides
 	t := Table{Columns: []Column{{"status", false}, {"result", false}, {sides[0].Name, true}, {sides[1].Name, true},
@@ -66,8 +76,12 @@ func (p OnePager) gateTable() Table {
 		for _, r := range p.Gate.With(status) {
 			effect, interval := r.Change()
 			limit := r.Threshold.String()
-			t.Rows = append(t.Rows, []string{string(status), r.Name(), figure(r.Table.Unit, r.Row.Cells[0].Estimate)[0],
-				figure(r.Table.Unit, r.Estimate)[0], effect, interval, strings.TrimSpace(limit[strings.IndexAny(limit, "<>")+1:])})
+			perSecond := ""
+			if r.Table.Unit == comparison.PerSecond {
+				perSecond = "/s"
+			}
+			t.Rows = append(t.Rows, []string{string(status), r.Name(), figure(r.Table.Unit, r.Row.Cells[0].Estimate)[0] + perSecond,
+				figure(r.Table.Unit, r.Estimate)[0] + perSecond, effect, interval, strings.TrimSpace(limit[strings.IndexAny(limit, "<>")+1:])})
 		}
 	}
 	return t
@@ -87,6 +101,9 @@ func (p OnePager) notes() (notes []string) {
 		if len(g.With(comparison.GateInconclusive)) > 0 {
 			notes = append(notes, "an inconclusive result is not a regression: its interval includes the threshold, so more repeats or a quieter machine are needed")
 		}
+		if len(g.Results) > 0 {
+			notes = append(notes, "values are medians; a change is estimated from the ratios within each repeat, so it can differ from the ratio of the medians")
+		}
 		notes = append(notes, fmt.Sprintf("intervals are corrected so that the whole gate raises a false alarm in less than %s of experiments", Margin(comparison.Significance)))
 		notes = append(notes, p.invalidating()...)
 	}
@@ -94,6 +111,9 @@ func (p OnePager) notes() (notes []string) {
 	if p.Scorecard != nil {
 		var versions []string
 		for _, c := range p.Scorecard.Columns {
+			if strings.HasPrefix(strings.ToLower(c.Version), c.Store) { // the version names the product
+				c.Store = ""
+			}
 			versions = append(versions, strings.TrimSpace(c.Store+" "+c.Version))
 		}
 		notes = append(notes, "versions: "+strings.Join(slices.Compact(versions), ", "))
@@ -159,6 +179,9 @@ func (p OnePager) write(w io.Writer, l layout) error {
 	switch {
 	case p.Gate != nil:
 		paragraph(p.verdict())
+		if suspects := p.suspects(); len(suspects) > 0 {
+			paragraph("Significantly worse, but possibly within the threshold:", suspects)
+		}
 		if len(p.Evidence) > 0 {
 			paragraph("What changed on the servers (evidence, not proof):", p.Evidence)
 		}
@@ -168,7 +191,7 @@ func (p OnePager) write(w io.Writer, l layout) error {
 		}
 	case p.Scorecard != nil:
 		fmt.Fprintln(w)
-		err = l.scorecard(Scorecard{Scorecard: p.Scorecard}, w)
+		err = l.scorecard(Scorecard{Scorecard: p.Scorecard, cautions: true}, w)
 	default:
 		paragraph("There is no scorecard: it needs results of several workloads, and of several stores or setups.", nil)
 	}

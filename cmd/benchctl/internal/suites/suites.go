@@ -37,7 +37,9 @@ type Suite struct {
 // shipped lists the versions of each suite in ascending order.
 var shipped = []Suite{
 	{Name: "choose-a-store", Version: 1},
+	{Name: "choose-a-store", Version: 2},
 	{Name: "etcd-release", Version: 1, Binaries: []string{"BASELINE", "CANDIDATE"}},
+	{Name: "etcd-release", Version: 2, Binaries: []string{"BASELINE", "CANDIDATE"}},
 }
 
 // Ref returns name@version.

@@ -1,0 +1,18 @@
+name: choose-a-store
+summary: Throughput, tail latency, watches, locks, failover and durability of the installed stores
+stores: [etcd, zookeeper, consul, nats, redis, raftembed]
+skip_unsupported: true
+scorecard: true
+repeat: 8
+threads: 16
+setups:
+  # Every store runs in its own processes and is reached over sockets.
+  - {nodes: 3, options: {raftembed.placement: processes}}
+workloads:
+  - {workload: create-set-delete@2, paired: true, params: {duration: 4s}}
+  - {workload: read-write@2, paired: true, params: {reads: 100, size: 100, duration: 5s}}
+  - {workload: latency-at-rate@2, params: {rate: 1000, duration: 20s}}
+  - {workload: watch-delay@1, params: {duration: 10s}}
+  - {workload: lock@2, paired: true, threads: 8, params: {duration: 5s}}
+  - {workload: leader-kill@2, threads: 8, params: {reads: 0, duration: 30s, down: 70%}}
+  - {workload: power-loss@2, threads: 4, params: {duration: 30s}}
