@@ -14,6 +14,7 @@ const (
 	typicalRecovery  = 2 * time.Second         // for a killed node to become ready again
 	typicalOpsPerSec = 2500                    // of a closed loop that warms up a cluster
 	typicalKeysPerS  = 20_000                  // of a bulk load
+	typicalBytesPerS = 100e6                   // of a bulk load, in addition to the time for its keys
 )
 
 // NotePlugin records the properties of a plugin that [Plan.Estimate] uses.
@@ -40,6 +41,9 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase) time.Duration {
 	at := func(n, perSecond float64) time.Duration {
 		return time.Duration(min(n/perSecond, 24*time.Hour.Seconds()) * float64(time.Second))
 	}
+	bulk := func(keys, perSecond float64) time.Duration {
+		return at(keys, perSecond) + at(keys*float64(run.load.Values.Size), typicalBytesPerS)
+	}
 	switch {
 	case phase.Auto != nil:
 		least, rate := p.minWarmUps[run.Store], float64(typicalOpsPerSec)
@@ -52,9 +56,9 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase) time.Duration {
 		for _, own := range run.load.Each() {
 			keys = max(keys, float64(own.Keys.Count))
 		}
-		return at(keys, typicalKeysPerS/2)
+		return bulk(keys, typicalKeysPerS/4)
 	case phase.For == 0:
-		return at(float64(phase.Ops)*float64(run.Threads)*float64(max(phase.KeysPerTransaction, 1)), typicalKeysPerS)
+		return bulk(float64(phase.Ops)*float64(run.Threads)*float64(max(phase.KeysPerTransaction, 1)), typicalKeysPerS)
 	case len(phase.Faults) > 0 && run.Nodes > 1:
 		return phase.For + typicalRecovery
 	case p.IsPaired(run) && !phase.Warmup:
