@@ -122,8 +122,11 @@ func (e *ephemeral) extendAll() {
 			return
 		case <-tick.C:
 		}
-		expired := false
-		for keys := range slices.Chunk(e.all(), keysPerScript) {
+		all, expired := e.all(), false
+		if len(all) == 0 {
+			last = time.Now() // any key that is created from now on lives for a full timeout
+		}
+		for keys := range slices.Chunk(all, keysPerScript) {
 			gone, err := s.store.shared.Do(s.lifetime, s.store.shared.B().Eval().Script(extend).Numkeys(int64(len(keys))).Key(keys...).Arg(e.id, e.milliseconds(), s.store.owners).Build()).AsStrSlice()
 			if err != nil {
 				break // retry on the next tick
