@@ -33,7 +33,7 @@ func (s Scorecard) lead() string {
 		lead += ", with " + strings.Replace(s.Conditions, ", ", " and ", 1)
 	}
 	if s.singleRuns() {
-		lead += ", so small differences may be noise and no result is marked as best"
+		lead += ", so no result is marked as best, and a single stall can dominate a p99"
 	}
 	if s.Swept {
 		lead += ". Of swept settings, each row shows the middle one that the most columns share"

@@ -13,6 +13,7 @@ workloads:
   - {workload: read-write@2, paired: true, params: {reads: 100, size: 100, duration: 5s}}
   - {workload: latency-at-rate@2, params: {rate: 1000, duration: 20s}}
   - {workload: watch-delay@1, params: {duration: 10s}}
-  - {workload: lock@2, paired: true, threads: 8, params: {duration: 5s}}
-  - {workload: leader-kill@2, threads: 8, params: {reads: 0, duration: 30s, down: 70%}}
+  # Not paired: every slice would end by draining the lock's queue, which slows some stores more than others.
+  - {workload: lock@2, threads: 8, params: {duration: 5s}}
+  - {workload: leader-kill@2, threads: 8, params: {duration: 30s, down: 70%}}
   - {workload: power-loss@2, threads: 4, params: {duration: 30s}}

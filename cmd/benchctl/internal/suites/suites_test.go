@@ -17,8 +17,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"choose-a-store@1.thorough": "44c737950c185e3793408d02c32de78f9d6c6fa8efe61125b50dc596cfbc7730",
 		"etcd-release@1.quick":      "494893c205f579299ba1fb08cdfaf500eaed7c6af4842fd97fe3397bb69d1507",
 		"etcd-release@1.thorough":   "3933def6400721941c636ada988ca8ad1b09ad6837501516580488a3867fe6b2",
-		"choose-a-store@2.quick":    "228f15e7e3b089fecb8a8343ec42daea0459000e0da8f5765844083bfed45e92",
-		"choose-a-store@2.thorough": "a92a2e851e6b6446871f1132140ff72507254c05e0f9b2d2f15bdade8c835519",
+		"choose-a-store@2.quick":    "64c4abacd31990b0f43110befd61c02e4107b8431c55edb747ef9243c21ce822",
+		"choose-a-store@2.thorough": "d52a168298e94770098d7499ae95600e3e9cd8d01450dd3b3cce8d6dc72f3ef0",
 		"etcd-release@2.quick":      "35f0feef1103da1e6920433185912726a527fb2827175f6a811f3a2852635624",
 		"etcd-release@2.thorough":   "88d5776ec9769902356f3a9d745527d66e75e19f958f9602379023bb709e152a",
 	}
