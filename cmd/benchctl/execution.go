@@ -88,9 +88,15 @@ func (e *execution) finish(ctx context.Context, from *archive.Archive, outcome e
 	}
 	var targets []comparison.TargetResult
 	var verdict, printErr error // a gate or scorecard has a verdict only after the last run
-	if hasReport(e.plan) && err == nil && ctx.Err() == nil {
+	switch {
+	case hasReport(e.plan) && err == nil && ctx.Err() == nil:
 		targets, verdict = e.conclude(reading, from, e.plan, outcome.Experiment, f)
-	} else if targets, printErr = e.printExperiment(reading, from, e.plan, outcome.Experiment, f.asJSON); printErr != nil {
+	case e.plan.Suite != nil && ctx.Err() != nil && !f.asJSON:
+		// The partial tables of all workloads would bury the command to resume.
+	default:
+		targets, printErr = e.printExperiment(reading, from, e.plan, outcome.Experiment, f.asJSON)
+	}
+	if printErr != nil {
 		err = errors.Join(err, printErr)
 	}
 	if f.plot != "" && outcome.Complete > 0 {

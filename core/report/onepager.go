@@ -99,10 +99,7 @@ func (p OnePager) notes() (notes []string) {
 			notes = append(notes, "not judged: "+why)
 		}
 		if len(g.With(comparison.GateInconclusive)) > 0 {
-			notes = append(notes, "an inconclusive result is not a regression: its interval includes the threshold, so more repeats or a quieter machine are needed")
-		}
-		if len(g.Results) > 0 {
-			notes = append(notes, "values are medians; a change is estimated from the ratios within each repeat, so it can differ from the ratio of the medians")
+			notes = append(notes, "an inconclusive result does not fail the gate, but may hide a regression: its interval includes the threshold, so it needs more repeats or a quieter machine")
 		}
 		notes = append(notes, fmt.Sprintf("intervals are corrected so that the whole gate raises a false alarm in less than %s of experiments", Margin(comparison.Significance)))
 		notes = append(notes, p.invalidating()...)
@@ -186,6 +183,7 @@ func (p OnePager) write(w io.Writer, l layout) error {
 			paragraph("What changed on the servers (evidence, not proof):", p.Evidence)
 		}
 		if len(p.Gate.Results) > 0 {
+			paragraph("Values are medians. A change compares the two runs of each repeat, so it can differ from the ratio of the medians.", nil)
 			fmt.Fprintln(w)
 			err = l.table(p.gateTable(), w)
 		}

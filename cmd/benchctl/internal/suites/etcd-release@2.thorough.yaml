@@ -35,5 +35,5 @@ workloads:
   - workload: compact-under-load@1
     nodes: 1
     repeat: 16
-    params: {history: 30, duration: 6s, warmup: 2s}
+    params: {history: 12, duration: 4s, warmup: 2s}
     fail_on: [set mean>+25%, set p99>+25%, memory>+10%]

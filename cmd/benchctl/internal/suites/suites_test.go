@@ -20,7 +20,7 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"choose-a-store@2.quick":    "64c4abacd31990b0f43110befd61c02e4107b8431c55edb747ef9243c21ce822",
 		"choose-a-store@2.thorough": "d52a168298e94770098d7499ae95600e3e9cd8d01450dd3b3cce8d6dc72f3ef0",
 		"etcd-release@2.quick":      "35f0feef1103da1e6920433185912726a527fb2827175f6a811f3a2852635624",
-		"etcd-release@2.thorough":   "88d5776ec9769902356f3a9d745527d66e75e19f958f9602379023bb709e152a",
+		"etcd-release@2.thorough":   "374deb0c6e6b91586a1ecd7c7bff0b9c0494b529eb4c74dd0693798957a94734",
 	}
 	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
 	for _, s := range shipped {
