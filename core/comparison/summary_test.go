@@ -193,3 +193,14 @@ func TestMixedPhaseHasOneRatio(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+func TestAdvisesOnlyPracticalNumbersOfRepeats(t *testing.T) {
+	for repeats, want := range map[int]string{
+		100: "A new experiment with about 100 repeats",
+		897: "Settling it would take about 897 repeats: use paired runs",
+	} {
+		if got := (&comparison.Summary{RepeatsNeeded: repeats}).Advice(); !strings.HasPrefix(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,40 @@
+package report_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/report"
+)
+
+func TestGateListsResultsThatAreWorseButNearTheThreshold(t *testing.T) {
+	threshold, err := comparison.ParseThreshold("throughput<-5%")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const heading = "Significantly worse, but possibly within the threshold:\n\n· w: throughput of set changed by -5"
+	for factor, want := range map[float64]bool{0.95: true, 1: false, 0.5: false} {
+		var records []comparisontest.Record
+		for repeat := range 6 {
+			for i, store := range []string{"a", "b"} {
+				speed := []float64{1000, 1000*factor + float64(repeat%2*10-5)}[i]
+				records = append(records, comparisontest.Record{Run: int64(len(records) + 1), Experiment: 1, Repeat: repeat,
+					Store: store, Nodes: 1, Threads: 1, Phase: "set", Op: "set", Ops: 1000, Throughput: speed})
+			}
+		}
+		all, err := comparisontest.Compare(t, records).By([]string{"store"}, "a")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var text strings.Builder
+		gate := comparison.CheckGate(all, map[string][]comparison.Threshold{all[0].Ref: {threshold}})
+		if err := (report.OnePager{Gate: gate}).WriteText(&text); err != nil {
+			t.Fatal(err)
+		}
+		if got := text.String(); strings.Contains(got, heading) != want || !strings.Contains(got, "1,000/s") {
+			t.Errorf("factor %v:\n%s", factor, got)
+		}
+	}
+}
