@@ -99,8 +99,7 @@ func (u *usage) saturation(e record.Environment) []record.Warning {
 	case client > clientBusy*cores:
 		return saturated("", client, cores)
 	case client+nodes > machineBusy*cores:
-		// A paired run's usage includes the time between its slices, so it can exceed the cores.
-		return []record.Warning{warning.MachineSaturated.New(warning.Fraction(min(1, (client+nodes)/cores)), warning.Cores(cores))}
+		return []record.Warning{warning.MachineSaturated.New(warning.Fraction((client+nodes)/cores), warning.Cores(cores))}
 	}
 	return nil
 }

@@ -44,7 +44,7 @@ func TestWarnsAboutCPUSaturation(t *testing.T) {
 		"idle":    {0.2, 0.3, ""},
 		"client":  {1.9, 0, "the load generator used 95 % of 2 cores"},
 		"machine": {0.9, 1.06, "the load generator and the nodes together used 98 % of 2 cores"},
-		"paired":  {0.9, 1.3, "the load generator and the nodes together used 100 % of 2 cores"},
+		"paired":  {0.9, 1.3, "the load generator and the nodes together used 110 % of 2 cores"},
 	}
 	for name, c := range cases {
 		u := usage{measuring: time.Now().Add(-time.Minute)}

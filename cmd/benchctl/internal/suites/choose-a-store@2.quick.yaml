@@ -8,7 +8,7 @@ setups:
   # Every store runs in its own processes and is reached over sockets.
   - {nodes: 3, options: {raftembed.placement: processes}}
 workloads:
-  # Each store warms up until it is steady, and a JVM for at least its driver's minimum.
+  # Each store warms up until it is steady, or until the warm-up's time limit.
   # Throughput is that of writes, whose guarantees are the same in most stores.
   - {workload: create-set-delete@2, paired: true, params: {duration: 1500ms, warmup: "auto:4s-70s"}}
   - {workload: latency-at-rate@2, params: {rate: 1000, duration: 8s, warmup: "auto:4s-55s"}}

@@ -1,7 +1,7 @@
 name: etcd-release
 summary: Whether a candidate etcd binary has regressed against a baseline
 stores: etcd
-# From twelve repeats on, the test uses ranks, so that a stall in one run cannot hide a regression.
+# From twelve repeats on, the test uses ranks, which makes it less sensitive to outliers.
 repeat: 12
 threads: 16
 setups:

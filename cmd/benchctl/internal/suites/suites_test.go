@@ -17,9 +17,9 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"choose-a-store@1.thorough": "44c737950c185e3793408d02c32de78f9d6c6fa8efe61125b50dc596cfbc7730",
 		"etcd-release@1.quick":      "494893c205f579299ba1fb08cdfaf500eaed7c6af4842fd97fe3397bb69d1507",
 		"etcd-release@1.thorough":   "3933def6400721941c636ada988ca8ad1b09ad6837501516580488a3867fe6b2",
-		"choose-a-store@2.quick":    "64c4abacd31990b0f43110befd61c02e4107b8431c55edb747ef9243c21ce822",
+		"choose-a-store@2.quick":    "1badf82cb58fc805da03068f5bd7ed9a49b6bcec8efc22fa9c1c0f9ee05a93a4",
 		"choose-a-store@2.thorough": "d52a168298e94770098d7499ae95600e3e9cd8d01450dd3b3cce8d6dc72f3ef0",
-		"etcd-release@2.quick":      "35f0feef1103da1e6920433185912726a527fb2827175f6a811f3a2852635624",
+		"etcd-release@2.quick":      "934abad03ded4bfe2eeb94d11cb2d052e9c6c31c56cbc60fb4cbd9b297da853a",
 		"etcd-release@2.thorough":   "374deb0c6e6b91586a1ecd7c7bff0b9c0494b529eb4c74dd0693798957a94734",
 	}
 	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
