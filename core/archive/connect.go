@@ -139,6 +139,7 @@ var since = withRunColumns([]addition{
 	{14, map[string][]string{
 		"experiments": {"null as extension"},
 	}, nil},
+	{16, nil, []string{"create temp table phase_values (" + phaseValueTable.names() + ")"}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

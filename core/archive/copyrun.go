@@ -73,7 +73,7 @@ var ofRun = []struct {
 	{hostTable, "process"}, {clockTable, "process, at_ns"}, {chunkTable, "phase, thread, first"},
 	{groupTable, "phase, client_group"}, {groupSummaryTable, "rowid"},
 	{serverMetricTable, "metric"}, {serverSecondTable, "at_ns, node, metric"}, {serverPhaseTable, "phase, node, metric"},
-	{serverScrapeTable, "phase, node"}, {profileTable, "phase, node, kind"},
+	{serverScrapeTable, "phase, node"}, {profileTable, "phase, node, kind"}, {phaseValueTable, "phase, name"},
 }
 
 // theirs marks an error as coming from the source archive of a merge.

@@ -58,6 +58,7 @@ var parts = []part{
 	{table: "server_phases", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "server_scrapes", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "profiles", rows: "run_id = ?1", but: []string{"run_id"}, pruned: true},
+	{table: "phase_values", rows: "run_id = ?1", but: []string{"run_id"}},
 }
 
 // firstParts is the number of parts that a seal had in schema 7, the first schema with

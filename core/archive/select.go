@@ -343,6 +343,10 @@ func (a *Archive) readAccounts(ctx context.Context, ids ...int64) ([]record.Acco
 	if err != nil {
 		return nil, err
 	}
+	values, err := a.readPhaseValues(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
 	accounts := make([]record.Account, len(runs))
 	at := make(map[int64]*record.Account, len(runs))
 	for i, run := range runs {
@@ -368,6 +372,11 @@ func (a *Archive) readAccounts(ctx context.Context, ids ...int64) ([]record.Acco
 	for _, f := range faults {
 		if of := at[f.RunID]; of != nil {
 			of.Faults = append(of.Faults, f)
+		}
+	}
+	for _, v := range values {
+		if of := at[v.RunID]; of != nil {
+			of.PhaseValues = append(of.PhaseValues, v)
 		}
 	}
 	return accounts, nil

@@ -38,6 +38,8 @@ type Measured struct {
 	// Groups holds the client groups by run and phase. The Summaries of such a run are those
 	// of its groups.
 	Groups map[int64]map[string][]record.Group
+	// Values holds the per-phase values by run, if a metric needs them.
+	Values map[int64][]record.PhaseValue
 
 	corrupt []corruptRun
 	servers serverReadings
@@ -65,6 +67,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
 		run.unsettled, run.groups, run.servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
+		run.phaseValues = m.Values[r.ID]
 		run.host = cmp.Or(hosts[r.Environment], &unknownHost)
 		run.noteDesign(m.designs[r.ID])
 		if coverage, ok := m.Sampled[r.ID]; ok {

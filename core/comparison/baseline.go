@@ -106,7 +106,7 @@ func (m Measured) offsetIDs(by int64) Measured {
 	}
 	m.Verified, m.Offered, m.Costs = renumbered(m.Verified, by), renumbered(m.Offered, by), renumbered(m.Costs, by)
 	m.Environments, m.Sampled = renumbered(m.Environments, by), renumbered(m.Sampled, by)
-	m.Unsettled, m.Groups = renumbered(m.Unsettled, by), renumbered(m.Groups, by)
+	m.Unsettled, m.Groups, m.Values = renumbered(m.Unsettled, by), renumbered(m.Groups, by), renumbered(m.Values, by)
 	m.designs, m.servers = renumbered(m.designs, by), renumbered(m.servers, by)
 	for id, d := range m.designs {
 		if d.cluster != 0 {
@@ -135,7 +135,7 @@ func (m Measured) with(more Measured) Measured {
 	m.Faults, m.corrupt = append(m.Faults, more.Faults...), append(m.corrupt, more.corrupt...)
 	m.Verified, m.Offered, m.Costs = joined(m.Verified, more.Verified), joined(m.Offered, more.Offered), joined(m.Costs, more.Costs)
 	m.Sampled, m.Unsettled = joined(m.Sampled, more.Sampled), joined(m.Unsettled, more.Unsettled)
-	m.Groups = joined(m.Groups, more.Groups)
+	m.Groups, m.Values = joined(m.Groups, more.Groups), joined(m.Values, more.Values)
 	m.designs, m.servers = joined(m.designs, more.designs), joined(m.servers, more.servers)
 	m.Environments, m.Definitions = joined(m.Environments, more.Environments), joined(m.Definitions, more.Definitions)
 	return m

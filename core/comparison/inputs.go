@@ -25,6 +25,7 @@ type inputs struct {
 	percentiles    bool     // metric.Percentiles, which are read together
 	columns        []string // other columns of summaries
 	offered, costs bool
+	values         bool // per-phase values
 }
 
 func inputsOf(metrics []string, percentiles bool) inputs {
@@ -39,6 +40,7 @@ func (in *inputs) add(name string) {
 	m := metric.Of(name)
 	in.offered = in.offered || m.Group == metric.Search || m.Group == metric.Arrivals
 	in.costs = in.costs || m.Group == metric.Resources
+	in.values = in.values || m.Recorded
 	for _, column := range m.Columns {
 		switch {
 		case slices.Contains(metric.Percentiles, column):

@@ -52,7 +52,7 @@ var metrics = func() (all []Metric) {
 
 func fromRegistry(m metric.Metric) Metric {
 	of := func(r *Row) (float64, bool) {
-		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run.Run, Offered: r.offered, Costs: r.costs})
+		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run.Run, Offered: r.offered, Costs: r.costs, Values: r.phaseValues})
 	}
 	if m.Scope == metric.Fault {
 		of = faultMetric(m.OfFault)

@@ -344,6 +344,11 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	if err := m.readUnsettled(ctx, from, ids); err != nil {
 		return err
 	}
+	if want.values {
+		if err := m.readPhaseValues(ctx, from, ids); err != nil {
+			return err
+		}
+	}
 	if needs.Costs || want.costs {
 		if m.Costs, err = costs(ctx, from, ids); err != nil {
 			return err

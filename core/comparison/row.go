@@ -48,6 +48,8 @@ type Run struct {
 	phases     map[string]bool           // the measured phases; nil unless the run has warnings
 	ceilings   []string                  // the phases whose rate search ended at its ceiling
 	timedOut   []string                  // the phases in which operations timed out
+
+	phaseValues []record.PhaseValue // nil unless a metric needs them
 	runDesign
 }
 

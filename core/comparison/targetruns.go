@@ -67,6 +67,7 @@ func readTargetRuns(ctx context.Context, from TargetSource, runs []*Run, d *work
 			continue
 		}
 		r := &targetRun{Run: run, account: byID[run.ID], input: metric.Input{Run: run.Run, Offered: offered[run.ID], Costs: usage[run.ID]}}
+		r.input.Values = r.account.PhaseValues
 		if r.input.Offered == nil {
 			r.input.Offered = run.offered // derived for the first release: see Measured.deriveOffered
 		}

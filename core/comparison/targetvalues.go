@@ -185,6 +185,8 @@ func (r *targetRun) total(m metric.Metric, clients []target.Clients, op string) 
 	switch {
 	case known:
 		return targetValue{where: name.String(), value: value, atLeast: m.Group == metric.Search && slices.Contains(r.ceilings, name.phase)}
+	case m.Recorded:
+		return targetValue{missing: fmt.Sprintf("%s has no %s, which needs %s", name, m.Name, m.Needs)}
 	case m.Group == metric.Resources:
 		return targetValue{missing: fmt.Sprintf("%s has no %s, which needs deployed servers and a phase of at least a whole second", name, m.Name)}
 	}

@@ -33,6 +33,10 @@ type Metric struct {
 	AnswerOnly  bool // can be a workload's primary metric (`answers`), but is not compared on its own
 	TargetOnly  bool // can only be used in an absolute target; see [OfTargets]
 	FromSamples bool // needs Input.Deviation
+	Recorded    bool // needs Input.Values
+
+	// Needs explains a missing value of a Recorded metric. It completes "NAME needs ...".
+	Needs string
 
 	Benchfmt string // the metric's unit in Go's benchmark format; defaults to Name-Unit
 	Exported bool   // exported in that format by default
@@ -56,6 +60,7 @@ type Input struct {
 	Run     *record.Run
 	Offered map[string]record.Offered // by phase
 	Costs   map[string]record.Cost    // by phase
+	Values  []record.PhaseValue       // of all phases
 
 	Deviation *Deviation // nil unless the samples were read
 }
@@ -92,6 +97,7 @@ const (
 	ServiceTime  Group = "service time"
 	Faults       Group = "fault impact"
 	Resources    Group = "resource usage"
+	Storage      Group = "size on disk"
 	Server       Group = "server metrics"
 	Errors       Group = "error rate"
 	ErrorLatency Group = "latency of failed operations"

@@ -1,0 +1,17 @@
+package experiment
+
+import "github.com/benchctl/benchctl/core/record"
+
+// PhaseValueWriter is a RunWriter that archives values that are measured once per phase.
+// With other writers, runs have no such values.
+type PhaseValueWriter interface {
+	// PhaseValue stores a value, replacing any earlier one of the same phase and name.
+	PhaseValue(v record.PhaseValue) error
+}
+
+// writePhaseValue archives a value of a phase. It drops errors: see RunWriter.
+func writePhaseValue(into RunWriter, v record.PhaseValue) {
+	if w, ok := into.(PhaseValueWriter); ok {
+		_ = w.PhaseValue(v)
+	}
+}

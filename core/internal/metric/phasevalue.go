@@ -1,0 +1,19 @@
+package metric
+
+// recorded completes a metric whose values are archived as a record.PhaseValue under the
+// metric's name. `needs` says what a run must have to get a value: see Metric.Needs.
+func recorded(m Metric, needs string) Metric {
+	m.Scope, m.Recorded, m.Needs = Phase, true, needs
+	m.Value = func(in Input) (float64, bool) {
+		for _, v := range in.Values {
+			if v.Phase == in.Phase && v.Name == m.Name {
+				return v.Value, true
+			}
+		}
+		return 0, false
+	}
+	return m
+}
+
+// DiskSize is the name of the metric for the disk space of the largest data directory.
+const DiskSize = "disk-size"
