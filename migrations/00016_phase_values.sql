@@ -1,5 +1,5 @@
 -- +goose Up
--- Values that are measured once per phase, such as disk-size. No row means not measured.
+-- Values that are measured once per phase. No row means not measured.
 create table phase_values (
     run_id integer not null,
     phase  text    not null,

@@ -48,6 +48,7 @@ func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 			w.ServerPhases([]record.ServerPhase{{Phase: phases[0].Name, Node: "node-1", Metric: "fsync", Buckets: []record.Bucket{{Le: 1, Count: 2}}}}),
 			w.ServerScrape(record.ServerScrape{Phase: phases[0].Name, Node: "node-1", Series: []record.ServerSeries{{Name: "a", Kind: record.Gauge}}}),
 			w.Profile(record.Profile{Phase: phases[0].Name, Node: "node-1", Kind: "cpu", Format: "pprof", Data: []byte("data")}),
+			w.PhaseValue(record.PhaseValue{Phase: phases[0].Name, Name: "size", Value: 3}),
 			w.Client(record.Client{CPUSeconds: 1, Stalls: 1, Stalled: time.Second, SpilledBytes: 1, Hop: 1}),
 			w.Surroundings(0, record.Surroundings{ForeignCPUSeconds: 1, StolenCPUSeconds: 1, Throttled: 1, Pressure: 1}),
 			w.OtherHosts(0, map[string]record.Surroundings{"ssh:n1": {Pressure: 1}}),
@@ -166,7 +167,7 @@ func TestSealSurvivesRenumbering(t *testing.T) {
 		update runs set id = id + 100, experiment = experiment + 7, environment = environment + 3;
 		update events set id = 1000 - id;
 		update chunks set id = id + 50;`
-	for _, table := range []string{"phases", "summaries", "thread_seconds", "node_seconds", "failures", "events", "verdicts", "faults", "hosts", "clocks", "client_groups", "group_summaries", "server_metrics", "server_seconds", "server_phases", "server_scrapes", "profiles", "chunks"} {
+	for _, table := range []string{"phases", "summaries", "thread_seconds", "node_seconds", "failures", "events", "verdicts", "faults", "hosts", "clocks", "client_groups", "group_summaries", "server_metrics", "server_seconds", "server_phases", "server_scrapes", "profiles", "phase_values", "chunks"} {
 		change += "update " + table + " set run_id = run_id + 100;"
 	}
 	for _, step := range []string{change, "update runs set pruned_at = ended_at; delete from chunks;"} {

@@ -7,7 +7,7 @@ import (
 )
 
 // PhaseValueSource is a [Source] that has the values that are measured once per phase. With
-// any other source, metrics such as disk-size have no value.
+// any other source, the metrics that need them have no value.
 type PhaseValueSource interface {
 	PhaseValues(ctx context.Context, ids ...int64) ([]record.PhaseValue, error)
 }

@@ -5,6 +5,6 @@ package record
 type PhaseValue struct {
 	RunID int64   `json:"-"`
 	Phase string  `json:"phase"`
-	Name  string  `json:"name"`  // the metric, such as disk-size
+	Name  string  `json:"name"`  // the metric
 	Value float64 `json:"value"` // in the metric's unit: bytes, nanoseconds, a count, or a fraction from 0 to 1
 }

@@ -41,6 +41,6 @@ type Account struct {
 	Clocks        []Clock      `json:"clocks,omitempty"`
 	// GroupSummaries splits Summaries by client group. It is empty for a run without groups.
 	GroupSummaries []Summary `json:"group_summaries,omitempty"`
-	// PhaseValues holds the values that were measured once per phase, such as disk-size.
+	// PhaseValues holds the values that were measured once per phase.
 	PhaseValues []PhaseValue `json:"phase_values,omitempty"`
 }

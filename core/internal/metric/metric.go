@@ -97,7 +97,6 @@ const (
 	ServiceTime  Group = "service time"
 	Faults       Group = "fault impact"
 	Resources    Group = "resource usage"
-	Storage      Group = "size on disk"
 	Server       Group = "server metrics"
 	Errors       Group = "error rate"
 	ErrorLatency Group = "latency of failed operations"

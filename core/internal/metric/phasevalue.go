@@ -14,6 +14,3 @@ func recorded(m Metric, needs string) Metric {
 	}
 	return m
 }
-
-// DiskSize is the name of the metric for the disk space of the largest data directory.
-const DiskSize = "disk-size"

@@ -54,8 +54,6 @@ var registry = []Metric{
 	{Name: "written", Label: "bytes written per operation", Heading: "written/op", Help: "bytes that the servers wrote to storage per operation",
 		Group: Resources, Unit: Bytes, Better: Lower, Scope: Phase, Default: true, Benchfmt: "written-B/op", Exported: true,
 		Value: perOperation(writtenBytes)},
-	recorded(Metric{Name: DiskSize, Label: "size on disk", Short: "size on disk", Heading: "on disk", Help: "disk space of the largest node's data directory at the end of the phase",
-		Group: Storage, Unit: Bytes, Better: Lower, Benchfmt: "disk-B"}, "deployed servers with readable data directories, and a cluster that no other run has used"),
 
 	{Name: "error-rate", Aliases: []string{"error_rate"}, Label: "error rate", Short: "error rate", Help: "failed operations as a percentage of all operations",
 		Group: Errors, Unit: Fraction, Better: Lower, Scope: Operation, Benchfmt: "failed/op", Columns: []string{"ops", "errors"},
