@@ -29,7 +29,7 @@ func TestShippedDefinitions(t *testing.T) {
 					t.Errorf("no parameter %s, which the flag --%s sets", name, name)
 				}
 			}
-			if timed > 0 && !cold && !w.WarmsUpUntilSteady() {
+			if timed > 0 && !cold && !w.Bulk() && !w.WarmsUpUntilSteady() { // a bulk fill is a warm-up already
 				t.Error("its warm-up is not automatic")
 			}
 			if d.Description == "" || d.Source == "" {
@@ -63,6 +63,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"create-latency@2":     "e172c0af8eabb529b1c68b8845b7a28926564979c350ca935a1edd03780f0d55",
 		"create-set-delete@1":  "3651e371ecab0579fd1b0993363163cb9944db0872b38d81ef372c375a2cf5e2",
 		"create-set-delete@2":  "e9ad9d871e95fc0615320dfd8c274b05efa3ab99c29af4e6db874769128ce06c",
+		"data-size@1":          "73922bc76e63b03670bacf41345e31fbc7c5a7a5d87f8540eeada3b008135e5c",
 		"disk-full@1":          "4aa7d2d49d9f5ea7a9145625848e3964a913501625c609349388a98bec52918f",
 		"disk-full@2":          "31b81f65be3d9d9aa48c0d81657e7ed698674476e7eb8c8ad0b40d30c459cfd1",
 		"distance@1":           "b19c28af1489c5a07aab517edfc33783ff44d2059ba9babe645f4ba6a43c78ae",
@@ -173,6 +174,9 @@ func TestUnits(t *testing.T) {
 		"keys": workload.UnitNone, "entries": workload.UnitNone, "instances": workload.UnitNone, "locks": workload.UnitNone,
 		"by": workload.UnitNone, "down": workload.UnitNone, "lasts": workload.UnitNone, "pause": workload.UnitNone, "readers": workload.UnitNone, "watchers": workload.UnitNone,
 		"cluster": workload.UnitNone, "compaction": workload.UnitDuration, "in-flight": workload.UnitNone, "listers": workload.UnitNone,
+		"pod-size": workload.UnitBytes, "list-latency": workload.UnitNone, "watch-delay": workload.UnitNone,
+		"clients": workload.UnitNone, "p99": workload.UnitNone,
+		"value-size": workload.UnitBytes, "max-wait": workload.UnitDuration, "restart": workload.UnitNone, "catch-up": workload.UnitNone, "stall": workload.UnitNone,
 		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
 	}
 	definitions, err := All()

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // totalEstimate adds up the estimates of runs.
@@ -46,6 +47,7 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 			"recovery time cannot be measured for some faults in %s: each fault needs %s of load before it, and %s between the end of its outage and the next fault or the end of the phase",
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
+	report.Notes(a.stderr, "!", omittedPhases(runs))
 	estimates := plan.Estimates(job.Runs)
 	total := totalEstimate(estimates)
 	total.Typical, total.Longest = withinBudget(plan, total.Typical), withinBudget(plan, total.Longest)
@@ -82,6 +84,9 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 	fmt.Fprintf(a.stdout, "\n%s: %s%s, about %s\n", plan.Title(), atMost(plan), formatRunCount(len(runs), len(plan.Runs)), roughly(total.Typical))
 	if plan.Adaptive() {
 		fmt.Fprintf(a.stdout, "each workload is repeated until its results are decided, within a budget of %s in total\n", format.ExactDuration(plan.Gate.Budget))
+	}
+	if plan.Capacity != nil {
+		fmt.Fprintln(a.stdout, "the steps run in ascending order until one misses a target, and only the deciding steps are repeated")
 	}
 	if total.Archived {
 		fmt.Fprintf(a.stdout, "the estimate uses the durations of similar runs in %s\n", a.archivePath)
@@ -137,12 +142,24 @@ func faultsOf(runs []experiment.Run) (lines []string) {
 	return lines
 }
 
+// omittedPhases returns one line for each optional phase that a combination omits.
+func omittedPhases(runs []experiment.Run) (lines []string) {
+	for _, run := range runs {
+		for _, w := range run.Omitted() {
+			if line := warning.Line(warning.Named(run.String(), w)); !slices.Contains(lines, line) {
+				lines = append(lines, line)
+			}
+		}
+	}
+	return lines
+}
+
 // crowdedPhases returns the phases in which recovery time cannot be measured, because the
 // faults are too close to each other or to the start or end of the phase.
 func crowdedPhases(runs []experiment.Run) (phases []string) {
 	for _, run := range runs {
 		for _, phase := range run.Load().Phases {
-			if len(phase.Faults) > 0 && !faultsAreSpaced(phase) && !slices.Contains(phases, phase.Name) {
+			if len(phase.Faults) > 0 && phase.UntilRecovered == 0 && !faultsAreSpaced(phase) && !slices.Contains(phases, phase.Name) {
 				phases = append(phases, phase.Name)
 			}
 		}
@@ -187,7 +204,7 @@ func repeatsOf(plan *experiment.Plan) int {
 // estimatePower estimates the plan's minimum detectable effect from similar archived runs. It
 // returns false if there are no similar runs or the archive cannot be read.
 func (a *app) estimatePower(ctx context.Context, plan *experiment.Plan, repeats int) (comparison.Foresight, bool) {
-	if repeats < stats.FewestEach || plan.Adaptive() { // the budget, not the plan, limits its repeats
+	if repeats < stats.FewestEach || plan.Adaptive() || plan.Capacity != nil { // the budget, not the plan, limits its repeats
 		return comparison.Foresight{}, false
 	}
 	from, err := a.readArchive(ctx)

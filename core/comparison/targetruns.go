@@ -19,6 +19,7 @@ type targetRun struct {
 	*Run
 	account    *record.Account
 	clients    []target.Clients
+	declared   []target.Clients // also those of omitted phases
 	members    []load.Members
 	own        []target.Target // the workload's targets
 	input      metric.Input    // without a summary
@@ -124,13 +125,15 @@ func (r *targetRun) bind(d *workload.Definition) error {
 	if err != nil {
 		return err
 	}
-	r.clients, r.members = target.ClientsOf(l, r.Threads), l.Members(r.Threads)
+	r.declared, r.members = target.ClientsOf(l, r.Threads), l.Members(r.Threads)
+	r.clients = r.executed(r.declared)
 	texts, err := d.Require(r.Params)
 	if err != nil {
 		return err
 	}
 	r.own, err = parseTargets(texts)
-	// A parameter that turns off a group or an operation also turns off its targets.
+	// A parameter that turns off a group or an operation also turns off its targets. So does an
+	// omitted phase.
 	r.own = slices.DeleteFunc(r.own, func(t target.Target) bool { _, err := t.Resolve(r.clients); return err != nil })
 	return err
 }

@@ -77,7 +77,7 @@ func (c *Comparison) JudgeTargets(ctx context.Context, from TargetSource, requir
 			var judged []string
 			targets := slices.Concat(series.Rows[0].own, given)
 			for _, t := range targets {
-				if slices.Contains(judged, t.String()) {
+				if slices.Contains(judged, t.String()) || omittedBy(t, series.Rows, runs) {
 					continue
 				}
 				judged = append(judged, t.String())
@@ -117,7 +117,7 @@ func checkApplies(targets []target.Target, runs []*targetRun) error {
 	for _, t := range targets {
 		var err error
 		for _, r := range runs {
-			if _, err = t.Resolve(r.clients); err == nil {
+			if _, err = t.Resolve(slices.Concat(r.clients, r.declared)); err == nil {
 				break
 			}
 		}

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,12 +32,16 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 	switch {
 	case r.Verified == record.Violated:
 		return []targetValue{{missing: "verification failed"}}
+	case r.State != record.Interrupted && r.unended(t.Metric, scope) != nil: // nodes that never came back also void the run
+		return r.unended(t.Metric, scope)
 	case r.State != record.Complete:
 		return []targetValue{{missing: "its state is " + string(r.State)}}
 	case r.LostNodes > 0:
 		return []targetValue{{missing: "a node exited unexpectedly"}}
+	case r.unfilled() != "":
+		return []targetValue{{missing: r.unfilled()}}
 	case err != nil:
-		return []targetValue{{missing: err.Error()}}
+		return []targetValue{{missing: cmp.Or(r.omits(t), err.Error())}}
 	}
 	for rest := scope.Clients; len(rest) > 0; {
 		phase, n := rest[0].Phase, 1
@@ -51,7 +56,7 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 			values = append(values, targetValue{missing: "the measurement is invalid: " + invalid[0].Message})
 		}
 		switch {
-		case slices.ContainsFunc(invalid, func(w record.Warning) bool { return w.Code != warning.OperationsFailed.Code }):
+		case slices.ContainsFunc(invalid, func(w record.Warning) bool { return !aboutFailures(w) }):
 			// After other causes than failed operations, not even a miss is certain.
 		case t.Metric.Server != nil:
 			values = append(values, r.serverValue(t, phase))
@@ -67,6 +72,11 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 		rest = rest[n:]
 	}
 	return values
+}
+
+// aboutFailures reports whether a warning only says that the store failed operations.
+func aboutFailures(w record.Warning) bool {
+	return w.Code == warning.OperationsFailed.Code || w.Code == warning.OperationNeverSucceeded.Code
 }
 
 // toleratedFailures is the highest error rate at which a target passes, unless another target
@@ -211,11 +221,13 @@ func (r *targetRun) serverValue(t target.Target, phase string) targetValue {
 // faultValues returns one value for each fault of a phase.
 func (r *targetRun) faultValues(m metric.Metric, phase string) (values []targetValue) {
 	for _, f := range r.account.Faults {
-		if f.Phase != phase {
+		if f.Phase != phase || !m.AppliesTo(f) {
 			continue
 		}
 		v := targetValue{where: phase + "/" + FaultName(f)}
-		if f.Recovery == nil {
+		if m.Actions != nil {
+			v = periodValue(m, f)
+		} else if f.Recovery == nil {
 			v.missing = "the impact of " + v.where + " was not measured"
 		} else if value, over := m.OfFault(f); over {
 			v.value = value

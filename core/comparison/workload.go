@@ -54,6 +54,8 @@ type Workload struct {
 	namesake   bool        // another workload has the same name and version
 	united     string      // the joined references of merged workloads; see unite
 
+	definition *workload.Definition // nil if it cannot be parsed
+
 	extension *Extension // see AdviseExtension
 	totals    []*Row     // see Workload.phaseTotals
 }
@@ -78,7 +80,10 @@ func (l *Workload) AnsweringOf(f workload.Figure) []Part {
 		return l.Answering()
 	}
 	of := func(p Part) bool { return len(l.Answers.Phases) == 0 || slices.Contains(l.Answers.Phases, p.Phase) }
-	return slices.DeleteFunc(l.Suffered(), func(p Part) bool { return !of(p) })
+	if !slices.ContainsFunc(l.Suffered(), of) { // the listed phases are meant for the other metrics
+		return l.Suffered()
+	}
+	return slices.DeleteFunc(l.faultsWith(string(f), l.Suffered()), func(p Part) bool { return !of(p) })
 }
 
 // Executed returns the parts that threads executed. It excludes watch deliveries, which have no

@@ -180,6 +180,9 @@ type Setup struct {
 	// NoServerMetrics means that benchctl will not collect server metrics, so a
 	// MetricsProvider need not enable them.
 	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
+	// Bulk means that the workload measures how much data the store can hold, so a driver should
+	// lift the limits that suit only small data sets. A driver may ignore this field.
+	Bulk bool `json:"bulk,omitempty"`
 	// Profile lists the kinds of profile to capture from the nodes: see [Profiler].
 	Profile []ProfileKind `json:"profile,omitempty"`
 	// Without names the effects on other clients, such as compaction, that were removed from

@@ -43,6 +43,9 @@ type Option struct {
 	Defaults map[int]string `json:"defaults,omitempty"`
 	Allowed  []string       `json:"allowed,omitempty"` // empty: any value of the type
 	Help     string         `json:"help"`
+	// BulkDefault, if it is not empty, is the default for a deployed cluster whose setup has
+	// [Setup.Bulk] set.
+	BulkDefault string `json:"bulk_default,omitempty"`
 }
 
 // OptionsOn returns a copy of options with the defaults for the given node count.

@@ -39,7 +39,7 @@ func (e *engine) newLoop(w *worker, index int, phase load.Phase, stop *atomic.Bo
 // begin sets the start time and the deadline of a phase that begins now.
 func (l *phaseLoop) begin(now time.Duration, phase load.Phase) {
 	l.began = now
-	if length := max(phase.For, phase.TimeLimit); length > 0 {
+	if length := phase.Longest(); length > 0 {
 		l.deadline = now + min(l.ends, length)
 	}
 }
@@ -76,6 +76,8 @@ func roundUp(d, to time.Duration) time.Duration { return (d + to - 1) / to * to 
 func (w *worker) through(ctx context.Context, l *phaseLoop) {
 	switch {
 	case !l.active || l.begins > 0 && !w.sleepUntil(ctx, l.began+l.begins, l.bounds):
+	case w.phase.Bulk:
+		w.runBulk(ctx, l)
 	case w.ahead != nil && l.ahead:
 		w.runAhead(ctx, l)
 	case l.arrivals != nil:
@@ -92,9 +94,11 @@ func (w *worker) runOpen(ctx context.Context, l *phaseLoop) {
 	for n := int64(0); n != l.ops || l.ops == 0; n++ {
 		arrival, ok := l.arrivals.Next()
 		if !ok {
+			w.backlog.next(l.deadline)
 			return
 		}
 		intended := l.began + arrival
+		w.backlog.next(intended)
 		if l.deadline > 0 && time.Since(w.zero) >= l.deadline {
 			l.abandon(1, n)
 			return

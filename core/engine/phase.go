@@ -36,7 +36,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	for i, w := range e.workers {
 		ready.Add(1)
 		l := e.newLoop(w, stage.Of, phase, &stop)
-		loops[i] = l
+		loops[i], w.backlog = l, newBacklog(phase, w.group.Name, l)
 		go func() {
 			w.operations.StartPhase(stage.Of)
 			w.phase, _ = phase.Of(w.group.Name)
@@ -45,6 +45,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 			}
 			w.failed, w.worked, w.priming = w.failed[:0], 0, e.newPriming(phase, w.thread)
 			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of], w.group.Keys)
+			w.onFailure = e.stopWhenFull(phase)
 			ready.Done()
 			<-release
 			slicer.through(ctx, i, w, l)
@@ -75,6 +76,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	defer stopProgress()
 	tell := e.onTheMoment(ctx, index, &stop)
 	stopCompacting := e.compactDuring(ctx, phase)
+	recovered := e.endWhenRecovered(index, phase, &stop)
 	close(release)
 
 	over := make(chan struct{})
@@ -83,7 +85,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		defer close(over)
 		e.hung = slicer.await(ctx, len(e.workers), returned, &stop)
 		ended.at = time.Since(e.zero)
-		tell(ended.at)
+		tell(ended.at, recovered())
 		stopCompacting()
 		if phase.Watchers > 0 {
 			watching.stop(ctx, ended.at)

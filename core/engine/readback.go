@@ -25,6 +25,7 @@ const (
 	// If a run has at most [rereadMost] keys, all keys are read back after every phase.
 	// With more keys, only those that the phase changed are read back. However, all keys
 	// are read after the last phase, and after every phase of a run that injects faults.
+	// A run with a bulk fill reads only the changed keys until its last phase.
 	rereadMost = 10_000
 
 	// listedMost is the size, in keys, of the largest directory that the read-back lists.
@@ -83,7 +84,7 @@ func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 	totals := b.readKeys(ctx)
 	found := b.findings()
 	listed := 0
-	if found.violations == 0 && found.checked == b.due && b.due > 0 {
+	if found.violations == 0 && found.checked == b.due && b.due > 0 && (b.skipped == 0 || !v.Load.Bulk()) {
 		listed = b.listDirectories(ctx, totals.Directories)
 		found = b.findings()
 	}
@@ -121,15 +122,19 @@ func (v *verifier) newReadBack(index int) *readBack {
 	for _, w := range v.workers[:min(len(v.workers), readersMost)] {
 		b.readers = append(b.readers, &reader{verifier: v, worker: w})
 	}
-	if slices.ContainsFunc(v.Load.Phases, func(p load.Phase) bool { return p.Faulty }) {
+	if !v.Load.Bulk() && slices.ContainsFunc(v.Load.Phases, func(p load.Phase) bool { return p.Faulty }) {
 		return b
 	}
 	b.deadline = time.Now().Add(readBackBudget(time.Since(v.zero)))
-	followed := slices.ContainsFunc(v.Load.Stages()[index+1:], func(s load.Stage) bool { return readsBack(s.Phase) })
-	if followed && v.passedKeys > rereadMost {
+	if v.followed(index) && (v.passedKeys > rereadMost || v.Load.Bulk()) {
 		b.since = v.passedUntil
 	}
 	return b
+}
+
+// followed reports whether the store is read back again after a later stage.
+func (v *verifier) followed(index int) bool {
+	return slices.ContainsFunc(v.Load.Stages()[index+1:], func(s load.Stage) bool { return readsBack(s.Phase) })
 }
 
 func (b *readBack) findings() (all findings) {

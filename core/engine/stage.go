@@ -26,6 +26,9 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 	var searching *search
 	stages := e.Load.Stages()
 	for i, stage := range stages {
+		if err := e.openLiveClients(ctx, i, stage); err != nil {
+			return total, err
+		}
 		if started, err := e.meet(ctx, i); !started {
 			return total, err
 		}
@@ -59,11 +62,17 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			return total, err
 		}
 		total += ended.samples
+		if err := e.filled(phase, ended); err != nil && ctx.Err() == nil {
+			return total, err
+		}
 		if err := e.hold(ctx, i, stage, true); err != nil {
 			return total, err
 		}
 		if ctx.Err() != nil || !e.yield(ctx, false) {
 			return total, nil
+		}
+		if err := e.checkLiveClients(ctx, i, stage, ended.at, encoder.still); err != nil {
+			return total, err
 		}
 		if stage.Until != nil {
 			if err := e.judge(searching, stage, phase, ended); err != nil {

@@ -60,6 +60,10 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 	if v.Verify == load.VerifyNone || ctx.Err() != nil || len(v.hung) > 0 || !readsBack(phase) {
 		return nil
 	}
+	if phase.Bulk && v.followed(index) {
+		v.passedUntil = index + 1 // the last read-back covers these keys
+		return nil
+	}
 	// A duplicate sequence number also causes a lost value, so report the cause first.
 	if !phase.Fill && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Numbered() }) {
 		if err := v.outbox.Put(protocol.Verdict(index, v.sequence())); err != nil {

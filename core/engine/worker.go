@@ -54,6 +54,9 @@ type worker struct {
 	conflicts int64      // versioned writes that were repeated
 	worked    uint64     // a bit for each kind of operation that has succeeded
 	failed    failures
+	backlog   *backlog
+	bulk      bulkFill
+	onFailure func(error) // may be nil
 
 	priming priming
 
@@ -146,6 +149,7 @@ func (w *worker) run(ctx context.Context, b bounds) {
 		start := time.Since(w.zero)
 		end, status, ok := w.execute(ctx, op, start, start)
 		w.prime(ctx)
+		w.backlog.next(end + b.think)
 		over := b.deadline > 0 && end >= b.deadline
 		if b.meets {
 			over = w.meeting.lastRoundDone(n+1, over)
@@ -191,6 +195,7 @@ func (w *worker) execute(ctx context.Context, op sample.Op, intended, start time
 		w.account(op, status, start, end)
 		w.note(op, status, start, end)
 	}
+	w.backlog.done(op, status, start)
 	if guarded {
 		w.guard.settle(w.writes, status)
 	}
@@ -230,6 +235,9 @@ func (w *worker) record(ctx context.Context, op sample.Op, intended, start, end 
 		if w.guard != nil {
 			w.guard.check(err)
 		}
+		if w.onFailure != nil {
+			w.onFailure(err)
+		}
 	} else {
 		w.worked |= 1 << op
 	}
@@ -245,6 +253,9 @@ func (w *worker) record(ctx context.Context, op sample.Op, intended, start, end 
 
 // call executes a single-request operation.
 func (w *worker) call(ctx context.Context, op sample.Op) error {
+	if w.phase.Bulk {
+		return w.createBulk(ctx, w.operations.Key())
+	}
 	return requests[op](w, ctx, w.operations.Key())
 }
 

@@ -118,9 +118,12 @@ func whyNotOnNode(f load.Fault, n driver.Node, nodes int, plugin protocol.Descri
 }
 
 // LackingFaults returns the fault actions that a load uses and that the plugin cannot
-// support on any setup. Each action is listed once.
+// support on any setup. Each action is listed once. Optional phases lack nothing.
 func LackingFaults(l *load.Load, plugin protocol.Description) (lacks []string) {
 	for _, phase := range l.Phases {
+		if phase.Optional {
+			continue
+		}
 		for _, f := range phase.Faults {
 			needs := driver.CapabilityProvision
 			if faultHandlers[f.Do].operator {

@@ -69,6 +69,10 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if p.guarantees, p.ports, err = plugin.Setups.Prepare(ctx, p.setup); err != nil {
 		return p, &runFault{err}
 	}
+	if err := e.omitPhases(ctx, &p, d); err != nil {
+		return p, err
+	}
+	run = p.run
 	if p.setup.External {
 		if err := e.admit(ctx, &p, plugin); err != nil {
 			return p, err

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -43,6 +44,9 @@ type Run struct {
 
 	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
 
+	// Axis names the axis of a step of a capacity search.
+	Axis string `json:"axis,omitempty"`
+
 	// EarlierLooks is set for a run that an extension added. It lists how many repeats of the
 	// combination were complete at each extension so far: see [Plan.Extend].
 	EarlierLooks []int `json:"earlier_looks,omitempty"`
@@ -52,6 +56,7 @@ type Run struct {
 	name       string
 	definition *workload.Definition
 	load       *load.Load
+	omitted    []record.Warning // one for each optional phase that the load lacks
 }
 
 // String names the run by the settings that distinguish it in its plan, ignoring the
@@ -68,12 +73,12 @@ func (r Run) Load() *load.Load { return r.load }
 
 // Deployment returns a key that is equal for runs that can share a cluster.
 func (r Run) Deployment() string {
-	return fmt.Sprintf("%q %d %q %q %q %q %q %q %t %t", r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.needsDisks(), r.NoServerMetrics)
+	return fmt.Sprintf("%q %d %q %q %q %q %q %q %t %t %t", r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.needsDisks(), r.NoServerMetrics, r.load.Bulk())
 }
 
 // combination returns a key that is unique among the runs of one repeat.
 func (r Run) combination() string {
-	return fmt.Sprintf("%s %q %d %q %q %t", r.Deployment(), r.Setup, r.Threads, r.Workload, r.Params, r.Paired)
+	return fmt.Sprintf("%s %q %d %q %q %t", r.Deployment(), r.Setup, r.Threads, r.Workload, r.Params, r.Paired) + r.Axis
 }
 
 // labels returns the experiment's labels plus the name of the run's setup.
@@ -185,6 +190,9 @@ func (w Workload) bind() ([]Run, error) {
 			return nil, err
 		}
 		runs[i] = Run{Workload: w.Definition.Ref(), Params: params, definition: w.Definition, load: load}
+		if w.Axis != nil {
+			runs[i].Axis = w.Axis.Name
+		}
 	}
 	return runs, nil
 }
@@ -236,7 +244,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 
 // SetupOf is like [Plan.DriverSetup], but does not check that the plugin supports the workload.
 func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup, error) {
-	options, err := driver.FillOptions(description.Name, driver.OptionsOn(run.Nodes, description.Options), run.Options)
+	options, err := driver.FillOptions(description.Name, run.optionsFor(description.Options), run.Options)
 	if err != nil {
 		return driver.Setup{}, &Refused{err.Error()}
 	}
@@ -258,6 +266,7 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 		Paired:    p.IsPaired(run),
 		Profile:   p.Profile,
 		Timeout:   p.Timeout,
+		Bulk:      run.load.Bulk(),
 
 		NoServerMetrics: run.NoServerMetrics,
 	}, nil

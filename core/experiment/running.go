@@ -38,27 +38,34 @@ type running struct {
 	keys       string // prefix of the run's keys
 	journal    journal
 	losses     losses
+	step       *capacityStep                 // nil: the run is not part of a capacity search
 	side       *side                         // nil: the run is not paired
 	metrics    atomic.Pointer[serverMetrics] // nil: no server metrics are collected
 
 	mu     sync.Mutex
 	stop   context.CancelFunc // stops the load; nil before the load begins
 	faults *faults            // nil before the load begins
+	exited error              // see failOnExit
 }
 
 // executeRun launches, executes and archives a run. An error is fatal to the whole
-// experiment. A failure of just this run is reported in the outcome.
-func (e *execution) executeRun(ctx context.Context, experiment int64, run Run) (runOutcome, error) {
+// experiment. A failure of just this run is reported in the outcome. `step` is nil unless
+// the run is a step of a capacity search.
+func (e *execution) executeRun(ctx context.Context, experiment int64, run Run, step *capacityStep) (runOutcome, error) {
 	observer := e.executor.Observer
 	observer.RunStarted(run)
 	began := time.Now()
-	r := &running{execution: e, run: run}
+	r := &running{execution: e, run: run, step: step}
 	p, failure, err := r.begin(ctx, experiment)
 	if err != nil {
 		return runOutcome{}, err
 	}
 	if failure == nil {
-		failure = r.load(ctx, p)
+		execute := r.load
+		if step != nil {
+			execute = r.loadStep
+		}
+		failure = execute(ctx, p)
 		r.clean(ctx, p, failure)
 	}
 	end, err := r.end(ctx, began, failure)
@@ -124,13 +131,15 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	metrics := r.collectMetrics(ctx, p)
 	r.metrics.Store(metrics)
 	defer metrics.close()
-	request.Hold = metrics.holds()
+	disk := r.diskMeter(ctx)
+	// The load also waits while the nodes' directories are read, unless it has several generators.
+	request.Hold = metrics.holds() || disk != nil && !r.execution.plan.needsCoordinator()
 	x.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
 	injector := &faults{
 		run: r.run, store: faultTarget{r.deployment.cluster, p.setup, r.deployment.plugin.Loads, r.deployment.links}, writer: r.writer, running: loading, freed: r.endWithoutNodes,
-		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), faulted: map[string]bool{},
+		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), faulted: map[string]bool{}, loaders: r.deployment.loaders(r.execution.plan.needsCoordinator()),
 	}
 	r.mu.Lock()
 	r.stop, r.faults = stop, injector
@@ -142,6 +151,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 			r.sample(ctx, zero, p.site.known(report))
 		},
 	}
+	s.leases.pinned = pinsSessions(p.guarantees)
+	s.disk = disk
 	if r.side != nil {
 		s.observer = sideObserver{x.Observer, r.side.name}
 	}
@@ -171,6 +182,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if errors.Is(err, context.Canceled) && loading.Err() != nil && ctx.Err() == nil {
 		err = nil // the load was stopped deliberately
 	}
+	err = r.exitFailure(err, s.violations)
 	if err == nil && len(s.violations) == 0 && r.noneRuns() {
 		return fmt.Errorf("all nodes exited during the run: `benchctl show %d` prints their logs", r.writer.ID())
 	}
@@ -226,8 +238,9 @@ func (r *running) request(ctx context.Context, p prepared) (protocol.RunRequest,
 
 // end releases the deployment and archives the outcome of the run.
 func (r *running) end(ctx context.Context, began time.Time, failure error) (runOutcome, error) {
-	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || ctx.Err() != nil)
-	return r.finish(ctx, began, cmp.Or(failure, released), ctx.Err() != nil)
+	interrupted := ctx.Err() != nil || r.step != nil && r.step.stopped
+	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || interrupted)
+	return r.finish(ctx, began, cmp.Or(failure, released), interrupted)
 }
 
 // finish archives the outcome of a run whose deployment has been released.
@@ -301,6 +314,7 @@ func (r *running) nodeEvent(e node.Event) {
 	}
 	switch e.Kind {
 	case node.Exited:
+		r.failOnExit(e)
 		r.endWithoutNodes()
 	case node.Restarted:
 		r.mu.Lock()

@@ -12,11 +12,15 @@ type Feature string
 
 // The features.
 const (
-	FeatureGroups       Feature = "groups"
-	FeatureKeyLength    Feature = "keys.length"
-	FeatureInFlight     Feature = "in-flight"
-	FeatureCompactEvery Feature = "compact-every"
-	FeatureTimeLimit    Feature = "time-limit"
+	FeatureGroups         Feature = "groups"
+	FeatureKeyLength      Feature = "keys.length"
+	FeatureConnection     Feature = "connection"
+	FeatureInFlight       Feature = "in-flight"
+	FeatureCompactEvery   Feature = "compact-every"
+	FeatureLiveClients    Feature = "live-clients"
+	FeatureBulk           Feature = "bulk"
+	FeatureTimeLimit      Feature = "time-limit"
+	FeatureUntilRecovered Feature = "until-recovered"
 	// FeatureProductionOps covers five operations. It is a feature because a plugin may
 	// report that its driver supports these operations although the plugin's engine cannot
 	// execute them.
@@ -24,7 +28,7 @@ const (
 )
 
 // Features lists the features that this version implements.
-var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps, FeatureTimeLimit}
+var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps, FeatureTimeLimit, FeatureBulk, FeatureLiveClients, FeatureConnection, FeatureUntilRecovered}
 
 // Features returns the features that the load uses.
 func (l *Load) Features() (used []Feature) {
@@ -37,6 +41,9 @@ func (l *Load) Features() (used []Feature) {
 	if l.SharesSessions() {
 		used = append(used, FeatureInFlight)
 	}
+	if len(l.Connections()) > 0 {
+		used = append(used, FeatureConnection)
+	}
 	if l.Compacts() {
 		used = append(used, FeatureCompactEvery)
 	}
@@ -45,6 +52,15 @@ func (l *Load) Features() (used []Feature) {
 	}
 	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.TimeLimit > 0 }) {
 		used = append(used, FeatureTimeLimit)
+	}
+	if l.LiveClients() > 0 {
+		used = append(used, FeatureLiveClients)
+	}
+	if l.Bulk() {
+		used = append(used, FeatureBulk)
+	}
+	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.UntilRecovered > 0 }) {
+		used = append(used, FeatureUntilRecovered)
 	}
 	return used
 }

@@ -17,11 +17,20 @@ type Phase struct {
 	Ops    int64         `json:"ops,omitempty"`    // ends after this many operations per thread
 	Fill   bool          `json:"fill,omitempty"`   // ends when every key of the shared space has been created
 
+	// Bulk marks a fill that must create every key: see [Load.Bulk].
+	Bulk bool `json:"bulk,omitempty"`
+	// Optional lets benchctl omit the phase where its faults cannot be injected.
+	Optional bool `json:"-"`
+
 	// TotalOps ends the phase after this many operations of all threads together. It takes
 	// precedence over Ops: see [Load.WithThreads].
 	TotalOps int64 `json:"total_ops,omitempty"`
 	// TimeLimit ends a phase that has not reached its operation count by then.
 	TimeLimit time.Duration `json:"time_limit_ns,omitempty"`
+
+	// UntilRecovered, if set, makes For the minimum duration of a phase with faults. The phase
+	// goes on until its faults are over and a write was acknowledged, but at most this long.
+	UntilRecovered time.Duration `json:"until_recovered_ns,omitempty"`
 
 	// Auto, if set, ends a warm-up as soon as performance is steady. The field For is then
 	// the maximum duration.
@@ -53,6 +62,10 @@ type Phase struct {
 	// CompactEvery is the interval at which the store's history is compacted; 0 means never.
 	CompactEvery time.Duration `json:"compact_every_ns,omitempty"`
 
+	// LiveClients is the number of extra sessions that each hold one ephemeral key and only
+	// renew their lease.
+	LiveClients int `json:"live_clients,omitempty"`
+
 	// Native makes locks and elections use the store's own primitive if the driver has one.
 	// Plugins that predate the field ignore it, and use the generic recipe.
 	Native bool `json:"native,omitempty"`
@@ -71,6 +84,9 @@ type Phase struct {
 
 // Breach validates the phase as part of l and returns the first error, or nil.
 func (p Phase) Breach(l *Load) *Breach {
+	if broken := p.validateFlags(l); broken != nil {
+		return broken
+	}
 	if len(l.Groups)+len(p.Groups) > 0 {
 		return p.validateGroups(l)
 	}
@@ -94,11 +110,13 @@ func (p Phase) Breach(l *Load) *Breach {
 		rule(!p.Fill || len(p.Mix) == 1 && p.Mix[0].Op == sample.OpCreate, "mix", "fill only creates keys: its mix can only be {create: 1}"),
 		p.validateOps(space),
 		p.validateRequests(),
+		p.validateLiveClients(),
 		rule(shared || p.Watchers == 0, "watchers", "`watchers` needs `space: shared`"),
 		rule(transactions || p.KeysPerTransaction == 0, "keys-per-transaction", "`keys-per-transaction` needs transaction or multi in the mix: add the operation, or remove the field"),
 		rule(!transactions || p.KeysPerTransaction != 0, "mix", "the operation transaction needs the field `keys-per-transaction`"),
 		rule(!transactions || !shared || p.KeysPerTransaction <= l.Keys.Count, "keys-per-transaction", "a transaction of %d keys needs more than the %d shared keys: raise `count`", p.KeysPerTransaction, l.Keys.Count),
 		p.validateFaults(),
+		p.validateUntilRecovered(),
 		rule(!transactions || int64(p.KeysPerTransaction*l.Values.Largest()) <= Limits.Size.Most, "keys-per-transaction", "a transaction of %d keys can hold %d bytes of values, above the limit of %d: use smaller values or fewer keys", p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Most),
 	)
 }

@@ -90,13 +90,32 @@ func (m *member) diskIsFull() bool {
 	return err != nil && strings.Contains(err.Error(), syscall.ENOSPC.Error()) // a remote host returns only the text
 }
 
-func explainLog(text string, failure error) (explained bool, _ error) {
+// exitCause returns the line in the log of a process that explains its exit, or "".
+func (c *Cluster) exitCause(m *member, p *process) string {
+	text, err := m.readEnd(p.name, p.Logged())
+	if err != nil {
+		return ""
+	}
+	found, line := findCause(messagesOf(c.hide(text)), true)
+	if found == nil {
+		return ""
+	}
+	return strings.TrimPrefix(excerpt(line, found.pattern), "Terminating due to ") // the JVM's wording
+}
+
+// messagesOf returns the lines of a log without stack traces.
+func messagesOf(text string) []string {
 	lines := strings.Split(colorCode.ReplaceAllString(text, ""), "\n")
 	if messages := slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
 		return strings.TrimSpace(line) == "" || stackFrame.MatchString(line)
 	}); len(messages) > 0 {
-		lines = messages
+		return messages
 	}
+	return lines
+}
+
+func explainLog(text string, failure error) (explained bool, _ error) {
+	lines := messagesOf(text)
 	if found, line := findCause(lines, !errors.Is(failure, ErrNotReady)); found != nil {
 		failure = fmt.Errorf("%s: %w; its log says: %s", found.name, failure, excerpt(line, found.pattern))
 		for _, remedy := range found.remedy {

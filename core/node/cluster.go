@@ -30,6 +30,7 @@ type Event struct {
 	Kind   EventKind
 	Node   string
 	Detail string
+	Cause  string // of an exit: the line of the node's log that shows a known cause, if any
 }
 
 // EventKind is the kind of an event.

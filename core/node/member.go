@@ -20,6 +20,8 @@ type member struct {
 	place driver.Place
 	after []*member // must be ready before this node starts
 
+	program string // name of the plugin's binary in the node's directory; empty if the node does not run it
+
 	control sync.Mutex // held while starting or stopping the node
 
 	mu        sync.Mutex // guards the fields below; held only briefly
@@ -207,7 +209,11 @@ func (c *Cluster) watch(m *member, p *process) {
 	if p.name != mainProcess {
 		detail = p.name + ": " + detail
 	}
-	c.event(Exited, m.Name, detail)
+	e := Event{At: time.Now(), Kind: Exited, Node: m.Name, Detail: detail}
+	if e.Cause = c.exitCause(m, p); e.Cause != "" {
+		e.Detail += ": " + e.Cause
+	}
+	c.report(e)
 }
 
 // loseData removes the data of a stopped node.

@@ -32,6 +32,11 @@ func (j *Job) checkRuns(ctx context.Context) error {
 			return launcher.AsUsage(err)
 		}
 	}
+	for i, run := range j.Runs { // those of a resumed experiment are copies
+		if planned := j.Plan.Runs[run.Position]; len(planned.Omitted()) > 0 {
+			j.Runs[i] = planned
+		}
+	}
 	return j.checkHosts(ctx, j.Runs)
 }
 
@@ -84,6 +89,10 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 			}
 			j.declared[run.Deployment()] = of
 		}
+		if run, err = run.OmitPhases(ctx, description, plugin.Nodes, setup, of.ports); err != nil {
+			return err
+		}
+		j.Plan.Runs[run.Position], j.declared[run.Deployment()] = run, of
 		if j.Plan.NeedsConsent(run) {
 			side := sides[run.Position]
 			if _, asked := admitted[side]; !asked {
@@ -104,6 +113,9 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		}
 		if err := j.Plan.CheckReach(run, of.guarantees); err != nil {
 			return err
+		}
+		if j.Plan.Capacity != nil {
+			continue // memory and disk space are checked before each step
 		}
 		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
 			return err

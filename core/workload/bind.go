@@ -35,10 +35,10 @@ func (b *binder) err() error {
 func (b *binder) load() *load.Load {
 	d := b.definition
 	l := &load.Load{Name: d.Name, Version: d.Version}
-	if d.keys != nil {
-		l.Keys = b.validKeys(d.keys, place{Line: 1, Column: 1})
-	}
 	l.Values = b.bindValues(d.values, place{Line: 1, Column: 1})
+	if d.keys != nil {
+		l.Keys = b.validKeys(b.withCount(d.keys, l.Values), place{Line: 1, Column: 1})
+	}
 	b.groups(l)
 	for _, p := range d.phases {
 		phase := b.phase(p, l)
@@ -124,7 +124,7 @@ func (b *binder) fail(at place, format string, args ...any) {
 func (b *binder) value(f field) string {
 	if name, ok := f.param(); ok {
 		if param, setting, dotted := strings.Cut(name, "."); dotted {
-			return b.definition.presets[param][b.values[param]][setting]
+			return b.definition.setting(param, b.values[param], setting)
 		}
 		return b.values[name]
 	}

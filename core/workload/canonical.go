@@ -36,6 +36,7 @@ type canonicalParam struct {
 	Type    ParamType `json:"type"`
 	Default string    `json:"default"`
 	Presets presets   `json:"presets,omitempty"`
+	Scale   *scale    `json:"scale,omitempty"`
 }
 
 type canonicalPhase struct {
@@ -58,6 +59,10 @@ type canonicalPhase struct {
 	CompactEvery       string           `json:"compact_every,omitempty"`
 	TotalOps           string           `json:"total_ops,omitempty"`
 	TimeLimit          string           `json:"time_limit,omitempty"`
+	UntilRecovered     string           `json:"until_recovered,omitempty"`
+	Bulk               bool             `json:"bulk,omitempty"`
+	Optional           bool             `json:"optional,omitempty"`
+	LiveClients        string           `json:"live_clients,omitempty"`
 }
 
 type canonicalShare struct {
@@ -101,7 +106,7 @@ func (d *Definition) form() canonicalForm {
 		Params:          []canonicalParam{}, Phases: []canonicalPhase{},
 	}
 	for _, p := range d.Params {
-		form.Params = append(form.Params, canonicalParam{p.Name, p.Type, p.Default, d.presets[p.Name]})
+		form.Params = append(form.Params, canonicalParam{p.Name, p.Type, p.Default, d.presets[p.Name], d.scales[p.Name]})
 	}
 	slices.SortFunc(form.Params, func(a, b canonicalParam) int { return strings.Compare(a.Name, b.Name) })
 	for _, p := range d.phases {
@@ -126,7 +131,7 @@ func (form canonicalForm) document() []byte {
 
 func (p phaseDefinition) canonical() canonicalPhase {
 	form := canonicalPhase{
-		Name: p.name, Warmup: p.warmup, Fill: p.fill, Native: p.native,
+		Name: p.name, Warmup: p.warmup, Fill: p.fill, Native: p.native, Bulk: p.bulk, Optional: p.optional,
 		For: p.fields.text("for", ""),
 		Ops: p.fields.text("ops", ""),
 
@@ -140,6 +145,8 @@ func (p phaseDefinition) canonical() canonicalPhase {
 		CompactEvery:       p.fields.used("compact-every", "0s"),
 		TotalOps:           p.fields.text("total-ops", ""),
 		TimeLimit:          p.fields.text("time-limit", ""),
+		UntilRecovered:     p.fields.text("until-recovered", ""),
+		LiveClients:        p.fields.used("live-clients", "0"),
 	}
 	for _, own := range p.groups {
 		form.Groups = append(form.Groups, own.canonical())

@@ -20,7 +20,7 @@ type groupDefinition struct {
 	values valuesDefinition
 }
 
-var groupFields = []fieldType{{"threads", ParamInt, UnitNone}, {"target", ParamString, UnitNone}}
+var groupFields = []fieldType{{"threads", ParamInt, UnitNone}, {"target", ParamString, UnitNone}, {"connection", ParamString, UnitNone}}
 
 // groupNames returns the names of the fields that a group in a phase can have.
 func groupNames() []string {
@@ -87,6 +87,9 @@ func (p *reading) declareGroup(own phaseDefinition, entries map[string]yamlfile.
 		before := *g
 		if yamlfile.IsMapping(e.Value) {
 			g.keys, g.keysOf = p.readKeys(e), field{}
+			if f := g.keys["total-size"]; f.given {
+				p.reject(f, "`total-size` applies only to the workload's `keys`: give the group a `count`")
+			}
 		} else {
 			g.keys, g.keysOf = nil, p.scalar(e)
 		}
@@ -155,6 +158,7 @@ func (b *binder) groups(l *load.Load) {
 			Threads: int(b.integer(g.fields, "threads", load.Span[int64]{Most: limits.Threads.Max})),
 			Target:  bindWord(b, g.fields, "target", load.Aims),
 		}
+		bound.Connection = b.value(g.fields["connection"])
 		owner := cmp.Or(b.definition.group(g.keysOf.text), &g)
 		if owner.keys != nil {
 			bound.Owner, bound.Keys = owner.name, b.validKeys(owner.keys, owner.place)
@@ -218,6 +222,7 @@ type canonicalGroup struct {
 	Size    string `json:"size,omitempty"`
 	canonicalKeys
 	canonicalValues
+	Connection string `json:"connection,omitempty"`
 }
 
 func (g groupDefinition) canonical() canonicalGroup {
@@ -225,5 +230,6 @@ func (g groupDefinition) canonical() canonicalGroup {
 		Name: g.name, Threads: g.fields.text("threads", ""), Target: g.fields.used("target", string(load.AimAny)), KeysOf: g.keysOf.text,
 		Space: g.keys.text("space", ""), Choose: g.keys.used("choose", string(load.ChooseSequential)), Count: g.keys.text("count", ""),
 		Size: g.values.fields.text("size", ""), canonicalKeys: g.keys.canonicalKeys(), canonicalValues: g.values.canonical(),
+		Connection: g.fields.text("connection", ""),
 	}
 }

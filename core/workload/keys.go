@@ -21,7 +21,7 @@ const (
 var keyFields = []fieldType{
 	{"space", ParamString, UnitNone}, {"choose", ParamString, UnitNone}, {"count", ParamInt, UnitNone},
 	{"skew", ParamFloat, UnitNone}, {"hot-keys", ParamFloat, UnitPercent}, {"hot-ops", ParamFloat, UnitPercent},
-	{"depth", ParamInt, UnitNone}, {"fan-out", ParamInt, UnitNone}, {"length", ParamInt, UnitBytes},
+	{"depth", ParamInt, UnitNone}, {"fan-out", ParamInt, UnitNone}, {"length", ParamInt, UnitBytes}, {"total-size", ParamInt, UnitBytes},
 }
 
 func (p *reading) readKeys(e yamlfile.Entry) fields {
@@ -103,6 +103,7 @@ type canonicalKeys struct {
 	Depth   string `json:"depth,omitempty"`
 	FanOut  string `json:"fan_out,omitempty"`
 	Length  string `json:"length,omitempty"`
+	Total   string `json:"total_size,omitempty"`
 }
 
 func (fs fields) canonicalKeys() canonicalKeys {
@@ -118,6 +119,7 @@ func (fs fields) canonicalKeys() canonicalKeys {
 		HotKeys: fs.text("hot-keys", hotKeys),
 		HotOps:  fs.text("hot-ops", hotOps),
 		Length:  fs.used("length", "0"),
+		Total:   fs.text("total-size", ""),
 	}
 	if form.Depth = fs.used("depth", "0"); form.Depth != "" {
 		form.FanOut = fs.text("fan-out", strconv.Itoa(defaultFanOut))

@@ -23,6 +23,8 @@ type phaseDefinition struct {
 	warmup    bool
 	fill      bool
 	native    bool
+	bulk      bool
+	optional  bool
 	mix       []shareDefinition
 	mixPlace  place
 	mixUnread bool // the mix is missing or invalid
@@ -34,6 +36,7 @@ type phaseDefinition struct {
 var phaseFields = slices.Concat([]fieldType{
 	{"for", ParamDuration, UnitDuration}, {"ops", ParamInt, UnitNone}, {"total-ops", ParamInt, UnitNone},
 	{"time-limit", ParamDuration, UnitDuration}, {"compact-every", ParamDuration, UnitDuration},
+	{"live-clients", ParamInt, UnitNone}, {"until-recovered", ParamDuration, UnitDuration},
 }, clientFields)
 
 // endFields are the fields that end a phase, other than "fill".
@@ -65,7 +68,7 @@ func (p *reading) readPhases(phases yamlfile.Entry) {
 
 func (p *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
 	phase := phaseDefinition{place: p.At(node), name: strconv.Itoa(number)} // errors call a phase without a name by its number
-	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "native", "faults", "groups"}, names(phaseFields)...)...)
+	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "bulk", "optional", "native", "faults", "groups"}, names(phaseFields)...)...)
 	if _, ok := entries["name"]; !ok {
 		p.Report(phase.place, "the phase needs a name")
 	}
@@ -89,6 +92,8 @@ func (p *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
 			p.Fail(e.At, "phase %s: `native` needs lock or election in the mix", phase.name)
 		}
 	})
+	p.Field(entries, "bulk", func(e yamlfile.Entry) { phase.bulk = p.Boolean(e) })
+	p.Field(entries, "optional", func(e yamlfile.Entry) { phase.optional = p.Boolean(e) })
 	p.Field(entries, "faults", func(e yamlfile.Entry) { phase.faults = p.readFaults(e) })
 	phase.endUnread = !p.Field(entries, "fill", func(e yamlfile.Entry) { phase.fill = p.Boolean(e) }) || !p.Try(func() { p.oneEnd(phase) })
 	return phase
@@ -134,6 +139,7 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 		b.partial = b.partial || p.endUnread || p.fill
 	}
 	phase.CompactEvery = b.duration(p.fields, "compact-every")
+	phase.LiveClients = int(b.integer(p.fields, "live-clients", load.LiveClientsLimit))
 	if len(l.Groups) > 0 {
 		phase = b.groupedPhase(p, phase, l)
 	} else {
@@ -141,6 +147,8 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	}
 	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return contends(s.Op) })
 	b.faults(p, &phase)
+	b.untilRecovered(p, &phase)
+	phase.Bulk, phase.Optional = p.bulk && !p.endUnread, p.optional && len(phase.Faults) >= len(p.faults) // an invalid field has its own error
 	return phase
 }
 

@@ -11,7 +11,7 @@ var withSymbol = regexp.MustCompile(`^(\d[\d._]*(?:[eE][-+]?\d+)?)[\s\pZ]*([\pL%
 // symbols holds the factors of the symbols that may follow a number. KB is absent, because it
 // can mean 1,000 or 1,024 bytes.
 var symbols = map[Unit]map[string]float64{
-	UnitBytes:   {"B": 1, "bytes": 1, "kB": 1e3, "MB": 1e6, "KiB": 1 << 10, "MiB": 1 << 20},
+	UnitBytes:   {"B": 1, "bytes": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9, "TB": 1e12, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "TiB": 1 << 40},
 	UnitRate:    {"/s": 1, "ops/s": 1},
 	UnitPercent: {"%": 1},
 }

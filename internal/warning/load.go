@@ -90,8 +90,15 @@ var (
 		Code: "fill-incomplete", Scope: phase, Severity: caution, Rank: "missing",
 		Template: "{missing} of {keys} shared keys could not be created, so operations on them may find nothing",
 		Meaning:  "A fill phase failed to create some keys. Verification does not count them against the store.",
-		Effect:   "Later operations on those keys may fail, or be cheaper than intended.",
+		Effect:   "Later operations on those keys may fail, or be cheaper than intended. The run passes no absolute target.",
 		Remedy:   "Check the phase's errors in `benchctl show RUN`.",
+	})
+	PhaseOmitted = define(Kind{
+		Code: "phase-omitted", Scope: phase, Severity: note,
+		Template: "omitted, because {reason}",
+		Meaning:  "The phase is `optional`, and its faults cannot be injected into this store or setup.",
+		Effect:   "The run has no results for the phase, and the phase's targets do not apply to it.",
+		Remedy:   "To measure the phase, choose a store and a setup that support its faults.",
 	})
 	TargetNeverMet = define(Kind{
 		Code: "target-never-met", Scope: phase, Severity: caution,

@@ -59,7 +59,7 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 		nodes = append(nodes, driver.Node{
 			Name:     driver.NodeName(i),
 			Endpoint: client,
-			Command:  append([]string{java}, arguments(setup, jars, places)...),
+			Command:  append([]string{java}, slices.Concat(heapFlags(setup, places, i), arguments(setup, jars, places))...),
 			Files: map[string]string{
 				"zoo.cfg":          configuration(setup, places, i),
 				"data/myid":        strconv.Itoa(i+1) + "\n",
@@ -76,7 +76,35 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 	return nodes, nil
 }
 
-// arguments returns the JVM's arguments. They refer to the node's directory as ".", so
+// heapAuto is the value of the option `heap` that lets the heap grow with the data.
+const heapAuto = "auto"
+
+// heapFlags returns the JVM flags that size the heap of the node at index.
+func heapFlags(setup driver.Setup, places []driver.Place, index int) []string {
+	if heap := setup.Option("heap"); heap != heapAuto {
+		return []string{"-Xms" + heap, "-Xmx" + heap}
+	}
+	const percent = 60.0 // of a host's memory, for all its nodes
+	sharing := 0
+	for _, place := range places {
+		// The emulated hosts of a network have different addresses, but share the memory.
+		if len(setup.NodeHosts) == 0 || setup.Distance != "" || place.Host == places[index].Host {
+			sharing++
+		}
+	}
+	return []string{"-Xms512m", fmt.Sprintf("-XX:MaxRAMPercentage=%.1f", percent/float64(sharing))}
+}
+
+// initLimit returns the number of ticks in which a follower must connect and copy the leader's
+// data. With the usual 10 ticks, a follower of a large store would start over for ever.
+func initLimit(setup driver.Setup) int {
+	if setup.Bulk {
+		return 300
+	}
+	return 10
+}
+
+// arguments returns the JVM's other arguments. They refer to the node's directory as ".", so
 // that special characters in its name never reach a class path or a configuration file.
 func arguments(setup driver.Setup, jars string, places []driver.Place) []string {
 	forceSync := "yes"
@@ -84,7 +112,6 @@ func arguments(setup driver.Setup, jars string, places []driver.Place) []string 
 		forceSync = "no"
 	}
 	args := []string{
-		"-Xms" + setup.Option("heap"), "-Xmx" + setup.Option("heap"),
 		"-cp", "." + string(os.PathListSeparator) + jars,
 		"-Dzookeeper.forceSync=" + forceSync,
 		"-Dzookeeper.snapCount=" + setup.Option("snap-count"),
@@ -116,7 +143,7 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	var b strings.Builder
 	set := func(key string, value any) { fmt.Fprintf(&b, "%s=%v\n", key, value) }
 	set("tickTime", setup.Duration("tick-time").Milliseconds())
-	set("initLimit", 10)
+	set("initLimit", initLimit(setup))
 	set("syncLimit", syncLimit)
 	set("dataDir", "./data") // relative, because Java could misread special characters in the full path
 	port := "clientPort"

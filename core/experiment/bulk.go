@@ -1,0 +1,45 @@
+package experiment
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/node"
+)
+
+// optionsFor returns a plugin's options with the defaults for a run.
+func (r Run) optionsFor(declared []driver.Option) []driver.Option {
+	options := driver.OptionsOn(r.Nodes, declared)
+	if r.load.Bulk() && len(r.Endpoints) == 0 {
+		for i, o := range options {
+			options[i].Default = cmp.Or(o.BulkDefault, o.Default)
+		}
+	}
+	return options
+}
+
+// failOnExit stops a run with a bulk fill when a node exits, because the cluster then does not
+// hold the data. Only a disk fault explains an exit whose log names a cause.
+func (r *running) failOnExit(e node.Event) {
+	if r.exitExpected(e.Node) && (e.Cause == "" || r.run.needsDisks()) {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.stop != nil && r.run.load.Bulk() && r.exited == nil {
+		r.exited = fmt.Errorf("%s exited: %s", e.Node, cmp.Or(e.Cause, e.Detail))
+		r.stop()
+	}
+}
+
+// exitFailure returns the error of a run that failOnExit has stopped, and otherwise `err`. A
+// violation that was found before the exit remains the run's error.
+func (r *running) exitFailure(err error, violations []error) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.exited == nil || len(violations) > 0 {
+		return err
+	}
+	return r.exited
+}
