@@ -31,6 +31,7 @@ type Definition struct {
 	file    string
 	text    []byte
 	presets map[string]presets // by parameter
+	scales  map[string]*scale  // by parameter
 	keys    fields
 	values  valuesDefinition
 	groups  []groupDefinition
@@ -166,7 +167,7 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 	}
 	canonical, err := d.Params[i].Type.canonical(d.Params[i].Unit.strip(value))
 	if err == nil {
-		err = d.presets[name].check(canonical)
+		canonical, err = d.choice(name, canonical)
 	}
 	if err != nil {
 		return "", d.invalidValue(name, value, err)

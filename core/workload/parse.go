@@ -17,7 +17,7 @@ var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 // in it, or only the first one if the file is not YAML.
 func Parse(file string, source []byte) (*Definition, error) {
 	p := &reading{
-		Definition: &Definition{file: file, presets: map[string]presets{}},
+		Definition: &Definition{file: file, presets: map[string]presets{}, scales: map[string]*scale{}},
 		File:       &yamlfile.File{Path: file, Holds: "a definition", Begins: "name: and version:"},
 		units:      map[string]Unit{}, kinds: map[string]ParamType{},
 		unread: map[place]bool{}, unreadParams: map[string]bool{},
@@ -88,6 +88,9 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType, unit Unit) (f field) {
 		p.checkReference(e.Name, f, name)
 		if t != ParamString {
 			p.kinds[name] = t
+		}
+		if param, setting, _ := strings.Cut(name, "."); t == ParamInt && p.scales[param] != nil {
+			p.scales[param].whole[setting] = true
 		}
 		return f
 	}

@@ -43,12 +43,16 @@ func (p *reading) readPresets(table yamlfile.Entry) presets {
 	return all
 }
 
-// check returns an error if a parameter has presets and the value names none of them.
-func (ps presets) check(value string) error {
-	if ps == nil || ps[value] != nil {
-		return nil
+// choice validates a parameter's value against its presets and scale, if it has any, and
+// returns the value in canonical form.
+func (d *Definition) choice(param, value string) (string, error) {
+	if s := d.scales[param]; s != nil {
+		return s.canonical(value)
 	}
-	return fmt.Errorf("%q is not one of %s", value, strings.Join(slices.Sorted(maps.Keys(ps)), ", "))
+	if ps := d.presets[param]; ps != nil && ps[value] == nil {
+		return "", fmt.Errorf("%q is not one of %s", value, strings.Join(slices.Sorted(maps.Keys(ps)), ", "))
+	}
+	return value, nil
 }
 
 func (ps presets) has(setting string) bool {

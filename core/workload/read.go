@@ -74,7 +74,7 @@ func (p *reading) params(params yamlfile.Entry) {
 }
 
 func (p *reading) param(e yamlfile.Entry) {
-	fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets")
+	fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets", "scale", "max")
 	param := Param{Name: e.Name}
 	if _, ok := fields["help"]; !ok {
 		p.Report(e.At, "parameter %s is missing the field %q", e.Name, "help")
@@ -88,9 +88,13 @@ func (p *reading) param(e yamlfile.Entry) {
 	param.Default, _ = param.Type.canonical(f.text) // typeOf has chosen a type that accepts it
 	if table, ok := fields["presets"]; ok {
 		p.presets[e.Name] = p.readPresets(table)
-		if err := p.presets[e.Name].check(param.Default); err != nil {
-			p.Fail(f.place, "parameter %s: %v", e.Name, err)
-		}
+	}
+	if s := p.readScale(fields, p.presets[e.Name]); s != nil {
+		p.scales[e.Name], param.Type = s, ParamString
+	}
+	var err error
+	if param.Default, err = p.choice(e.Name, param.Default); err != nil {
+		p.Fail(f.place, "parameter %s: %v", e.Name, err)
 	}
 	p.Params = append(p.Params, param)
 }
