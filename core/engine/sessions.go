@@ -52,9 +52,18 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		}
 	}
 	e.workers = make([]*worker, e.own.Threads)
+	firstWatcher, watchers := e.Watchers()
+	e.watchers = make([]*watcher, watchers)
+	audiences := e.audiences()
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(openAtOnce)
+	for i, name := range e.Load.Connections() {
+		group.Go(func() error { return e.openConnection(ctx, store, i, name, audiences) })
+	}
 	for _, m := range e.Load.Members(e.Threads) {
+		if m.Connection != "" {
+			continue
+		}
 		inFlight, end := e.Load.Of(m.Group).InFlight(), min(m.First+m.Threads, e.own.First+e.own.Threads)
 		for first := max(m.First, e.own.First); first < end; first += inFlight {
 			// Sessions are numbered consecutively, so that they spread over the nodes.
@@ -63,17 +72,17 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		}
 	}
 	group.Go(func() error { return e.openCompactor(ctx, store) })
-	firstWatcher, watchers := e.Watchers()
-	audiences := e.audiences()
-	e.watchers = make([]*watcher, watchers)
 	for i := range e.watchers {
+		number := firstWatcher + i
+		if audiences[number].Connection != "" {
+			continue
+		}
 		group.Go(func() error {
-			number := firstWatcher + i
 			session, err := e.openSession(ctx, store, e.sessionNumber(audiences[number].Target, e.Threads+number))
 			if err != nil {
 				return fmt.Errorf("open the session of watcher %d: %w", number, err)
 			}
-			e.watchers[i] = &watcher{engine: e, number: number, audience: audiences[number], session: session, able: abilitiesOf(session), samples: newRing(len(e.workers) + len(e.watchers))}
+			e.watchers[i] = e.newWatcher(number, audiences[number], session)
 			return nil
 		})
 	}
@@ -113,12 +122,7 @@ func (e *engine) openThreads(ctx context.Context, store driver.Store, number, fi
 		return errors.New("the driver's sessions do not support `in-flight`")
 	}
 	for i := 1; i < n; i++ {
-		handle, err := session.(driver.Sharer).Share()
-		if err != nil {
-			return fmt.Errorf("share the session of thread %d: %w", first, err)
-		}
-		workers[i], err = e.newWorker(store, first+i, handle)
-		if workers[i].borrows = true; err != nil {
+		if err := e.borrow(store, session.(driver.Sharer), first+i); err != nil {
 			return err
 		}
 	}
@@ -147,6 +151,10 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 	return w, err
 }
 
+func (e *engine) newWatcher(number int, a *audience, session driver.Session) *watcher {
+	return &watcher{engine: e, number: number, audience: a, session: session, able: abilitiesOf(session), samples: newRing(len(e.workers) + len(e.watchers))}
+}
+
 func mostKeysPerTransaction(l *load.Load) (n int) {
 	for _, p := range l.Phases {
 		n = max(n, p.KeysPerTransaction)
@@ -167,6 +175,11 @@ func (e *engine) close(store driver.Store) {
 				group.Go(w.close)
 			}
 		}
+		for _, w := range e.watchers {
+			if w != nil {
+				group.Go(w.session.Close)
+			}
+		}
 		_ = group.Wait() // handles must be closed before their sessions
 		for _, w := range e.workers {
 			if w != nil && !w.borrows {
@@ -175,11 +188,6 @@ func (e *engine) close(store driver.Store) {
 		}
 		if e.compactor != nil {
 			group.Go(e.compactor.Close)
-		}
-		for _, w := range e.watchers {
-			if w != nil {
-				group.Go(w.session.Close)
-			}
 		}
 		if e.starter != nil {
 			e.starter.close()

@@ -37,8 +37,14 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 			add(op, "", "does not support it; it supports "+names(here.Ops))
 		}
 	}
+	if l.LiveClients() > 0 && !here.Can(sample.OpCreateEphemeral) {
+		add(sample.OpCreateEphemeral, "", "does not support it; it supports "+names(here.Ops))
+	}
 	if l.SharesSessions() && !here.Has(driver.CapabilityShare) {
 		lacks = append(lacks, Lack{"in-flight", "cannot have several requests in flight on a session"})
+	}
+	if len(l.Connections()) > 0 && !here.Has(driver.CapabilityShare) {
+		lacks = append(lacks, Lack{"connection", "cannot have several requests in flight on a session"})
 	}
 	if l.Compacts() && !here.Has(driver.CapabilityCompactHistory) {
 		lacks = append(lacks, Lack{"compact-every", "cannot compact its history on a schedule"})

@@ -17,6 +17,9 @@ type Group struct {
 	Owner  string `json:"owner,omitempty"`
 	Values Values `json:"values"`
 	Target Aim    `json:"target,omitempty"` // empty means AimAny
+	// Connection names the session that the group's threads and watchers share, also with
+	// other groups. If it is empty, they have their own sessions.
+	Connection string `json:"connection,omitempty"`
 }
 
 // Aim selects the nodes to which a group's sessions connect.
@@ -104,7 +107,8 @@ func (p Phase) Of(group string) (Phase, bool) {
 	}
 	own.Name, own.Warmup, own.For, own.Ops, own.Fill, own.Auto = p.Name, p.Warmup, p.For, p.Ops, p.Fill, p.Auto
 	own.Native, own.Faults, own.Faulty = p.Native, p.Faults, p.Faulty
-	own.CompactEvery = p.CompactEvery
+	own.CompactEvery, own.LiveClients = p.CompactEvery, p.LiveClients
+	own.UntilRecovered = p.UntilRecovered
 	return own, i >= 0
 }
 

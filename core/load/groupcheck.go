@@ -16,7 +16,7 @@ const (
 
 var groupName = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
-// Breach validates the group's name, threads and target, and returns the first error, or nil.
+// Breach validates the group's name, threads, target and connection, and returns the first error, or nil.
 func (g Group) Breach() *Breach {
 	_, notOp := sample.ParseOp(g.Name)
 	return cmp.Or(
@@ -24,6 +24,7 @@ func (g Group) Breach() *Breach {
 		rule(notOp != nil, "name", "%s is the name of an operation: choose another name", g.Name),
 		within("threads", g.Threads, Span[int64]{0, Limits.Active.Most}),
 		rule(g.Target == "" || slices.Contains(Aims, g.Target), "target", "target: %q is not one of %s", g.Target, Aims),
+		rule(g.Connection == "" || groupName.MatchString(g.Connection), "connection", "connection: %q should be lower-case letters, digits and hyphens, starting with a letter", g.Connection),
 	)
 }
 

@@ -39,7 +39,7 @@ func (p Phase) validateRequests() *Breach {
 	)
 }
 
-// SessionsBreach validates `in-flight` across the phases, and returns the first error, or nil.
+// SessionsBreach validates `in-flight` and `connection` across the phases, and returns the first error, or nil.
 func (l *Load) SessionsBreach() *Breach {
 	for _, own := range l.Each() {
 		n := own.InFlight()
@@ -52,7 +52,7 @@ func (l *Load) SessionsBreach() *Breach {
 			}
 		}
 	}
-	return nil
+	return l.connectionsBreach()
 }
 
 // InFlight returns how many consecutive threads share a session. The load must have no
