@@ -67,7 +67,7 @@ func (c *consentCluster) run(want int, args ...string) *started {
 
 func (c *consentCluster) runKubernetes(args ...string) *started {
 	c.t.Helper()
-	return c.run(exitDone, append([]string{"kubernetes", "--param", "compaction=50ms", "--duration", "1s"}, args...)...)
+	return c.run(exitDone, append([]string{"kubernetes@1", "--param", "compaction=50ms", "--duration", "1s"}, args...)...)
 }
 
 // compacts reports whether the current revision is compacted while `act` runs.

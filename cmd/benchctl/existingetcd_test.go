@@ -271,7 +271,7 @@ func TestKubernetesLeavesNothingOnEtcd(t *testing.T) {
 			if c.end == nil {
 				duration = "1s"
 			}
-			s := cluster.prepare(cluster.members[0], "kubernetes", "--warmup", "200ms", "--duration", duration)
+			s := cluster.prepare(cluster.members[0], "kubernetes@1", "--warmup", "200ms", "--duration", duration)
 			s.begin()
 			if c.end != nil {
 				s.measuring()
