@@ -252,14 +252,16 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	}
 	l.Keys, l.Guarantees, l.Verified = seriesKeysOf(runs), guarantees(runs), verified(runs)
 	if d := m.Definitions[l.SHA256]; d != nil {
-		l.Question = d.Summary
+		l.Question, l.definition = d.Summary, d
 	}
 	l.Bound = m.bound(l)
 	l.Pipelining = m.pipelining(l)
 	if several := selection.GroupBy(onePerConfiguration(runs), "workload", "workload-version"); len(several) > 1 {
 		l.mergeFaultVariants(several)
 	}
-	for i, g := range selection.GroupBy(runs, l.Keys...) {
+	series := selection.GroupBy(runs, l.Keys...)
+	slices.SortStableFunc(series, func(a, b selection.Group[*Run]) int { return l.Order(l.Keys, a.Values, b.Values) })
+	for i, g := range series {
 		name := selection.Name(l.Keys, g.Values)
 		for _, run := range g.Rows {
 			run.group, run.workload, run.series = i, l, name

@@ -170,12 +170,19 @@ func faultWords(fault string) string {
 // lead returns the sentence that opens the summary of a workload with faults or a rate
 // search, without its full stop. It returns "" for other workloads.
 func (s *Summary) lead(l *Workload) string {
+	if periods := s.periods(l); periods != "" {
+		return periods
+	}
 	if outages := s.results(l, workload.FigureOutage); len(outages) > 0 {
 		fault := "a fault"
 		if !slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }) {
 			fault = faultWords(l.Faults[0].Op)
 		}
-		return fmt.Sprintf("The outage after %s is %s; %s", fault, quote(outages, workload.FigureOutage), recoveryRange(s.results(l, workload.FigureRecovery)))
+		text := fmt.Sprintf("The outage after %s is %s", fault, quote(outages, workload.FigureOutage))
+		if len(l.AnsweringOf(workload.FigureRecovery)) == 0 {
+			return text
+		}
+		return text + "; " + recoveryRange(s.results(l, workload.FigureRecovery))
 	}
 	if s.Metric.Name == string(workload.FigureRate) {
 		return fmt.Sprintf("The highest rate that meets %s is %s", cmp.Or(l.Bound, "the latency target"), quote(s.results(l, workload.FigureRate), workload.FigureRate))
@@ -245,6 +252,8 @@ func (s *Summary) describe(l *Workload, lostNodes bool) {
 		s.Sentences = []string{fmt.Sprintf("%s (%s).", text, nameIf(l.Compared > 1, "median of ")+format.Count(l.Compared, "run"))}
 	case lostNodes:
 		s.Sentences = []string{text + ".", "Nothing is ranked, because some runs lost a node."}
+	case s.Differences.betweenLoads():
+		s.Sentences = []string{text + ".", "Nothing is ranked, because the series have different offered loads."}
 	default:
 		s.Sentences = []string{text + ".", fmt.Sprintf("Nothing is ranked, because no two setups have a comparable %s.", s.Metric.noun())}
 	}

@@ -200,7 +200,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 	lost := l.lostNodes()
 	if d != nil {
 		caveats = d.Caveats
-		if t := d.table(d.Primary); t != nil && !lost {
+		if t := d.table(d.Primary); t != nil && !lost && !d.betweenLoads() {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, d.rankings(t)
 			s.addPerThread(l)
 			s.addGroupRankings(l)
@@ -220,6 +220,11 @@ func (l *Workload) summary(d *Differences) *Summary {
 	s.addConcerns(l)
 	s.pickCaveats(l, caveats)
 	return s
+}
+
+// betweenLoads reports whether the sides are different offered loads, which are not ranked.
+func (d *Differences) betweenLoads() bool {
+	return len(d.By) > 0 && d.Workload.setsOfferedLoad(d.By[0])
 }
 
 // lostNodes reports whether a compared run lost a node. Nothing is ranked in that case.

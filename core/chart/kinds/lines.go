@@ -21,7 +21,9 @@ type lines struct {
 func linesOver(l *comparison.Workload, key string) lines {
 	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Origin != nil && r.Value(key) == "" }) // these imported runs have no x position
 	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == key })
-	return lines{key: key, values: selection.ValuesOf(runs, key), keys: keys, series: selection.GroupBy(runs, keys...)}
+	values := selection.ValuesOf(runs, key)
+	slices.SortStableFunc(values, func(a, b string) int { return l.Order([]string{key}, []string{a}, []string{b}) })
+	return lines{key: key, values: values, keys: keys, series: selection.GroupBy(runs, keys...)}
 }
 
 // legend returns the legend entries for the series.

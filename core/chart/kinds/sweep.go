@@ -34,7 +34,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.XLabel = keyLabel(l, key)
 	over := linesOver(l, key)
 	f.Series, f.OnePerStore = over.legend(), isMatrix(l)
-	axis := axisOf(over.values, unitOf(l, key))
+	axis := axisOf(onScale(l, key, over.values), unitOf(l, key))
 	var without missing
 	var of []workload.Figure // the metric of each panel
 	for _, a := range shown.figures {
@@ -59,6 +59,20 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Missing = without.lines()
 	return f, nil
+}
+
+// onScale replaces the names of presets with their numbers, unless two values would coincide.
+func onScale(l *comparison.Workload, key string, values []string) []string {
+	numbers := slices.Clone(values)
+	for i, value := range values {
+		if x, ok := l.OnScale(key, value); ok {
+			numbers[i] = strconv.FormatFloat(x, 'f', -1, 64)
+		}
+		if i > 0 && numbers[i] == numbers[i-1] {
+			return values
+		}
+	}
+	return numbers
 }
 
 // unitOf returns the unit of a key that is a parameter.

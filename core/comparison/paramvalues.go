@@ -1,0 +1,69 @@
+package comparison
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// OnScale returns the number that a value of a key stands for, if the key is a parameter
+// with a scale. The values of such a parameter can mix names and numbers.
+func (l *Workload) OnScale(key, value string) (float64, bool) {
+	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	if !isParam || l.definition == nil || l.definition.ParamScale(name) == "" {
+		return 0, false
+	}
+	return l.definition.ParamNumber(name, value)
+}
+
+// Order is like [selection.Order], but orders the values of a parameter by its scale.
+func (l *Workload) Order(keys, a, b []string) int {
+	for i, key := range keys {
+		if a[i] == b[i] {
+			continue
+		}
+		x, _ := l.OnScale(key, a[i])
+		y, _ := l.OnScale(key, b[i])
+		if order := cmp.Or(cmp.Compare(x, y), selection.Order(keys[i:i+1], a[i:], b[i:])); order != 0 {
+			return order
+		}
+	}
+	return 0
+}
+
+// setsOfferedLoad reports whether a key is a parameter whose values in the workload's runs
+// offer different loads. Series that differ in it are points of a curve, not competitors.
+func (l *Workload) setsOfferedLoad(key string) bool {
+	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	if !isParam || l.definition == nil {
+		return false
+	}
+	var loads [][]float64
+	for _, value := range selection.ValuesOf(l.Runs, key) {
+		params := map[string]string{}
+		maps.Copy(params, l.Runs[0].Params)
+		params[name] = value
+		if bound, _, err := l.definition.Bind(params); err == nil {
+			loads = append(loads, offeredLoad(bound))
+		}
+	}
+	return len(slices.CompactFunc(loads, slices.Equal)) > 1
+}
+
+// offeredLoad lists the numbers that fix a load regardless of the store's speed: its live
+// clients, and the rates of its measured open loops.
+func offeredLoad(l *load.Load) []float64 {
+	numbers := []float64{float64(l.LiveClients())}
+	for _, phase := range l.Phases {
+		for _, own := range phase.Each() {
+			if !own.Warmup && !own.Searches() && own.Rate > 0 {
+				numbers = append(numbers, own.Rate, own.RateTo)
+			}
+		}
+	}
+	return numbers
+}
