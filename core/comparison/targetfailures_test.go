@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // measuredSource serves the accounts of synthetic runs.
@@ -91,5 +92,33 @@ func TestTargetsThatAreMetWhileOperationsFail(t *testing.T) {
 				t.Errorf("failures in the verdict: %q", v.Failures)
 			}
 		})
+	}
+}
+
+func TestTargetsOfAnOverloadedRun(t *testing.T) {
+	for name, c := range map[string]struct {
+		warning record.Warning
+		want    string
+	}{
+		"the store fails every set": {warning.OperationNeverSucceeded.New(warning.Phase("load"), warning.Ops("set"), warning.Int("failed", 1000), warning.Detail("timeout")), comparison.TargetFail},
+		"other invalid measurement": {warning.SamplesCorrupt.New(warning.Detail("checksum")), comparison.TargetNotJudged},
+	} {
+		get := comparisontest.Record{
+			Run: 1, Store: "s", Nodes: 1, Threads: 1, Phase: "load", Op: "get", Ops: 1000, Throughput: 1000, P50: time.Second,
+			Warnings: []string{c.warning.Message}, WarningDetails: []record.Warning{c.warning},
+		}
+		set := get
+		set.Op, set.Ops, set.Errors, set.Throughput = "set", 0, 1000, 0
+		records := []comparisontest.Record{get, set}
+		compared := comparisontest.Compare(t, records)
+		targets := []string{"error-rate<1%", "throughput>1500", "p50<100ms"}
+		if err := compared.JudgeTargets(t.Context(), measuredSource{m: comparisontest.Measured(t, records)}, targets); err != nil || len(compared.Targets) != len(targets) {
+			t.Fatal(err, compared.Targets)
+		}
+		for _, r := range compared.Targets {
+			if r.Result != c.want || (r.Worst != nil) != (c.want == comparison.TargetFail) {
+				t.Errorf("%s: %+v, want %s", name, r, c.want)
+			}
+		}
 	}
 }

@@ -250,11 +250,12 @@ func (on *watching) stop(ctx context.Context, ended time.Duration) {
 	}
 }
 
-// await waits up to watchGrace for the watchers to receive all changes.
+// await waits for the watchers to receive all changes, for up to watchGrace. Without faults, that
+// time starts again with each event, because an overloaded store is late but has lost nothing.
 func (on *watching) await(ctx context.Context, watchers []*watcher) {
 	deadline := time.Now().Add(watchGrace)
 	for _, watchers := range byAudience(watchers) {
-		on.awaitAudience(ctx, watchers, deadline)
+		deadline = on.awaitAudience(ctx, watchers, deadline)
 	}
 }
 
@@ -269,7 +270,8 @@ func byAudience(watchers []*watcher) (groups [][]*watcher) {
 	return groups
 }
 
-func (on *watching) awaitAudience(ctx context.Context, watchers []*watcher, deadline time.Time) {
+// awaitAudience waits for the watchers of one group, and returns the extended deadline.
+func (on *watching) awaitAudience(ctx context.Context, watchers []*watcher, deadline time.Time) time.Time {
 	all := on.changes(watchers[0].audience)
 	changes := all.Acknowledged
 	var last []int64 // by thread, the last acknowledged write
@@ -281,10 +283,14 @@ func (on *watching) awaitAudience(ctx context.Context, watchers []*watcher, dead
 	}
 	complete := func(w *watcher) bool { return w.told.Load()+w.missed.Load() >= changes && w.hasReceived(last) }
 	for _, w := range watchers {
-		for !complete(w) && time.Now().Before(deadline) && ctx.Err() == nil {
+		for told := w.told.Load(); !complete(w) && time.Now().Before(deadline) && ctx.Err() == nil; {
 			time.Sleep(watchPoll)
+			if now := w.told.Load(); now > told && !on.hasFaults {
+				told, deadline = now, time.Now().Add(watchGrace)
+			}
 		}
 	}
+	return deadline
 }
 
 // changes returns the changes that each watcher of a group should receive, summed over the
