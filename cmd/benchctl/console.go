@@ -161,6 +161,8 @@ func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64
 	switch {
 	case phase.Auto != nil:
 		of = " of at most " + format.ExactDuration(phase.For)
+	case phase.UntilRecovered > 0:
+		of = " of at most " + format.ExactDuration(phase.UntilRecovered)
 	case phase.For > 0:
 		of = " of " + format.ExactDuration(phase.For)
 	}
@@ -228,10 +230,17 @@ func printAnalyses(w io.Writer) func([]comparison.Decided) {
 	}
 }
 
-// withinBudget limits the estimated duration of a gate with a budget.
+// withinBudget limits the estimated duration of an experiment with a budget.
 func withinBudget(plan *experiment.Plan, estimate time.Duration) time.Duration {
 	if plan.Adaptive() {
 		return min(estimate, plan.Gate.Budget)
+	}
+	if plan.Capacity != nil && plan.Capacity.Budget > 0 {
+		stores := map[string]bool{}
+		for _, run := range plan.Runs {
+			stores[run.Store] = true
+		}
+		return min(estimate, plan.Capacity.Budget*time.Duration(len(stores)))
 	}
 	return estimate
 }

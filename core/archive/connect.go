@@ -114,7 +114,8 @@ var since = withRunColumns([]addition{
 	}, []string{"create temp table failures (run_id, phase, warmup, op, status, count, first_ns, error)"}},
 	{8, nil, []string{`create temp table faults (run_id, fault, phase, action, target, nodes, detail, injected_ns, lifted_ns, undone_ns,
 		outage_ns, thread_outage_ns, outage_before_ns, first_ack_ns, recovered_ns, rate_before, lost_ops, failed, unknown, reads, sessions_lost, sessions_expired,
-		p99_before_ns, p99_during_ns, p99_after_ns, watches_missed, watches_late, watch_delay_ns, watch_delay_before_ns)`}},
+		p99_before_ns, p99_during_ns, p99_after_ns, watches_missed, watches_late, watch_delay_ns, watch_delay_before_ns,
+		restart_ns, catch_up_ns, stall_ns, unended, unmeasured, ends_phase)`}},
 	{9, nil, []string{
 		"create temp table hosts (run_id, process, host, first_thread, threads, environment, round_trips_ns)",
 		"create temp table clocks (run_id, process, at_ns, least_ns, most_ns, round_trip_ns)",
@@ -139,7 +140,9 @@ var since = withRunColumns([]addition{
 	{14, map[string][]string{
 		"experiments": {"null as extension"},
 	}, nil},
-	{16, nil, []string{"create temp table phase_values (" + phaseValueTable.names() + ")"}},
+	{16, map[string][]string{
+		"faults": {"null as restart_ns", "null as catch_up_ns", "null as stall_ns", "null as unended", "null as unmeasured", "null as ends_phase"},
+	}, []string{"create temp table phase_values (" + phaseValueTable.names() + ")"}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

@@ -58,6 +58,11 @@ func (v *verifier) faults(ctx context.Context, runID int64) error {
 	if err != nil {
 		return err
 	}
+	for i := range min(len(archived), len(right)) {
+		if archived[i].Stall == 0 { // earlier releases did not measure it
+			right[i].Stall, right[i].Unended = 0, archived[i].Unended
+		}
+	}
 	if !reflect.DeepEqual(archived, right) {
 		// The run may have been written by an earlier release.
 		earlier, err := v.archive.faultImpacts(ctx, runID, countingIdleTime)

@@ -2,7 +2,9 @@ package archive
 
 import (
 	"context"
+	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/recovery"
 	"github.com/benchctl/benchctl/core/sample"
@@ -11,7 +13,42 @@ import (
 // costs returns a run's faults with their impact. It rereads the committed samples,
 // because the fault times are known only at the end of the run.
 func (a *Archive) costs(ctx context.Context, id int64) ([]record.Fault, error) {
-	return a.faultImpacts(ctx, id, recovery.Of)
+	faults, err := a.faultImpacts(ctx, id, recovery.Of)
+	if err != nil || !slices.ContainsFunc(faults, metric.Of(metric.Stall).AppliesTo) {
+		return faults, err
+	}
+	return faults, a.addStalls(ctx, id, faults)
+}
+
+// addStalls sets the stalls of a run's maintenance operations. It keeps a longer stall that was
+// measured during the run.
+func (a *Archive) addStalls(ctx context.Context, id int64, faults []record.Fault) error {
+	phases, err := a.Phases(ctx, id)
+	if err != nil {
+		return err
+	}
+	for _, p := range phases {
+		var at []int
+		var of []record.Fault
+		for i, f := range faults {
+			if f.Phase == p.Name && metric.Of(metric.Stall).AppliesTo(f) {
+				at, of = append(at, i), append(of, f)
+			}
+		}
+		if len(of) == 0 {
+			continue
+		}
+		stalls, err := recovery.Stalls(of, func(take func(int, []sample.Sample)) error { return a.inPhase(ctx, id, p.Index, take) })
+		if err != nil {
+			return err
+		}
+		for i, s := range stalls {
+			if f := &faults[at[i]]; s.Longest >= f.Stall {
+				f.Stall, f.Unended = s.Longest, f.Unended || s.Unended
+			}
+		}
+	}
+	return nil
 }
 
 // countingIdleTime computes fault impact as earlier releases did. Those releases treated

@@ -186,6 +186,12 @@ var faultTable = table[record.Fault]{"faults", []column[record.Fault]{
 	{"watches_late", recoveredIf(func(r *record.Recovery) **int64 { return &r.WatchesLate })},
 	{"watch_delay_ns", recoveredIf(func(r *record.Recovery) **time.Duration { return &r.WatchDelay })},
 	{"watch_delay_before_ns", recoveredIf(func(r *record.Recovery) **time.Duration { return &r.WatchDelayBefore })},
+	{"restart_ns", func(f *record.Fault) any { return optional[time.Duration]{at: &f.Restart} }},
+	{"catch_up_ns", func(f *record.Fault) any { return optional[time.Duration]{at: &f.CatchUp} }},
+	{"stall_ns", func(f *record.Fault) any { return optional[time.Duration]{at: &f.Stall} }},
+	{"unended", func(f *record.Fault) any { return optional[bool]{at: &f.Unended} }},
+	{"unmeasured", func(f *record.Fault) any { return optional[string]{at: &f.Unmeasured} }},
+	{"ends_phase", func(f *record.Fault) any { return optional[bool]{at: &f.EndsPhase} }},
 }}
 
 var hostTable = table[record.Host]{"hosts", []column[record.Host]{

@@ -121,6 +121,8 @@ func scanInteger(at any, v int64) error {
 		*at = v
 	case *int:
 		*at = int(v)
+	case *bool:
+		*at = v != 0
 	case *time.Duration:
 		*at = time.Duration(v)
 	case **int64:

@@ -50,6 +50,7 @@ type inspector struct {
 	samples           int64
 	owed              error // a violation in the previous phase, reported unless the run is being stopped
 	notes, incidents  int64 // counts of non-sample events and of incidents
+	liveReported      int   // index after the last phase that had a LiveClients event
 	phase             inspected
 }
 
@@ -122,7 +123,7 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 	switch {
 	case i.finished:
 		return violationf("%s arrived after Finished", nameOf(event))
-	case started == nil && !i.started:
+	case started == nil && !i.started && event.GetLiveClients() == nil:
 		return violationf("%s arrived before Started", nameOf(event))
 	case event.GetChunk() == nil:
 		if i.notes++; i.notes > mostNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
@@ -148,6 +149,8 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 		return i.incident(e.Incident)
 	case *driverpb.RunEvent_Verdict:
 		return i.verdict(e.Verdict)
+	case *driverpb.RunEvent_LiveClients:
+		return i.liveClients(e.LiveClients)
 	case *driverpb.RunEvent_Finished:
 		return i.finish(e.Finished)
 	}
@@ -307,7 +310,7 @@ func (i *inspector) arrivals(phase load.Phase) (most float64) {
 			rate *= float64(i.threads)
 		}
 		if rate > 0 {
-			most += 1000 + 2*rate*max(p.For, p.TimeLimit).Seconds()
+			most += 1000 + 2*rate*p.Longest().Seconds()
 		}
 	}
 	return most

@@ -34,6 +34,9 @@ func (i *inspector) timeLimit() time.Duration {
 	case !i.on && !i.finished:
 		planned += checking
 	}
+	if !i.on {
+		planned += i.liveClientsTime()
+	}
 	return planned
 }
 
@@ -66,8 +69,8 @@ func (i *inspector) overdue(waited time.Duration) string {
 	// Every slice lasts until its operations have ended, so the slices add up to more than
 	// the planned duration.
 	if sliced := i.paired && !stage.Warmup; stage.For > 0 && !sliced {
-		if p.waited > stage.For+late {
-			return fmt.Sprintf("phase %s should last %v but is still running %v after that", stage.Name, stage.For, late)
+		if p.waited > stage.Longest()+late {
+			return fmt.Sprintf("phase %s should last %v but is still running %v after that", stage.Name, stage.Longest(), late)
 		}
 		return ""
 	}

@@ -16,17 +16,17 @@ import (
 var perThread = workload.Answers{Figures: []workload.Figure{workload.FigurePerThread}}
 
 // answers returns a workload's primary metrics. It falls back to throughput per thread if
-// no primary metric was measured or selected. Fault metrics are dropped if no fault was
-// injected.
+// no primary metric was measured or selected. A fault metric is dropped if no injected fault
+// has it.
 func (m Measured) answers(l *Workload) workload.Answers {
 	d := m.Definitions[l.SHA256]
 	if d == nil {
 		return perThread
 	}
 	answers := d.Answers()
-	if len(l.Faults) == 0 {
-		answers.Figures = slices.DeleteFunc(slices.Clone(answers.Figures), workload.Figure.OfFaults)
-	}
+	answers.Figures = slices.DeleteFunc(slices.Clone(answers.Figures), func(f workload.Figure) bool {
+		return f.OfFaults() && len(l.faultsWith(string(f), l.Faults)) == 0
+	})
 	if len(answers.Figures) == 0 || !slices.ContainsFunc(l.Parts, func(p Part) bool { return answers.Of(p.Phase, p.Op) }) {
 		return perThread
 	}
@@ -163,7 +163,7 @@ func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 	o := s.Operation(of)
 	switch {
 	case m.fault:
-		return m.Estimate(OfFault(s.Rows, of))
+		return s.Fault(of).Period(m.Name)
 	case m.phase:
 		return m.Estimate(s.inPhase(of.Phase))
 	case o == nil:

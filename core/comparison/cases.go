@@ -115,7 +115,7 @@ func (x *caseIndex) casesOf(m Metric) ([]Part, []cases) {
 	switch {
 	case m.fault:
 		parts, rows := ofFaults(l, x.sides)
-		return parts, []cases{x.split(rows, m.phase)}
+		return l.faultsWith(m.Name, parts), []cases{x.split(rows, m.phase)}
 	case m.phase:
 		if x.byPhase == nil {
 			x.byPhase = x.split(l.Rows, true)

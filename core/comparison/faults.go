@@ -31,6 +31,9 @@ type Fault struct {
 	LostOps   stats.Estimate `json:"lost_ops"`
 	LostTime  stats.Estimate `json:"lost_time_ns"` // LostOps divided by the pre-fault throughput, which makes fast and slow stores comparable
 	Done      stats.Estimate `json:"done_ns"`      // the duration of a maintenance operation; empty for other faults
+	Restart   stats.Estimate `json:"restart_ns,omitzero"`
+	CatchUp   stats.Estimate `json:"catch_up_ns,omitzero"`
+	Stall     stats.Estimate `json:"stall_ns,omitzero"`
 	All       []record.Fault `json:"-"`
 
 	FailureDetection string `json:"failure_detection,omitempty"` // the store's setting, if it is known
@@ -174,13 +177,14 @@ func faultOf(of Part, runs []*Run) Fault {
 	for i, figure := range figures {
 		*figure.into = estimated(independent(costs[i], faulted))
 	}
+	f.addPeriods(of, faulted)
 	f.addSettings(runs)
 	f.Faults = len(f.All)
 	for _, one := range f.All {
 		if one.Recovery.FirstAck == nil {
 			f.Silent++
 		}
-		if one.Recovery.Recovered == nil {
+		if one.Recovery.Recovered == nil && (!one.EndsPhase || one.Recovery.FirstAck == nil) {
 			f.NotBack++
 		}
 	}
@@ -260,14 +264,14 @@ func ofFaults(l *Workload, sides []*Side) (parts []Part, rows []*Row) {
 }
 
 // faultMetric turns a per-fault measurement into a metric of fault rows. The metric has no
-// value if the median is [endless].
-func faultMetric(figure func(record.Fault) (float64, bool)) func(*Row) (float64, bool) {
+// value if the median is [endless], or if a fault was not measured.
+func faultMetric(m metric.Metric) func(*Row) (float64, bool) {
 	return func(r *Row) (float64, bool) {
-		found := r.ofFault(r.Phase, r.Op)
+		found := measuredBy(m, r.ofFault(r.Phase, r.Op))
 		if len(found) == 0 {
 			return 0, false
 		}
-		value := median(found, figure)
+		value := median(found, m.OfFault)
 		return value, ended(value)
 	}
 }

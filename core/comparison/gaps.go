@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -26,10 +27,10 @@ type Gap struct {
 // noteGaps records the sides of a row that could not be compared with the baseline.
 func (d *Differences) noteGaps(m Metric, row *Cells) {
 	baseline := row.Cells[0]
-	// Most phases have no rate search, and some stores have no server process. If the
-	// baseline has no value at all for a per-phase metric, the metric was not measured and
-	// there is no gap.
-	if !baseline.ran || m.phase && !m.server && !baseline.some {
+	if !baseline.ran {
+		return
+	}
+	if m.phase && !m.server && !baseline.some && (!slices.Contains(d.Workload.requested, m.Name) || !m.expectedIn(row.samples[0].rows)) {
 		return
 	}
 	for side := 1; side < len(row.Cells); side++ {
@@ -53,6 +54,34 @@ func (d *Differences) noteGaps(m Metric, row *Cells) {
 	}
 }
 
+// expectedIn reports whether rows that have no value of a per-phase metric should have had one.
+// Otherwise the metric does not apply to their phase.
+func (m Metric) expectedIn(rows []*Row) bool {
+	switch metric.Of(m.Name).Group {
+	case metric.Search: // a search always has a result
+		return false
+	case metric.Leases:
+		return slices.ContainsFunc(rows, (*Row).hadLiveClients)
+	case metric.Resources: // if another phase has a value, this one was too short
+		return !slices.ContainsFunc(rows, func(r *Row) bool {
+			for phase := range r.costs {
+				if _, known := m.of(&Row{Run: r.Run, Summary: &record.Summary{Phase: phase}}); known {
+					return true
+				}
+			}
+			return false
+		})
+	}
+	return len(rows) > 0
+}
+
+// hadLiveClients reports whether the row's phase opened live clients, or tried to.
+func (r *Row) hadLiveClients() bool {
+	return slices.ContainsFunc(warning.OfRun(r.Run.Run), func(w record.Warning) bool {
+		return w.Phase == r.Phase && (w.Code == warning.LiveClients.Code || w.Code == warning.SessionsRefused.Code || w.Code == warning.GeneratorLimit.Code)
+	})
+}
+
 // whyNoServerValue explains why a server metric of a side cannot be compared with the baseline. It
 // returns "" if neither had anything to measure, such as compactions in a phase of reads.
 func (d *Differences) whyNoServerValue(m Metric, row *Cells, side int) string {
@@ -69,6 +98,8 @@ func (d *Differences) whyNoServerValue(m Metric, row *Cells, side int) string {
 // whyMissingOn explains why a side has runs, but no value of the metric.
 func (m Metric) whyMissingOn(side string) string {
 	switch {
+	case metric.Of(m.Name).Actions != nil:
+		return fmt.Sprintf("the %s did not end, or could not be measured, in some runs of %s", m.Name, side)
 	case m.fault:
 		return fmt.Sprintf("the %s did not end in some runs of %s", m.Name, side)
 	case m.phase:

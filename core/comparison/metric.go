@@ -55,7 +55,7 @@ func fromRegistry(m metric.Metric) Metric {
 		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run.Run, Offered: r.offered, Costs: r.costs, Values: r.phaseValues})
 	}
 	if m.Scope == metric.Fault {
-		of = faultMetric(m.OfFault)
+		of = faultMetric(m)
 	}
 	if m.Server != nil {
 		of = func(r *Row) (float64, bool) {
@@ -191,7 +191,7 @@ func numbers(values []stats.Value) []float64 {
 func (m Metric) Parts(l *Workload) []Part {
 	switch {
 	case m.fault:
-		return l.Faults
+		return l.faultsWith(m.Name, l.Faults)
 	case m.phase:
 		parts := make([]Part, len(l.Phases))
 		for i, phase := range l.Phases {

@@ -256,6 +256,8 @@ func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 	switch {
 	case len(rows) == 0:
 		return scoreWithout(ScorecardNotMeasured)
+	case cell.Estimate.N == 0 && m.fault && s.Fault(part).Unmeasured(m.Name) != "":
+		return scoreWithout(ScorecardNotMeasured)
 	case cell.Estimate.N == 0 && m.fault:
 		cell.State, cell.Text = ScorecardFailed, "no recovery within the run"
 	case cell.Estimate.N == 0 && metric.Of(m.Name).Group == metric.Latency && rows[0].MaxNS > 0:

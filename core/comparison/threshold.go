@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 )
@@ -87,7 +88,9 @@ func (t Threshold) covers(p Part) bool {
 // AppliesTo reports whether the threshold names a result that runs of a load can have.
 func (t Threshold) AppliesTo(l *load.Load, threads int) bool {
 	if m, _ := FindMetric(t.metric); m.fault {
-		return slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return len(p.Faults) > 0 })
+		return slices.ContainsFunc(target.ClientsOf(l, threads), func(c target.Clients) bool {
+			return slices.ContainsFunc(c.Faults, metric.Of(m.Name).AppliesTo)
+		})
 	}
 	return slices.ContainsFunc(target.ClientsOf(l, threads), func(c target.Clients) bool {
 		return slices.ContainsFunc(c.Ops, func(op string) bool { return t.covers(Part{Phase: c.Phase, Group: c.Group, Op: op}) })

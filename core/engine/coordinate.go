@@ -246,18 +246,18 @@ func (e *engine) watchWithOthers(ctx context.Context, stage int) error {
 
 // onTheMoment sleeps until the start time that benchctl has set for a stage. It returns
 // immediately if there is only one load generator. Call the returned function when the
-// stage is over.
-func (e *engine) onTheMoment(ctx context.Context, stage int, stop *atomic.Bool) (over func(at time.Duration)) {
+// stage is over, and say whether it ended because the threads had recovered from its faults.
+func (e *engine) onTheMoment(ctx context.Context, stage int, stop *atomic.Bool) (over func(at time.Duration, recovered bool)) {
 	if e.Lead == nil {
-		return func(time.Duration) {}
+		return func(time.Duration, bool) {}
 	}
 	for time.Since(e.zero) < e.began {
 		e.starter.sleepUntil(e.began)
 	}
 	began := time.Since(e.zero)
 	told := e.Lead.listen(stage, stop)
-	return func(at time.Duration) {
-		exhausted := !told() && stop.Load() && ctx.Err() == nil
+	return func(at time.Duration, recovered bool) {
+		exhausted := !told() && !recovered && stop.Load() && ctx.Err() == nil
 		e.Lead.stages[stage].ended <- protocol.Over{Began: began, Ended: at, Exhausted: exhausted}
 	}
 }

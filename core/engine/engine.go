@@ -35,6 +35,9 @@ type Plan struct {
 	// Proceed receives a value when the cluster is healthy again after a phase with fault
 	// injection. If it is nil, the engine does not wait.
 	Proceed <-chan struct{}
+	// Recovered receives the index of a stage with load.Phase.UntilRecovered when its faults are
+	// over. If it is nil, such a stage lasts as long as it may.
+	Recovered <-chan int
 }
 
 // engine executes one run. It opens the store and the sessions, runs the threads phase by
@@ -48,6 +51,8 @@ type engine struct {
 	relay       *relay        // shares acknowledgement times between load generators; nil if the run has only one generator
 	guarantees  driver.Guarantees
 	watchers    []*watcher
+	store       driver.Store
+	live        *liveClients   // nil unless live clients are open
 	leader      int            // index of the leader's endpoint at the run start; set if a group targets the leader or the followers
 	version     string         // the version that the servers report
 	compactor   driver.Session // compacts on a schedule; nil if this load generator does not
@@ -90,6 +95,8 @@ func Run(ctx context.Context, p Plan, outbox *Outbox) error {
 		return cmp.Or(faultOf(ctx), err)
 	}
 	defer e.close(store)
+	e.store = store
+	defer e.closeLiveClients()
 	e.askEach(ctx)
 	endGuard, err := e.guardSpace(ctx, store)
 	if err != nil {

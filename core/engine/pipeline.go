@@ -60,9 +60,10 @@ const (
 )
 
 // canBeSentAhead reports whether a phase can be pipelined. Each operation must be a single
-// request that depends only on the seed, and there must be no think time.
+// request that depends only on the seed, and there must be no think time. A phase that
+// waits for recovery must see each outcome immediately.
 func canBeSentAhead(p load.Phase) bool {
-	return p.Think == 0 && !slices.ContainsFunc(p.Mix, func(s load.Share) bool {
+	return p.Think == 0 && p.UntilRecovered == 0 && !slices.ContainsFunc(p.Mix, func(s load.Share) bool {
 		return recipes[s.Op] != nil || s.Op.Several() || s.Op == sample.OpReadModifyWrite || s.Op == sample.OpRange
 	})
 }

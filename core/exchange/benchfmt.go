@@ -71,14 +71,16 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 	for i, l := range c.Workloads {
 		for _, s := range l.Series {
 			config := configOf(l, s, keys)
+			var all []*benchfmt.Result
 			for _, o := range s.Operations {
-				for _, result := range results(o, exported[i]) {
-					result.Config = config
-					if err := w.Write(result); err != nil {
-						return lines, err
-					}
-					lines++
+				all = append(all, results(o, exported[i])...)
+			}
+			for _, result := range append(all, faultResults(l, s, exported[i])...) {
+				result.Config = config
+				if err := w.Write(result); err != nil {
+					return lines, err
 				}
+				lines++
 			}
 		}
 	}
@@ -124,6 +126,22 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 		}
 		for i, rows := range repeats {
 			all[i].Values = append(all[i].Values, benchfmt.Value{Value: medianAt(values, rows), Unit: unitOfMetric(m)})
+		}
+	}
+	return all
+}
+
+// faultResults returns the lines of the kinds of faults that have an exported restart time,
+// catch-up time or stall.
+func faultResults(l *comparison.Workload, s *comparison.Series, metrics []comparison.Metric) (all []*benchfmt.Result) {
+	periods := slices.DeleteFunc(slices.Clone(metrics), func(m comparison.Metric) bool { return metric.Of(m.Name).Actions == nil })
+	for _, part := range l.Faults {
+		of := comparison.Operation{Rows: comparison.OfFault(s.Rows, part)}
+		of.Phase, of.Op = part.Phase, part.Op
+		for _, result := range results(of, periods) {
+			if result.Iters = 1; len(result.Values) > 0 {
+				all = append(all, result)
+			}
 		}
 	}
 	return all

@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -15,6 +16,7 @@ import (
 
 	"golang.org/x/perf/benchfmt"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/input"
@@ -178,10 +180,21 @@ func (c *collector) takeResult(r *benchfmt.Result, names map[[5]string]string, o
 		return fmt.Errorf("benchmarks %s and %s have the same phase, operation and parameters, and would be merged: rename one", input.Quote(other), input.Quote(string(r.Name)))
 	}
 	names[key] = string(r.Name)
+	if !slices.ContainsFunc(r.Values, func(v benchfmt.Value) bool { return !ofFault(v) }) { // imported runs have no faults
+		for _, v := range r.Values {
+			omitted[cmp.Or(v.OrigUnit, v.Unit)] = true
+		}
+		return nil
+	}
 	if err := setValues(r, row, omitted); err != nil {
 		return err
 	}
 	return c.take(row)
+}
+
+// ofFault reports whether a value is an exported restart time, catch-up time or stall.
+func ofFault(v benchfmt.Value) bool {
+	return slices.ContainsFunc(metric.Periods(), func(m metric.Metric) bool { return m.Benchfmt == cmp.Or(v.OrigUnit, v.Unit) })
 }
 
 // splitName finds the phase, operation and parameters in a name such as

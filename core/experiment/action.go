@@ -34,6 +34,11 @@ func (v faultTarget) names() []string {
 	return names
 }
 
+// endpoint returns the client address of a node.
+func (v faultTarget) endpoint(name string) string {
+	return v.setup.Endpoints[slices.Index(v.names(), name)]
+}
+
 // runs reports whether a node is running. External nodes are assumed to be running.
 func (v faultTarget) runs(name string) bool {
 	return v.cluster == nil || slices.Contains(v.cluster.Running(), name)
@@ -45,6 +50,8 @@ type faultHandler struct {
 	// removes the fault and waits until the nodes are ready again. That function is nil if
 	// the action has already finished.
 	do func(ctx context.Context, v faultTarget, f load.Fault, nodes []string) (affected []string, end func(context.Context) error, err error)
+	// prepare, if set, is called before `end`. Its duration is not part of the nodes' recovery.
+	prepare func(ctx context.Context, v faultTarget, nodes []string) error
 	// takesDown is set if the nodes are down, or may go down, during the fault.
 	takesDown bool
 	// operator marks a maintenance operation. The driver performs the operation if it has
@@ -79,7 +86,7 @@ var faultHandlers = map[load.Action]faultHandler{
 	load.Defragment: {do: operate, operator: true},
 	load.Snapshot:   {do: operate, operator: true},
 
-	load.ReplaceMember: {do: replace, operator: true, takesDown: true, lacks: lacksData},
+	load.ReplaceMember: {do: toEach(Cluster.LoseNode, Cluster.StartNode), prepare: addMembers, operator: true, takesDown: true, lacks: lacksData},
 }
 
 // processes is the store option value that runs nodes as separate processes instead of
@@ -155,30 +162,25 @@ func lacksData(n driver.Node) string {
 	return ""
 }
 
-// replace kills nodes, removes their data and replaces them with new members. All new
-// members are added to the cluster before any of them is started.
-func replace(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-	lost, begin, err := toEach(Cluster.LoseNode, Cluster.StartNode)(ctx, v, f, nodes)
-	return lost, func(ctx context.Context) error {
-		for _, name := range lost {
-			endpoint := v.setup.Endpoints[slices.Index(v.names(), name)]
-			if err := v.plugin.Operate(ctx, v.setup, driver.CapabilityReplaceMember, endpoint); err != nil {
-				return fmt.Errorf("add the replacement for %s to the cluster: %w", name, err)
-			}
+// addMembers adds new members for the lost nodes to the cluster, before any of them is started.
+func addMembers(ctx context.Context, v faultTarget, lost []string) error {
+	for _, name := range lost {
+		if err := v.plugin.Operate(ctx, v.setup, driver.CapabilityReplaceMember, v.endpoint(name)); err != nil {
+			return fmt.Errorf("add the replacement for %s to the cluster: %w", name, err)
 		}
-		return begin(ctx)
-	}, err
+	}
+	return nil
 }
 
 // operate asks the driver to run a maintenance operation on each node, or on the whole
 // store if the fault has no target.
 func operate(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-	what, names := driver.Capability(f.Do), v.names()
+	what := driver.Capability(f.Do)
 	if f.To == "" {
 		return nil, nil, v.plugin.Operate(ctx, v.setup, what, "")
 	}
 	done, err := all(nodes, func(name string) error {
-		return v.plugin.Operate(ctx, v.setup, what, v.setup.Endpoints[slices.Index(names, name)])
+		return v.plugin.Operate(ctx, v.setup, what, v.endpoint(name))
 	})
 	return done, nil, err
 }

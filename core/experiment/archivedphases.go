@@ -48,7 +48,7 @@ func (p *Plan) NoteArchived(runs []record.Run, phases []record.Phase) {
 // archivedDuration returns the mean duration of a phase in the archived runs that are most like
 // a planned run. It returns false if the phase has a fixed duration or no run is similar enough.
 func (p *Plan) archivedDuration(run Run, phase load.Phase) (_ time.Duration, found bool) {
-	if phase.Auto == nil && phase.For > 0 || phase.Auto != nil && run.Guest {
+	if phase.Auto == nil && phase.For > 0 && phase.UntilRecovered == 0 || phase.Auto != nil && run.Guest {
 		return 0, false
 	}
 	var sum, n time.Duration

@@ -3,13 +3,13 @@ package experiment
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -21,6 +21,7 @@ type faults struct {
 	run     Run
 	store   faultTarget
 	writer  RunWriter
+	loaders []Loader      // the load generators
 	back    time.Duration // timeout for a node to become ready again
 	running context.Context
 	freed   func() // called when the nodes that a fault took down have either recovered or been lost
@@ -30,7 +31,9 @@ type faults struct {
 	// State of the current phase.
 	coming context.Context // canceled when the phase ends
 	over   context.CancelFunc
+	began  time.Time
 	each   sync.WaitGroup
+	report sync.WaitGroup // see reportOver
 
 	mu          sync.Mutex
 	recorded    []record.Fault   // all faults so far, as they began
@@ -51,7 +54,11 @@ func (f *faults) begin(stage load.Stage, at time.Duration) {
 	}
 	f.coming, f.over = context.WithCancel(f.running)
 	f.warnings, f.skipped, f.faultCounts = nil, map[skip]int{}, map[string]int{}
-	f.each.Go(func() { f.injectInOrder(stage, f.zero.Add(at)) })
+	f.began = f.zero.Add(at)
+	f.each.Go(func() { f.injectInOrder(stage, f.began) })
+	if stage.UntilRecovered > 0 {
+		f.report.Go(func() { f.reportOver(stage) })
+	}
 }
 
 // end removes the faults that are still active, waits until all nodes are ready, and
@@ -64,6 +71,7 @@ func (f *faults) end() []record.Warning {
 	f.over()
 	f.over = nil // make further calls no-ops
 	f.each.Wait()
+	f.report.Wait()
 	for s, times := range f.skipped {
 		f.warn(warning.FaultSkipped.New(warning.String("fault", s.fault), warning.String("reason", s.reason), warning.Int("times", times).If(times > 1)))
 	}
@@ -189,55 +197,68 @@ func (f *faults) warn(w record.Warning) {
 func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) {
 	handler := faultHandlers[fault.Do]
 	defer f.release(nodes, handler.takesDown)
-	doing, cancel := f.within()
+	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), EndsPhase: stage.UntilRecovered > 0}
+	doing, cancel := f.within(stage, r)
 	defer cancel()
-	injected := time.Since(f.zero)
-	affected, end, err := handler.do(doing, f.store, fault, nodes)
-	if f.running.Err() != nil {
-		end = nil // the nodes are about to be shut down anyway
+	stalls, stalled := has(r, metric.Stall), func(bool) time.Duration { return 0 }
+	if stalls {
+		stalled = f.watchStall(nodes)
 	}
+	r.Injected = time.Since(f.zero)
+	affected, end, err := handler.do(doing, f.store, fault, nodes)
+	done := time.Since(f.zero)
 	if err != nil && f.running.Err() == nil {
 		f.warn(warning.FaultFailed.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
+		r.Unended = stalls && expired(doing)
 	}
-	if err != nil && len(affected) == 0 {
-		return
-	}
-	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), Nodes: affected, Injected: injected, Detail: f.store.detail(fault, affected)}
-	if end == nil {
-		if f.running.Err() == nil {
-			r.Undone = time.Since(f.zero)
-		}
+	r.Stall = stalled(err == nil)
+	r.Nodes, r.Detail = affected, f.store.detail(fault, affected)
+	switch {
+	case r.Unended:
+		r.Nodes, r.Stall = nodes, done-r.Injected
 		f.record(r)
-		return
+	case err != nil && len(affected) == 0:
+	case f.running.Err() != nil: // the nodes are about to be shut down anyway
+		f.record(r)
+	case end == nil:
+		r.Undone = done
+		f.record(r)
+	default:
+		f.lift(stage, fault, f.record(r), end)
 	}
-	r = f.record(r)
+}
+
+// lift waits for the duration of a fault, and removes it by calling `end`.
+func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) {
 	early := !sleepUntil(f.coming, time.Now().Add(fault.For))
 	if f.running.Err() != nil {
 		return
 	}
-	ending, cancel := f.within()
+	ending, cancel := f.within(stage, r)
 	defer cancel()
 	r.Lifted = time.Since(f.zero)
 	_ = f.writer.Fault(r) // see RunWriter
-	err = end(ending)
+	var err error
+	if prepare := faultHandlers[fault.Do].prepare; prepare != nil {
+		err = prepare(ending, f.store, r.Nodes)
+	}
+	if err == nil {
+		err = f.undo(ending, &r, end)
+	} else {
+		r.Unmeasured = "the new member was never started"
+	}
 	switch {
 	case f.running.Err() != nil:
 		return
 	case err != nil:
 		f.warn(warning.FaultNodesLost.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
-		return
 	case early:
 		f.warn(warning.FaultCutShort.New(warning.String("fault", fault.String())))
 	case f.coming.Err() != nil:
 		f.warn(warning.FaultLateRecovery.New(warning.String("fault", fault.String())))
 	}
-	r.Undone = time.Since(f.zero)
+	f.warnUnmeasured(fault, r)
 	_ = f.writer.Fault(r) // see RunWriter
-}
-
-// within returns a context with the timeout for injecting a fault or recovering from it.
-func (f *faults) within() (context.Context, context.CancelFunc) {
-	return context.WithTimeoutCause(f.running, f.back, fmt.Errorf("timed out after %v", f.back))
 }
 
 // record archives a fault that has begun, and returns it with its number.

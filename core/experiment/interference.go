@@ -48,8 +48,8 @@ func (a *interferenceMeter) end(p load.Phase, at time.Duration) (s *record.Surro
 	}
 	s, took := a.since(), at-a.began
 	prorate(s, took, time.Since(a.wall))
-	if over := took - p.For; p.For > 0 && over > longerLeast && float64(over) > longerShare*float64(p.For) {
-		warnings = append(warnings, warning.PhaseOverrun.New(warning.Duration("duration_ns", took), warning.Duration("planned_ns", p.For), warning.Duration("overrun_ns", over)))
+	if over := took - p.Longest(); p.For > 0 && over > longerLeast && float64(over) > longerShare*float64(p.Longest()) {
+		warnings = append(warnings, warning.PhaseOverrun.New(warning.Duration("duration_ns", took), warning.Duration("planned_ns", p.Longest()), warning.Duration("overrun_ns", over)))
 	}
 	if s != nil {
 		warnings = append(warnings, place{environment: a.environment}.interferenceWarnings(*s, took, a.external)...)

@@ -78,7 +78,7 @@ func (p Phase) ActiveAt(at time.Duration, threads int) int {
 // timed, `to` is the maximum duration.
 func (p Phase) Activity(thread, threads int) (from, to time.Duration, ok bool) {
 	s := p.active(threads)
-	end := cmp.Or(p.For, math.MaxInt64)
+	end := cmp.Or(p.UntilRecovered, p.For, math.MaxInt64)
 	first, last := s.threads(0), s.threads(s.steps-1)
 	if thread >= max(first, last) {
 		return 0, 0, false

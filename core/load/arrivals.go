@@ -56,7 +56,7 @@ func NewArrivals(p Phase, seed uint64, index, thread, threads int) *Arrivals {
 		rates:     staircase{p.Rate, p.RateTo, max(p.Steps, 1), p.For},
 		smooth:    p.RateTo > 0 && p.Steps == 0,
 		active:    p.active(threads),
-		over:      max(p.For, p.TimeLimit),
+		over:      p.Longest(),
 	}
 	if p.RateTo == 0 {
 		a.rates.steps = 1

@@ -55,6 +55,10 @@ func (s *server) Begin(ctx context.Context, request *driverpb.BeginRequest) (*dr
 
 // End ends a phase early.
 func (s *server) End(ctx context.Context, request *driverpb.EndRequest) (*driverpb.EndReply, error) {
+	if request.Recovered {
+		s.faultsOver(int(request.Phase))
+		return &driverpb.EndReply{}, nil
+	}
 	lead, err := s.lead(ctx)
 	if err != nil {
 		return nil, err

@@ -49,6 +49,8 @@ type server struct {
 	proceed chan struct{}      // the run waits on it after a phase with faults
 	led     chan *engine.Lead  // holds the Lead of a coordinated run in progress
 	paired  chan *engine.Turns // holds the Turns of a paired run in progress
+
+	recovered chan int // see engine.Plan.Recovered; guarded by mu
 }
 
 // failure converts an error into a gRPC status with the given code. If the error is the
@@ -172,7 +174,7 @@ func (s *server) ControlNode(ctx context.Context, request *driverpb.ControlNodeR
 func (s *server) Operate(ctx context.Context, request *driverpb.OperateRequest) (*driverpb.OperateReply, error) {
 	what := driver.Capability(request.What)
 	if !slices.Contains(driver.OperationsOf(s.driver), what) {
-		return nil, status.Errorf(codes.Unimplemented, "the plugin does not support %s", what)
+		return s.await(ctx, request)
 	}
 	setup, err := s.setup(request.SetupJson)
 	if err != nil {
@@ -195,6 +197,7 @@ func (s *server) Run(request *driverpb.RunRequest, stream driverpb.Driver_RunSer
 		return status.Error(codes.FailedPrecondition, "this plugin is already executing a run")
 	}
 	defer s.end()
+	p.Recovered = s.listenForRecovery(len(p.Load.Stages()))
 	if !p.Alone() {
 		p.Lead = engine.NewLead(len(p.Load.Stages()))
 		s.led <- p.Lead

@@ -378,6 +378,18 @@ type Fault struct {
 	Lifted   time.Duration `json:"lifted_ns,omitempty"` // start of the reversal, such as restoring links or restarting a node; 0 if it never began, and for maintenance operations
 	Undone   time.Duration `json:"undone_ns,omitempty"` // when the fault was over and its nodes were ready again; 0 if that never happened
 	Recovery *Recovery     `json:"recovery,omitempty"`  // nil if the samples are insufficient
+
+	// A fault has at most one of the next three periods, depending on its action. 0 means none.
+	Restart time.Duration `json:"restart_ns,omitempty"`  // from starting the nodes again until they served clients
+	CatchUp time.Duration `json:"catch_up_ns,omitempty"` // from starting an empty member until it had caught up
+	Stall   time.Duration `json:"stall_ns,omitempty"`    // the longest wait for a write during a maintenance operation
+	// Unended means that the period never ended, so its value is a lower bound.
+	Unended bool `json:"unended,omitempty"`
+	// Unmeasured says why the period could not be measured.
+	Unmeasured string `json:"unmeasured,omitempty"`
+	// EndsPhase means that the phase lasted only until its faults were over, which is too early
+	// to see throughput recover.
+	EndsPhase bool `json:"ends_phase,omitempty"`
 }
 
 // Recovery is a fault's impact on clients. It is computed from the samples up to the next

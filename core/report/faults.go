@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -30,6 +31,10 @@ func faultsTable(l *comparison.Workload, notes *footnotes) Table {
 	if done {
 		t.Columns = append(t.Columns, Column{"done after", true}, Column{"", false})
 	}
+	periods := periodsShown(l)
+	for _, m := range periods {
+		t.Columns = append(t.Columns, Column{m.Heading, true}, Column{"", false})
+	}
 	t.Columns = append(t.Columns, Column{"faults", true}, Column{"runs", true})
 	detection := len(l.FailureDetection()) > 0
 	if detection {
@@ -50,6 +55,10 @@ func faultsTable(l *comparison.Workload, notes *footnotes) Table {
 			if done {
 				row = append(row, estimateCells(comparison.Nanoseconds, f.Done)...)
 			}
+			for _, m := range periods {
+				unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
+				row = append(row, formatPeriod(f.Period(m.Name), unended, "not over")...)
+			}
 			row = append(row, format.Integer(f.Faults), format.Integer(f.Runs))
 			if detection {
 				row = append(row, cmp.Or(f.FailureDetection, "–"))
@@ -58,6 +67,26 @@ func faultsTable(l *comparison.Workload, notes *footnotes) Table {
 		}
 	}
 	return t
+}
+
+// periodsShown returns those of restart, catch-up and stall that are compared.
+func periodsShown(l *comparison.Workload) []metric.Metric {
+	return slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
+		return !slices.ContainsFunc(l.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(l)) > 0 })
+	})
+}
+
+// periodCell formats the restart time, catch-up time or stall of a fault.
+func periodCell(m metric.Metric, f record.Fault) string {
+	switch value, over := m.OfFault(f); {
+	case over:
+		return m.Unit.Format(value)
+	case !m.AppliesTo(f):
+		return "–"
+	case f.Unended:
+		return "> " + m.Unit.Format(value)
+	}
+	return "unknown"
 }
 
 // timeoutMark is appended to an outage that reflects the operation timeout rather than the
@@ -91,6 +120,12 @@ func faults(r record.Account) Table {
 	if watched {
 		t.Columns = append(t.Columns, Column{"watches missed", true}, Column{"delivered late", true}, Column{"max delay", true})
 	}
+	periods := slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
+		return !slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return m.AppliesTo(f) && (m.Unmeasured(f) == "" || f.Unmeasured != "") })
+	})
+	for _, m := range periods {
+		t.Columns = append(t.Columns, Column{m.Heading, true})
+	}
 	settings := comparison.OutageSettingsOf(r.Run, r.Failures)
 	if settings.FailureDetection != "" {
 		t.Columns = append(t.Columns, Column{"failure detection", false})
@@ -114,6 +149,9 @@ func faults(r record.Account) Table {
 		row = append(row, faultImpactCells(f, settings)...)
 		if watched {
 			row = append(row, watches(f.Recovery)...)
+		}
+		for _, m := range periods {
+			row = append(row, periodCell(m, f))
 		}
 		if settings.FailureDetection != "" {
 			row = append(row, settings.FailureDetection)
@@ -148,7 +186,10 @@ func faultImpactCells(f record.Fault, settings comparison.OutageSettings) []stri
 		outage, ofThread = "> "+outage, "> "+ofThread
 	}
 	if r.RateBefore > 0 {
-		back, lost = formatObserved(r.Recovered), format.Integer(int64(math.Round(r.LostOps)))
+		lost = format.Integer(int64(math.Round(r.LostOps)))
+		if r.Recovered != nil || !f.EndsPhase {
+			back = formatObserved(r.Recovered)
+		}
 	}
 	latency := func(d time.Duration) string {
 		if d == 0 {

@@ -133,6 +133,18 @@ func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 	phase.Faulty = len(phase.Faults) > 0
 }
 
+// untilRecovered binds the field of that name, after the phase's duration and faults.
+func (b *binder) untilRecovered(p phaseDefinition, phase *load.Phase) {
+	const name = "until-recovered"
+	f, longest := p.fields[name], b.duration(p.fields, name)
+	switch {
+	case f.given && longest <= 0:
+		b.fail(f.place, "%s: want a duration above 0", b.what(name, f))
+	case !p.endUnread && !b.turnedOff(p) && !b.invalid(p.fields["for"]) && len(phase.Faults) >= len(p.faults): // an invalid field has its own error
+		phase.UntilRecovered = longest
+	}
+}
+
 // amount returns the magnitude of a fault.
 func (b *binder) amount(fs fields) load.Amount {
 	f := fs["by"]

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
@@ -80,7 +81,7 @@ func (d *Definition) clients() (all []target.Clients) {
 			}
 			c := target.Clients{
 				Phase: phase.name, Group: own.name, Ops: target.Recorded(mix, own.fields["watchers"].given),
-				Search: own.fields["until"].given, Faults: len(phase.faults) > 0,
+				Search: own.fields["until"].given, Faults: phase.possibleFaults(), Leases: phase.fields["live-clients"].given,
 			}
 			if own.fields["rate"].given {
 				c.Offered = 1 // only its presence matters
@@ -89,4 +90,21 @@ func (d *Definition) clients() (all []target.Clients) {
 		}
 	}
 	return all
+}
+
+// possibleFaults returns the faults that a phase can have with any parameters.
+func (p phaseDefinition) possibleFaults() target.Faults {
+	phase := load.Phase{Name: p.name}
+	if p.fields["until-recovered"].given {
+		phase.UntilRecovered = 1 // only its presence matters
+	}
+	for _, f := range p.faults {
+		_, open := f.fields["do"].param()
+		for _, action := range load.ActionNames() {
+			if open || string(action) == f.fields["do"].text {
+				phase.Faults = append(phase.Faults, load.Fault{Do: action})
+			}
+		}
+	}
+	return target.Planned(phase)
 }

@@ -23,6 +23,13 @@ var (
 		Effect:   "Recovery times include the wait and the restart.",
 		Remedy:   "Read the node's log and the events in `benchctl show RUN`.",
 	})
+	StepStopped = define(Kind{
+		Code: "step-stopped", Scope: run, Severity: note,
+		Template: "the step was stopped: {detail}",
+		Meaning:  "A capacity search lacked the time, memory or disk space for this step. The run is archived as interrupted.",
+		Effect:   "The step says nothing about the store, and no larger step runs.",
+		Remedy:   "Resume the experiment, which starts a new time budget and checks memory and disk space again.",
+	})
 	ClusterReplaced = define(Kind{
 		Code: "cluster-replaced", Scope: run, Severity: note,
 		Template: "the reused cluster had lost {detail}, so a new one was deployed",
@@ -64,6 +71,13 @@ var (
 		Meaning:  "The phase ended before the fault's duration was over.",
 		Effect:   "The fault was shorter than planned, and the recovery was not measured.",
 		Remedy:   "Lengthen the phase, or inject the fault earlier.",
+	})
+	RecoveryUnmeasured = define(Kind{
+		Code: "recovery-unmeasured", Scope: phase, Severity: note,
+		Template: "the restart or catch-up after {fault} was not timed: {reason}",
+		Meaning:  "A phase with `until-recovered` could not observe the end of the recovery, and waited only until the nodes were ready.",
+		Effect:   "The fault has no `restart` or `catch-up`, and a target on that metric is not judged.",
+		Remedy:   "Implement `WriteAwaiter` and `CatchUpAwaiter` in the driver, or remove the target.",
 	})
 	FaultLateRecovery = define(Kind{
 		Code: "fault-late-recovery", Scope: phase, Severity: caution,

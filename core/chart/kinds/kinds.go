@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -34,6 +35,12 @@ type Kind struct {
 // Make builds the figure for a workload. It fills in the provenance except for Program and
 // Selection.
 func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
+	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
+		f := capacitySweep(l, searches)
+		k.omits, f.Provenance = ofIntervals, provenance(k.Name, l, o, l)
+		k.footer(&f, l)
+		return f, nil
+	}
 	if k.ofAnswers {
 		var err error
 		if l, err = withMetrics(l, o.Metric); err != nil {
@@ -219,7 +226,7 @@ func NeedsOf(some ...Kind) comparison.Needs {
 }
 
 // Fitting returns the default chart for a workload, with its options. It picks the first
-// of these that applies: fault impact, a sweep of the only parameter that varies, scaling
+// of these that applies: the steps of a capacity search, fault impact, a sweep of the only parameter that varies, scaling
 // with the thread count, or bars of the primary metrics.
 func Fitting(l *comparison.Workload) (Kind, Options) {
 	var swept []string
@@ -231,7 +238,7 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 	name, options := "answers", Options{}
 	perThread, byThreads := onlyPerThread(l), selection.Varies(l.Runs, "threads") && !l.Grouped()
 	switch {
-	case len(l.Faults) > 0:
+	case len(l.Faults) > 0 && metric.Of(l.Primary().Name).Actions == nil:
 		name = "outage"
 	case len(swept) == 1:
 		name, options.Over = "sweep", swept[0]

@@ -28,7 +28,7 @@ func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.P
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
 	switch {
 	case f == workload.FigureRate && slices.ContainsFunc(l.Series, searched):
-	case f.OfFaults():
+	case f.OfFaults() && !slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Fault(of).Unmeasured(string(f)) != "" }):
 		m.endless = append(m.endless, name)
 	case group == metric.Throughput, group == metric.PerThread:
 		m.unstarted = append(m.unstarted, name)

@@ -50,6 +50,8 @@ type Metric struct {
 	// OfFault is used instead of Value if the metric's scope is [Fault]. It also reports
 	// whether the measured period, such as an outage, ended.
 	OfFault func(record.Fault) (float64, bool)
+	// Actions lists the fault actions that have the metric; nil means all. See [Metric.AppliesTo].
+	Actions []string
 	// Server is set for a metric of the group [Server]. [Metric.OfServers] replaces its Value.
 	Server *Derivation
 }
@@ -97,7 +99,9 @@ const (
 	ServiceTime  Group = "service time"
 	Faults       Group = "fault impact"
 	Resources    Group = "resource usage"
+	Disk         Group = "size on disk"
 	Server       Group = "server metrics"
+	Leases       Group = "lost leases"
 	Errors       Group = "error rate"
 	ErrorLatency Group = "latency of failed operations"
 )
@@ -127,12 +131,16 @@ func (u Unit) Format(value float64) string {
 	return format.Number(value)
 }
 
-// Legend returns a caption that explains the metric. It returns "" for throughput, latency
-// and fault metrics, which the standard caption covers.
+// Legend returns a caption that explains the metric. It returns "" for throughput, latency,
+// outage and recovery, which the standard caption covers.
 func (m Metric) Legend() string {
 	switch m.Group {
-	case Search, Arrivals, Throughput, PerThread, Latency, Faults:
+	case Search, Arrivals, Throughput, PerThread, Latency:
 		return ""
+	case Faults:
+		if m.Actions == nil {
+			return ""
+		}
 	}
 	return m.Short + ": " + m.Help
 }

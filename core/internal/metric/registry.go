@@ -3,6 +3,7 @@ package metric
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
@@ -44,6 +45,12 @@ var registry = []Metric{
 		Group: Faults, Unit: Nanoseconds, Better: Lower, Scope: Fault, Default: true, OfFault: Outage},
 	{Name: "recovery", Label: "recovery time", Short: "recovery time", Heading: "recovery time", Help: "time from a fault until throughput had recovered",
 		Group: Faults, Unit: Nanoseconds, Better: Lower, Scope: Fault, Default: true, OfFault: Recovery},
+	period(Metric{Name: Restart, Label: "restart time", Short: "restart time", Heading: "restart", Help: "time from starting nodes again until they serve clients"},
+		func(f record.Fault) time.Duration { return f.Restart }, "kill", "stop", "power"),
+	period(Metric{Name: CatchUp, Label: "catch-up time", Short: "catch-up time", Heading: "catch-up", Help: "time from starting an empty member until it has caught up"},
+		func(f record.Fault) time.Duration { return f.CatchUp }, "replace-member"),
+	period(Metric{Name: Stall, Label: "stall", Help: "the longest wait for a write during a maintenance operation"},
+		func(f record.Fault) time.Duration { return f.Stall }, "defragment", "snapshot", "compact"),
 
 	{Name: "cpu", Label: "CPU time per operation", Heading: "CPU/op", Help: "CPU time of the servers per operation",
 		Group: Resources, Unit: Nanoseconds, Better: Lower, Scope: Phase, Default: true, Benchfmt: "cpu-ns/op", Exported: true,
@@ -54,6 +61,11 @@ var registry = []Metric{
 	{Name: "written", Label: "bytes written per operation", Heading: "written/op", Help: "bytes that the servers wrote to storage per operation",
 		Group: Resources, Unit: Bytes, Better: Lower, Scope: Phase, Default: true, Benchfmt: "written-B/op", Exported: true,
 		Value: perOperation(writtenBytes)},
+
+	recorded(Metric{Name: DiskSize, Label: "size on disk", Short: "size on disk", Heading: "on disk", Help: "disk space of the largest node's data at the end of the phase",
+		Group: Disk, Unit: Bytes, Better: Lower}, "a cluster that benchctl deployed, that no paired run shares, and whose nodes' directories can be read"),
+	recorded(Metric{Name: LostLeases, Label: "lost leases", Short: "lost leases", Help: "leases or sessions that the store ended although their client was renewing them",
+		Group: Leases, Unit: Fraction, Better: Lower}, "a phase with `live-clients` whose keys could be checked: see the run's warnings"),
 
 	{Name: "error-rate", Aliases: []string{"error_rate"}, Label: "error rate", Short: "error rate", Help: "failed operations as a percentage of all operations",
 		Group: Errors, Unit: Fraction, Better: Lower, Scope: Operation, Benchfmt: "failed/op", Columns: []string{"ops", "errors"},

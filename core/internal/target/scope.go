@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
 )
@@ -20,7 +21,8 @@ type Clients struct {
 	Threads      int
 	Offered      float64 // arrivals per second; 0 in a closed loop
 	Search       bool    // the phase searches for a rate
-	Faults       bool    // the phase has faults
+	Faults       Faults
+	Leases       bool // the phase has live clients
 }
 
 // ClientsOf lists the groups of each measured phase of a load.
@@ -38,11 +40,22 @@ func ClientsOf(l *load.Load, threads int) []Clients {
 			}
 			all = append(all, Clients{
 				Phase: phase.Name, Group: m.Name, Ops: Recorded(mix, own.Watchers > 0), Threads: m.Threads,
-				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: len(phase.Faults) > 0,
+				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: Planned(phase), Leases: phase.LiveClients > 0,
 			})
 		}
 	}
 	return all
+}
+
+// Faults holds the records that the faults of a phase will have, without their measurements.
+type Faults []record.Fault
+
+// Planned returns the faults of a phase.
+func Planned(phase load.Phase) (faults Faults) {
+	for _, f := range phase.Faults {
+		faults = append(faults, record.Fault{Phase: phase.Name, Action: string(f.Do), EndsPhase: phase.UntilRecovered > 0})
+	}
+	return faults
 }
 
 // firstStep maps the later step of a recipe to the operation that a mix names.
@@ -138,8 +151,13 @@ func (s *Scope) narrow(m metric.Metric) error {
 	var needs string
 	switch {
 	case m.Scope == metric.Fault:
-		needs = "a phase with faults"
-		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !c.Faults })
+		if needs = m.FaultPhases(); m.Actions == nil && slices.ContainsFunc(s.Clients, func(c Clients) bool { return len(c.Faults) > 0 }) {
+			needs += " and without `until-recovered`"
+		}
+		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !slices.ContainsFunc(c.Faults, m.AppliesTo) })
+	case m.Group == metric.Leases:
+		needs = "a phase with `live-clients`"
+		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !c.Leases })
 	case m.Group == metric.Search:
 		needs = "a phase with a rate search (`until`)"
 		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !c.Search })

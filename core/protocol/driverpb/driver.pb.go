@@ -193,7 +193,7 @@ func (x Instruction_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Instruction_Verb.Descriptor instead.
 func (Instruction_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{35, 0}
+	return file_driver_proto_rawDescGZIP(), []int{36, 0}
 }
 
 type InspectRequest struct {
@@ -839,7 +839,7 @@ func (*ControlNodeReply) Descriptor() ([]byte, []int) {
 type OperateRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	SetupJson     []byte                 `protobuf:"bytes,1,opt,name=setup_json,json=setupJson,proto3" json:"setup_json,omitempty"`
-	What          string                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`         // a maintenance capability, such as move-leader
+	What          string                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`         // a maintenance capability, such as move-leader, or a protocol.Condition to wait for
 	Endpoint      string                 `protobuf:"bytes,3,opt,name=endpoint,proto3" json:"endpoint,omitempty"` // of the target node; empty for the whole cluster
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1136,6 +1136,7 @@ type RunEvent struct {
 	//	*RunEvent_Offered
 	//	*RunEvent_Held
 	//	*RunEvent_StorageUse
+	//	*RunEvent_LiveClients
 	Event         isRunEvent_Event `protobuf_oneof:"event"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1286,6 +1287,15 @@ func (x *RunEvent) GetStorageUse() *StorageUse {
 	return nil
 }
 
+func (x *RunEvent) GetLiveClients() *LiveClients {
+	if x != nil {
+		if x, ok := x.Event.(*RunEvent_LiveClients); ok {
+			return x.LiveClients
+		}
+	}
+	return nil
+}
+
 type isRunEvent_Event interface {
 	isRunEvent_Event()
 }
@@ -1338,6 +1348,10 @@ type RunEvent_StorageUse struct {
 	StorageUse *StorageUse `protobuf:"bytes,12,opt,name=storage_use,json=storageUse,proto3,oneof"`
 }
 
+type RunEvent_LiveClients struct {
+	LiveClients *LiveClients `protobuf:"bytes,13,opt,name=live_clients,json=liveClients,proto3,oneof"`
+}
+
 func (*RunEvent_Started) isRunEvent_Event() {}
 
 func (*RunEvent_PhaseStarted) isRunEvent_Event() {}
@@ -1362,6 +1376,126 @@ func (*RunEvent_Held) isRunEvent_Event() {}
 
 func (*RunEvent_StorageUse) isRunEvent_Event() {}
 
+func (*RunEvent_LiveClients) isRunEvent_Event() {}
+
+// LiveClients reports on a load generator's live clients after a measured phase. If they cannot
+// be opened, it precedes the phase, and possibly Started, and the run fails.
+type LiveClients struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
+	Opened        []int64                `protobuf:"varint,2,rep,packed,name=opened,proto3" json:"opened,omitempty"`                 // clients with an ephemeral key, by the node to which they first connected
+	Missing       []int64                `protobuf:"varint,3,rep,packed,name=missing,proto3" json:"missing,omitempty"`               // those whose key was gone after the phase; empty if error is set
+	LeaseNs       int64                  `protobuf:"varint,4,opt,name=lease_ns,json=leaseNs,proto3" json:"lease_ns,omitempty"`       // the session timeout; 0 if unknown
+	Connections   int64                  `protobuf:"varint,5,opt,name=connections,proto3" json:"connections,omitempty"`              // of all these clients; -1 if unknown
+	OpeningNs     int64                  `protobuf:"varint,6,opt,name=opening_ns,json=openingNs,proto3" json:"opening_ns,omitempty"` // the time it took to open them
+	StalledNs     int64                  `protobuf:"varint,7,opt,name=stalled_ns,json=stalledNs,proto3" json:"stalled_ns,omitempty"` // the longest total stall of the load generator within one session timeout
+	Limit         string                 `protobuf:"bytes,8,opt,name=limit,proto3" json:"limit,omitempty"`                           // the resource that the load generator ran out of, if any
+	Refused       bool                   `protobuf:"varint,9,opt,name=refused,proto3" json:"refused,omitempty"`                      // the store did not accept a session or its key
+	Error         string                 `protobuf:"bytes,10,opt,name=error,proto3" json:"error,omitempty"`                          // describes the limit or refusal, or why the keys could not be read
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LiveClients) Reset() {
+	*x = LiveClients{}
+	mi := &file_driver_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LiveClients) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LiveClients) ProtoMessage() {}
+
+func (x *LiveClients) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LiveClients.ProtoReflect.Descriptor instead.
+func (*LiveClients) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *LiveClients) GetPhase() int32 {
+	if x != nil {
+		return x.Phase
+	}
+	return 0
+}
+
+func (x *LiveClients) GetOpened() []int64 {
+	if x != nil {
+		return x.Opened
+	}
+	return nil
+}
+
+func (x *LiveClients) GetMissing() []int64 {
+	if x != nil {
+		return x.Missing
+	}
+	return nil
+}
+
+func (x *LiveClients) GetLeaseNs() int64 {
+	if x != nil {
+		return x.LeaseNs
+	}
+	return 0
+}
+
+func (x *LiveClients) GetConnections() int64 {
+	if x != nil {
+		return x.Connections
+	}
+	return 0
+}
+
+func (x *LiveClients) GetOpeningNs() int64 {
+	if x != nil {
+		return x.OpeningNs
+	}
+	return 0
+}
+
+func (x *LiveClients) GetStalledNs() int64 {
+	if x != nil {
+		return x.StalledNs
+	}
+	return 0
+}
+
+func (x *LiveClients) GetLimit() string {
+	if x != nil {
+		return x.Limit
+	}
+	return ""
+}
+
+func (x *LiveClients) GetRefused() bool {
+	if x != nil {
+		return x.Refused
+	}
+	return false
+}
+
+func (x *LiveClients) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
 // Held says that the run is idle at the boundary of a measured phase, and waits for Proceed.
 type Held struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1373,7 +1507,7 @@ type Held struct {
 
 func (x *Held) Reset() {
 	*x = Held{}
-	mi := &file_driver_proto_msgTypes[19]
+	mi := &file_driver_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1385,7 +1519,7 @@ func (x *Held) String() string {
 func (*Held) ProtoMessage() {}
 
 func (x *Held) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[19]
+	mi := &file_driver_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1398,7 +1532,7 @@ func (x *Held) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Held.ProtoReflect.Descriptor instead.
 func (*Held) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{19}
+	return file_driver_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Held) GetPhase() int32 {
@@ -1427,7 +1561,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_driver_proto_msgTypes[20]
+	mi := &file_driver_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1439,7 +1573,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[20]
+	mi := &file_driver_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1452,7 +1586,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{20}
+	return file_driver_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Started) GetWallUnixNs() int64 {
@@ -1484,7 +1618,7 @@ type Incident struct {
 
 func (x *Incident) Reset() {
 	*x = Incident{}
-	mi := &file_driver_proto_msgTypes[21]
+	mi := &file_driver_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1496,7 +1630,7 @@ func (x *Incident) String() string {
 func (*Incident) ProtoMessage() {}
 
 func (x *Incident) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[21]
+	mi := &file_driver_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1509,7 +1643,7 @@ func (x *Incident) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Incident.ProtoReflect.Descriptor instead.
 func (*Incident) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{21}
+	return file_driver_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Incident) GetAtNs() int64 {
@@ -1550,7 +1684,7 @@ type PhaseStarted struct {
 
 func (x *PhaseStarted) Reset() {
 	*x = PhaseStarted{}
-	mi := &file_driver_proto_msgTypes[22]
+	mi := &file_driver_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1562,7 +1696,7 @@ func (x *PhaseStarted) String() string {
 func (*PhaseStarted) ProtoMessage() {}
 
 func (x *PhaseStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[22]
+	mi := &file_driver_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1575,7 +1709,7 @@ func (x *PhaseStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhaseStarted.ProtoReflect.Descriptor instead.
 func (*PhaseStarted) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{22}
+	return file_driver_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *PhaseStarted) GetPhase() int32 {
@@ -1605,7 +1739,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_driver_proto_msgTypes[23]
+	mi := &file_driver_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1617,7 +1751,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[23]
+	mi := &file_driver_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1630,7 +1764,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{23}
+	return file_driver_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Offered) GetPhase() int32 {
@@ -1669,7 +1803,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1681,7 +1815,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1694,7 +1828,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{24}
+	return file_driver_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Chunk) GetPhase() int32 {
@@ -1745,7 +1879,7 @@ type PhaseEnded struct {
 
 func (x *PhaseEnded) Reset() {
 	*x = PhaseEnded{}
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1757,7 +1891,7 @@ func (x *PhaseEnded) String() string {
 func (*PhaseEnded) ProtoMessage() {}
 
 func (x *PhaseEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1770,7 +1904,7 @@ func (x *PhaseEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhaseEnded.ProtoReflect.Descriptor instead.
 func (*PhaseEnded) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{25}
+	return file_driver_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *PhaseEnded) GetPhase() int32 {
@@ -1818,7 +1952,7 @@ type Failure struct {
 
 func (x *Failure) Reset() {
 	*x = Failure{}
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1830,7 +1964,7 @@ func (x *Failure) String() string {
 func (*Failure) ProtoMessage() {}
 
 func (x *Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1843,7 +1977,7 @@ func (x *Failure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Failure.ProtoReflect.Descriptor instead.
 func (*Failure) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{26}
+	return file_driver_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Failure) GetPhase() int32 {
@@ -1904,7 +2038,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1916,7 +2050,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1929,7 +2063,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{27}
+	return file_driver_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Verdict) GetPhase() int32 {
@@ -1987,7 +2121,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1999,7 +2133,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2012,7 +2146,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{28}
+	return file_driver_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Progress) GetPhase() int32 {
@@ -2061,7 +2195,7 @@ type Finished struct {
 
 func (x *Finished) Reset() {
 	*x = Finished{}
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2073,7 +2207,7 @@ func (x *Finished) String() string {
 func (*Finished) ProtoMessage() {}
 
 func (x *Finished) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2086,7 +2220,7 @@ func (x *Finished) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finished.ProtoReflect.Descriptor instead.
 func (*Finished) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{29}
+	return file_driver_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Finished) GetSamples() int64 {
@@ -2172,7 +2306,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2184,7 +2318,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2197,7 +2331,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{30}
+	return file_driver_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Warning) GetCode() string {
@@ -2285,7 +2419,7 @@ type ProceedRequest struct {
 
 func (x *ProceedRequest) Reset() {
 	*x = ProceedRequest{}
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2297,7 +2431,7 @@ func (x *ProceedRequest) String() string {
 func (*ProceedRequest) ProtoMessage() {}
 
 func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2310,7 +2444,7 @@ func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedRequest.ProtoReflect.Descriptor instead.
 func (*ProceedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{31}
+	return file_driver_proto_rawDescGZIP(), []int{32}
 }
 
 type ProceedReply struct {
@@ -2321,7 +2455,7 @@ type ProceedReply struct {
 
 func (x *ProceedReply) Reset() {
 	*x = ProceedReply{}
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2333,7 +2467,7 @@ func (x *ProceedReply) String() string {
 func (*ProceedReply) ProtoMessage() {}
 
 func (x *ProceedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2346,7 +2480,7 @@ func (x *ProceedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedReply.ProtoReflect.Descriptor instead.
 func (*ProceedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{32}
+	return file_driver_proto_rawDescGZIP(), []int{33}
 }
 
 type StopRequest struct {
@@ -2357,7 +2491,7 @@ type StopRequest struct {
 
 func (x *StopRequest) Reset() {
 	*x = StopRequest{}
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2369,7 +2503,7 @@ func (x *StopRequest) String() string {
 func (*StopRequest) ProtoMessage() {}
 
 func (x *StopRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2382,7 +2516,7 @@ func (x *StopRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRequest.ProtoReflect.Descriptor instead.
 func (*StopRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{33}
+	return file_driver_proto_rawDescGZIP(), []int{34}
 }
 
 type StopReply struct {
@@ -2393,7 +2527,7 @@ type StopReply struct {
 
 func (x *StopReply) Reset() {
 	*x = StopReply{}
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2405,7 +2539,7 @@ func (x *StopReply) String() string {
 func (*StopReply) ProtoMessage() {}
 
 func (x *StopReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2418,7 +2552,7 @@ func (x *StopReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopReply.ProtoReflect.Descriptor instead.
 func (*StopReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{34}
+	return file_driver_proto_rawDescGZIP(), []int{35}
 }
 
 // Instruction is one request in a Converse call. The first must open the store, or
@@ -2450,7 +2584,7 @@ type Instruction struct {
 
 func (x *Instruction) Reset() {
 	*x = Instruction{}
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2462,7 +2596,7 @@ func (x *Instruction) String() string {
 func (*Instruction) ProtoMessage() {}
 
 func (x *Instruction) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2475,7 +2609,7 @@ func (x *Instruction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Instruction.ProtoReflect.Descriptor instead.
 func (*Instruction) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{35}
+	return file_driver_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Instruction) GetId() int64 {
@@ -2617,7 +2751,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2629,7 +2763,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2642,7 +2776,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{36}
+	return file_driver_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Outcome) GetId() int64 {
@@ -2735,7 +2869,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2747,7 +2881,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2760,7 +2894,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{37}
+	return file_driver_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Change) GetType() string {
@@ -2799,7 +2933,7 @@ type ClockRequest struct {
 
 func (x *ClockRequest) Reset() {
 	*x = ClockRequest{}
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2811,7 +2945,7 @@ func (x *ClockRequest) String() string {
 func (*ClockRequest) ProtoMessage() {}
 
 func (x *ClockRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2824,7 +2958,7 @@ func (x *ClockRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockRequest.ProtoReflect.Descriptor instead.
 func (*ClockRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{38}
+	return file_driver_proto_rawDescGZIP(), []int{39}
 }
 
 type ClockReply struct {
@@ -2837,7 +2971,7 @@ type ClockReply struct {
 
 func (x *ClockReply) Reset() {
 	*x = ClockReply{}
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2849,7 +2983,7 @@ func (x *ClockReply) String() string {
 func (*ClockReply) ProtoMessage() {}
 
 func (x *ClockReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2862,7 +2996,7 @@ func (x *ClockReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockReply.ProtoReflect.Descriptor instead.
 func (*ClockReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{39}
+	return file_driver_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *ClockReply) GetAskedNs() int64 {
@@ -2889,7 +3023,7 @@ type ReadyRequest struct {
 
 func (x *ReadyRequest) Reset() {
 	*x = ReadyRequest{}
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2901,7 +3035,7 @@ func (x *ReadyRequest) String() string {
 func (*ReadyRequest) ProtoMessage() {}
 
 func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2914,7 +3048,7 @@ func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyRequest.ProtoReflect.Descriptor instead.
 func (*ReadyRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{40}
+	return file_driver_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ReadyRequest) GetPhase() int32 {
@@ -2940,7 +3074,7 @@ type ReadyReply struct {
 
 func (x *ReadyReply) Reset() {
 	*x = ReadyReply{}
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2952,7 +3086,7 @@ func (x *ReadyReply) String() string {
 func (*ReadyReply) ProtoMessage() {}
 
 func (x *ReadyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2965,7 +3099,7 @@ func (x *ReadyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyReply.ProtoReflect.Descriptor instead.
 func (*ReadyReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{41}
+	return file_driver_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ReadyReply) GetMemory() []byte {
@@ -2986,7 +3120,7 @@ type Memory struct {
 
 func (x *Memory) Reset() {
 	*x = Memory{}
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2998,7 +3132,7 @@ func (x *Memory) String() string {
 func (*Memory) ProtoMessage() {}
 
 func (x *Memory) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3011,7 +3145,7 @@ func (x *Memory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Memory.ProtoReflect.Descriptor instead.
 func (*Memory) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{42}
+	return file_driver_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Memory) GetMemory() []byte {
@@ -3039,7 +3173,7 @@ type BeginRequest struct {
 
 func (x *BeginRequest) Reset() {
 	*x = BeginRequest{}
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3051,7 +3185,7 @@ func (x *BeginRequest) String() string {
 func (*BeginRequest) ProtoMessage() {}
 
 func (x *BeginRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3064,7 +3198,7 @@ func (x *BeginRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginRequest.ProtoReflect.Descriptor instead.
 func (*BeginRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{43}
+	return file_driver_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *BeginRequest) GetPhase() int32 {
@@ -3099,7 +3233,7 @@ type BeginReply struct {
 
 func (x *BeginReply) Reset() {
 	*x = BeginReply{}
-	mi := &file_driver_proto_msgTypes[44]
+	mi := &file_driver_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3111,7 +3245,7 @@ func (x *BeginReply) String() string {
 func (*BeginReply) ProtoMessage() {}
 
 func (x *BeginReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[44]
+	mi := &file_driver_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3124,7 +3258,7 @@ func (x *BeginReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginReply.ProtoReflect.Descriptor instead.
 func (*BeginReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{44}
+	return file_driver_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *BeginReply) GetBeganNs() int64 {
@@ -3151,13 +3285,14 @@ func (x *BeginReply) GetExhausted() bool {
 type EndRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
+	Recovered     bool                   `protobuf:"varint,2,opt,name=recovered,proto3" json:"recovered,omitempty"` // the faults of a phase with until_recovered_ns are over; also sent to a run's only load generator
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *EndRequest) Reset() {
 	*x = EndRequest{}
-	mi := &file_driver_proto_msgTypes[45]
+	mi := &file_driver_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3169,7 +3304,7 @@ func (x *EndRequest) String() string {
 func (*EndRequest) ProtoMessage() {}
 
 func (x *EndRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[45]
+	mi := &file_driver_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3182,7 +3317,7 @@ func (x *EndRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndRequest.ProtoReflect.Descriptor instead.
 func (*EndRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{45}
+	return file_driver_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *EndRequest) GetPhase() int32 {
@@ -3190,6 +3325,13 @@ func (x *EndRequest) GetPhase() int32 {
 		return x.Phase
 	}
 	return 0
+}
+
+func (x *EndRequest) GetRecovered() bool {
+	if x != nil {
+		return x.Recovered
+	}
+	return false
 }
 
 type EndReply struct {
@@ -3200,7 +3342,7 @@ type EndReply struct {
 
 func (x *EndReply) Reset() {
 	*x = EndReply{}
-	mi := &file_driver_proto_msgTypes[46]
+	mi := &file_driver_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3212,7 +3354,7 @@ func (x *EndReply) String() string {
 func (*EndReply) ProtoMessage() {}
 
 func (x *EndReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[46]
+	mi := &file_driver_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3225,7 +3367,7 @@ func (x *EndReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndReply.ProtoReflect.Descriptor instead.
 func (*EndReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{46}
+	return file_driver_proto_rawDescGZIP(), []int{47}
 }
 
 type AcknowledgedRequest struct {
@@ -3239,7 +3381,7 @@ type AcknowledgedRequest struct {
 
 func (x *AcknowledgedRequest) Reset() {
 	*x = AcknowledgedRequest{}
-	mi := &file_driver_proto_msgTypes[47]
+	mi := &file_driver_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3251,7 +3393,7 @@ func (x *AcknowledgedRequest) String() string {
 func (*AcknowledgedRequest) ProtoMessage() {}
 
 func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[47]
+	mi := &file_driver_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3264,7 +3406,7 @@ func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedRequest.ProtoReflect.Descriptor instead.
 func (*AcknowledgedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{47}
+	return file_driver_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *AcknowledgedRequest) GetPhase() int32 {
@@ -3297,7 +3439,7 @@ type AcknowledgedReply struct {
 
 func (x *AcknowledgedReply) Reset() {
 	*x = AcknowledgedReply{}
-	mi := &file_driver_proto_msgTypes[48]
+	mi := &file_driver_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3309,7 +3451,7 @@ func (x *AcknowledgedReply) String() string {
 func (*AcknowledgedReply) ProtoMessage() {}
 
 func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[48]
+	mi := &file_driver_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3322,7 +3464,7 @@ func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedReply.ProtoReflect.Descriptor instead.
 func (*AcknowledgedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{48}
+	return file_driver_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *AcknowledgedReply) GetMemory() []byte {
@@ -3343,7 +3485,7 @@ type TurnRequest struct {
 
 func (x *TurnRequest) Reset() {
 	*x = TurnRequest{}
-	mi := &file_driver_proto_msgTypes[49]
+	mi := &file_driver_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3355,7 +3497,7 @@ func (x *TurnRequest) String() string {
 func (*TurnRequest) ProtoMessage() {}
 
 func (x *TurnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[49]
+	mi := &file_driver_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3368,7 +3510,7 @@ func (x *TurnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnRequest.ProtoReflect.Descriptor instead.
 func (*TurnRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{49}
+	return file_driver_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *TurnRequest) GetSliceNs() int64 {
@@ -3404,7 +3546,7 @@ type TurnReply struct {
 
 func (x *TurnReply) Reset() {
 	*x = TurnReply{}
-	mi := &file_driver_proto_msgTypes[50]
+	mi := &file_driver_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3416,7 +3558,7 @@ func (x *TurnReply) String() string {
 func (*TurnReply) ProtoMessage() {}
 
 func (x *TurnReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[50]
+	mi := &file_driver_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3429,7 +3571,7 @@ func (x *TurnReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnReply.ProtoReflect.Descriptor instead.
 func (*TurnReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{50}
+	return file_driver_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *TurnReply) GetAtNs() int64 {
@@ -3538,7 +3680,7 @@ const file_driver_proto_rawDesc = "" +
 	"\n" +
 	"StorageUse\x12\x14\n" +
 	"\x05bytes\x18\x01 \x01(\x03R\x05bytes\x12\x1b\n" +
-	"\tat_budget\x18\x02 \x01(\bR\batBudget\"\xdd\x05\n" +
+	"\tat_budget\x18\x02 \x01(\bR\batBudget\"\xa3\x06\n" +
 	"\bRunEvent\x127\n" +
 	"\astarted\x18\x01 \x01(\v2\x1b.benchctl.driver.v1.StartedH\x00R\astarted\x12G\n" +
 	"\rphase_started\x18\x02 \x01(\v2 .benchctl.driver.v1.PhaseStartedH\x00R\fphaseStarted\x121\n" +
@@ -3554,8 +3696,23 @@ const file_driver_proto_rawDesc = "" +
 	" \x01(\v2\x1b.benchctl.driver.v1.OfferedH\x00R\aoffered\x12.\n" +
 	"\x04held\x18\v \x01(\v2\x18.benchctl.driver.v1.HeldH\x00R\x04held\x12A\n" +
 	"\vstorage_use\x18\f \x01(\v2\x1e.benchctl.driver.v1.StorageUseH\x00R\n" +
-	"storageUseB\a\n" +
-	"\x05event\".\n" +
+	"storageUse\x12D\n" +
+	"\flive_clients\x18\r \x01(\v2\x1f.benchctl.driver.v1.LiveClientsH\x00R\vliveClientsB\a\n" +
+	"\x05event\"\x96\x02\n" +
+	"\vLiveClients\x12\x14\n" +
+	"\x05phase\x18\x01 \x01(\x05R\x05phase\x12\x16\n" +
+	"\x06opened\x18\x02 \x03(\x03R\x06opened\x12\x18\n" +
+	"\amissing\x18\x03 \x03(\x03R\amissing\x12\x19\n" +
+	"\blease_ns\x18\x04 \x01(\x03R\aleaseNs\x12 \n" +
+	"\vconnections\x18\x05 \x01(\x03R\vconnections\x12\x1d\n" +
+	"\n" +
+	"opening_ns\x18\x06 \x01(\x03R\topeningNs\x12\x1d\n" +
+	"\n" +
+	"stalled_ns\x18\a \x01(\x03R\tstalledNs\x12\x14\n" +
+	"\x05limit\x18\b \x01(\tR\x05limit\x12\x18\n" +
+	"\arefused\x18\t \x01(\bR\arefused\x12\x14\n" +
+	"\x05error\x18\n" +
+	" \x01(\tR\x05error\".\n" +
 	"\x04Held\x12\x14\n" +
 	"\x05phase\x18\x01 \x01(\x05R\x05phase\x12\x10\n" +
 	"\x03end\x18\x02 \x01(\bR\x03end\"P\n" +
@@ -3737,10 +3894,11 @@ const file_driver_proto_rawDesc = "" +
 	"BeginReply\x12\x19\n" +
 	"\bbegan_ns\x18\x01 \x01(\x03R\abeganNs\x12\x19\n" +
 	"\bended_ns\x18\x02 \x01(\x03R\aendedNs\x12\x1c\n" +
-	"\texhausted\x18\x03 \x01(\bR\texhausted\"\"\n" +
+	"\texhausted\x18\x03 \x01(\bR\texhausted\"@\n" +
 	"\n" +
 	"EndRequest\x12\x14\n" +
-	"\x05phase\x18\x01 \x01(\x05R\x05phase\"\n" +
+	"\x05phase\x18\x01 \x01(\x05R\x05phase\x12\x1c\n" +
+	"\trecovered\x18\x02 \x01(\bR\trecovered\"\n" +
 	"\n" +
 	"\bEndReply\"w\n" +
 	"\x13AcknowledgedRequest\x12\x14\n" +
@@ -3795,7 +3953,7 @@ func file_driver_proto_rawDescGZIP() []byte {
 }
 
 var file_driver_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 53)
+var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 54)
 var file_driver_proto_goTypes = []any{
 	(ControlNodeRequest_Action)(0), // 0: benchctl.driver.v1.ControlNodeRequest.Action
 	(Instruction_Verb)(0),          // 1: benchctl.driver.v1.Instruction.Verb
@@ -3818,103 +3976,105 @@ var file_driver_proto_goTypes = []any{
 	(*RunRequest)(nil),             // 18: benchctl.driver.v1.RunRequest
 	(*StorageUse)(nil),             // 19: benchctl.driver.v1.StorageUse
 	(*RunEvent)(nil),               // 20: benchctl.driver.v1.RunEvent
-	(*Held)(nil),                   // 21: benchctl.driver.v1.Held
-	(*Started)(nil),                // 22: benchctl.driver.v1.Started
-	(*Incident)(nil),               // 23: benchctl.driver.v1.Incident
-	(*PhaseStarted)(nil),           // 24: benchctl.driver.v1.PhaseStarted
-	(*Offered)(nil),                // 25: benchctl.driver.v1.Offered
-	(*Chunk)(nil),                  // 26: benchctl.driver.v1.Chunk
-	(*PhaseEnded)(nil),             // 27: benchctl.driver.v1.PhaseEnded
-	(*Failure)(nil),                // 28: benchctl.driver.v1.Failure
-	(*Verdict)(nil),                // 29: benchctl.driver.v1.Verdict
-	(*Progress)(nil),               // 30: benchctl.driver.v1.Progress
-	(*Finished)(nil),               // 31: benchctl.driver.v1.Finished
-	(*Warning)(nil),                // 32: benchctl.driver.v1.Warning
-	(*ProceedRequest)(nil),         // 33: benchctl.driver.v1.ProceedRequest
-	(*ProceedReply)(nil),           // 34: benchctl.driver.v1.ProceedReply
-	(*StopRequest)(nil),            // 35: benchctl.driver.v1.StopRequest
-	(*StopReply)(nil),              // 36: benchctl.driver.v1.StopReply
-	(*Instruction)(nil),            // 37: benchctl.driver.v1.Instruction
-	(*Outcome)(nil),                // 38: benchctl.driver.v1.Outcome
-	(*Change)(nil),                 // 39: benchctl.driver.v1.Change
-	(*ClockRequest)(nil),           // 40: benchctl.driver.v1.ClockRequest
-	(*ClockReply)(nil),             // 41: benchctl.driver.v1.ClockReply
-	(*ReadyRequest)(nil),           // 42: benchctl.driver.v1.ReadyRequest
-	(*ReadyReply)(nil),             // 43: benchctl.driver.v1.ReadyReply
-	(*Memory)(nil),                 // 44: benchctl.driver.v1.Memory
-	(*BeginRequest)(nil),           // 45: benchctl.driver.v1.BeginRequest
-	(*BeginReply)(nil),             // 46: benchctl.driver.v1.BeginReply
-	(*EndRequest)(nil),             // 47: benchctl.driver.v1.EndRequest
-	(*EndReply)(nil),               // 48: benchctl.driver.v1.EndReply
-	(*AcknowledgedRequest)(nil),    // 49: benchctl.driver.v1.AcknowledgedRequest
-	(*AcknowledgedReply)(nil),      // 50: benchctl.driver.v1.AcknowledgedReply
-	(*TurnRequest)(nil),            // 51: benchctl.driver.v1.TurnRequest
-	(*TurnReply)(nil),              // 52: benchctl.driver.v1.TurnReply
-	nil,                            // 53: benchctl.driver.v1.Warning.NumbersEntry
-	nil,                            // 54: benchctl.driver.v1.Warning.StringsEntry
+	(*LiveClients)(nil),            // 21: benchctl.driver.v1.LiveClients
+	(*Held)(nil),                   // 22: benchctl.driver.v1.Held
+	(*Started)(nil),                // 23: benchctl.driver.v1.Started
+	(*Incident)(nil),               // 24: benchctl.driver.v1.Incident
+	(*PhaseStarted)(nil),           // 25: benchctl.driver.v1.PhaseStarted
+	(*Offered)(nil),                // 26: benchctl.driver.v1.Offered
+	(*Chunk)(nil),                  // 27: benchctl.driver.v1.Chunk
+	(*PhaseEnded)(nil),             // 28: benchctl.driver.v1.PhaseEnded
+	(*Failure)(nil),                // 29: benchctl.driver.v1.Failure
+	(*Verdict)(nil),                // 30: benchctl.driver.v1.Verdict
+	(*Progress)(nil),               // 31: benchctl.driver.v1.Progress
+	(*Finished)(nil),               // 32: benchctl.driver.v1.Finished
+	(*Warning)(nil),                // 33: benchctl.driver.v1.Warning
+	(*ProceedRequest)(nil),         // 34: benchctl.driver.v1.ProceedRequest
+	(*ProceedReply)(nil),           // 35: benchctl.driver.v1.ProceedReply
+	(*StopRequest)(nil),            // 36: benchctl.driver.v1.StopRequest
+	(*StopReply)(nil),              // 37: benchctl.driver.v1.StopReply
+	(*Instruction)(nil),            // 38: benchctl.driver.v1.Instruction
+	(*Outcome)(nil),                // 39: benchctl.driver.v1.Outcome
+	(*Change)(nil),                 // 40: benchctl.driver.v1.Change
+	(*ClockRequest)(nil),           // 41: benchctl.driver.v1.ClockRequest
+	(*ClockReply)(nil),             // 42: benchctl.driver.v1.ClockReply
+	(*ReadyRequest)(nil),           // 43: benchctl.driver.v1.ReadyRequest
+	(*ReadyReply)(nil),             // 44: benchctl.driver.v1.ReadyReply
+	(*Memory)(nil),                 // 45: benchctl.driver.v1.Memory
+	(*BeginRequest)(nil),           // 46: benchctl.driver.v1.BeginRequest
+	(*BeginReply)(nil),             // 47: benchctl.driver.v1.BeginReply
+	(*EndRequest)(nil),             // 48: benchctl.driver.v1.EndRequest
+	(*EndReply)(nil),               // 49: benchctl.driver.v1.EndReply
+	(*AcknowledgedRequest)(nil),    // 50: benchctl.driver.v1.AcknowledgedRequest
+	(*AcknowledgedReply)(nil),      // 51: benchctl.driver.v1.AcknowledgedReply
+	(*TurnRequest)(nil),            // 52: benchctl.driver.v1.TurnRequest
+	(*TurnReply)(nil),              // 53: benchctl.driver.v1.TurnReply
+	nil,                            // 54: benchctl.driver.v1.Warning.NumbersEntry
+	nil,                            // 55: benchctl.driver.v1.Warning.StringsEntry
 }
 var file_driver_proto_depIdxs = []int32{
 	0,  // 0: benchctl.driver.v1.ControlNodeRequest.action:type_name -> benchctl.driver.v1.ControlNodeRequest.Action
-	22, // 1: benchctl.driver.v1.RunEvent.started:type_name -> benchctl.driver.v1.Started
-	24, // 2: benchctl.driver.v1.RunEvent.phase_started:type_name -> benchctl.driver.v1.PhaseStarted
-	26, // 3: benchctl.driver.v1.RunEvent.chunk:type_name -> benchctl.driver.v1.Chunk
-	27, // 4: benchctl.driver.v1.RunEvent.phase_ended:type_name -> benchctl.driver.v1.PhaseEnded
-	30, // 5: benchctl.driver.v1.RunEvent.progress:type_name -> benchctl.driver.v1.Progress
-	31, // 6: benchctl.driver.v1.RunEvent.finished:type_name -> benchctl.driver.v1.Finished
-	23, // 7: benchctl.driver.v1.RunEvent.incident:type_name -> benchctl.driver.v1.Incident
-	29, // 8: benchctl.driver.v1.RunEvent.verdict:type_name -> benchctl.driver.v1.Verdict
-	28, // 9: benchctl.driver.v1.RunEvent.failure:type_name -> benchctl.driver.v1.Failure
-	25, // 10: benchctl.driver.v1.RunEvent.offered:type_name -> benchctl.driver.v1.Offered
-	21, // 11: benchctl.driver.v1.RunEvent.held:type_name -> benchctl.driver.v1.Held
+	23, // 1: benchctl.driver.v1.RunEvent.started:type_name -> benchctl.driver.v1.Started
+	25, // 2: benchctl.driver.v1.RunEvent.phase_started:type_name -> benchctl.driver.v1.PhaseStarted
+	27, // 3: benchctl.driver.v1.RunEvent.chunk:type_name -> benchctl.driver.v1.Chunk
+	28, // 4: benchctl.driver.v1.RunEvent.phase_ended:type_name -> benchctl.driver.v1.PhaseEnded
+	31, // 5: benchctl.driver.v1.RunEvent.progress:type_name -> benchctl.driver.v1.Progress
+	32, // 6: benchctl.driver.v1.RunEvent.finished:type_name -> benchctl.driver.v1.Finished
+	24, // 7: benchctl.driver.v1.RunEvent.incident:type_name -> benchctl.driver.v1.Incident
+	30, // 8: benchctl.driver.v1.RunEvent.verdict:type_name -> benchctl.driver.v1.Verdict
+	29, // 9: benchctl.driver.v1.RunEvent.failure:type_name -> benchctl.driver.v1.Failure
+	26, // 10: benchctl.driver.v1.RunEvent.offered:type_name -> benchctl.driver.v1.Offered
+	22, // 11: benchctl.driver.v1.RunEvent.held:type_name -> benchctl.driver.v1.Held
 	19, // 12: benchctl.driver.v1.RunEvent.storage_use:type_name -> benchctl.driver.v1.StorageUse
-	32, // 13: benchctl.driver.v1.Finished.warning_details:type_name -> benchctl.driver.v1.Warning
-	53, // 14: benchctl.driver.v1.Warning.numbers:type_name -> benchctl.driver.v1.Warning.NumbersEntry
-	54, // 15: benchctl.driver.v1.Warning.strings:type_name -> benchctl.driver.v1.Warning.StringsEntry
-	1,  // 16: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
-	39, // 17: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
-	44, // 18: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
-	44, // 19: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
-	6,  // 20: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
-	8,  // 21: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
-	10, // 22: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
-	12, // 23: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
-	14, // 24: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
-	16, // 25: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
-	18, // 26: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
-	33, // 27: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
-	35, // 28: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
-	37, // 29: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
-	40, // 30: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
-	42, // 31: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
-	45, // 32: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
-	47, // 33: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
-	49, // 34: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
-	51, // 35: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
-	4,  // 36: benchctl.driver.v1.Metrics.Locate:input_type -> benchctl.driver.v1.LocateRequest
-	2,  // 37: benchctl.driver.v1.Inspection.Inspect:input_type -> benchctl.driver.v1.InspectRequest
-	7,  // 38: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
-	9,  // 39: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
-	11, // 40: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
-	13, // 41: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
-	15, // 42: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
-	17, // 43: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
-	20, // 44: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
-	34, // 45: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
-	36, // 46: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
-	38, // 47: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
-	41, // 48: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
-	43, // 49: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
-	46, // 50: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
-	48, // 51: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
-	50, // 52: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
-	52, // 53: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
-	5,  // 54: benchctl.driver.v1.Metrics.Locate:output_type -> benchctl.driver.v1.LocateReply
-	3,  // 55: benchctl.driver.v1.Inspection.Inspect:output_type -> benchctl.driver.v1.InspectReply
-	38, // [38:56] is the sub-list for method output_type
-	20, // [20:38] is the sub-list for method input_type
-	20, // [20:20] is the sub-list for extension type_name
-	20, // [20:20] is the sub-list for extension extendee
-	0,  // [0:20] is the sub-list for field type_name
+	21, // 13: benchctl.driver.v1.RunEvent.live_clients:type_name -> benchctl.driver.v1.LiveClients
+	33, // 14: benchctl.driver.v1.Finished.warning_details:type_name -> benchctl.driver.v1.Warning
+	54, // 15: benchctl.driver.v1.Warning.numbers:type_name -> benchctl.driver.v1.Warning.NumbersEntry
+	55, // 16: benchctl.driver.v1.Warning.strings:type_name -> benchctl.driver.v1.Warning.StringsEntry
+	1,  // 17: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
+	40, // 18: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
+	45, // 19: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
+	45, // 20: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
+	6,  // 21: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
+	8,  // 22: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
+	10, // 23: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
+	12, // 24: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
+	14, // 25: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
+	16, // 26: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
+	18, // 27: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
+	34, // 28: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
+	36, // 29: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
+	38, // 30: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
+	41, // 31: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
+	43, // 32: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
+	46, // 33: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
+	48, // 34: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
+	50, // 35: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
+	52, // 36: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
+	4,  // 37: benchctl.driver.v1.Metrics.Locate:input_type -> benchctl.driver.v1.LocateRequest
+	2,  // 38: benchctl.driver.v1.Inspection.Inspect:input_type -> benchctl.driver.v1.InspectRequest
+	7,  // 39: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
+	9,  // 40: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
+	11, // 41: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
+	13, // 42: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
+	15, // 43: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
+	17, // 44: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
+	20, // 45: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
+	35, // 46: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
+	37, // 47: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
+	39, // 48: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
+	42, // 49: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
+	44, // 50: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
+	47, // 51: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
+	49, // 52: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
+	51, // 53: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
+	53, // 54: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
+	5,  // 55: benchctl.driver.v1.Metrics.Locate:output_type -> benchctl.driver.v1.LocateReply
+	3,  // 56: benchctl.driver.v1.Inspection.Inspect:output_type -> benchctl.driver.v1.InspectReply
+	39, // [39:57] is the sub-list for method output_type
+	21, // [21:39] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_driver_proto_init() }
@@ -3935,6 +4095,7 @@ func file_driver_proto_init() {
 		(*RunEvent_Offered)(nil),
 		(*RunEvent_Held)(nil),
 		(*RunEvent_StorageUse)(nil),
+		(*RunEvent_LiveClients)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -3942,7 +4103,7 @@ func file_driver_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_driver_proto_rawDesc), len(file_driver_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   53,
+			NumMessages:   54,
 			NumExtensions: 0,
 			NumServices:   4,
 		},

@@ -82,7 +82,7 @@ type DriverClient interface {
 	Ready(ctx context.Context, in *ReadyRequest, opts ...grpc.CallOption) (*ReadyReply, error)
 	// Begin sets a phase's start time, and returns when this load generator has finished the phase.
 	Begin(ctx context.Context, in *BeginRequest, opts ...grpc.CallOption) (*BeginReply, error)
-	// End ends a phase because another load generator has run out of keys.
+	// End ends a phase because another load generator has run out of keys, or lets it end after its faults.
 	End(ctx context.Context, in *EndRequest, opts ...grpc.CallOption) (*EndReply, error)
 	// Acknowledged exchanges the acknowledgement times of writes during a phase with watchers.
 	Acknowledged(ctx context.Context, in *AcknowledgedRequest, opts ...grpc.CallOption) (*AcknowledgedReply, error)
@@ -299,7 +299,7 @@ type DriverServer interface {
 	Ready(context.Context, *ReadyRequest) (*ReadyReply, error)
 	// Begin sets a phase's start time, and returns when this load generator has finished the phase.
 	Begin(context.Context, *BeginRequest) (*BeginReply, error)
-	// End ends a phase because another load generator has run out of keys.
+	// End ends a phase because another load generator has run out of keys, or lets it end after its faults.
 	End(context.Context, *EndRequest) (*EndReply, error)
 	// Acknowledged exchanges the acknowledgement times of writes during a phase with watchers.
 	Acknowledged(context.Context, *AcknowledgedRequest) (*AcknowledgedReply, error)

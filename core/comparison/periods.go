@@ -1,0 +1,127 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// This file handles the metrics that only some faults have: see [metric.Periods].
+
+// faultsWith returns the parts that have a fault to which the named metric applies.
+func (l *Workload) faultsWith(name string, parts []Part) []Part {
+	m := metric.Of(name)
+	return slices.DeleteFunc(slices.Clone(parts), func(p Part) bool {
+		lacks := false
+		for _, r := range l.Runs {
+			found := r.ofFault(p.Phase, p.Op)
+			if slices.ContainsFunc(found, m.AppliesTo) {
+				return false
+			}
+			lacks = lacks || len(found) > 0
+		}
+		return lacks
+	})
+}
+
+// measuredBy returns the faults to which a metric applies, or none if one of them was not measured.
+func measuredBy(m metric.Metric, faults []record.Fault) []record.Fault {
+	faults = slices.DeleteFunc(faults, func(f record.Fault) bool { return !m.AppliesTo(f) })
+	if slices.ContainsFunc(faults, func(f record.Fault) bool { return m.Unmeasured(f) != "" }) {
+		return nil
+	}
+	return faults
+}
+
+func (f *Fault) periods() map[string]*stats.Estimate {
+	return map[string]*stats.Estimate{metric.Restart: &f.Restart, metric.CatchUp: &f.CatchUp, metric.Stall: &f.Stall}
+}
+
+// addPeriods estimates the periods that all of the runs have measured.
+func (f *Fault) addPeriods(of Part, runs []*Run) {
+	for name, into := range f.periods() {
+		m := metric.Of(name)
+		var values []float64
+		for _, r := range runs {
+			if found := measuredBy(m, r.ofFault(of.Phase, of.Op)); len(found) > 0 {
+				values = append(values, median(found, m.OfFault))
+			}
+		}
+		if len(values) > 0 && len(values) == len(runs) {
+			*into = estimated(independent(values, runs))
+		}
+	}
+}
+
+// Period returns the estimate of the metric restart, catch-up or stall. It is empty if f is nil.
+func (f *Fault) Period(name string) stats.Estimate {
+	if f == nil || f.periods()[name] == nil {
+		return stats.Estimate{}
+	}
+	return *f.periods()[name]
+}
+
+// Unmeasured returns why the metric restart, catch-up or stall could not be measured, or "".
+func (f *Fault) Unmeasured(name string) string {
+	if f == nil {
+		return ""
+	}
+	m := metric.Of(name)
+	for _, one := range f.All {
+		if why := m.Unmeasured(one); why != "" && m.AppliesTo(one) {
+			return why
+		}
+	}
+	return ""
+}
+
+// periodValue returns a fault's value for a target on one of the periods.
+func periodValue(m metric.Metric, f record.Fault) targetValue {
+	v := targetValue{where: f.Phase + "/" + FaultName(f)}
+	switch value, over := m.OfFault(f); {
+	case over:
+		v.value = value
+	case f.Unended:
+		v.missing, v.endless = fmt.Sprintf("the %s of %s had no measured end", m.Short, v.where), true
+	default:
+		v.missing = fmt.Sprintf("%s has no %s (%s)", v.where, m.Short, m.Unmeasured(f))
+	}
+	return v
+}
+
+// unended returns the values of the periods in a target's scope that never ended.
+func (r *targetRun) unended(m metric.Metric, scope target.Scope) (values []targetValue) {
+	for _, f := range r.account.Faults {
+		inScope := slices.ContainsFunc(scope.Clients, func(c target.Clients) bool { return c.Phase == f.Phase })
+		if m.Actions != nil && m.AppliesTo(f) && f.Unended && inScope {
+			values = append(values, periodValue(m, f))
+		}
+	}
+	return values
+}
+
+// periods returns a sentence with the periods among a workload's primary metrics, without its full
+// stop. It returns "" if there are none, or if the outage is the primary metric.
+func (s *Summary) periods(l *Workload) string {
+	if s.Metric.Name == string(workload.FigureOutage) {
+		return ""
+	}
+	var clauses []string
+	for _, m := range metric.Periods() {
+		if f := workload.Figure(m.Name); l.Answers.Has(f) {
+			if results := s.results(l, f); len(results) > 0 {
+				clauses = append(clauses, fmt.Sprintf("the %s is %s", m.Short, quote(results, f)))
+			}
+		}
+	}
+	if len(clauses) == 0 {
+		return ""
+	}
+	return "T" + strings.Join(clauses, "; ")[1:]
+}

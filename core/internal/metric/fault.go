@@ -1,0 +1,55 @@
+package metric
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// The metrics that only some fault actions have. An action has at most one of them.
+const (
+	Restart = "restart"
+	CatchUp = "catch-up"
+	Stall   = "stall"
+)
+
+// period fills in a metric that only some fault actions have.
+func period(m Metric, of func(record.Fault) time.Duration, actions ...string) Metric {
+	m.Group, m.Unit, m.Better, m.Scope, m.Actions = Faults, Nanoseconds, Lower, Fault, actions
+	m.OfFault = func(f record.Fault) (float64, bool) { return float64(of(f)), of(f) > 0 && !f.Unended }
+	return m
+}
+
+// Periods returns the metrics that only some fault actions have.
+func Periods() []Metric { return []Metric{Of(Restart), Of(CatchUp), Of(Stall)} }
+
+// AppliesTo reports whether a fault can have a value of a metric whose scope is [Fault].
+func (m Metric) AppliesTo(f record.Fault) bool {
+	if m.Name == "recovery" {
+		return !f.EndsPhase
+	}
+	return m.Actions == nil || slices.Contains(m.Actions, f.Action)
+}
+
+// FaultPhases describes the phases to which a metric whose scope is [Fault] applies.
+func (m Metric) FaultPhases() string {
+	switch last := len(m.Actions) - 1; {
+	case last == 0:
+		return "a phase with the fault " + m.Actions[0]
+	case last > 0:
+		return "a phase with the fault " + strings.Join(m.Actions[:last], ", ") + " or " + m.Actions[last]
+	}
+	return "a phase with faults"
+}
+
+// Unmeasured returns why a fault has no value of one of the [Periods] that applies to it. It
+// returns "" if there is a value, or if the period never ended.
+func (m Metric) Unmeasured(f record.Fault) string {
+	if _, over := m.OfFault(f); over || f.Unended || m.Actions == nil {
+		return ""
+	}
+	return cmp.Or(f.Unmeasured, "it was not recorded")
+}

@@ -1,0 +1,57 @@
+package plugin
+
+import (
+	"context"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/protocol/driverpb"
+)
+
+// awaiter returns the driver's method that waits for a condition, or nil.
+func awaiter(d driver.Driver, c protocol.Condition) func(context.Context, driver.Setup, string) error {
+	if d, ok := d.(driver.WriteAwaiter); ok && c == protocol.AwaitWrite {
+		return d.AwaitWrite
+	}
+	if d, ok := d.(driver.CatchUpAwaiter); ok && c == protocol.AwaitCatchUp {
+		return d.AwaitCatchUp
+	}
+	return nil
+}
+
+// await serves a call of Operate that waits for a condition.
+func (s *server) await(ctx context.Context, request *driverpb.OperateRequest) (*driverpb.OperateReply, error) {
+	wait := awaiter(s.driver, protocol.Condition(request.What))
+	if wait == nil {
+		return nil, status.Errorf(codes.Unimplemented, "the plugin does not support %s", request.What)
+	}
+	setup, err := s.setup(request.SetupJson)
+	if err != nil {
+		return nil, err
+	}
+	if err := wait(ctx, setup, request.Endpoint); err != nil {
+		return nil, failure(codes.FailedPrecondition, err)
+	}
+	return &driverpb.OperateReply{}, nil
+}
+
+// faultsOver tells the run in progress that the faults of a phase are over.
+func (s *server) faultsOver(phase int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	select {
+	case s.recovered <- phase:
+	default: // there is no run
+	}
+}
+
+// listenForRecovery returns the channel on which a run learns that a phase's faults are over.
+func (s *server) listenForRecovery(phases int) <-chan int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.recovered = make(chan int, phases)
+	return s.recovered
+}

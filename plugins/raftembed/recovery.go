@@ -1,0 +1,13 @@
+package raftembed
+
+import (
+	"context"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// AwaitWrite waits until a leader has committed the first entry of its term. Clients write only
+// to the leader.
+func (d *raftembed) AwaitWrite(ctx context.Context, setup driver.Setup, _ string) error {
+	return d.client(setup).Ready(ctx)
+}
