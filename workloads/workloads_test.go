@@ -91,6 +91,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"list-depth@1":         "8f7d9e53b1e526b11d5b1162ce65d25ab9ccdbfc86f8ba6c3547cc5ced71cf0c",
 		"list-depth@2":         "5cbfed9fe89957f6eef58638eabfbdd1e5d3aced91519068fa6f32a3e1967b59",
 		"list-interference@1":  "9f8f2942358be7e33dee0f0af0081a0da015f0208605ba161b7c27c1a4e52739",
+		"live-clients@1":       "cc34a84424d13393aa9386bcd109258d4a3af116f3e2a60ca4605a34074e5562",
 		"lock@1":               "ecd8b8cde8709862128de9858e06a948a6f5ea7fe80c2fcb988604e3ddec18ae",
 		"lock@2":               "8d821f7334ee18b4a772c9734f8aa11f2206d7cc778667060dbcfc53592d0efb",
 		"majority-lost@1":      "eb17aee1cb0863dd876de81a13e44b24896d3ddafdc9c02633c57ab8ce249b15",

@@ -88,13 +88,19 @@ func (s *stallTracker) step(at int64) int {
 }
 
 // usual returns the median latency, rounded up to a power of two.
-func (s *stallTracker) usual() time.Duration {
+func (s *stallTracker) usual() time.Duration { return s.percentile(50) }
+
+// tail returns the 99th percentile of the latency, rounded down to a power of two.
+func (s *stallTracker) tail() time.Duration { return s.percentile(99) / 2 }
+
+// percentile returns a percentile of the latency, rounded up to a power of two.
+func (s *stallTracker) percentile(percent int64) time.Duration {
 	var all, below int64
 	for _, n := range s.latencies {
 		all += n
 	}
 	for length, n := range s.latencies {
-		if below += n; 2*below >= all {
+		if below += n; 100*below >= percent*all {
 			return 1 << min(length, 62)
 		}
 	}

@@ -11,7 +11,9 @@ import (
 // leftovers are shown and archived as a warning. There is no overall timeout: the plugin's
 // client gives up when the cleanup makes no progress.
 func (r *running) clean(ctx context.Context, p prepared, failure error) {
-	if !p.setup.External || !r.journal.begun() {
+	// Coordinated load generators open the first phase's live clients before the run starts.
+	wrote := r.journal.begun() || r.keys != "" && r.run.load.Phases[0].LiveClients > 0
+	if !p.setup.External || !wrote {
 		return
 	}
 	observer := r.execution.executor.Observer

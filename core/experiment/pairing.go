@@ -147,6 +147,8 @@ func unsliceable(p load.Phase) string {
 		return "searches for a rate, and pauses between time slices would let the store reach a rate that it cannot sustain"
 	case p.CompactEvery > 0:
 		return "compacts on a schedule, which would continue during the other stores' time slices"
+	case p.LiveClients > 0:
+		return "has live clients, which would renew their leases during the other stores' time slices"
 	case p.Warmup:
 		return "" // the phase is not sliced
 	case p.Rate > 0:

@@ -43,7 +43,7 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 	sessions, duration, untimed := 0, time.Duration(0), false
 	for _, a := range admitted {
 		timed, others := a.Run.load.Duration()
-		sessions, duration, untimed = max(sessions, a.Run.Threads+a.Run.load.Watchers()), duration+timed, untimed || others
+		sessions, duration, untimed = max(sessions, a.Run.Threads+a.Run.load.Watchers()+a.Run.load.LiveClients()), duration+timed, untimed || others
 	}
 	lasts := "for about " + format.ExactDuration(duration)
 	switch {
@@ -143,6 +143,7 @@ func (v *writeVolume) add(l *load.Load, threads int) {
 			}
 			v.writes, v.bytes = v.writes+ops*perOp, v.bytes+ops*perOp*m.Values.MeanSize()
 		}
+		v.writes += float64(phase.LiveClients)
 		if closedLoop {
 			v.unlimited += phase.For
 		}

@@ -29,6 +29,7 @@ type sink struct {
 	losses   *losses
 	faults   *faults
 	metrics  *serverMetrics
+	disk     diskMeter // may be nil
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
 	asked       time.Time // when the run was requested from the plugin
@@ -36,7 +37,8 @@ type sink struct {
 	remoteUsage *remoteUsage
 	sampling    sampling
 	profiling   *profiling
-	trend       trend            // throughput of the current phase
+	trend       trend // throughput of the current phase
+	leases      leases
 	violations  []error          // violated guarantees
 	failed      []record.Failure // failures in the current phase
 	empty       []error          // measured phases in which no operation succeeded
@@ -62,6 +64,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.sampling.phase(s.stages[phase].Warmup)
 	s.profiling.begin(s.stages[phase])
 	s.trend.start(at)
+	s.leases.begin(phase, s.stages[phase].Phase, at)
 	s.failed = nil
 	s.losses.phase(s.stages[phase].Name, at)
 	s.around.start(at)
@@ -92,6 +95,7 @@ func (s *sink) Chunk(header sample.Header, data []byte) error {
 func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	p := s.stages[phase]
 	s.profiling.end()
+	s.leases.end(phase, at)
 	s.metrics.phaseEnded(p, at)
 	interference, warnings := s.around.end(p.Phase, at)
 	if interference != nil {
@@ -115,6 +119,9 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
 	s.metrics.boundary(p, true, false)
+	if s.disk != nil {
+		s.disk(p, at)
+	}
 	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 }) // with a rate, ramp or fault, throughput is expected to change
 	if !p.Warmup && closed && s.trend.rising(at, samples) {
 		s.warn(warning.ThroughputRising.New(warning.Phase(p.Name)))

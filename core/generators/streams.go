@@ -209,6 +209,16 @@ func (s *stream) StorageUsed(use protocol.StorageUse) {
 	}
 }
 
+// LiveClients forwards a member's report on its own live clients.
+func (s *stream) LiveClients(phase int, r protocol.LiveClientsReport) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if sink, ok := s.sink.(protocol.LiveClientsSink); ok {
+		return sink.LiveClients(phase, r)
+	}
+	return nil
+}
+
 // Verdict forwards the verification result, which the first member computes on behalf of
 // all members.
 func (s *stream) Verdict(phase int, v record.Verdict) error {

@@ -137,6 +137,10 @@ func Hand(event *driverpb.RunEvent, sink Sink) error {
 		if s, ok := sink.(StorageSink); ok {
 			s.StorageUsed(StorageUse{Bytes: e.StorageUse.Bytes, AtBudget: e.StorageUse.AtBudget})
 		}
+	case *driverpb.RunEvent_LiveClients:
+		if s, ok := sink.(LiveClientsSink); ok {
+			return s.LiveClients(int(e.LiveClients.Phase), readLiveClients(e.LiveClients))
+		}
 	case *driverpb.RunEvent_Offered:
 		return sink.Offered(int(e.Offered.Phase), record.Offered{Rate: e.Offered.Rate, Bound: record.Bound(e.Offered.Bound)})
 	case *driverpb.RunEvent_Chunk:

@@ -21,6 +21,9 @@ import (
 // the smallest sample ring buffer plus the smallest goroutine stack.
 const threadMemory = 8<<10 + 2<<10
 
+// liveClientMemory is the minimum memory of a live client: the goroutine that renews its lease.
+const liveClientMemory = 2 << 10
+
 // capacity holds this machine's limits in bytes. Unknown limits are infinite. The checks
 // always underestimate a run's requirements, so they reject a run only if it cannot
 // succeed.
@@ -41,13 +44,8 @@ func readCapacity(dataDir string) capacity {
 	if syscall.Getrlimit(syscall.RLIMIT_AS, &addressSpace) == nil {
 		c.process = min(c.memory, float64(addressSpace.Cur))
 	}
-	var fs syscall.Statfs_t
-	if syscall.Statfs(dataDir, &fs) == nil && fs.Blocks > 0 {
-		free := fs.Bavail
-		if syscall.Geteuid() == 0 { // root may use the reserved blocks
-			free = fs.Bfree
-		}
-		c.disk = float64(free) * float64(fs.Bsize)
+	if free, known := machine.FreeDisk(dataDir); known {
+		c.disk = float64(free)
 	}
 	return c
 }
@@ -58,15 +56,19 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 		return nil
 	}
 	l := run.Load()
-	need := float64(run.Threads+l.Watchers()) * threadMemory
+	need := float64(run.Threads+l.Watchers())*threadMemory + float64(l.LiveClients())*liveClientMemory
 	for _, m := range l.Members(run.Threads) {
 		if slices.ContainsFunc(l.Of(m.Group).Ops(), sample.Op.TakesValue) {
 			need += float64(m.Threads) * m.Values.MeanSize() // the threads' value buffers
 		}
 	}
 	if have := min(c.memory, c.process*float64(max(1, len(hosts)))); need > have {
+		clients := format.Count(run.Threads, "thread")
+		if n := l.LiveClients(); n > 0 {
+			clients += " and " + format.Count(n, "live client")
+		}
 		return usage.Errorf("the load generator needs at least %s of memory for %s, and the limit on this machine is %s",
-			byteSize(need), format.Count(run.Threads, "thread"), byteSize(have))
+			byteSize(need), clients, byteSize(have))
 	}
 	return nil
 }

@@ -14,3 +14,9 @@ func recorded(m Metric, needs string) Metric {
 	}
 	return m
 }
+
+// LostLeases is the name of the metric for the fraction of live clients whose lease the store ended.
+const LostLeases = "lost-leases"
+
+// DiskSize is the name of the metric for the disk space that the largest node's data occupies.
+const DiskSize = "disk-size"

@@ -1,0 +1,47 @@
+package warning
+
+// Warnings about live clients.
+var (
+	LiveClients = define(Kind{
+		Code: "live-clients", Scope: phase, Severity: note, Rank: "clients",
+		Template: "{clients} held one ephemeral key each[, on {connections}][, with a session timeout of {lease_ns}]; opening them took {opening_ns}",
+		Meaning:  "Each live client is one ordinary session of the driver. Stores differ in its connections, and in the session timeout, which sets how often it renews its lease.",
+		Effect:   "With a shorter timeout, clients renew more often and lose their leases sooner.",
+		Remedy:   "To compare stores, give them the same `session-timeout` option.",
+	})
+	LeasesLost = define(Kind{
+		Code: "leases-lost", Scope: phase, Severity: caution, Rank: "fraction",
+		Template: "the store ended {lost} of {leases} ({fraction}) although their clients were alive and renewing them",
+		Meaning:  "The ephemeral keys of live clients were gone after the phase, and neither a stall of the load generator nor a fault that cut the clients off explains that.",
+		Effect:   "The loss is real, and is the metric `lost-leases`. Applications would have lost their locks and registrations.",
+		Remedy:   "Look for a stall or an election in the run's timeline. Use fewer clients or a longer session timeout.",
+	})
+	LeasesCutOff = define(Kind{
+		Code: "leases-cut-off", Scope: phase, Severity: note, Rank: "ended",
+		Template: "a fault cut {clients} off from the store, and {ended} of their leases ended; these clients are not counted in lost-leases",
+		Meaning:  "For over half of the session timeout, a network fault separated these clients from their node, or all nodes were down.",
+		Effect:   "`lost-leases` covers only the other clients, and has no value if there are none.",
+		Remedy:   "Shorten the fault, or partition the node only from the other nodes.",
+	})
+	LeasesNotMeasured = define(Kind{
+		Code: "leases-not-measured", Scope: phase, Severity: caution,
+		Template: "lost-leases has no value: {detail}",
+		Meaning:  "The phase was shorter than the session timeout, the timeout is unknown, the keys could not be read, or faults cut off all clients. `reason` is short-phase, unknown-timeout, unreadable or cut-off.",
+		Effect:   "A target or threshold for `lost-leases` cannot pass.",
+		Remedy:   "Remove the cause that the message names. A phase should last two session timeouts.",
+	})
+	SessionsRefused = define(Kind{
+		Code: "sessions-refused", Scope: phase, Severity: invalid,
+		Template: "the store accepted only {opened} of {clients}: {detail}",
+		Meaning:  "A live client could not open its session or create its key, and no limit of the load generator explains that.",
+		Effect:   "The run fails before the phase.",
+		Remedy:   "Use fewer clients, or raise the store's limit of connections.",
+	})
+	GeneratorLimit = define(Kind{
+		Code: "generator-limit", Scope: phase, Severity: invalid,
+		Template: "the load generator, not the store, was the limit ({resource}): {detail}",
+		Meaning:  "With live clients, the load generator ran out of file descriptors, ephemeral ports, memory or CPU. CPU is the limit if leases ended after it had stalled for a third of the session timeout, or if its own delays explain the tail latency.",
+		Effect:   "The run says nothing about how many clients the store can carry. If the clients could not be opened, the run fails.",
+		Remedy:   "Raise the limit that the message names, or spread the load over more hosts.",
+	})
+)
