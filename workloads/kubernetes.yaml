@@ -58,7 +58,13 @@ params:
     default: auto:4s-15s
     help: how long the load runs before the measurement
 phases:
-  - {name: fill, warmup: true, mix: {create: 1}, fill: true}
+  - name: fill
+    warmup: true
+    fill: true
+    groups:
+      - {name: leases, mix: {create: 1}}
+      # The thousands of pod writers of a large cluster would time out in a closed loop.
+      - {name: loaders, connection: pods, threads: 16, keys: pods, mix: {create: 1}}
   - name: warm-up
     warmup: true
     for: $warmup

@@ -45,6 +45,9 @@ func TestKubernetesTargetsCanBeJudgedAtEverySize(t *testing.T) {
 		if !slices.Contains(l.Features(), load.FeatureConnection) {
 			t.Errorf("%d nodes: features %v", nodes, l.Features())
 		}
+		if _, fills := l.Phases[0].Of("pods"); fills {
+			t.Errorf("%d nodes: the concurrency of the fill grows with the cluster", nodes)
+		}
 		for _, g := range l.Groups {
 			own, _ := phase.Of(g.Name)
 			if 12*own.Rate < samples[g.Name] || own.Rate > 4*float64(g.Threads) {

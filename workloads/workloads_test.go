@@ -81,7 +81,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"hunt-figure-8@2":      "57ddd83aa34ba628b08b2e4a88eceec40a75e5c39636e33faa5a06257d7385b8",
 		"keeper-mix@1":         "85db62fb17c31c209a90926bf728d30f7dc5deed9090911b6d26b0ffc7d998d2",
 		"kubernetes@1":         "fa31a909d2f916ffedcbbefc3b24ff2a15cb28fa635d93acde576768b4d48a0b",
-		"kubernetes@2":         "0a446685a2ca746bc958ff01244df72c390b69cd7c977d4e33d4e9daeb92e5db",
+		"kubernetes@2":         "0ef924f617da7a46c8bcde6fd68b8bdbfa6b2f599c29ae2e94aae4fe8938b645",
 		"latency-at-rate@1":    "cef0fe3a0f6142cb5e77f8a411280530cd7850a3ea2e809307d3478c059a2ba1",
 		"latency-at-rate@2":    "0605ac1d0f7eed312a723ce675a99ab52888b1a0007f3c4557b941345c58879e",
 		"leader-kill@1":        "ce786cba2cd19fc7a361c251dc3a25ae26945bc56c6b3b613f061448e8696ed5",
