@@ -336,7 +336,7 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 
 // kinds matches the incident kinds that a plugin may send. Only benchctl creates node
 // events.
-var kinds = regexp.MustCompile(`^(session|search|space|warm-up|history|version)-[a-z-]{1,40}$`)
+var kinds = regexp.MustCompile(`^(session|search|space|warm-up|history|version|fill)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
 	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+1) {

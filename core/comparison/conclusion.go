@@ -319,7 +319,10 @@ func (w writer) others(findings []finding) string {
 // compared, if there are any. Outages that never ended are reported by [Summary.lead]
 // instead.
 func (w writer) gaps() []string {
-	gaps := slices.DeleteFunc(slices.Clone(w.Differences.Gaps), func(g Gap) bool { return g.Metric != w.Metric.Name })
+	gaps := slices.DeleteFunc(slices.Clone(w.Differences.Gaps), func(g Gap) bool {
+		phases := w.Differences.Workload.Answers.Phases
+		return g.Metric != w.Metric.Name || len(phases) > 0 && !slices.Contains(phases, g.Phase)
+	})
 	if len(gaps) == 0 || w.Metric.fault {
 		return nil
 	}

@@ -2,6 +2,7 @@ package comparison
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -43,6 +44,13 @@ func failed(l *Workload, why failureIndex) []Caveat {
 		}
 		w := warning.OperationsFailed.New(warning.Phase(f.op.Phase), warning.Ops(f.op.Rows[0].part().Label()), warning.Int("failed", f.op.Errors), warning.Int("total", f.op.Ops+f.op.Errors),
 			warning.Fraction(f.share), warning.Int("most_common", count), warning.Detail(reason), warning.Int("cases", len(all)).If(len(all) > few))
+		// A phase with `until-recovered` consists mostly of its outage.
+		if f.op.Ops > 0 && slices.ContainsFunc(f.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == f.op.Phase && fault.EndsPhase }) {
+			w.Severity = record.SeverityNote
+		}
+		if w.Severity == record.SeverityInvalid && f.series.recoveredIn(f.op.Phase) {
+			w.Severity = record.SeverityCaution
+		}
 		at := Affected{Series: f.series.Name, Phase: f.op.Phase, Group: f.op.Group, Op: f.op.Op, Severity: w.Severity}
 		caveats, affects = append(caveats, caveat(warning.Named(f.series.Name, w), at)...), append(affects, at)
 	}

@@ -101,10 +101,15 @@ func (e *engine) filled(phase load.Phase, ended ending) error {
 			Kind: fillRetries, Detail: fmt.Sprintf("phase %s: repeated %s that no node had answered", phase.Name, format.Count(int(retries), "request")),
 		})
 	}
-	if f := ended.failed.first(); f != nil {
-		return fmt.Errorf("the fill failed after %s of %s: %s", format.Integer(created), format.Count(int(keys), "key"), f)
+	f := ended.failed.first()
+	if f == nil {
+		return nil
 	}
-	return nil
+	cause := f.String()
+	if f.status == sample.Other { // that class explains nothing
+		cause = f.text
+	}
+	return fmt.Errorf("the fill failed after %s of %s: %s", format.Integer(created), format.Count(int(keys), "key"), cause)
 }
 
 // stopWhenFull makes the threads end the run if the store runs out of space after a bulk fill.

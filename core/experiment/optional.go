@@ -94,5 +94,8 @@ func (e *execution) omitPhases(ctx context.Context, p *prepared, d *deployment) 
 	}
 	p.run = run
 	p.warn(run.omitted...)
+	for _, w := range run.omitted {
+		e.announce(warning.Line(warning.Named(run.String(), w)))
+	}
 	return nil
 }

@@ -37,7 +37,7 @@ func TestSchemaHasTheFields(t *testing.T) {
 	for mapping, fields := range map[string][]string{
 		"keys":   names(keyFields),
 		"values": append(names(valueFields), "sizes"),
-		"phase":  append(names(phaseFields), "name", "warmup", "mix", "fill", "native", "faults", "groups"),
+		"phase":  append(names(phaseFields), "name", "warmup", "mix", "fill", "bulk", "optional", "native", "faults", "groups"),
 		"group":  groupNames(),
 		"fault":  names(faultFields),
 		"mix":    inAMix(),

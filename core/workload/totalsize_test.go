@@ -56,6 +56,20 @@ func TestTotalSizeSetsTheNumberOfKeys(t *testing.T) {
 	}
 }
 
+func TestTotalSizeIsInTheHash(t *testing.T) {
+	hashes := map[string]bool{}
+	for _, size := range []string{"1MB", "1000 kB", "2MB"} {
+		d, err := Parse("f", []byte(strings.NewReplacer("$size", size, "  size: {default: 100MB, help: h}\n", "").Replace(sized)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		hashes[d.SHA256()] = true
+	}
+	if len(hashes) != 2 {
+		t.Errorf("%d hashes, want 2", len(hashes))
+	}
+}
+
 func TestSizedWorkloadFields(t *testing.T) {
 	original, err := Parse("f", []byte(sized))
 	if err != nil {
@@ -67,7 +81,6 @@ func TestSizedWorkloadFields(t *testing.T) {
 	}{
 		{", bulk: true", "", ""},
 		{"optional: true, ", "", ""},
-		{"total-size: $size, count: $keys", "total-size: $value, count: $size, length: $keys", ""},
 		{"space: shared", "space: thread", "`total-size`"},
 		{"optional: true", "bulk: true", "`bulk`"},
 		{"bulk: true", "bulk: true, rate: 5", "bulk"},
