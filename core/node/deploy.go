@@ -160,6 +160,7 @@ func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 			}
 		}
 		if link != "" {
+			m.program = filepath.Base(link)
 			placed.Go(func() error { return m.host.PlaceProgram(ctx, d.Own, link) })
 		}
 	}

@@ -77,6 +77,7 @@ func partsOf(r record.Account) []accountPart {
 		{"verified", "Verified", "Checks of the store's guarantees.", verdicts(r)},
 		{"machine", "Host interference", "Background load on the machine during each phase.", interferenceTable(r)},
 		{"hosts", "Hosts", "", hosts(r)},
+		{"values", "Phase results", "Metrics that are measured once per phase.", phaseValues(r)},
 		{"processes", "Processes", "", processes(r)},
 		{"events", "Events", "Times are relative to the start of the load.", events(r)},
 	}, func(p accountPart) bool { return len(p.table.Rows) == 0 })

@@ -20,6 +20,8 @@ var questions = map[metric.Group]string{
 	metric.ServiceTime:  "How long do operations take once they have started?",
 	metric.Faults:       "How long does a fault interrupt service?",
 	metric.Resources:    "What resources do the servers use?",
+	metric.Disk:         "How much disk space does the data occupy?",
+	metric.Leases:       "How many leases does the store lose?",
 	metric.Server:       "What do the servers report?",
 	metric.Errors:       "How many operations fail?",
 	metric.ErrorLatency: "How long do failed operations take?",

@@ -144,6 +144,11 @@ func (r *remote) ReadFile(ctx context.Context, path string, from int64, most int
 	return content, err
 }
 
+func (r *remote) DiskSize(ctx context.Context, dir string, except []string) (size int64, err error) {
+	err = r.ask(ctx, callDiskSize, sized{dir, except}, &size)
+	return size, err
+}
+
 func (r *remote) TakePorts(ctx context.Context, n int) (ports []int, err error) {
 	err = r.ask(ctx, callTakePorts, n, &ports)
 	return ports, err

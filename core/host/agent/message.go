@@ -26,6 +26,7 @@ const (
 	callRemoveDir    = "remove-folder"
 	callWriteFile    = "write-file"
 	callReadFile     = "read-file"
+	callDiskSize     = "disk-size"
 	callProgram      = "program"
 	callTakePorts    = "take-ports"
 	callReleasePorts = "release-ports"
@@ -63,6 +64,10 @@ type (
 		Path string `json:"path"`
 		From int64  `json:"from"`
 		Most int    `json:"most"`
+	}
+	sized struct {
+		Dir    string   `json:"dir"`
+		Except []string `json:"except,omitempty"`
 	}
 	// If the reply to a `program` request reports a cache miss, the client sends the file.
 	// A second reply follows.

@@ -76,6 +76,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		callRemoveDir:    told(s.RemoveFolder),
 		callWriteFile:    told(func(ctx context.Context, f written) error { return s.WriteFile(ctx, f.Path, f.Content) }),
 		callReadFile:     asked(func(ctx context.Context, f read) ([]byte, error) { return s.ReadFile(ctx, f.Path, f.From, f.Most) }),
+		callDiskSize:     asked(func(ctx context.Context, d sized) (int64, error) { return host.DiskSize(ctx, s.Host, d.Dir, d.Except) }),
 		callProgram:      s.program,
 		callTakePorts:    asked(s.TakePorts),
 		callReleasePorts: told(func(_ context.Context, ports []int) error { s.ReleasePorts(ports...); return nil }),

@@ -130,6 +130,10 @@ func (m *member) About() host.About {
 	return about
 }
 
+func (m *member) DiskSize(ctx context.Context, dir string, except []string) (int64, error) {
+	return host.DiskSize(ctx, m.Host, dir, except)
+}
+
 func (m *member) Close() error {
 	m.once.Do(func() {
 		m.err = m.Host.Close()

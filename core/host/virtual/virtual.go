@@ -56,6 +56,10 @@ func (v *virtual) Dial(ctx context.Context, network, address string) (net.Conn, 
 	return v.on.Dial(ctx, network, address)
 }
 
+func (v *virtual) DiskSize(ctx context.Context, dir string, except []string) (int64, error) {
+	return host.DiskSize(ctx, v.here, dir, except)
+}
+
 // Usage adds the host's network traffic to the agent's report.
 func (v *virtual) Usage(ctx context.Context, processes []int, groups []string) (host.Usage, error) {
 	used, err := v.Host.Usage(ctx, processes, groups)
